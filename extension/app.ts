@@ -13,18 +13,16 @@ import type { LiveStore } from './kube/live-store.ts';
 import type { ClusterKeeper } from './lab/cluster-keeper.ts';
 import type { ClusterStarter } from './lab/cluster-starter.ts';
 import type { Emitter, Subscription } from './lab/emitter.ts';
-import type { KubectlServer } from './lab/kubectl-server.ts';
 import type { LabClient } from './lab/lab-client.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
 import type { Question } from './notifications.ts';
-import type { Forwards } from './pods/forwards.ts';
 import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
 import type { ClusterView } from './views/cluster-view.ts';
 import type { DiffDocuments } from './views/diff-documents.ts';
-import type { EditorColumns } from './views/editor-columns.ts';
+import type { Columns } from './views/editor-columns.ts';
 import type { ObjectDocuments } from './views/object-documents.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
@@ -50,15 +48,13 @@ export interface App {
   /** Charts and overlays. */
   readonly sources: SourceSupport;
   readonly verdicts: ClusterVerdicts;
-  readonly kubectl: KubectlServer;
   readonly terminals: Terminals;
-  readonly forwards: Forwards;
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;
   readonly documents: ObjectDocuments;
   readonly liveFiles: LiveFiles;
   readonly diffs: DiffDocuments;
-  readonly columns: EditorColumns;
+  readonly columns: Columns;
   readonly debug: DebugSupport;
   readonly course: CourseLoader;
   /** Loads them at the first call. Both commands take the arguments of the explorer's menu. */

@@ -2,8 +2,9 @@
 import { WORKLOAD_COLOURS } from '../lab-cluster/clients/drawing/paint/inks.ts';
 import { liveLanguage, liveScheme } from '../lab-cluster/clients/manifests/live-edit.ts';
 import type { Command } from './commands/command.ts';
-import { commands } from './commands/registry.ts';
+import { commands as sharedCommands } from './commands/registry.ts';
 import { lessonLanguages, lessonYaml } from './lessons/lesson-languages.ts';
+import { portCommands } from './ports/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
 import { editorKeybindings } from './terminal/editor-keys.ts';
 import {
@@ -19,6 +20,15 @@ import {
 import { walkthrough } from './views/walkthrough.ts';
 
 const category = 'Kubelab';
+
+/** Before the activation, only VS Code's own keys tell a browser without a remote computer. */
+const hasPorts = '!kubelab.inBrowser && (!isWeb || remoteName)';
+const commands = [...sharedCommands, ...portCommands.map(hiddenInBrowser)];
+
+const virtualWorkspaces = {
+  supported: 'limited',
+  description: 'In a browser, nothing can use real ports. On the desktop, charts, overlays and your own lessons need a folder on the disk.',
+} as const;
 
 /**
  * The manifest checks and the cluster run no code from the folder, so they are safe in an untrusted one. A terminal runs programs. And a
@@ -88,7 +98,7 @@ export function contribution(): Contribution {
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,
     ],
-    capabilities: { untrustedWorkspaces },
+    capabilities: { untrustedWorkspaces, virtualWorkspaces },
     contributes: {
       commands: commands.map(({ id, title, icon, enablement }) => ({
         command: id,
@@ -155,7 +165,13 @@ function menus(): Readonly<Record<string, readonly object[]>> {
   return Object.fromEntries(Object.entries(places).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function paletteCondition({ palette }: Command): string | undefined {
+function hiddenInBrowser(command: Command<never>): Command<never> {
+  const withPorts = (condition: string | undefined): string => (condition === undefined ? hasPorts : `${condition} && ${hasPorts}`);
+  const places = (command.menus ?? []).map((place) => ({ ...place, when: withPorts(place.when) }));
+  return { ...command, palette: command.palette !== false && withPorts(command.palette), menus: places };
+}
+
+function paletteCondition({ palette }: Command<never>): string | undefined {
   return palette === false ? 'false' : palette;
 }
 

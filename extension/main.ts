@@ -1,127 +1,38 @@
-// Activates the extension: creates its services, and registers the commands and views. It starts no cluster, except one that ran before.
-import * as path from 'node:path';
+// Entry point of the extension in Node. It adds what needs real ports, and loads the course from its own bundle.
+import { createRequire } from 'node:module';
 import { vscode } from './vscode.ts';
-import type { App } from './app.ts';
-import { commands } from './commands/registry.ts';
-import { DebugSupport } from './debug/debug-support.ts';
-import { ApplicationWarnings } from './editor/application-warnings.ts';
-import { createCodeLenses } from './editor/code-lens.ts';
-import { createDiagnostics } from './editor/diagnostics.ts';
-import { createFieldHelp } from './editor/field-help.ts';
-import { LiveFiles } from './editor/live-files.ts';
-import { ManifestClient } from './editor/manifest-client.ts';
-import { Manifests } from './editor/manifests.ts';
-import { Refusals } from './editor/refusals.ts';
-import { WorkspaceFiles } from './editor/workspace-files.ts';
-import { sittingKindOf } from './exams/running-exam.ts';
-import { ClusterVerdicts } from './kube/cluster-verdicts.ts';
-import { KindNotes } from './kube/kind-notes.ts';
-import { LiveStore } from './kube/live-store.ts';
-import { definitionsPlural } from './kube/resources.ts';
-import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
+import { createApp, registerCommands } from './activation.ts';
+import { shippedPath } from './host/places.ts';
 import { createAccessNotices } from './lab/access-notices.ts';
-import { ClusterKeeper } from './lab/cluster-keeper.ts';
-import { createClusterStarter } from './lab/cluster-starter.ts';
-import { Emitter } from './lab/emitter.ts';
-import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
-import { LabClient } from './lab/lab-client.ts';
-import { LabKubeApi } from './lab/lab-kube-api.ts';
-import { ServiceAddresses } from './lab/service-addresses.ts';
-import { CourseLoader } from './lessons/course-loader.ts';
-import { createLog } from './log.ts';
-import { confirm, showError, showInformation } from './notifications.ts';
+import type { Course } from './lessons/course.ts';
 import { Forwards } from './pods/forwards.ts';
-import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
-import { readSetting } from './settings.ts';
-import { SourceLoader } from './sources/source-loader.ts';
-import { Terminals } from './terminal/terminals.ts';
-import { ClusterView } from './views/cluster-view.ts';
-import { DiffDocuments } from './views/diff-documents.ts';
-import { EditorColumns } from './views/editor-columns.ts';
-import { createExplorer } from './views/explorer.ts';
-import { ObjectDocuments } from './views/object-documents.ts';
-import { createPacketNotice } from './views/packet-notice.ts';
-import { ProblemList } from './views/problem-list.ts';
-import { SharedSelection } from './views/shared-selection.ts';
+import type { DesktopApp } from './ports/desktop-app.ts';
+import { portCommands } from './ports/registry.ts';
 import { createStatusBar } from './views/status-bar.ts';
-import { createWaitingNotice } from './views/waiting-notice.ts';
-import { createBookmarksView } from './views/bookmarks-view.ts';
 
 /** For tests inside the extension host. */
 export interface Exports {
-  readonly app: App;
+  readonly app: DesktopApp;
 }
 
 let stopCluster: (() => Promise<void>) | undefined;
 
 export function activate(extension: vscode.ExtensionContext): Exports {
-  const file = (name: string): string => path.join(extension.extensionPath, 'dist', name);
-  const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
-  const api = new LabKubeApi(lab);
-  const store = new LiveStore(api);
-  const mapper = new RestMapper(api);
-  const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
-  const manifests = new Manifests(reader);
-  const refusals = new Refusals(reader, manifests);
-  const columns = new EditorColumns();
-  const diffs = new DiffDocuments(columns);
-  const addresses = new ServiceAddresses(lab, () => vscode.workspace.isTrusted);
-  const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses });
-  const clusterView = new ClusterView({ extensionUri: extension.extensionUri, lab, documents, columns, addresses, reader, manifests });
-  const log = createLog();
-  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
-  const kubectl = new KubectlServer(lab, extension, (line) => log.append(line));
-  const forwards = new Forwards(lab, (line) => log.append(line));
-  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
-  const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
-  const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
-  const ensureCluster = (): Promise<boolean> => starter.ensure();
-  const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
-  const sources = new SourceLoader(() => app);
-  const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
-  const app: App = {
-    extension,
-    ...cluster,
-    reader,
-    manifests,
-    refusals,
-    sources,
-    kubectl,
-    terminals,
-    forwards,
-    addresses,
-    clusterView,
-    documents,
-    liveFiles,
-    diffs,
-    columns,
-    debug: new DebugSupport(() => app, lab),
-    course: new CourseLoader(file('extension/course.cjs'), () => app),
-    rehearsals: createRehearsalLoader(() => app),
-    sentManifests: new Emitter(),
-    log: (...lines) => log.append(...lines),
-    showLog: () => log.show(),
-    ensureCluster,
-    confirm,
-    get warnings() {
-      return warnings;
-    },
-    get namespace() {
-      return readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');
-    },
-  };
-  const files = new WorkspaceFiles(reader);
-  const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
+  const courseFile = shippedPath(extension, 'dist/extension/course.cjs');
+  const shared = createApp(extension, () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course);
+  const { lab, clusterView } = shared;
+  const kubectl = new KubectlServer(lab, extension, (line) => shared.log(line));
+  const forwards = new Forwards(lab, (line) => shared.log(line));
+  const app = Object.assign(shared, { kubectl, forwards });
   extension.subscriptions.push(
-    sources,
-    vscode.Disposable.from(...connectStore(lab, store, mapper)),
-    vscode.Disposable.from(lab, starter, keeper, kubectl, terminals, forwards, addresses, log, reader, refusals, diffs),
-    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings),
-    ...register(app, files),
+    kubectl,
+    forwards,
+    createAccessNotices(app),
+    createStatusBar(lab, clusterView, kubectl),
+    vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
+    ...registerCommands(app, portCommands),
   );
-  sources.start();
-  manifests.start();
   stopCluster = () => lab.stop();
   return { app };
 }
@@ -131,65 +42,8 @@ export async function deactivate(): Promise<void> {
   await stopCluster?.();
 }
 
-function register(app: App, files: WorkspaceFiles): readonly vscode.Disposable[] {
-  return [
-    createAccessNotices(app),
-    vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
-    ...createViews(app, new KindNotes(app.reader), files),
-    app.manifests,
-    ...commands.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args))),
-  ];
-}
-
-/** Everything that the user sees, besides the cluster view. */
-function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
-  const { lab, store, manifests, kubectl, addresses, clusterView, reader, documents, verdicts, sources } = app;
-  const explorer = createExplorer({ lab, store, picture: clusterView, notes, addresses, verdicts });
-  return [
-    verdicts,
-    new ProblemList({ verdicts, reader, manifests, documents, clusterView }),
-    explorer,
-    new SharedSelection(app, explorer),
-    createBookmarksView(lab),
-    createStatusBar(lab, kubectl, clusterView),
-    createWaitingNotice(lab, clusterView),
-    createPacketNotice(lab, clusterView),
-    createDiagnostics(manifests, app.extension.extensionUri),
-    createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
-    files,
-    createFieldHelp(app, files),
-  ];
-}
-
-function reachComputer({ addresses, lab }: App): void {
+function reachComputer({ addresses, lab }: DesktopApp): void {
   addresses.openPorts();
   // Without a cluster there is nothing to allow.
   lab.call('callComputer', { on: true }).catch(() => undefined);
-}
-
-/** The copies of objects are valid only for the running cluster. */
-function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
-  return [
-    store.hold(definitionsPlural),
-    lab.onNewCluster(() => {
-      mapper.reset();
-      store.connect();
-    }),
-    lab.onState((state) => {
-      if (state === null) store.disconnect();
-    }),
-  ];
-}
-
-/** Shows the error of a command in a message. */
-async function runCommand(app: App, command: (typeof commands)[number], args: readonly unknown[]): Promise<void> {
-  if (command.isForExams !== true && sittingKindOf(app.keeper.running?.lesson) === 'exam') {
-    const offer = showInformation(`“${command.title}” is not available during a mock exam.`, 'Show the Exam');
-    return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));
-  }
-  try {
-    await command.run(app, ...args);
-  } catch (error) {
-    void showError(`${command.title}: ${textOf(error)}`);
-  }
 }

@@ -19,6 +19,7 @@ const projects = [
   'lab-cluster/host',
   'lab-cluster/command',
   'extension',
+  'extension/host',
   'extension/test',
   'extension/page',
   'webview',

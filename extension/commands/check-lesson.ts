@@ -1,5 +1,6 @@
 // Tests a lesson of the workspace as `kubelab lesson check` does, and underlines its problems.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import { defineCommand } from './command.ts';
 
@@ -14,6 +15,6 @@ export const checkLesson = defineCommand({
   ],
   run(app, target) {
     const id = isMap(target) && typeof target['id'] === 'string' ? target['id'] : undefined;
-    return app.course.load().teacher.check(target instanceof vscode.Uri ? target.fsPath : id);
+    return app.course.load().teacher.check(target instanceof vscode.Uri ? host.pathOf(target) : id);
   },
 });

@@ -8,7 +8,7 @@ export interface MenuPlace {
   readonly group?: string;
 }
 
-export interface Command {
+export interface Command<Services = App> {
   /** `kubelab.start`. */
   readonly id: string;
   /** Shown after the category, for example `Start Cluster`. */
@@ -22,10 +22,10 @@ export interface Command {
   readonly keybinding?: { readonly key: string; readonly mac?: string; readonly when: string };
   /** It also runs during a mock exam. All other commands would explain, repair or replace the candidate's cluster. */
   readonly isForExams?: true;
-  run(app: App, ...args: readonly unknown[]): void | Promise<void>;
+  run(app: Services, ...args: readonly unknown[]): void | Promise<void>;
 }
 
-export function defineCommand(command: Command): Command {
+export function defineCommand<Services = App>(command: Command<Services>): Command<Services> {
   return command;
 }
 

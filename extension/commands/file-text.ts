@@ -1,6 +1,6 @@
 // Returns the text of the file that a command was called for. It includes unsaved changes, because the user sees them.
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { ManifestText } from './apply-run.ts';
 
 export async function fileText(argument: unknown): Promise<ManifestText | undefined> {
@@ -10,5 +10,5 @@ export async function fileText(argument: unknown): Promise<ManifestText | undefi
 }
 
 export function sourceName(document: vscode.TextDocument): string {
-  return document.isUntitled ? document.uri.path : path.posix.basename(document.uri.path);
+  return document.isUntitled ? document.uri.path : posix.basename(document.uri.path);
 }

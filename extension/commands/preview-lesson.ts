@@ -1,5 +1,6 @@
 // Shows the whole text of a lesson of the workspace on the lesson page, without a cluster.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { defineCommand } from './command.ts';
 
 export const previewLesson = defineCommand({
@@ -7,5 +8,5 @@ export const previewLesson = defineCommand({
   title: 'Preview Lesson',
   icon: '$(open-preview)',
   menus: [{ menu: 'editor/title', when: 'resourceFilename == lesson.yaml', group: 'navigation' }],
-  run: (app, file) => app.course.load().preview(file instanceof vscode.Uri ? file.fsPath : undefined),
+  run: (app, file) => app.course.load().preview(file instanceof vscode.Uri ? host.pathOf(file) : undefined),
 });

@@ -1,7 +1,6 @@
 // Lists all commands of the extension, by topic. A new command needs its own file and an entry here.
 import { addControlPlane } from './add-control-plane.ts';
 import { addWorker } from './add-worker.ts';
-import { allowPort } from './allow-port.ts';
 import { applyDocument } from './apply-document.ts';
 import { applyFault } from './apply-fault.ts';
 import { repairAllFaults } from './repair-all-faults.ts';
@@ -28,7 +27,6 @@ import { explain } from './explain.ts';
 import { exportProgress } from './export-progress.ts';
 import { fillMachine } from './fill-machine.ts';
 import { followLogs } from './follow-logs.ts';
-import { forwardPort } from './forward-port.ts';
 import { importProgress } from './import-progress.ts';
 import { installGatewayApi } from './install-gateway-api.ts';
 import { killComponent } from './kill-component.ts';
@@ -39,10 +37,8 @@ import { openLessonText } from './open-lesson-text.ts';
 import { openSample } from './open-sample.ts';
 import { openSampleChart, openSampleOverlay } from './open-sample-source.ts';
 import { openSampleWithTypo } from './open-sample-with-typo.ts';
-import { openService } from './open-service.ts';
 import { openShell } from './open-shell.ts';
 import { openKubelabTerminal } from './open-kubelab-terminal.ts';
-import { openTerminal } from './open-terminal.ts';
 import { openEtcdKey } from './open-etcd-key.ts';
 import { openYaml } from './open-yaml.ts';
 import { pause } from './pause.ts';
@@ -69,9 +65,7 @@ import { sendPacket } from './send-packet.ts';
 import { sendPacketFrom } from './send-packet-from.ts';
 import { sendTraffic } from './send-traffic.ts';
 import { stopTraffic } from './stop-traffic.ts';
-import { serve } from './serve.ts';
 import { showCoverage } from './show-coverage.ts';
-import { showForwards } from './show-forwards.ts';
 import { showRequests } from './show-requests.ts';
 import { showTrace } from './show-trace.ts';
 import { skip } from './skip.ts';
@@ -90,7 +84,6 @@ import { undoFileChanges } from './undo-file-changes.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
 import { switchMachine } from './switch-machine.ts';
 import { undoRollout } from './undo-rollout.ts';
-import { unserve } from './unserve.ts';
 import { why } from './why.ts';
 import { lookAt } from './look-at.ts';
 import { fork } from './fork.ts';
@@ -182,18 +175,11 @@ export const commands: readonly Command[] = [
   sendPacketFrom,
   sendTraffic,
   stopTraffic,
-  openService,
   openShell,
   followLogs,
-  forwardPort,
-  showForwards,
   openKubelabTerminal,
   undoFileChanges,
-  openTerminal,
-  serve,
-  unserve,
   replaceKeys,
-  allowPort,
   showCoverage,
   openSample,
   openSampleWithTypo,

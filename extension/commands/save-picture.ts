@@ -1,6 +1,6 @@
 // Saves the Application picture as an SVG file. The cluster view draws it, and passes it to this command.
-import * as os from 'node:os';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { showInformation } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 
@@ -13,7 +13,7 @@ export const savePicture = defineCommand({
       else void showInformation('There is no picture yet. Apply a manifest, or choose Preview Application.');
       return;
     }
-    const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(os.homedir());
+    const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
     const defaultUri = vscode.Uri.joinPath(folder, 'application.svg');
     const uri = await vscode.window.showSaveDialog({ title: 'Save the picture', defaultUri, filters: { 'SVG pictures': ['svg'] } });
     if (uri === undefined) return;

@@ -1,5 +1,4 @@
 // Opens the table of the Kubernetes features that the cluster implements, simplifies or lacks.
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
 import { defineCommand } from './command.ts';
 
@@ -7,7 +6,7 @@ export const showCoverage = defineCommand({
   id: 'kubelab.showCoverage',
   title: 'Show Which Kubernetes Features Are Simulated',
   async run(app) {
-    const table = vscode.Uri.file(path.join(app.extension.extensionPath, 'docs', 'reference', 'coverage.md'));
+    const table = vscode.Uri.joinPath(app.extension.extensionUri, 'docs', 'reference', 'coverage.md');
     await vscode.commands.executeCommand('markdown.showPreview', table);
   },
 });

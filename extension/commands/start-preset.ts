@@ -15,7 +15,10 @@ export const startPreset = defineCommand({
     const chosen = await vscode.window.showQuickPick(items, { title: 'Preset of the new cluster' });
     if (chosen === undefined) return;
     const detail = 'A preset applies to a new cluster. The objects of the saved one will be lost. “Start Cluster” continues with them.';
-    if (app.keeper.hasOwnCluster && !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' })))
+    if (
+      (await app.keeper.hasOwnCluster()) &&
+      !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' }))
+    )
       return;
     // Without a folder, only the user's settings can hold it.
     const isGlobal = vscode.workspace.workspaceFolders === undefined;

@@ -11,7 +11,7 @@ export class LensRequests {
   readonly #fire: () => void;
   /** The visible documents whose CodeLenses were not requested since the last change. */
   #stale = new Set<string>();
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `visible` returns the URIs of the visible documents that can have CodeLenses. `fire` tells VS Code of a change. */
   constructor(visible: () => readonly string[], fire: () => void) {

@@ -14,7 +14,7 @@ import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
 import { showWarning } from '../notifications.ts';
 import type { DiffDocuments } from '../views/diff-documents.ts';
-import type { EditorColumns } from '../views/editor-columns.ts';
+import type { Columns } from '../views/editor-columns.ts';
 import { LiveObject, type Resolution } from './live-object.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { Refusals } from './refusals.ts';
@@ -29,7 +29,7 @@ interface Sources {
   readonly reader: ManifestClient;
   readonly refusals: Refusals;
   readonly diffs: DiffDocuments;
-  readonly columns: EditorColumns;
+  readonly columns: Columns;
   log(...lines: readonly string[]): void;
 }
 

@@ -1,5 +1,4 @@
-// Answers the requests about manifests, with the rules of the API server. It runs in a worker thread.
-import { fileURLToPath } from 'node:url';
+// Answers the requests about manifests, with the rules of the API server. It runs in a worker.
 import { checkManifest, simplificationOf } from '../../lab-cluster/index.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import { apiVersionOf, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -13,12 +12,12 @@ import type { ManifestMethod, ManifestMethods } from './manifest-protocol.ts';
 import { Definitions } from '../../lab-cluster/clients/manifests/definitions.ts';
 import { placeOf, underline } from '../../lab-cluster/clients/manifests/field-ranges.ts';
 import { parseYaml } from '../../lab-cluster/clients/kubectl/yaml-documents.ts';
-import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts';
+import { type FileRole, roleOf } from '../../lab-cluster/clients/manifests/file-role.ts';
 import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
-import { roleOfFile } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
 import { ManifestReader } from '../../lab-cluster/clients/manifests/manifest-reader.ts';
-import { diskFiles } from '../../lab-cluster/clients/sources/disk-files.node.ts';
+import type { SourceFiles } from '../../lab-cluster/clients/rendering/rendering.ts';
 import { loadSources } from '../../lab-cluster/clients/sources/load-sources.ts';
+import { sourceAt } from '../../lab-cluster/clients/sources/source-of.ts';
 import type { SearchMethods, SourceMethods } from '../sources/source-protocol.ts';
 import { loadSourceServer } from '../sources/worker/load-source-server.ts';
 import { membershipOf, sourcesIn } from '../sources/worker/search.ts';
@@ -42,37 +41,69 @@ export interface ManifestRequest {
   readonly params: unknown;
 }
 
+/** How the worker reaches the user's files. */
+export interface WorkerFiles {
+  readonly files: (unsaved?: (path: string) => string | undefined) => SourceFiles;
+  /** With slashes. Undefined if the worker cannot read the files around this document. */
+  readonly pathOf: (uri: string) => string | undefined;
+  /** In a browser: fetches the files that `trial` reads. */
+  readonly fetchFor?: (trial: () => unknown) => Promise<void>;
+}
+
 /** Returns the function that takes a request. It passes the result or the error to `post`. */
-export function createManifestServer(post: (answer: object) => void): (request: ManifestRequest) => Promise<void> {
+export function createManifestServer(post: (answer: object) => void, disk: WorkerFiles): (request: ManifestRequest) => Promise<void> {
   const definitions = new Definitions();
-  const warnings = new WorkspaceWarnings(roleOfUri);
-  const handlers: Partial<Record<ManifestMethod, unknown>> = createHandlers(definitions, warnings);
+  const warnings = new WorkspaceWarnings((uri) => roleOfUri(uri, disk));
+  const handlers: Partial<Record<ManifestMethod, unknown>> = createHandlers(definitions, warnings, disk);
   const loadSourceHandlers = (): typeof handlers => {
     const reader = new (loadSources().SourceReader)(checkManifest, definitions);
-    return Object.assign(handlers, loadSourceServer()({ reader, settings: () => warnings.settings }));
+    return Object.assign(handlers, loadSourceServer()({ reader, diskFiles: disk.files, settings: () => warnings.settings }));
   };
-  return async ({ id, method, params }) => {
+  const run = (method: ManifestMethod, params: unknown): unknown =>
+    ((handlers[method] ?? loadSourceHandlers()[method]) as (params: unknown) => unknown)(params);
+  const { fetchFor } = disk;
+  let fetching = Promise.resolve();
+  return async (request) => {
+    const { id, method, params } = request;
     try {
-      const handler = (handlers[method] ?? loadSourceHandlers()[method]) as (params: unknown) => unknown;
-      post({ id, result: await handler(params) });
+      // All requests wait in line, because an edit must not overtake the text that it changes.
+      if (fetchFor !== undefined) await (fetching = fetching.then(() => fetchFor(() => readFilesOf(request, run, disk))));
+      post({ id, result: await run(method, params) });
     } catch (error) {
       post({ id, error: textOf(error) });
     }
   };
 }
 
-const searchHandlers: Pick<Handlers, keyof SearchMethods> = {
-  sourceOf({ path, unsaved, project }) {
-    const files = diskFiles((file) => unsaved[file]);
-    return membershipOf(path, files, project);
-  },
-  sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
-};
+/** Reads the files that the answer will need, and changes nothing. */
+function readFilesOf(
+  { method, params }: ManifestRequest,
+  run: (method: ManifestMethod, params: unknown) => unknown,
+  disk: WorkerFiles,
+): void {
+  if (method === 'read') {
+    const { file, text } = params as ManifestMethods['read']['params'];
+    if ('whole' in text) roleOfUri(file, disk);
+  } else if (method === 'index') for (const { file } of (params as ManifestMethods['index']['params']).files) roleOfUri(file, disk);
+  else if (method in searchHandlers(disk) || method === 'explainValues') run(method, params);
+  else if (typeof params === 'object' && params !== null && 'target' in params) run('chartFiles', params);
+}
 
-function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarnings): Handlers {
+function searchHandlers({ files: diskFiles }: WorkerFiles): Pick<Handlers, keyof SearchMethods> {
+  return {
+    sourceOf({ path, unsaved, project }) {
+      const files = diskFiles((file) => unsaved[file]);
+      return membershipOf(path, files, project);
+    },
+    isSource: ({ path }) => sourceAt(path, diskFiles()) !== undefined,
+    sourcesIn: ({ folders }) => sourcesIn(folders, diskFiles()),
+  };
+}
+
+function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarnings, disk: WorkerFiles): Handlers {
   const reader = new ManifestReader(checkManifest, customDefinitions);
   const workspace = new WorkspaceObjects(reader);
-  const texts = new OpenManifests(reader, roleOfUri);
+  const texts = new OpenManifests(reader, (uri) => roleOfUri(uri, disk));
   const open = new ReadingSlices(texts);
   let preview: WorkspacePreview | undefined;
   const previewOf = (anchor: string): WorkspacePreview => (preview = preview?.anchor === anchor ? preview : new WorkspacePreview(anchor));
@@ -131,14 +162,15 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
       const hasNewDefinitions = files.map(({ file, text }) => customDefinitions.setFile(file, text)).includes(true);
       return { count: workspace.update(files), hasNewDefinitions };
     },
-    ...searchHandlers,
+    ...searchHandlers(disk),
     clusterDefinitions: ({ names, changed }) => customDefinitions.setCluster(names, changed),
   };
 }
 
-/** The files around a manifest say whether it is a template or a patch. The worker can read them only on this computer. */
-function roleOfUri(uri: string): FileRole {
+/** The files around a manifest say whether it is a template or a patch. */
+function roleOfUri(uri: string, disk: WorkerFiles): FileRole {
   // The rules for new objects do not all apply to stored ones. So only single values are checked, as in a patch.
   if (uri.startsWith(`${liveScheme}:`)) return 'patch';
-  return uri.startsWith('file:') ? roleOfFile(fileURLToPath(uri)) : 'manifest';
+  const [path, files] = [disk.pathOf(uri), disk.files()];
+  return path === undefined ? 'manifest' : roleOf(path, (file) => files.text(file));
 }

@@ -16,6 +16,9 @@ export const yamlFiles: readonly vscode.DocumentFilter[] = [
   { language: 'yaml', scheme: 'vscode-vfs' },
   { language: lessonYaml, scheme: 'file' },
   { language: lessonYaml, scheme: 'vscode-remote' },
+  // In a browser, the files of lessons and samples have this scheme.
+  { language: 'yaml', scheme: 'vscode-userdata' },
+  { language: lessonYaml, scheme: 'vscode-userdata' },
 ];
 
 /** The user's files, and the objects of the cluster that are open for editing. */
@@ -40,7 +43,7 @@ export interface WarnedDocument {
 /** The state of an open document and of its copy in the worker. */
 interface TrackedDocument {
   /** Set while a reading is scheduled. */
-  timer: NodeJS.Timeout | undefined;
+  timer: ReturnType<typeof setTimeout> | undefined;
   isReading: boolean;
   /** True if the document changed while it was read. */
   isChanged: boolean;

@@ -1,4 +1,5 @@
 // Keeps in the worker what the warnings about applications need: the files of the workspace, the open files, and the cluster's objects.
+import { nextTurn } from './next-turn.ts';
 import { checkManifest, ImageCatalogue, type KubeObject } from '../../lab-cluster/index.ts';
 import { stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { FileRole } from '../../lab-cluster/clients/manifests/file-role.ts';
@@ -82,7 +83,7 @@ export class WorkspaceWarnings {
         let step = steps.next();
         while (step.done !== true && performance.now() < until) step = steps.next();
         if (step.done === true) return step.value;
-        await new Promise((resolve) => setImmediate(resolve));
+        await nextTurn();
       }
     }
     return null;

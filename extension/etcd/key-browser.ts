@@ -28,7 +28,7 @@ class KeyBrowser implements vscode.TreeDataProvider<Element>, vscode.TextDocumen
   /** The folders in which the user has asked for more rows. */
   readonly #limits = new Map<string, number>();
   #revision: number | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   readonly onDidChangeTreeData = this.#treeChanged.event;
   readonly onDidChange = this.#documentChanged.event;

@@ -1,8 +1,7 @@
 // Mock exams and single exam tasks in VS Code: starts them in the lab, saves what the lab sends, and shows their page and terminal.
-import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { globalStorage, readIndex, shippedPath, workspaceStorage } from '../host/places.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { drawExam, type ExamName, isFinished, MAX_SEED, pointsOf, scoreOf, type Sitting, type TaskEntry } from '../../lab-cluster/index.ts';
 import type { ExamPage, FromExamPage } from '../../webview/exam/protocol.ts';
@@ -10,7 +9,7 @@ import type { CourseEntry } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import { readFolder } from '../lessons/folder-files.ts';
 import { lessonsFolder } from '../lessons/folder-paths.ts';
-import type { LessonLayout } from '../lessons/lesson-layout.ts';
+import type { Layout } from '../lessons/lesson-layout.ts';
 import type { LessonRow } from '../lessons/lesson-rows.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import type { ProgressStore } from '../lessons/progress-store.ts';
@@ -25,7 +24,7 @@ import { SittingStore } from './sitting-store.ts';
 /** What the exams use of the course. */
 export interface ExamParts {
   readonly services: CourseServices;
-  readonly layout: LessonLayout;
+  readonly layout: Layout;
   readonly progress: ProgressStore;
   readonly lessons: readonly CourseEntry[];
   readonly mayReplaceCluster: (subject: string) => Promise<boolean>;
@@ -59,12 +58,16 @@ export class MockExams implements vscode.Disposable {
 
   constructor(parts: ExamParts) {
     const { extension, lab } = parts.services;
-    const storage = (extension.storageUri ?? extension.globalStorageUri).fsPath;
+    const storage = workspaceStorage(extension);
     this.#parts = parts;
-    this.entries = JSON.parse(readFileSync(path.join(extension.extensionPath, 'dist/extension/exam-tasks.json'), 'utf8')) as TaskEntry[];
-    this.#stores = { exam: new SittingStore(path.join(storage, 'exam')), practice: new SittingStore(path.join(storage, 'exam-practice')) };
-    this.#terminal = vscode.Uri.file(path.join(lessonsFolder(extension.globalStorageUri.fsPath), 'exam'));
+    this.entries = readIndex(extension, 'exam-tasks') as TaskEntry[];
+    this.#stores = {
+      exam: new SittingStore(host.path.join(storage, 'exam')),
+      practice: new SittingStore(host.path.join(storage, 'exam-practice')),
+    };
+    this.#terminal = host.uriOf(host.path.join(lessonsFolder(globalStorage(extension)), 'exam'));
     this.#place = this.#restingPlace();
+    void this.#showSavedReview();
     const titleOf = ({ kind }: ExamPage): string => (kind === 'practice' ? 'Exam Task' : 'Mock Exam');
     this.panel = new PagePanel(extension.extensionUri, { type: examPageType, name: 'Mock Exam', script: 'exam.js', titleOf });
     this.#subscriptions = vscode.Disposable.from(
@@ -92,7 +95,7 @@ export class MockExams implements vscode.Disposable {
   async open(exam: ExamName, seed = newSeed()): Promise<void> {
     if (this.#place.at === 'starting') return this.panel.reveal();
     if (this.#running === 'exam') return this.#arrange();
-    this.#stores.exam.readAgain();
+    await this.#stores.exam.readAgain();
     if (this.#stores.exam.sitting !== undefined && !this.#hasReview && this.#place.at !== 'stopped') return this.continue('exam');
     await this.leavePractice();
     this.#go({ at: 'intro', exam, seed });
@@ -101,14 +104,16 @@ export class MockExams implements vscode.Disposable {
 
   async practise(name: string, seed = newSeed()): Promise<void> {
     if (!this.entries.some((entry) => entry.name === name)) throw new Error(`The course has no exam task ${name}.`);
-    if (await this.#mayStart('The task')) await this.#start('practice', { from: { seed, tasks: this.#filesOf([{ name }]) } });
+    const tasks = await this.#filesOf([{ name }]);
+    if (await this.#mayStart('The task')) await this.#start('practice', { from: { seed, tasks } });
   }
 
   /** Continues what ran before a reload or a crash. */
   async continue(kind: SittingKind): Promise<void> {
     const store = this.#stores[kind];
-    store.readAgain();
-    if (store.sitting !== undefined && !isFinished(store.sitting)) return this.#start(kind, { from: store.sitting, desks: store.desks() });
+    await store.readAgain();
+    if (store.sitting !== undefined && !isFinished(store.sitting))
+      return this.#start(kind, { from: store.sitting, desks: await store.desks() });
     this.#forgetRunning();
     this.#go(this.#restingPlace());
   }
@@ -131,6 +136,14 @@ export class MockExams implements vscode.Disposable {
   dispose(): void {
     this.#subscriptions.dispose();
     for (const store of Object.values(this.#stores)) store.release();
+  }
+
+  async #showSavedReview(): Promise<void> {
+    const first = this.#place;
+    await this.#stores.exam.readAgain();
+    if (this.#place !== first || !this.#hasReview) return;
+    this.#place = this.#restingPlace();
+    this.#post();
   }
 
   #restingPlace(): Place {
@@ -168,7 +181,7 @@ export class MockExams implements vscode.Disposable {
         return this.open(message.exam);
       case 'start': {
         const { exam, seed } = message;
-        const tasks = this.#filesOf(drawExam(exam, this.entries, seed));
+        const tasks = await this.#filesOf(drawExam(exam, this.entries, seed));
         return (await this.#mayStart('The exam')) && this.#start('exam', { from: { exam, seed, tasks } });
       }
       case 'show':
@@ -198,9 +211,10 @@ export class MockExams implements vscode.Disposable {
     }
   }
 
-  #filesOf(entries: readonly { readonly name: string }[]): readonly { readonly name: string; readonly file: string }[] {
-    const folder = path.join(this.#parts.services.extension.extensionPath, 'walkthroughs', 'exam-tasks');
-    return entries.map(({ name }) => ({ name, file: readFileSync(path.join(folder, `${name}.yaml`), 'utf8') }));
+  #filesOf(entries: readonly { readonly name: string }[]): Promise<readonly { readonly name: string; readonly file: string }[]> {
+    const read = async (file: string): Promise<string> => host.files.shippedText(file) ?? host.files.readText(file);
+    const folder = shippedPath(this.#parts.services.extension, 'walkthroughs/exam-tasks');
+    return Promise.all(entries.map(async ({ name }) => ({ name, file: await read(host.path.join(folder, `${name}.yaml`)) })));
   }
 
   async #mayStart(subject: string): Promise<boolean> {
@@ -216,7 +230,7 @@ export class MockExams implements vscode.Disposable {
     try {
       if (!(await this.#stores[kind].hold())) throw new Error(OTHER_WINDOW);
       terminals.close();
-      const samples = await readFolder(path.join(extension.extensionPath, 'walkthroughs', 'samples'));
+      const samples = await readFolder(shippedPath(extension, 'walkthroughs/samples'));
       await lab.startExam({ ...start, samples });
       keeper.running = runningOf(kind);
       this.#go({ at: 'sitting', kind });
@@ -261,11 +275,9 @@ export class MockExams implements vscode.Disposable {
 
   #take(sitting: Sitting, desk: Parameters<SittingStore['save']>[1]): void {
     if (this.#running === undefined) return;
-    try {
-      this.#stores[this.#running].save(sitting, desk);
-    } catch (error) {
-      this.#notice = `Your work is not saved, and a reload would lose it: ${textOf(error)}`;
-    }
+    this.#stores[this.#running]
+      .save(sitting, desk)
+      .catch((error: unknown) => this.#tell(`Your work is not saved, and a reload would lose it: ${textOf(error)}`));
     if (sitting.exam === undefined) this.#noteSolvedTasks(sitting);
     this.#post();
     void this.#finishIfGraded();
@@ -337,5 +349,5 @@ export class MockExams implements vscode.Disposable {
 }
 
 function newSeed(): number {
-  return randomInt(1, MAX_SEED + 1);
+  return 1 + Math.floor(Math.random() * MAX_SEED);
 }

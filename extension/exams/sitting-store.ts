@@ -1,28 +1,30 @@
 // Keeps one sitting in a folder: a file with its tasks and clock, and one with the cluster of each task that was opened.
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import * as path from 'node:path';
-import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
+import { host } from '#host';
 import { isFinished, isSitting, type Sitting } from '../../lab-cluster/index.ts';
+import type { KeptFolder } from '../host/host-types.ts';
 import { waitForLock } from '../lab/cluster-keeper.ts';
 
 const sittingFile = 'sitting.json';
 
 export class SittingStore {
-  readonly #folder: string;
+  readonly #folder: KeptFolder;
   #sitting: Sitting | undefined;
   #isOnDisk = true;
+  /** Saves keep their order. */
+  #saving: Promise<unknown> = Promise.resolve();
   #release: (() => void) | undefined;
 
   constructor(folder: string) {
-    this.#folder = folder;
-    this.readAgain();
+    this.#folder = host.keptFolder(folder);
   }
 
   /** Windows without a workspace folder share their storage, so another one may have changed the sitting. */
-  readAgain(): void {
-    if (!this.#isOnDisk) return;
+  async readAgain(): Promise<void> {
+    const saving = this.#saving;
+    const text = await saving.then(() => this.#folder.read(sittingFile));
+    if (!this.#isOnDisk || saving !== this.#saving) return;
     try {
-      const saved: unknown = JSON.parse(this.#read(sittingFile) ?? 'null');
+      const saved: unknown = JSON.parse(text ?? 'null');
       this.#sitting = isSitting(saved) ? saved : undefined;
     } catch {
       this.#sitting = undefined;
@@ -38,11 +40,11 @@ export class SittingStore {
   async hold(): Promise<boolean> {
     for (let attempt = 0; attempt < waitForLock.attempts; attempt++) {
       try {
-        this.#release ??= holdDirectory(this.#folder, 'window');
-        return true;
-      } catch (error) {
+        this.#release ??= await this.#folder.hold();
+        if (this.#release !== undefined) return true;
+      } catch {
         // The first save reports a disk that fails.
-        if (!(error instanceof DirectoryHeld)) return true;
+        return true;
       }
       await new Promise((resolve) => setTimeout(resolve, waitForLock.everyMs));
     }
@@ -55,42 +57,32 @@ export class SittingStore {
   }
 
   /** By the index of the task. */
-  desks(): Readonly<Record<string, string>> {
-    const texts = (this.#sitting?.tasks ?? []).map((_, index) => [index, this.#read(deskFile(index))] as const);
+  async desks(): Promise<Readonly<Record<string, string>>> {
+    const texts = await Promise.all(
+      (this.#sitting?.tasks ?? []).map(async (_, index) => [index, await this.#folder.read(deskFile(index))] as const),
+    );
     return Object.fromEntries(texts.flatMap(([index, text]) => (text === undefined ? [] : [[index, text]])));
   }
 
-  /** Throws an error if the disk fails. The sitting is then still in memory. */
-  save(sitting: Sitting, desk: { readonly task: number; readonly text: string } | undefined): void {
+  /** Rejects if the disk fails. The sitting is then still in memory. */
+  save(sitting: Sitting, desk: { readonly task: number; readonly text: string } | undefined): Promise<void> {
     const isNew = sitting.startedMs !== this.#sitting?.startedMs;
     this.#sitting = sitting;
-    this.#isOnDisk = false;
-    mkdirSync(this.#folder, { recursive: true });
-    if (isNew) this.#removeDesks();
-    if (desk !== undefined) this.#write(deskFile(desk.task), desk.text);
-    this.#write(sittingFile, JSON.stringify(sitting));
-    this.#isOnDisk = true;
-    // A review needs no clusters.
-    if (isFinished(sitting)) this.#removeDesks();
+    const saved = this.#saving.then(async () => {
+      this.#isOnDisk = false;
+      if (isNew) await this.#removeDesks();
+      if (desk !== undefined) await this.#folder.write(deskFile(desk.task), desk.text);
+      await this.#folder.write(sittingFile, JSON.stringify(sitting));
+      this.#isOnDisk = true;
+      // A review needs no clusters.
+      if (isFinished(sitting)) await this.#removeDesks();
+    });
+    this.#saving = saved.catch(() => undefined);
+    return saved;
   }
 
-  #removeDesks(): void {
-    for (const name of readdirSync(this.#folder)) if (name.startsWith('task-')) rmSync(path.join(this.#folder, name), { force: true });
-  }
-
-  #read(name: string): string | undefined {
-    try {
-      return readFileSync(path.join(this.#folder, name), 'utf8');
-    } catch {
-      return undefined;
-    }
-  }
-
-  /** A window that closes meanwhile leaves the earlier version of the file. */
-  #write(name: string, text: string): void {
-    const file = path.join(this.#folder, name);
-    writeFileSync(`${file}.new`, text);
-    renameSync(`${file}.new`, file);
+  async #removeDesks(): Promise<void> {
+    for (const name of await this.#folder.names()) if (name.startsWith('task-')) await this.#folder.remove(name);
   }
 }
 

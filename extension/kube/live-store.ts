@@ -34,7 +34,7 @@ interface Held {
   /** Keys of objects from the previous watch that the new one has not listed yet. */
   readonly stale: Set<string>;
   session: WatchSession | undefined;
-  timer: NodeJS.Timeout | undefined;
+  timer: ReturnType<typeof setTimeout> | undefined;
 }
 
 export class LiveStore {

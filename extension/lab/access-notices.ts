@@ -1,7 +1,7 @@
 // Tells the user when other people can get into a served cluster, and when the cluster may not call a port of this computer.
 import { vscode } from '../vscode.ts';
 import type { KeyRisk } from '../../lab-cluster/index.ts';
-import type { App } from '../app.ts';
+import type { DesktopApp } from '../ports/desktop-app.ts';
 import { showWarning } from '../notifications.ts';
 
 const keyRisks: Readonly<Record<KeyRisk, string>> = {
@@ -9,7 +9,7 @@ const keyRisks: Readonly<Record<KeyRisk, string>> = {
   shared: 'The keys of this cluster are in a session file. While it is served, another user of this computer with that file',
 };
 
-export function createAccessNotices(app: App): vscode.Disposable {
+export function createAccessNotices(app: DesktopApp): vscode.Disposable {
   const { lab, kubectl } = app;
   let reported: KeyRisk | undefined;
   const checkKeys = (): void => {
@@ -43,7 +43,7 @@ export function createAccessNotices(app: App): vscode.Disposable {
   return vscode.Disposable.from(follow, kubectl.onChange(checkAll), lab.onRefusedCall(offerPort));
 }
 
-async function offer(app: App, text: string, button: string, command: string, ...args: readonly unknown[]): Promise<void> {
+async function offer(app: DesktopApp, text: string, button: string, command: string, ...args: readonly unknown[]): Promise<void> {
   app.log(text);
   if ((await showWarning(text, button)) !== undefined && app.lab.isRunning) await vscode.commands.executeCommand(command, ...args);
 }

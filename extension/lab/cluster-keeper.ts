@@ -1,7 +1,7 @@
 // Chooses the folder in which the worker keeps the cluster, remembers what ran in this window, and tells the user what cannot be kept.
-import { existsSync } from 'node:fs';
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { workspaceStorage } from '../host/places.ts';
 import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import type { LabClient } from './lab-client.ts';
@@ -36,7 +36,7 @@ export class ClusterKeeper implements vscode.Disposable {
   constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
     this.#memory = context.workspaceState;
-    this.#storage = (context.storageUri ?? context.globalStorageUri).fsPath;
+    this.#storage = workspaceStorage(context);
     this.#log = log;
     this.#window = this.#memory.get(windowKey, 1);
     this.#subscription = lab.onSaving(({ works, text }) => void this.#reportSaving(works, text));
@@ -56,8 +56,8 @@ export class ClusterKeeper implements vscode.Disposable {
     return this.#isKept && this.running?.shelf === 'cluster';
   }
 
-  get hasOwnCluster(): boolean {
-    return existsSync(path.join(this.#folder('cluster', this.#window), 'state.jsonl'));
+  hasOwnCluster(): Promise<boolean> {
+    return host.hasSavedCluster(this.#folder('cluster', this.#window));
   }
 
   /** Call this with a new worker, before its cluster starts. Returns the options of the saved cluster, if the start continues one. */
@@ -85,7 +85,7 @@ export class ClusterKeeper implements vscode.Disposable {
   }
 
   #folder(shelf: Shelf, window: number): string {
-    return path.join(this.#storage, window === 1 ? shelf : `${shelf}-${window}`);
+    return host.path.join(this.#storage, window === 1 ? shelf : `${shelf}-${window}`);
   }
 
   async #lock(shelf: Shelf, afresh: boolean): Promise<KeepResult> {
@@ -113,7 +113,7 @@ export class ClusterKeeper implements vscode.Disposable {
   async #reportDamage(file: string, isContinued: boolean): Promise<void> {
     const outcome = isContinued ? 'The cluster continues with what was saved before the damage.' : 'A new cluster starts.';
     const choice = await this.#warn(`The file of the saved cluster is damaged, and is kept as ${file}. ${outcome}`, 'Open File');
-    if (choice !== undefined) await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
+    if (choice !== undefined) await vscode.commands.executeCommand('vscode.open', host.uriOf(file));
   }
 
   async #reportSaving(works: boolean, text: string): Promise<void> {

@@ -146,7 +146,7 @@ scenario(
     await user.begins('start');
     await user.waits(1.8);
     await user.waits(0.2);
-    expect([user.workspaceState.get('kubelab.window'), user.app.keeper.hasOwnCluster]).toEqual([2, true]);
+    expect([user.workspaceState.get('kubelab.window'), await user.app.keeper.hasOwnCluster()]).toEqual([2, true]);
     await user.does('closes the other window', () => send('unkeep', null));
     await other.terminate();
 

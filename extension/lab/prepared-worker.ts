@@ -8,7 +8,7 @@ const unusedMs = 600_000;
 export class PreparedWorker<Event> {
   readonly #file: string;
   #channel: WorkerChannel<Event> | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `file`: the built worker of a cluster. */
   constructor(file: string) {

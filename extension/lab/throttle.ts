@@ -7,7 +7,7 @@ export interface Throttled {
 }
 
 export function throttle(intervalMs: number, act: () => void): Throttled {
-  let timer: NodeJS.Timeout | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   let last = Number.NEGATIVE_INFINITY;
   const run = (): void => {
     timer = undefined;

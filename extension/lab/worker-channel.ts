@@ -1,5 +1,6 @@
-// Sends requests to a worker thread and receives its answers and events. Only this file uses threads, so a web build replaces only this.
-import { Worker } from 'node:worker_threads';
+// Sends requests to a worker and receives its answers and events.
+import { host } from '#host';
+import type { HostWorker } from '../host/host-types.ts';
 import { Emitter } from './emitter.ts';
 
 /** An answer has the id of its request. All other messages are events. */
@@ -10,9 +11,6 @@ interface Pending {
   reject(error: Error): void;
 }
 
-/** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
-const resourceLimits = { maxYoungGenerationSizeMb: 64 };
-
 /** VS Code gives an extension five seconds to end. */
 const lastCallMs = 4_000;
 
@@ -20,7 +18,9 @@ const lastCallMs = 4_000;
 class WorkerGone extends Error {}
 
 export class WorkerChannel<Event> {
-  readonly #worker: Worker;
+  readonly #worker: HostWorker;
+  /** Ends the wait for each call of `dispose`. */
+  readonly #lastCalls = new Map<number, () => void>();
   readonly #pending = new Map<number, Pending>();
   readonly #events = new Emitter<Event>();
   readonly #gone = new Emitter<string>();
@@ -29,10 +29,12 @@ export class WorkerChannel<Event> {
 
   /** `name`: the name of the worker in messages. With `warmsUp`, the worker of a cluster compiles its code until the first request. */
   constructor(file: string, name: string, workerData?: { readonly warmsUp: true }) {
-    this.#worker = new Worker(file, { name, resourceLimits, workerData });
-    this.#worker.on('message', (message: Answer | Event) => this.#receive(message));
-    this.#worker.on('error', (error: Error) => this.#end(`${name} stopped: ${error.message}`));
-    this.#worker.on('exit', (code) => this.#end(`${name} ended with code ${code}.`));
+    this.#worker = host.startWorker(file, {
+      name,
+      data: workerData,
+      onMessage: (message) => this.#receive(message as Answer | Event),
+      onEnd: (how) => this.#end(`${name} ${how}`),
+    });
   }
 
   readonly onEvent = this.#events.event;
@@ -60,16 +62,18 @@ export class WorkerChannel<Event> {
   #callLast(method: string): Promise<void> {
     const id = ++this.#lastId;
     return new Promise((resolve) => {
-      setTimeout(resolve, lastCallMs).unref();
-      this.#worker.on('message', (message: Partial<Answer> | null) => message?.id === id && resolve());
-      this.#worker.on('exit', () => resolve());
+      const timer = setTimeout(resolve, lastCallMs);
+      this.#lastCalls.set(id, () => {
+        clearTimeout(timer);
+        resolve();
+      });
       this.#worker.postMessage({ id, method, params: null });
     });
   }
 
   #receive(message: Answer | Event): void {
     // Messages from before `dispose` may still arrive, and are outdated.
-    if (this.#ended) return;
+    if (this.#ended) return this.#lastCalls.get((message as Partial<Answer> | null)?.id ?? 0)?.();
     if (typeof message !== 'object' || message === null || !('id' in message)) {
       this.#events.fire(message as Event);
       return;
@@ -82,7 +86,7 @@ export class WorkerChannel<Event> {
   }
 
   #end(reason: string): void {
-    if (this.#ended) return;
+    if (this.#ended) return this.#lastCalls.forEach((end) => end());
     this.#ended = true;
     this.#rejectAll(reason);
     this.#gone.fire(reason);

@@ -1,7 +1,8 @@
 // Knows all lessons and drills: those of the extension from the index that the build writes, and those in the folders of the workspace.
-import { readFileSync } from 'node:fs';
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
+import { hasPath, readIndex, shippedPath } from '../host/places.ts';
 import type { Lesson, LessonFolder } from '../../lab-cluster/index.ts';
 import type { CourseEntry } from '../../webview/lesson/protocol.ts';
 import { isLessonFile } from '../editor/lesson-file.ts';
@@ -41,17 +42,18 @@ export class Catalog implements vscode.Disposable {
   /** A start or reset reads its lesson again. By then the reader has often ended, and a new one would first have to load. */
   #lastLoaded: LoadedLesson | undefined;
 
-  constructor(extensionPath: string, worker: LessonWorker) {
+  constructor(extension: vscode.ExtensionContext, worker: LessonWorker) {
     this.#worker = worker;
-    const index = JSON.parse(readFileSync(path.join(extensionPath, 'dist/extension/course.json'), 'utf8')) as readonly CatalogEntry[];
-    this.builtIn = index.map((entry) => ({ ...entry, folder: path.join(extensionPath, entry.folder) }));
+    const index = readIndex(extension, 'course') as readonly CatalogEntry[];
+    this.builtIn = index.map((entry) => ({ ...entry, folder: shippedPath(extension, entry.folder) }));
     const rescan = throttle(rescanMs, () => void this.scan());
     // A moved or deleted folder is reported without its files, so this watches everything.
     const watcher = vscode.workspace.createFileSystemWatcher('**');
-    const changed = ({ fsPath }: vscode.Uri): void => {
-      const touched = this.#workspace.filter(({ folder }) => folder === fsPath || isInside(folder, fsPath) || isInside(fsPath, folder));
+    const changed = (uri: vscode.Uri): void => {
+      const file = host.pathOf(uri);
+      const touched = this.#workspace.filter(({ folder }) => folder === file || isInside(folder, file) || isInside(file, folder));
       for (const { id } of touched) this.#checked.delete(id);
-      if (touched.length > 0 || path.basename(fsPath) === lessonFile) rescan();
+      if (touched.length > 0 || host.path.basename(file) === lessonFile) rescan();
     };
     this.#subscriptions = [
       rescan,
@@ -59,7 +61,7 @@ export class Catalog implements vscode.Disposable {
       watcher.onDidChange(changed),
       watcher.onDidDelete(changed),
       watcher.onDidCreate((uri) =>
-        path.extname(uri.fsPath) === '' && !/[/\\](?:\.|node_modules)/.test(uri.fsPath) ? rescan() : changed(uri),
+        host.path.extname(host.pathOf(uri)) === '' && !/[/\\](?:\.|node_modules)/.test(host.pathOf(uri)) ? rescan() : changed(uri),
       ),
       vscode.workspace.onDidChangeTextDocument(({ document }) => isLessonFile(document) && changed(document.uri)),
       vscode.workspace.onDidChangeWorkspaceFolders(() => rescan()),
@@ -112,7 +114,7 @@ export class Catalog implements vscode.Disposable {
 
   async #scan(): Promise<void> {
     const files = await vscode.workspace.findFiles(`**/${lessonFile}`, '**/node_modules/**', maxWorkspaceLessons);
-    const sorted = files.filter(({ scheme }) => scheme === 'file').sort((a, b) => (a.path < b.path ? -1 : 1));
+    const sorted = files.filter(hasPath).sort((a, b) => (a.path < b.path ? -1 : 1));
     const read = await Promise.all(sorted.map((file) => this.#read(file)));
     this.#workspace = read.map(({ entry }) => entry);
     this.#diagnostics.clear();
@@ -121,12 +123,20 @@ export class Catalog implements vscode.Disposable {
   }
 
   async #read(file: vscode.Uri) {
-    const folder = path.dirname(file.fsPath);
-    const id = `workspace/${path.posix.dirname(vscode.workspace.asRelativePath(file, true))}`;
+    const folder = host.path.dirname(host.pathOf(file));
+    const id = `workspace/${posix.dirname(vscode.workspace.asRelativePath(file, true))}`;
     const typed = typedText(folder);
     const loaded = await this.load(folder, typed);
     const problems = 'problems' in loaded ? loaded.problems : (this.#checked.get(id) ?? []);
-    const unread = { kind: 'lesson', title: path.basename(folder), chapter: '', summary: '', minutes: 0, exams: [], tasks: [] } as const;
+    const unread = {
+      kind: 'lesson',
+      title: host.path.basename(folder),
+      chapter: '',
+      summary: '',
+      minutes: 0,
+      exams: [],
+      tasks: [],
+    } as const;
     const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
     const taskTitles = tasks.map((task) => task.title);
     const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: problems.length };
@@ -136,7 +146,9 @@ export class Catalog implements vscode.Disposable {
 
 /** The text of a folder's lesson.yaml, if it has changes that are not saved. */
 export function typedText(folder: string): string | undefined {
-  return vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.fsPath === path.join(folder, lessonFile))?.getText();
+  return vscode.workspace.textDocuments
+    .find(({ uri, isDirty }) => isDirty && host.pathOf(uri) === host.path.join(folder, lessonFile))
+    ?.getText();
 }
 
 async function diagnosticsOf(file: vscode.Uri, problems: readonly string[], typed: string | undefined): Promise<vscode.Diagnostic[]> {

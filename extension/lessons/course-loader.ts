@@ -1,22 +1,32 @@
-// Loads the course when the user first needs it. It is a bundle of its own, so that it does not slow down the activation.
-import { createRequire } from 'node:module';
+// Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the activation.
 import { vscode } from '../vscode.ts';
+import type { Columns } from '../views/editor-columns.ts';
 import { examPageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
 import type { Course } from './course.ts';
+import type { CreateLayout } from './lesson-layout.ts';
 import type { LessonRow } from './lesson-rows.ts';
 import type { CourseServices } from './services.ts';
 
+export type LoadCourse = () => typeof Course;
+
+/** Replaces the way in which the extension arranges the editor groups of VS Code. */
+export interface Arrangement {
+  readonly columns: Columns;
+  readonly createLayout: CreateLayout;
+}
+
 export class CourseLoader implements vscode.Disposable {
-  readonly #file: string;
+  readonly #loadCourse: LoadCourse;
+  readonly #createLayout: CreateLayout | undefined;
   readonly #services: () => CourseServices;
   readonly #changes = new vscode.EventEmitter<undefined>();
   readonly #view: vscode.TreeView<LessonRow>;
   readonly #subscriptions: vscode.Disposable[];
   #course: Course | undefined;
 
-  /** `file`: the built bundle. */
-  constructor(file: string, services: () => CourseServices) {
-    this.#file = file;
+  constructor(loadCourse: LoadCourse, services: () => CourseServices, arrangement?: Arrangement) {
+    this.#loadCourse = loadCourse;
+    this.#createLayout = arrangement?.createLayout;
     this.#services = services;
     this.#view = vscode.window.createTreeView<LessonRow>(lessonsViewId, {
       treeDataProvider: {
@@ -45,10 +55,7 @@ export class CourseLoader implements vscode.Disposable {
   }
 
   load(): Course {
-    if (this.#course === undefined) {
-      const bundle = createRequire(this.#file)(this.#file) as { readonly Course: typeof Course };
-      this.#course = new bundle.Course(this.#services(), this.#view, () => this.#changes.fire(undefined));
-    }
+    this.#course ??= new (this.#loadCourse())(this.#services(), this.#view, () => this.#changes.fire(undefined), this.#createLayout);
     return this.#course;
   }
 

@@ -1,6 +1,6 @@
 // The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved progress up to date.
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { globalStorage, shippedPath } from '../host/places.ts';
 import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
@@ -13,7 +13,7 @@ import { firstOpen, nextAfter } from './course-order.ts';
 import type { SavedDrill } from './drill-run.ts';
 import { LearnerFiles } from './learner-files.ts';
 import { createLessonEditor } from './lesson-editor.ts';
-import { LessonLayout } from './lesson-layout.ts';
+import { type CreateLayout, type Layout, LessonLayout } from './lesson-layout.ts';
 import { finishedCount, type LessonRow } from './lesson-rows.ts';
 import { stripOf } from './lesson-strip.ts';
 import { LessonWorker } from './lesson-worker.ts';
@@ -49,7 +49,7 @@ export class Course implements vscode.Disposable {
   readonly #services: CourseServices;
   readonly #catalog: Catalog;
   readonly #panel: PagePanel<Page, FromPage>;
-  readonly #layout: LessonLayout;
+  readonly #layout: Layout;
   readonly #subscriptions: vscode.Disposable;
   #place: Place = { at: 'lesson' };
   #running: RunningLesson | undefined;
@@ -57,14 +57,14 @@ export class Course implements vscode.Disposable {
   #isStarting = false;
   #wasOver = false;
 
-  constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void) {
+  constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void, createLayout?: CreateLayout) {
     const { extension, lab, clusterView } = services;
-    const workerFile = path.join(extension.extensionPath, 'dist/host/node.cjs');
+    const workerFile = shippedPath(extension, 'dist/host/node.cjs');
     const reader = new LessonWorker(workerFile);
     this.#services = services;
-    this.#catalog = new Catalog(extension.extensionPath, reader);
+    this.#catalog = new Catalog(extension, reader);
     this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Learn Kubernetes', script: 'lesson.js', titleOf });
-    this.#layout = new LessonLayout(services, this.#panel);
+    this.#layout = createLayout?.(services, this.#panel) ?? new LessonLayout(services, this.#panel);
     this.progress = new ProgressStore(extension.globalState);
     this.tree = new LessonsTree(view, refreshView);
     this.teacher = new Teacher(services, this.#catalog, workerFile, () => this.#mayReplaceCluster('The recording'));
@@ -238,12 +238,12 @@ export class Course implements vscode.Disposable {
     const { lab, keeper, extension } = services;
     // A teacher may have changed the lesson since it was listed.
     const entry = { ...listed, kind: lesson.kind, title: lesson.title, taskTitles: lesson.tasks.map(({ title }) => title) };
-    const files = new LearnerFiles(extension.globalStorageUri.fsPath, entry.id);
+    const files = await LearnerFiles.open(globalStorage(extension), entry.id);
     const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
     services.log('', `# ${entryName(entry)}: ${entry.title}`);
     const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
     const { files: changed, isContinued = false } = await lab.startLesson({ folder, task, options }, keep);
-    await saveFiles(extension.globalStorageUri.fsPath);
+    await saveFiles(globalStorage(extension));
     const replaced = isContinued ? [] : await files.replace({ ...lesson.files, ...changed });
     await reloadFiles(files.folder);
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
@@ -306,7 +306,7 @@ export class Course implements vscode.Disposable {
   /** A learner who closes the page in the middle of a lesson still works in its terminal and its cluster view. */
   #restoreAfterLesson(): void {
     if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined) return;
-    void saveFiles(this.#services.extension.globalStorageUri.fsPath).then(() => this.#layout.restore());
+    void saveFiles(globalStorage(this.#services.extension)).then(() => this.#layout.restore());
   }
 
   #runningChanged(): void {

@@ -15,7 +15,7 @@ export class DrillRun {
   readonly #hints: number[];
   #state: LessonState;
   #leftMs: number;
-  #clock: { readonly endMs: number; readonly timer: NodeJS.Timeout } | undefined;
+  #clock: { readonly endMs: number; readonly timer: ReturnType<typeof setTimeout> } | undefined;
   #end: DrillState['end'];
 
   /** `onEnd` is called when the time is up. */

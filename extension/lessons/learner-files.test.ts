@@ -11,7 +11,7 @@ afterAll(() => rmSync(storage, { recursive: true }));
 const copyText = (files: LearnerFiles, name: string): string => readFileSync(files.copyOf(name) ?? '', 'utf8');
 
 test('a reset restores the files, and keeps a copy of each edit and each new file', async () => {
-  const files = new LearnerFiles(storage, 'lessons/reset');
+  const files = await LearnerFiles.open(storage, 'lessons/reset');
   const original = { 'web.yaml': 'replicas: 2', 'base/db.yaml': 'db' };
   expect(await files.replace(original)).toEqual([]);
   writeFileSync(files.pathOf('web.yaml'), 'replicas: 5');
@@ -29,29 +29,34 @@ test('a reset restores the files, and keeps a copy of each edit and each new fil
 });
 
 test('what a solution wrote needs no copy, also in a later window', async () => {
-  await new LearnerFiles(storage, 'lessons/skip').write({ 'web.yaml': 'solved' });
-  expect(await new LearnerFiles(storage, 'lessons/skip').replace({ 'web.yaml': 'original' })).toEqual([]);
+  await (await LearnerFiles.open(storage, 'lessons/skip')).write({ 'web.yaml': 'solved' });
+  expect(await (await LearnerFiles.open(storage, 'lessons/skip')).replace({ 'web.yaml': 'original' })).toEqual([]);
 });
 
 test('writes nothing outside the folder', async () => {
-  await expect(new LearnerFiles(storage, 'workspace/a').write({ '../b': 'x' })).rejects.toThrow("../b is not inside the lesson's folder");
+  await expect((await LearnerFiles.open(storage, 'workspace/a')).write({ '../b': 'x' })).rejects.toThrow(
+    "../b is not inside the lesson's folder",
+  );
 });
 
 test('a solution plants no file that Git or VS Code would run', async () => {
-  const files = new LearnerFiles(storage, 'workspace/planting');
+  const files = await LearnerFiles.open(storage, 'workspace/planting');
   await files.replace({ '.vscode/tasks.json': '{}', '.git/config': '', 'a/.GIT./config': '', HEAD: 'ref: refs/heads/main', '.env': 'A=1' });
   expect(readdirSync(files.folder)).toEqual(['.env']);
   expect(() => files.pathOf('.vscode/tasks.json')).toThrow('Kubelab does not change .vscode');
 });
 
-test.each(['workspace/..', '../../..', 'workspace/C:\\a', 'workspace/nul', ''])('the lesson "%s" gets a folder in the storage', (id) => {
-  expect(path.relative(storage, new LearnerFiles(storage, id).folder)).toMatch(/^course[/\\]\w{8}[/\\](?!nul)[\w-]+$/);
-});
+test.each(['workspace/..', '../../..', 'workspace/C:\\a', 'workspace/nul', ''])(
+  'the lesson "%s" gets a folder in the storage',
+  async (id) => {
+    expect(path.relative(storage, (await LearnerFiles.open(storage, id)).folder)).toMatch(/^course[/\\]\w{8}[/\\](?!nul)[\w-]+$/);
+  },
+);
 
 test('the folder of a drill does not name its cause, unless an earlier release made it', async () => {
-  const files = new LearnerFiles(storage, 'drills/wrong-port');
+  const files = await LearnerFiles.open(storage, 'drills/wrong-port');
   await files.write({ 'web.yaml': 'mine' });
   expect(path.basename(files.folder)).toBe('drill');
   renameSync(files.folder, path.join(files.folder, '../wrong-port'));
-  expect(await new LearnerFiles(storage, 'drills/wrong-port').read()).toEqual({ 'web.yaml': 'mine' });
+  expect(await (await LearnerFiles.open(storage, 'drills/wrong-port')).read()).toEqual({ 'web.yaml': 'mine' });
 });

@@ -1,10 +1,7 @@
 // The folder in which a learner edits the files of one lesson. Before it replaces or removes an edit, it keeps a copy.
-import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import * as path from 'node:path';
+import { host } from '#host';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
-import { DiskFolder } from '../terminal/disk-folder.ts';
 import { contentProblem, nameProblem, portableName } from '../terminal/file-names.ts';
 import { PathCheck } from '../terminal/real-folder.ts';
 import { readFolder } from './folder-files.ts';
@@ -18,20 +15,24 @@ export class LearnerFiles {
   readonly #newestCopies = new Map<string, string>();
 
   /** `storage`: a folder of the extension. `id`: that of the lesson. */
-  constructor(storage: string, id: string) {
-    const ownName = portableName(path.posix.basename(id).replace(/[^\w-]/g, '_'));
-    const home = path.join(lessonsFolder(storage), createHash('sha256').update(id).digest('hex').slice(0, 8));
+  static async open(storage: string, id: string): Promise<LearnerFiles> {
+    const ownName = portableName(posix.basename(id).replace(/[^\w-]/g, '_'));
+    const home = host.path.join(lessonsFolder(storage), host.sha256(id).slice(0, 8));
     // The prompt shows the folder, and the name of a drill can tell its cause. A folder of an earlier release keeps its name.
-    const name = id.startsWith('drills/') && !existsSync(path.join(home, ownName)) ? 'drill' : ownName;
-    this.folder = path.join(home, name);
-    this.#copies = path.join(home, `${name}.earlier`);
-    this.#writtenFile = path.join(home, `${name}.json`);
+    const name = id.startsWith('drills/') && !(await host.files.exists(host.path.join(home, ownName))) ? 'drill' : ownName;
+    return new LearnerFiles(home, name);
+  }
+
+  private constructor(home: string, name: string) {
+    this.folder = host.path.join(home, name);
+    this.#copies = host.path.join(home, `${name}.earlier`);
+    this.#writtenFile = host.path.join(home, `${name}.json`);
   }
 
   pathOf(name: string): string {
-    const file = path.join(this.folder, name);
+    const file = host.path.join(this.folder, name);
     if (!isInside(this.folder, file)) throw new Error(`${name} is not inside the lesson's folder`);
-    const problem = name.split('/').flatMap((each) => (each === '.' ? [] : (nameProblem(each, process.platform) ?? [])))[0];
+    const problem = name.split('/').flatMap((each) => (each === '.' ? [] : (nameProblem(each, host.platform) ?? [])))[0];
     if (problem !== undefined) throw new Error(`The lesson cannot use ${name}: ${problem}.`);
     return file;
   }
@@ -42,7 +43,7 @@ export class LearnerFiles {
   }
 
   async read(): Promise<LessonFolder> {
-    await mkdir(this.folder, { recursive: true });
+    await host.folder(this.folder).makeFolder('');
     return readFolder(this.folder);
   }
 
@@ -60,11 +61,11 @@ export class LearnerFiles {
   async #change(changes: readonly (readonly [name: string, text: string | undefined])[]): Promise<readonly string[]> {
     const present = new Map(Object.entries(await this.read()));
     const written = await this.#written();
-    const copies = this.#freeCopyFolder();
+    const copies = await this.#freeCopyFolder();
     const copied: string[] = [];
-    const check = new PathCheck(new DiskFolder(this.folder));
+    const check = new PathCheck(host.folder(this.folder));
     for (const [name, text] of changes) {
-      const file = path.join(this.folder, name);
+      const file = host.path.join(this.folder, name);
       if (!isInside(this.folder, file)) throw new Error(`${name} is not inside the lesson's folder`);
       // A solution may write any file in the simulation. As in the terminal, some of them must not become real.
       const isAllowed = await check.allow(name).then(
@@ -74,39 +75,34 @@ export class LearnerFiles {
       if (!isAllowed) continue;
       const own = present.get(name);
       if (own !== undefined && own !== text && own !== written.get(name)) {
-        await save(path.join(copies, name), own);
-        this.#newestCopies.set(name, path.join(copies, name));
+        await host.files.writeText(host.path.join(copies, name), own);
+        this.#newestCopies.set(name, host.path.join(copies, name));
         copied.push(name);
       }
       if (text === undefined) {
-        await rm(file, { force: true });
+        await host.files.remove(file);
         written.delete(name);
       } else {
-        if (own !== text) await save(file, text);
+        if (own !== text) await host.files.writeText(file, text);
         written.set(name, text);
       }
     }
-    await save(this.#writtenFile, JSON.stringify([...written]));
+    await host.files.writeText(this.#writtenFile, JSON.stringify([...written]));
     return copied;
   }
 
   async #written(): Promise<Map<string, string>> {
     try {
-      return new Map(JSON.parse(await readFile(this.#writtenFile, 'utf8')) as [string, string][]);
+      return new Map(JSON.parse(await host.files.readText(this.#writtenFile)) as [string, string][]);
     } catch {
       // Then every file counts as the learner's work.
       return new Map();
     }
   }
 
-  #freeCopyFolder(): string {
+  async #freeCopyFolder(): Promise<string> {
     let number = 1;
-    while (existsSync(path.join(this.#copies, String(number)))) number += 1;
-    return path.join(this.#copies, String(number));
+    while (await host.files.exists(host.path.join(this.#copies, String(number)))) number += 1;
+    return host.path.join(this.#copies, String(number));
   }
-}
-
-async function save(file: string, text: string): Promise<void> {
-  await mkdir(path.dirname(file), { recursive: true });
-  await writeFile(file, text);
 }

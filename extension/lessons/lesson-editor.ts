@@ -1,10 +1,11 @@
 // Helps a teacher in a lesson.yaml: completion, and the CodeLenses Preview and Check.
 import { isLessonFile } from '../editor/lesson-file.ts';
 import { vscode } from '../vscode.ts';
+import { fileSelector } from '../host/places.ts';
 import type { LessonWorker } from './lesson-worker.ts';
 
 export function createLessonEditor(worker: LessonWorker): vscode.Disposable {
-  const files = [{ language: 'yaml', scheme: 'file' }];
+  const files = fileSelector({ language: 'yaml' });
   return vscode.Disposable.from(
     vscode.languages.registerCodeLensProvider(files, {
       provideCodeLenses: (document) => (isLessonFile(document) ? lensesOf(document) : []),

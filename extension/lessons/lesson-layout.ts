@@ -1,9 +1,9 @@
 // Arranges the window for a lesson: the page at the left, beside it the file and the cluster view, and the terminal below these two.
 // An exam has only its page and a large terminal. Afterwards it brings the user's own layout back.
-import { existsSync } from 'node:fs';
-import * as path from 'node:path';
 import type { Lesson } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { globalStorage } from '../host/places.ts';
 import { standardPx } from '../views/column-widths.ts';
 import { type EditorLayout, isClusterView, isLessonPage, isTerminal } from '../views/editor-columns.ts';
 import { isInside } from './folder-paths.ts';
@@ -11,7 +11,10 @@ import type { PagePanel } from './page-panel.ts';
 import type { CourseServices } from './services.ts';
 import { readUserLayout, restoreUserLayout, type UserLayout } from './user-layout.ts';
 
-type LessonPanel = Pick<PagePanel<never, never>, 'isOpen' | 'viewColumn' | 'reveal'>;
+/** The page has a layout of its own. */
+export type Layout = Pick<LessonLayout, keyof LessonLayout>;
+export type CreateLayout = (services: CourseServices, page: LessonPanel) => Layout;
+export type LessonPanel = Pick<PagePanel<never, never>, 'isOpen' | 'viewColumn' | 'reveal'>;
 
 interface Area {
   readonly widthPx: number;
@@ -83,17 +86,17 @@ export class LessonLayout implements vscode.Disposable {
       if (!isArranged || !isSameKind || (await hasCollapsedGroup())) await setColumns(area, hasFileColumn, kind);
       // An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it.
       const options = { viewColumn: hasFileColumn ? 2 : 1, preview: false, preserveFocus: true };
-      if (file !== undefined) await vscode.window.showTextDocument(vscode.Uri.file(file), options);
+      if (file !== undefined) await vscode.window.showTextDocument(host.uriOf(file), options);
       clusterView.show(true, hasFileColumn ? 3 : 2);
-      const earlier = isArranged && this.#folder?.fsPath !== vscode.Uri.file(folder).fsPath ? this.#folder : undefined;
+      const earlier = isArranged && String(this.#folder) !== String(host.uriOf(folder)) ? this.#folder : undefined;
       const opened = earlier && untilTerminalTab();
-      this.#folder = vscode.Uri.file(folder);
+      this.#folder = host.uriOf(folder);
       await terminals.open({ folder: this.#folder, viewColumn: hasFileColumn ? 4 : 3, preserveFocus: true });
       // VS Code would remove the group of the earlier terminal if it had no other tab yet.
       await opened;
       if (earlier !== undefined) terminals.close(earlier);
       this.#page.reveal(vscode.ViewColumn.One);
-      await closeOtherTabs(extension.globalStorageUri.fsPath, folder);
+      await closeOtherTabs(globalStorage(extension), folder);
     });
     await this.#keepWidths();
   }
@@ -146,7 +149,7 @@ export class LessonLayout implements vscode.Disposable {
     this.#closed.clear();
     if (before === undefined || !isArranged()) return;
     await columns.whileArranging(async () => {
-      await closeOtherTabs(extension.globalStorageUri.fsPath, undefined);
+      await closeOtherTabs(globalStorage(extension), undefined);
       await this.#joinColumns();
       this.#folder = undefined;
       for (const closer of closed) await workbench(reopeners[closer]);
@@ -169,20 +172,20 @@ export class LessonLayout implements vscode.Disposable {
   async openFile(file: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
     const viewColumn = await this.#services.columns.forFiles();
     if (preserveFocus && viewColumn === this.#page.viewColumn) return;
-    await vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preserveFocus, preview: false });
+    await vscode.window.showTextDocument(host.uriOf(file), { viewColumn, preserveFocus, preview: false });
   }
 
   async compare(copy: string | undefined, file: string): Promise<void> {
     if (copy === undefined) return;
-    if (!existsSync(file)) return this.openFile(copy, { preserveFocus: false });
+    if (!(await host.files.exists(file))) return this.openFile(copy, { preserveFocus: false });
     const options = { viewColumn: await this.#services.columns.forFiles() };
-    const title = `${path.basename(file)}: yours ↔ now`;
-    await vscode.commands.executeCommand('vscode.diff', vscode.Uri.file(copy), vscode.Uri.file(file), title, options);
+    const title = `${host.path.basename(file)}: yours ↔ now`;
+    await vscode.commands.executeCommand('vscode.diff', host.uriOf(copy), host.uriOf(file), title, options);
   }
 
   run(folder: string, script: string): void {
     // If the learner has closed the terminal, it returns in the panel and covers nothing.
-    this.#services.terminals.run(script, { folder: vscode.Uri.file(folder), preserveFocus: true });
+    this.#services.terminals.run(script, { folder: host.uriOf(folder), preserveFocus: true });
   }
 
   async #joinColumns(): Promise<void> {
@@ -299,15 +302,21 @@ function shape(): string {
 }
 
 /** Closes the saved files of earlier lessons, those that a reset has removed, and Get Started, whose tab has no type. */
-async function closeOtherTabs(storage: string, folder: string | undefined): Promise<void> {
-  const isOther = ({ input, isDirty, label }: vscode.Tab): boolean => {
+export async function closeOtherTabs(storage: string, folder: string | undefined): Promise<void> {
+  const isOther = async ({ input, isDirty, label }: vscode.Tab): Promise<boolean> => {
     if (input === undefined) return folder !== undefined && /^Welcome$|Learning Lab for Kubernetes/.test(label);
     const file =
-      input instanceof vscode.TabInputText ? input.uri.fsPath : input instanceof vscode.TabInputTextDiff ? input.original.fsPath : '';
-    return !isDirty && isInside(storage, file) && !(folder !== undefined && isInside(folder, file) && existsSync(file));
+      input instanceof vscode.TabInputText
+        ? host.pathOf(input.uri)
+        : input instanceof vscode.TabInputTextDiff
+          ? host.pathOf(input.original)
+          : '';
+    return !isDirty && isInside(storage, file) && !(folder !== undefined && isInside(folder, file) && (await host.files.exists(file)));
   };
+  const openTabs = (): readonly vscode.Tab[] => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs);
+  const others = await Promise.all(openTabs().map(async (tab) => (await isOther(tab)) && tab));
   await vscode.window.tabGroups.close(
-    vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(isOther)),
+    openTabs().filter((tab) => others.includes(tab)),
     true,
   );
 }

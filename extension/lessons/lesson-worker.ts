@@ -11,7 +11,7 @@ export class LessonWorker {
   readonly #file: string;
   #channel: WorkerChannel<unknown> | undefined;
   #calls = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `file`: the built worker of a cluster. */
   constructor(file: string) {

@@ -1,6 +1,7 @@
 // Keeps the open editors of a folder and its files on disk the same.
-import { readFile } from 'node:fs/promises';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { hasPath } from '../host/places.ts';
 import { isInside } from './folder-paths.ts';
 
 export async function saveFiles(folder: string): Promise<void> {
@@ -10,7 +11,7 @@ export async function saveFiles(folder: string): Promise<void> {
 /** Call this after the files have changed on disk. VS Code notices changes outside the workspace late, or only in visible editors. */
 export async function reloadFiles(folder: string): Promise<void> {
   for (const document of documentsIn(folder)) {
-    const text = await readFile(document.uri.fsPath, 'utf8').catch(() => undefined);
+    const text = await host.files.readText(host.pathOf(document.uri)).catch(() => undefined);
     // A write through VS Code makes it reload the document.
     if (text !== undefined && text !== document.getText())
       await vscode.workspace.fs.writeFile(document.uri, new TextEncoder().encode(text));
@@ -18,5 +19,5 @@ export async function reloadFiles(folder: string): Promise<void> {
 }
 
 function documentsIn(folder: string): readonly vscode.TextDocument[] {
-  return vscode.workspace.textDocuments.filter(({ uri }) => uri.scheme === 'file' && isInside(folder, uri.fsPath));
+  return vscode.workspace.textDocuments.filter(({ uri }) => hasPath(uri) && isInside(folder, host.pathOf(uri)));
 }

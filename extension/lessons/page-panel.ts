@@ -78,7 +78,7 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
       this.#visibility.fire();
       this.#closes.fire();
     });
-    showPage(webview, this.#extensionUri, this.#kind.name, this.#kind.script);
+    showPage(panel, this.#extensionUri, this.#kind.name, this.#kind.script);
   }
 
   post(page: Page): void {

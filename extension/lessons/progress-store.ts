@@ -1,7 +1,6 @@
 // Saves the learner's progress for all windows and for Settings Sync, and carries it to another computer as a file.
-import { homedir } from 'node:os';
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { counted, type LessonRecord } from '../../webview/lesson/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showInformation } from '../notifications.ts';
@@ -50,7 +49,7 @@ export class ProgressStore {
 
   /** Without `target`, asks the user for the file. */
   async exportFile(target?: vscode.Uri): Promise<void> {
-    const defaultUri = vscode.Uri.file(path.join(homedir(), 'kubelab-progress.json'));
+    const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${JSON.stringify(progressData(this.records), undefined, 2)}\n`));

@@ -1,5 +1,7 @@
 // A lesson that runs in the cluster: which task the page shows, and what the learner's actions on the page do.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { hasPath } from '../host/places.ts';
 import { actorTitle, type Lesson, type LessonState, roleOf, type WhatIf } from '../../lab-cluster/index.ts';
 import type { LessonAction, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
@@ -7,7 +9,7 @@ import type { CatalogEntry } from './catalog.ts';
 import { DrillRun, type SavedDrill } from './drill-run.ts';
 import { isInside } from './folder-paths.ts';
 import type { LearnerFiles } from './learner-files.ts';
-import type { LessonLayout } from './lesson-layout.ts';
+import type { Layout } from './lesson-layout.ts';
 import { reloadFiles, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
 
@@ -16,7 +18,7 @@ const maxCommands = 100;
 
 export interface SessionParts {
   readonly services: CourseServices;
-  readonly layout: LessonLayout;
+  readonly layout: Layout;
   readonly entry: CatalogEntry;
   readonly lesson: Lesson;
   readonly files: LearnerFiles;
@@ -65,12 +67,13 @@ export class RunningLesson implements vscode.Disposable {
     if (parts.drill?.end !== undefined) this.#revealCauses();
     this.#subscriptions = vscode.Disposable.from(
       services.terminals.onLine(({ line, exitCode, folder }) => {
-        this.hasOwnObjects ||= folder?.fsPath !== vscode.Uri.file(files.folder).fsPath;
+        this.hasOwnObjects ||= String(folder) !== String(host.uriOf(files.folder));
         this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
         services.clusterView.showLive();
       }),
       services.sentManifests.event(({ verb, source, uri, isAccepted, command = `kubectl ${verb} -f ${source}` }) => {
-        this.hasOwnObjects ||= verb === 'apply' && (uri?.scheme === 'file' ? !isInside(files.folder, uri.fsPath) : this.isOver);
+        this.hasOwnObjects ||=
+          verb === 'apply' && (uri !== undefined && hasPath(uri) ? !isInside(files.folder, host.pathOf(uri)) : this.isOver);
         this.#noteCommand(`${command}  # from the editor${isAccepted ? '' : ', rejected'}`);
       }),
       // The terminal reads the saved files, and beginners expect it to see what the editor shows.
@@ -182,7 +185,7 @@ export class RunningLesson implements vscode.Disposable {
         return layout.openFile(files.pathOf(action.file), { preserveFocus: false });
       case 'applyFile':
         await saveFiles(files.folder);
-        return vscode.commands.executeCommand('kubelab.applyFile', vscode.Uri.file(files.pathOf(action.file)));
+        return vscode.commands.executeCommand('kubelab.applyFile', host.uriOf(files.pathOf(action.file)));
       case 'openReplaced':
         return layout.compare(files.copyOf(action.file), files.pathOf(action.file));
       case 'showStep': {

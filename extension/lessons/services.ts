@@ -6,7 +6,7 @@ import type { Emitter } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import type { ClusterView } from '../views/cluster-view.ts';
-import type { EditorColumns } from '../views/editor-columns.ts';
+import type { Columns } from '../views/editor-columns.ts';
 
 /** Manifests that the user has applied or deleted from the editor. */
 export interface SentManifests {
@@ -26,7 +26,7 @@ export interface CourseServices {
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;
   readonly clusterView: ClusterView;
-  readonly columns: EditorColumns;
+  readonly columns: Columns;
   readonly terminals: Terminals;
   readonly sentManifests: Emitter<SentManifests>;
   log(...lines: readonly string[]): void;

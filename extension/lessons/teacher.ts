@@ -1,6 +1,6 @@
 // The commands for teachers: create a lesson in the workspace, record one from what they do, and check one.
-import { existsSync } from 'node:fs';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
@@ -71,7 +71,8 @@ export class Teacher implements vscode.Disposable {
         ({ verb, source, text, isAccepted }) => isAccepted && this.#add(() => recording.addManifests(verb, source, text)),
       ),
       terminals.onLine(({ line, exitCode, folder = root }) => {
-        if (exitCode === 0 && line.trim() !== '') this.#add(async () => recording.addLine(line, await filesOfLine(folder.fsPath, line)));
+        if (exitCode === 0 && line.trim() !== '')
+          this.#add(async () => recording.addLine(line, await filesOfLine(host.pathOf(folder), line)));
       }),
     );
     this.#recorder = { title, root, recording, item, subscriptions };
@@ -111,7 +112,7 @@ export class Teacher implements vscode.Disposable {
   }
 
   /** `target`: the id of a lesson, or the path of one of its files. Without it, the lesson of the active editor. */
-  async find(title: string, target = vscode.window.activeTextEditor?.document.uri.fsPath ?? ''): Promise<CatalogEntry | undefined> {
+  async find(title: string, target = activePath()): Promise<CatalogEntry | undefined> {
     await this.#catalog.scan();
     return this.#catalog.workspace.findLast(({ id, folder }) => id === target || isInside(folder, target)) ?? this.#pick(title);
   }
@@ -140,7 +141,11 @@ export class Teacher implements vscode.Disposable {
   async #pick(title: string): Promise<CatalogEntry | undefined> {
     const { workspace } = this.#catalog;
     if (workspace.length === 0) throw new Error(`The workspace has no folder with a ${lessonFile}. “Kubelab: New Lesson” creates one.`);
-    const items = workspace.map((entry) => ({ label: entry.title, description: vscode.workspace.asRelativePath(entry.folder), entry }));
+    const items = workspace.map((entry) => ({
+      label: entry.title,
+      description: vscode.workspace.asRelativePath(host.uriOf(entry.folder)),
+      entry,
+    }));
     return workspace.length === 1 ? workspace[0] : (await vscode.window.showQuickPick(items, { title }))?.entry;
   }
 
@@ -165,13 +170,18 @@ export class Teacher implements vscode.Disposable {
   async #write(root: vscode.Uri, title: string, files: LessonFolder): Promise<void> {
     const name = portableName((title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60));
     let folder = vscode.Uri.joinPath(root, name);
-    for (let number = 2; existsSync(folder.fsPath); number += 1) folder = vscode.Uri.joinPath(root, `${name}-${number}`);
+    for (let number = 2; await host.files.exists(host.pathOf(folder)); number += 1) folder = vscode.Uri.joinPath(root, `${name}-${number}`);
     for (const [file, text] of Object.entries(files)) {
       await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, file), new TextEncoder().encode(text));
     }
     await this.#catalog.scan();
     await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, lessonFile), { viewColumn: await this.#services.columns.forFiles() });
   }
+}
+
+function activePath(): string {
+  const uri = vscode.window.activeTextEditor?.document.uri;
+  return uri === undefined ? '' : host.pathOf(uri);
 }
 
 function workspaceRoot(): vscode.Uri {

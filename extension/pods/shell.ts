@@ -1,5 +1,6 @@
 // A shell in a container, like `kubectl exec -it`, for a terminal.
-import { StringDecoder } from 'node:string_decoder';
+import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
+import { utf8ByteText } from '../../lab-cluster/base/text/utf8.ts';
 import { type SessionStatus, STDIN, STDOUT } from '../../lab-cluster/index.ts';
 import { subresourcePath } from './container-ref.ts';
 import { pause, readContainer, reportMs } from './container-run.ts';
@@ -15,7 +16,7 @@ export function startShell(context: TerminalContext, screen: Screen): TerminalCo
   const { lab, api, container } = context;
   const query = { container: container.container, command, stdin: 'true', stdout: 'true', tty: 'true' };
   // Keeps the first bytes of a character whose other bytes have not arrived yet.
-  const decoder = new StringDecoder('utf8');
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   const run = readContainer(api, container).then(
     (state) => state.run,
     () => '',
@@ -29,7 +30,7 @@ export function startShell(context: TerminalContext, screen: Screen): TerminalCo
       message(message) {
         if (message.type === 'exit') ({ status } = message);
         if (message.type !== 'data') return;
-        screen.write(decoder.write(Buffer.from(message.bytes, 'latin1')));
+        screen.write(decoder.decode(toByteArray(message.bytes), { stream: true }));
         session.send({ type: 'taken', stream: STDOUT, count: message.bytes.length });
       },
       ended({ cause, problem }) {
@@ -45,7 +46,7 @@ export function startShell(context: TerminalContext, screen: Screen): TerminalCo
     },
   );
   return {
-    type: (data) => session.send({ type: 'data', stream: STDIN, bytes: Buffer.from(data).toString('latin1') }),
+    type: (data) => session.send({ type: 'data', stream: STDIN, bytes: utf8ByteText(data) }),
     resize: ({ columns, rows }) => session.send({ type: 'resize', columns, rows }),
     stop: () => session.close(),
   };

@@ -1,15 +1,16 @@
 // The names by which the worker knows files: a path on the disk, or the URI of a document that has none.
 import { vscode } from '../vscode.ts';
-import { readIfExists } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
+import { host } from '#host';
+import { hasPath } from '../host/places.ts';
 import { pathOf } from '../sources/uris.ts';
 
 export function keyOfUri(uri: vscode.Uri): string {
-  return uri.scheme === 'file' ? pathOf(uri) : uri.toString();
+  return hasPath(uri) ? pathOf(uri) : uri.toString();
 }
 
 export function uriOfKey(key: string): vscode.Uri {
   // A single letter is a drive.
-  return /^[\w+.-]{2,}:/.test(key) ? vscode.Uri.parse(key) : vscode.Uri.file(key);
+  return /^[\w+.-]{2,}:/.test(key) ? vscode.Uri.parse(key) : host.uriOf(key);
 }
 
 /** A file outside the workspace, such as that of a lesson, has only its own name. */
@@ -20,7 +21,7 @@ export function shownName(key: string): string {
 }
 
 /** What the user sees now. Undefined if the file is gone. */
-export function presentText(key: string): string | undefined {
+export async function presentText(key: string): Promise<string | undefined> {
   const open = vscode.workspace.textDocuments.find(({ uri, isClosed }) => !isClosed && keyOfUri(uri) === key);
-  return open?.getText() ?? readIfExists(key);
+  return open?.getText() ?? host.files.readManifest(key);
 }

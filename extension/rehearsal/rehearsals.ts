@@ -1,6 +1,6 @@
 // Rehearsals in the editor: runs one at a time in a worker of its own, and acts on the buttons of its page. It loads on first use.
-import { join } from 'node:path';
 import { vscode } from '../vscode.ts';
+import { shippedPath } from '../host/places.ts';
 import type { LabMessage, LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { RehearsedFiles } from '../../lab-cluster/index.ts';
 import type { FromRehearsalPage, RehearsalPage } from '../../webview/rehearsal/protocol.ts';
@@ -81,7 +81,7 @@ export class Rehearsals implements vscode.Disposable {
     const { title } = subject;
     this.#forget();
     this.#choice = choice;
-    const worker: Worker = new WorkerChannel(join(this.#app.extension.extensionPath, 'dist/host/node.cjs'), 'The rehearsal');
+    const worker: Worker = new WorkerChannel(shippedPath(this.#app.extension, 'dist/host/node.cjs'), 'The rehearsal');
     this.#worker = worker;
     this.#panel.reveal(this.#panel.viewColumn ?? this.#app.columns.forRehearsal());
     const progress = { location: vscode.ProgressLocation.Window, title: 'Rehearsing' };
@@ -96,7 +96,7 @@ export class Rehearsals implements vscode.Disposable {
     const beside = files.parts.filter((path) => files.texts.has(path)).map((path) => path.slice(0, path.lastIndexOf('/')));
     const followed = new FollowedReport(result.report, { ...files, folders: [...files.folders, ...beside] });
     this.#marks = new ReportMarks(this.#app, followed, () => this.#show({ title, ...reportPage(followed) }));
-    this.#marks.compare();
+    await this.#marks.compare();
   }
 
   async #run(worker: Worker, { title, order }: Subject): Promise<RehearsedFiles> {

@@ -24,7 +24,7 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
       onChange();
     });
     const watcher = vscode.workspace.createFileSystemWatcher('**');
-    const note = (uri: vscode.Uri): void => this.#note(keyOfUri(uri));
+    const note = (uri: vscode.Uri): void => void this.#note(keyOfUri(uri));
     this.#subscriptions = vscode.Disposable.from(
       this.#diagnostics,
       this.#refresh,
@@ -43,14 +43,14 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
   }
 
   /** Reads all files again. */
-  compare(): void {
-    for (const path of this.followed.rehearsed.keys()) this.followed.note(path, presentText(path));
+  async compare(): Promise<void> {
+    for (const path of this.followed.rehearsed.keys()) this.followed.note(path, await presentText(path));
     this.#refresh();
   }
 
   /** Returns the first changed place. The files stay unsaved. */
   async repair(findings: readonly Finding[]): Promise<{ readonly path: string; readonly line: number } | undefined> {
-    this.compare();
+    await this.compare();
     const [first] = this.followed.replacementsFor(findings);
     if (first === undefined || !(await vscode.workspace.applyEdit(this.#editFor(findings))))
       throw new Error('The repair cannot be written. Rehearse again, or make the change yourself.');
@@ -76,9 +76,9 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
     this.#subscriptions.dispose();
   }
 
-  #note(path: string): void {
+  async #note(path: string): Promise<void> {
     if (!this.followed.dependsOn(path)) return;
-    const text = presentText(path);
+    const text = await presentText(path);
     // The files of other tools are no part of the application.
     const counts = this.followed.rehearsed.has(path) || path.includes('/templates/') || looksLikeManifest(text ?? '');
     this.followed.note(path, counts ? text : undefined);

@@ -1,7 +1,6 @@
 // Decides which files a rehearsal takes, from what the user has clicked or opened.
 import { vscode } from '../vscode.ts';
-import { diskFiles } from '../../lab-cluster/clients/sources/disk-files.node.ts';
-import { sourceAt } from '../../lab-cluster/clients/sources/source-of.ts';
+import { hasPath } from '../host/places.ts';
 import type { RehearsalOrder } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
 import { yamlFiles } from '../editor/manifests.ts';
@@ -79,10 +78,10 @@ function namesOf(paths: readonly string[]): string {
 async function pathsOf(app: App, uris: readonly vscode.Uri[], otherVersion: readonly vscode.Uri[]): Promise<readonly string[]> {
   const [only, second] = uris;
   const isAlone =
-    only === undefined || second !== undefined || (await isFolder(only)) || sourceAt(keyOfUri(only), diskFiles()) !== undefined;
+    only === undefined || second !== undefined || (await isFolder(only)) || (await app.reader.call('isSource', { path: keyOfUri(only) }));
   const all = isAlone ? uris : await withNeighbours(app, only);
   // The worker reads only the disk and open documents.
-  for (const uri of all) if (uri.scheme !== 'file' && !(await isFolder(uri))) await vscode.workspace.openTextDocument(uri);
+  for (const uri of all) if (!hasPath(uri) && !(await isFolder(uri))) await vscode.workspace.openTextDocument(uri);
   const [own, others] = [uris.map(keyOfUri), otherVersion.map(keyOfUri)];
   return all.map(keyOfUri).filter((key) => own.includes(key) || !others.some((other) => `${key}/`.startsWith(`${other}/`)));
 }

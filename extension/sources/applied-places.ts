@@ -1,5 +1,6 @@
 // Leads from the objects of the cluster back to the values, templates and patches that gave them, as those files are now.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { FieldPath } from '../../lab-cluster/clients/manifests/field-ranges.ts';
 import type { Source } from '../../webview/protocol.ts';
@@ -80,7 +81,7 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
 
   uriOf(object: string, name: string): vscode.Uri | undefined {
     const path = this.#files.get(`${object} ${name}`);
-    return path === undefined ? undefined : vscode.Uri.file(path);
+    return path === undefined ? undefined : host.uriOf(path);
   }
 
   async find(object: string, path: FieldPath): Promise<RenderedField | undefined> {
@@ -174,7 +175,7 @@ export class AppliedPlaces implements RenderedSources, vscode.Disposable {
   }
 
   #fieldAt(applied: Applied, spot: Spot): RenderedField {
-    return { uri: vscode.Uri.file(spot.path), name: this.#nameOf(applied, spot), range: rangeOf(spot) };
+    return { uri: host.uriOf(spot.path), name: this.#nameOf(applied, spot), range: rangeOf(spot) };
   }
 
   #nameOf({ target, ref }: Applied, { path }: Spot): string {

@@ -1,5 +1,6 @@
 // Knows the chart or overlay of each open document, and has the worker check it again after each change of one of its files.
 import { vscode } from '../vscode.ts';
+import { hasPath } from '../host/places.ts';
 import { Emitter, type Subscription } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -70,7 +71,7 @@ export class OpenSources implements vscode.Disposable {
         if (!vscode.workspace.textDocuments.some((each) => String(each.uri) === String(uri))) this.#noteChange(uri, this.#checkSoon);
       }),
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-        if (document.uri.scheme !== 'file' || contentChanges.length === 0) return;
+        if (!hasPath(document.uri) || contentChanges.length === 0) return;
         this.#edited = document;
         this.#noteChange(document.uri, () => void this.#check());
       }),

@@ -1,5 +1,6 @@
 // Asks the user what Apply means where a file leaves that open, and remembers the answer.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import type { ReleaseName } from '../../lab-cluster/clients/helm/release/release-requests.ts';
 import type { Choices } from './choices.ts';
 import { lastParts, nameIn, valuesText } from './file-names.ts';
@@ -30,7 +31,7 @@ export async function ask(topic: Topic, asking: Asking, choices: Choices): Promi
 async function askOverlay({ member: { home, options } }: Asking): Promise<Choice | undefined> {
   const items = options.map((overlay) => ({
     label: lastParts(overlay, 1),
-    description: overlay === home ? 'alone, without an overlay' : vscode.workspace.asRelativePath(vscode.Uri.file(overlay)),
+    description: overlay === home ? 'alone, without an overlay' : vscode.workspace.asRelativePath(host.uriOf(overlay)),
     overlay,
   }));
   const overlaysFirst = items.toSorted((a, b) => Number(a.overlay === home) - Number(b.overlay === home));
@@ -49,7 +50,7 @@ async function askValues({ member, plan }: Asking): Promise<Choice | undefined> 
   const browse = (): Thenable<readonly vscode.Uri[] | undefined> =>
     vscode.window.showOpenDialog({
       title: 'Values files',
-      defaultUri: vscode.Uri.file(home),
+      defaultUri: host.uriOf(home),
       canSelectMany: true,
       filters: { YAML: ['yaml', 'yml'] },
     });

@@ -1,7 +1,8 @@
 // Follows the releases of the running cluster, and finds the chart and the values files of each in the user's folders.
-import { createHash } from 'node:crypto';
-import { posix } from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
+import { hasPath } from '../host/places.ts';
 import type { ReleaseName, ReleaseSummary } from '../../lab-cluster/clients/helm/release/release-requests.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { namesOf, objectsOf } from '../kube/manifest-names.ts';
@@ -153,7 +154,7 @@ export class Releases implements vscode.Disposable {
   /** Simplified: a release does not say where its chart was, so the first chart with its name counts. */
   async #chartOf(release: ReleaseSummary, known: ReleaseOrigin | undefined): Promise<Membership | undefined> {
     const { reader } = this.#app;
-    const workspace = (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) => (uri.scheme === 'file' ? [pathOf(uri)] : []));
+    const workspace = (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) => (hasPath(uri) ? [pathOf(uri)] : []));
     const folders = [...(known === undefined ? [] : [known.folder]), ...[...this.#folders].reverse(), ...workspace];
     for (const { type, path } of await reader.call('sourcesIn', { folders })) {
       const member = type === 'chart' ? await reader.call('sourceOf', { path, unsaved: {} }) : null;
@@ -164,7 +165,5 @@ export class Releases implements vscode.Disposable {
 }
 
 function fingerprintOf({ chart, values }: ReleaseSummary): string {
-  return createHash('sha256')
-    .update(JSON.stringify([chart, values]))
-    .digest('hex');
+  return host.sha256(JSON.stringify([chart, values]));
 }

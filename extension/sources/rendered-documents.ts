@@ -1,5 +1,6 @@
 // The read-only document with the objects that a chart or an overlay gives. It follows the files, and its fields lead back to them.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { rangeIn } from '../editor/field-help.ts';
 import { failurePlace, lastParts, titleOf, valuesText } from './file-names.ts';
 import { anchorOf, type OpenSources } from './open-sources.ts';
@@ -119,7 +120,7 @@ function withLinks({ markdown, spots }: SpotHelp): string {
   return markdown.replace(/`([^`]*)`/g, (span, text: string) => {
     const spot = spots.find(({ path, start }) => `${path}, line ${start[0] + 1}`.endsWith(`/${text.replace(/^(?:\.\.\/)+/, '')}`));
     if (spot === undefined) return span;
-    const address = String(vscode.Uri.file(spot.path)).replaceAll('(', '%28').replaceAll(')', '%29');
+    const address = String(host.uriOf(spot.path)).replaceAll('(', '%28').replaceAll(')', '%29');
     const name = text.replace(/[^\w ,./-]|_/g, (sign) => (sign > '~' ? sign : `\\${sign}`));
     return `[${name}](${address}#L${spot.start[0] + 1},${spot.start[1] + 1})`;
   });

@@ -1,5 +1,6 @@
 // Applies, compares and deletes a chart or an overlay, and reports the result as for a plain file.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { listed } from '../../lab-cluster/base/text/phrases.ts';
 import type { ReleaseResult } from '../../lab-cluster/clients/helm/release/release-requests.ts';
 import { applyManifests, deleteManifests, type Outcome } from '../../lab-cluster/clients/kubectl/apply.ts';
@@ -70,7 +71,7 @@ export class SourceActions {
       target.source.type === 'chart' ? this.#sendChart(verb, target.source, prepared) : this.#sendOverlay(verb, prepared),
     );
     app.log(...sent.lines);
-    const uri = vscode.Uri.file(target.source.path);
+    const uri = host.uriOf(target.source.path);
     if (verb !== 'diff')
       app.sentManifests.fire({ verb, text: sent.manifest, source: `${lastParts(uri.path, 1)}.yaml`, uri, isAccepted: sent.ok, command });
     await this.#report(verb, prepared, sent);
@@ -191,14 +192,14 @@ export class SourceActions {
 
   /** The cause may be in a file that is not open. */
   async #reveal({ path, start: [line] }: Spot): Promise<void> {
-    await showLine(vscode.Uri.file(path), line + 1, await this.#app.columns.forFiles());
+    await showLine(host.uriOf(path), line + 1, await this.#app.columns.forFiles());
   }
 }
 
 /** The command of the terminal that does the same. */
 function commandOf(verb: Verb, { target: { source, release, namespace }, check }: Prepared): string {
   const shown = (path: string): string => {
-    const uri = vscode.Uri.file(path);
+    const uri = host.uriOf(path);
     const isRoot = String(vscode.workspace.getWorkspaceFolder(uri)?.uri) === String(uri);
     const name = isRoot ? '.' : vscode.workspace.getWorkspaceFolder(uri) ? vscode.workspace.asRelativePath(uri, false) : lastParts(path, 1);
     return /\s/.test(name) ? `'${name}'` : name;

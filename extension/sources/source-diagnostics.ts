@@ -1,5 +1,7 @@
 // Underlines the problems of charts and overlays in the files that cause them, also in closed ones, and offers their quick fixes.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { fileSelector, hasPath } from '../host/places.ts';
 import { severities } from '../editor/diagnostics.ts';
 import { dependsOn, type OpenSources } from './open-sources.ts';
 import type { App } from '../app.ts';
@@ -37,7 +39,7 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
       manifests.onDidRead(showIfIn),
       manifests.onDidWarn(showIfIn),
       clusterView.onHidesCauses(() => this.#show()),
-      vscode.languages.registerCodeActionsProvider([{ scheme: 'file' }], this, {
+      vscode.languages.registerCodeActionsProvider(fileSelector(), this, {
         providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
       }),
     );
@@ -82,17 +84,17 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
     }
     const shown = new Map<string, Shown[]>();
     for (const problem of all.values()) shown.set(problem.path, [...(shown.get(problem.path) ?? []), problem]);
-    for (const path of this.#shown.keys()) if (!shown.has(path)) this.#collection.delete(vscode.Uri.file(path));
+    for (const path of this.#shown.keys()) if (!shown.has(path)) this.#collection.delete(host.uriOf(path));
     for (const [path, problems] of shown) {
       const diagnostics = problems.map((problem) => this.#diagnosticOf(problem));
-      this.#collection.set(vscode.Uri.file(path), diagnostics);
+      this.#collection.set(host.uriOf(path), diagnostics);
     }
     this.#shown = shown;
   }
 
   /** An open resource or patch is also checked alone. */
   #isKnown({ path, start: [line], code, message }: SpotProblem): boolean {
-    const document = vscode.workspace.textDocuments.find(({ uri }) => uri.scheme === 'file' && pathOf(uri) === path);
+    const document = vscode.workspace.textDocuments.find(({ uri }) => hasPath(uri) && pathOf(uri) === path);
     const own = document === undefined ? [] : (this.#app.manifests.of(document)?.problems ?? []);
     return own.some((each) => document?.positionAt(each.start).line === line && (each.code === code || message.includes(each.message)));
   }

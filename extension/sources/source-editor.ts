@@ -1,6 +1,8 @@
 // The editor's support for charts and overlays: it creates the parts, and leads each command to them. It loads on first use.
-import { posix } from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
+import { hasPath } from '../host/places.ts';
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Source } from '../../lab-cluster/clients/sources/source-types.ts';
 import { isFolder } from '../editor/workspace-files.ts';
@@ -130,7 +132,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
       draw: async (cluster) => {
         const { target } = this.#open.planOf(member);
         const answer = await reader.call('drawSource', { target, unsaved: unsavedTexts(), cluster });
-        const uris = Object.entries(answer?.paths ?? {}).map(([name, path]) => [name, String(vscode.Uri.file(path))] as const);
+        const uris = Object.entries(answer?.paths ?? {}).map(([name, path]) => [name, String(host.uriOf(path))] as const);
         return answer && { preview: { ...answer.preview, title: titleOf(target) }, uris: Object.fromEntries(uris) };
       },
       apply: (looks) => this.#send('apply', member, () => lab.call('keepLooks', { looks })),
@@ -180,19 +182,19 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
 
   /** For another folder, or without a file, the user picks one of the charts and overlays in it, or in the workspace. */
   async #memberFor(uri: vscode.Uri | undefined): Promise<Membership | undefined> {
-    const isReadable = uri?.scheme === 'file' || uri?.scheme === renderedScheme;
+    const isReadable = (uri !== undefined && hasPath(uri)) || uri?.scheme === renderedScheme;
     const own = isReadable ? await this.#open.membershipOf(anchorOf(uri)) : undefined;
     if (own !== undefined) return own;
     const folder = uri !== undefined && (await isFolder(uri)) ? uri : undefined;
     const roots = folder ? [folder] : (vscode.workspace.workspaceFolders ?? []).map((each) => each.uri);
-    const found = await this.#app.reader.call('sourcesIn', { folders: roots.filter(({ scheme }) => scheme === 'file').map(pathOf) });
+    const found = await this.#app.reader.call('sourcesIn', { folders: roots.filter(hasPath).map(pathOf) });
     if (found.length === 0)
       return void showInformation(
         `${folder ? lastParts(folder.path, 1) : 'The workspace'} has no Chart.yaml or kustomization.yaml on a disk.`,
       );
     const items = found.map(({ type, path }) => ({
       label: lastParts(path, 1),
-      description: `${type === 'chart' ? 'chart' : 'kustomization'} in ${vscode.workspace.asRelativePath(vscode.Uri.file(path))}`,
+      description: `${type === 'chart' ? 'chart' : 'kustomization'} in ${vscode.workspace.asRelativePath(host.uriOf(path))}`,
       path,
     }));
     const picked = folder && items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title: 'Which chart or overlay?' });

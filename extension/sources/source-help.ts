@@ -1,12 +1,11 @@
 // Hover, Go to Definition and completion in templates and values files, whatever language another extension gives them.
 import { vscode } from '../vscode.ts';
+import { fileSelector } from '../host/places.ts';
 import { completionItem, rangeIn } from '../editor/field-help.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { OpenSources } from './open-sources.ts';
 import type { SourceMethods } from './source-protocol.ts';
 import { locationOf, pathOf, unsavedTexts } from './uris.ts';
-
-const files = [{ scheme: 'file' }];
 
 export function createSourceHelp(reader: ManifestClient, open: OpenSources): vscode.Disposable {
   const at = (document: vscode.TextDocument, position: vscode.Position): SourceMethods['helpInSource']['params'] | undefined => {
@@ -27,15 +26,15 @@ export function createSourceHelp(reader: ManifestClient, open: OpenSources): vsc
     },
   };
   return vscode.Disposable.from(
-    vscode.languages.registerCompletionItemProvider(files, completions, '.'),
-    vscode.languages.registerHoverProvider(files, {
+    vscode.languages.registerCompletionItemProvider(fileSelector(), completions, '.'),
+    vscode.languages.registerHoverProvider(fileSelector(), {
       async provideHover(document, position) {
         const question = at(document, position);
         const help = question && (await reader.call('helpInSource', question));
         return help && new vscode.Hover(new vscode.MarkdownString(help.markdown), rangeIn(document, help));
       },
     }),
-    vscode.languages.registerDefinitionProvider(files, {
+    vscode.languages.registerDefinitionProvider(fileSelector(), {
       async provideDefinition(document, position) {
         const question = at(document, position);
         return question === undefined ? [] : (await reader.call('definitionsInSource', question)).map(locationOf);

@@ -1,5 +1,6 @@
 // The CodeLenses at the top of each file of a chart or an overlay: what Apply would do, with which values, and the state in the cluster.
 import { vscode } from '../vscode.ts';
+import { fileSelector, hasPath } from '../host/places.ts';
 import { counted } from '../../lab-cluster/base/text/phrases.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { rehearseCommand, whyCommand } from '../editor/code-lens.ts';
@@ -63,7 +64,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       verdicts.onChange(follow),
       clusterView.onHidesCauses(this.#refresh),
       this.#answers.onChange(this.#refresh),
-      vscode.languages.registerCodeLensProvider([{ scheme: 'file' }], this),
+      vscode.languages.registerCodeLensProvider(fileSelector(), this),
     );
   }
 
@@ -88,7 +89,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   #memberOf(document: vscode.TextDocument): Membership | undefined {
-    return document.uri.scheme === 'file' ? this.#open.memberOf(document) : undefined;
+    return hasPath(document.uri) ? this.#open.memberOf(document) : undefined;
   }
 
   /** Each announcement delays the CodeLenses of all editors, so there is none without a change. */

@@ -1,5 +1,6 @@
 // Loads the support for charts and overlays when the user first has one. Until then it only asks the worker about each file that opens.
 import { vscode } from '../vscode.ts';
+import { hasPath } from '../host/places.ts';
 import { loadSourceEditor } from './load-source-editor.ts';
 import type { App } from '../app.ts';
 import type { SourceEditor } from './source-editor.ts';
@@ -34,7 +35,9 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
       }),
       // A cluster that continues may have releases of this workspace.
       lab.onNewCluster(() => this.#saved() !== undefined && this.load()),
-      terminals.onLine(({ line, folder }) => APPLIES_SOURCE.test(line) && folder?.scheme === 'file' && void this.#noteLine(line, folder)),
+      terminals.onLine(
+        ({ line, folder }) => APPLIES_SOURCE.test(line) && folder !== undefined && hasPath(folder) && void this.#noteLine(line, folder),
+      ),
     );
     for (const document of vscode.workspace.textDocuments) void this.#note(document);
   }
@@ -58,7 +61,7 @@ export class SourceLoader implements SourceSupport, vscode.Disposable {
 
   async editorFor(uri: vscode.Uri | undefined): Promise<SourceEditor | undefined> {
     if (uri?.scheme === renderedScheme) return this.load();
-    if (uri?.scheme !== 'file') return undefined;
+    if (uri === undefined || !hasPath(uri)) return undefined;
     const path = pathOf(uri);
     // The user may have chosen a values file from anywhere.
     const isChosen = JSON.stringify(this.#saved() ?? null).includes(JSON.stringify(path));

@@ -124,6 +124,8 @@ export interface SourceMethods {
 }
 
 export interface SearchMethods {
+  /** Whether this very path is a chart or an overlay. */
+  isSource: { params: { readonly path: string }; result: boolean };
   /** Null for a file that is applied as it is. The search for overlays stays inside `project`. */
   sourceOf: { params: { readonly path: string; readonly unsaved: Unsaved; readonly project?: string }; result: Membership | null };
   /** The charts and kustomizations in these folders and below them. */

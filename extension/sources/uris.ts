@@ -1,23 +1,27 @@
 // Converts between VS Code's documents and the paths that the worker reads.
-import { sep } from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { hasPath } from '../host/places.ts';
 import type { Spot, Target, Unsaved } from './source-protocol.ts';
 
 /** The scheme of the documents with rendered objects. */
 export const renderedScheme = 'kubelab-rendered';
 
-/** The worker reads the disk, so the files of a virtual workspace are no parts of charts. */
-export function mayBePart({ scheme, path }: vscode.Uri): boolean {
-  return scheme === 'file' && /\.(?:ya?ml|tpl)$|\/templates\/|\/(?:Kustomization|values\.schema\.json)$/.test(path);
+/** In Node the worker reads the disk, so the files of a virtual workspace are no parts of charts. */
+export function mayBePart(uri: vscode.Uri): boolean {
+  return hasPath(uri) && /\.(?:ya?ml|tpl)$|\/templates\/|\/(?:Kustomization|values\.schema\.json)$/.test(uri.path);
 }
 
 export function pathOf(uri: vscode.Uri): string {
-  return uri.fsPath.replaceAll(sep, '/').replace(/(?<=[^:])\/$/, '');
+  return host
+    .pathOf(uri)
+    .replaceAll(host.path.sep, '/')
+    .replace(/(?<=[^:])\/$/, '');
 }
 
 /** The workspace folder that has the file or folder, as a part of a request. */
 export function projectOf(path: string): Pick<Target, 'project'> {
-  const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.file(path));
+  const folder = vscode.workspace.getWorkspaceFolder(host.uriOf(path));
   return folder === undefined ? {} : { project: pathOf(folder.uri) };
 }
 
@@ -30,11 +34,11 @@ export function rangeOf({ start, end }: Spot): vscode.Range {
 }
 
 export function locationOf(spot: Spot): vscode.Location {
-  return new vscode.Location(vscode.Uri.file(spot.path), rangeOf(spot));
+  return new vscode.Location(host.uriOf(spot.path), rangeOf(spot));
 }
 
 /** `asked` counts even if it is saved, because the editor may have changed its line ends, and with them its offsets. */
 export function unsavedTexts(asked?: vscode.TextDocument): Unsaved {
-  const documents = vscode.workspace.textDocuments.filter((each) => each.uri.scheme === 'file' && (each.isDirty || each === asked));
+  const documents = vscode.workspace.textDocuments.filter((each) => hasPath(each.uri) && (each.isDirty || each === asked));
   return Object.fromEntries(documents.map((document) => [pathOf(document.uri), document.getText()]));
 }

@@ -1,6 +1,8 @@
 // Opens a file for `vi`, `code` and `kubectl edit` in the terminal, and waits until the user has closed its tab.
-import { randomUUID } from 'node:crypto';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
+import { randomId } from '../lab/random-id.ts';
 import { portableName } from './file-names.ts';
 
 /** A tab that moves to another column is closed, and then opened again. */
@@ -37,12 +39,12 @@ export async function editCopy(
   viewColumn: vscode.ViewColumn,
 ): Promise<string> {
   const { fs } = vscode.workspace;
-  const folder = vscode.Uri.joinPath(vscode.Uri.file(storage.fsPath), 'edited', randomUUID());
+  const folder = vscode.Uri.joinPath(host.uriOf(host.pathOf(storage)), 'edited', randomId());
   const uri = vscode.Uri.joinPath(folder, portableName(name));
-  await fs.writeFile(uri, Buffer.from(content, 'latin1'));
+  await fs.writeFile(uri, toByteArray(content));
   try {
     await editFile(uri, viewColumn);
-    return Buffer.from(await fs.readFile(uri)).toString('latin1');
+    return host.byteText(await fs.readFile(uri));
   } finally {
     // On Windows, a virus scanner may still have the file open. That must not lose the edit.
     await Promise.resolve(fs.delete(folder, { recursive: true })).catch(() => undefined);

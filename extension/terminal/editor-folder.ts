@@ -1,30 +1,36 @@
 // A real folder as VS Code shows it: with unsaved text and the trash. It may be on a disk, or in a virtual workspace.
 import { vscode } from '../vscode.ts';
-import { DiskFolder } from './disk-folder.ts';
+import { host } from '#host';
+import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
+import type { Disk } from '../host/host-types.ts';
+import { VirtualFolder } from '../host/virtual-folder.ts';
 import type { RealFacts, RealFolder } from './real-folder.ts';
 
 export class EditorFolder implements RealFolder {
-  readonly platform = process.platform;
+  readonly platform = host.platform;
   readonly #root: vscode.Uri;
-  /** Undefined in a virtual workspace. */
-  readonly #disk: DiskFolder | undefined;
+  /** Undefined in a virtual workspace, and in a browser. */
+  readonly #disk: Disk | undefined;
+  readonly #saved: RealFolder;
 
   constructor(root: vscode.Uri) {
     this.#root = root;
-    this.#disk = root.scheme === 'file' ? new DiskFolder(root.fsPath) : undefined;
+    this.#disk = host.diskFolder(root);
+    this.#saved = this.#disk ?? new VirtualFolder(root, this.platform);
   }
 
   async facts(path: string): Promise<RealFacts | undefined> {
-    const facts = await (this.#disk?.facts(path) ?? virtualFacts(this.#uri(path)));
+    const facts = await this.#saved.facts(path);
     return facts && { ...facts, version: `${facts.version} ${this.#unsaved(path)?.version}` };
   }
 
-  async list(path: string): Promise<readonly string[]> {
-    return this.#disk?.list(path) ?? (await vscode.workspace.fs.readDirectory(this.#uri(path))).map(([name]) => name);
+  list(path: string): Promise<readonly string[]> {
+    return this.#saved.list(path);
   }
 
   async read(path: string): Promise<string> {
-    return Buffer.from(this.#unsaved(path)?.getText() ?? (await vscode.workspace.fs.readFile(this.#uri(path)))).toString('latin1');
+    const typed = this.#unsaved(path)?.getText();
+    return host.byteText(typed === undefined ? await vscode.workspace.fs.readFile(this.#uri(path)) : new TextEncoder().encode(typed));
   }
 
   isUnsaved(path: string): boolean {
@@ -32,20 +38,20 @@ export class EditorFolder implements RealFolder {
   }
 
   async write(path: string, content: string, mode?: number): Promise<void> {
-    const bytes = Buffer.from(content, 'latin1');
+    const bytes = toByteArray(content);
     const document = this.#document(path);
     if (document === undefined && this.#disk !== undefined && mode !== undefined) return this.#disk.write(path, content, mode);
     // A write through VS Code makes it reload the document, and also works for the hidden files of Windows.
-    await (document?.isDirty === true ? replaceText(document, bytes.toString()) : vscode.workspace.fs.writeFile(this.#uri(path), bytes));
+    await (document?.isDirty === true ? replaceText(document, bytes) : vscode.workspace.fs.writeFile(this.#uri(path), bytes));
     await this.#disk?.changeMode(path, mode);
   }
 
   async makeFolder(path: string, mode?: number): Promise<void> {
-    await (this.#disk?.makeFolder(path, mode) ?? vscode.workspace.fs.createDirectory(this.#uri(path)));
+    await this.#saved.makeFolder(path, mode);
   }
 
   async remove(path: string): Promise<void> {
-    await (this.#disk?.remove(path) ?? vscode.workspace.fs.delete(this.#uri(path)));
+    await this.#saved.remove(path);
   }
 
   /** Remote workspaces have no trash, and some disks have none either. */
@@ -72,16 +78,9 @@ export class EditorFolder implements RealFolder {
   }
 }
 
-async function virtualFacts(uri: vscode.Uri): Promise<RealFacts | undefined> {
-  const stat = await Promise.resolve(vscode.workspace.fs.stat(uri)).catch(() => undefined);
-  if (stat === undefined) return undefined;
-  const { File, Directory, SymbolicLink } = vscode.FileType;
-  const type = stat.type === File ? 'file' : stat.type === Directory ? 'folder' : (stat.type & SymbolicLink) === 0 ? 'other' : 'link';
-  return { type, sizeBytes: stat.size, version: `${stat.mtime} ${stat.size}` };
-}
-
 /** The shell has seen the unsaved text. Its result replaces that text, as an edit that the user can undo. */
-async function replaceText(document: vscode.TextDocument, text: string): Promise<void> {
+async function replaceText(document: vscode.TextDocument, bytes: Uint8Array): Promise<void> {
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
   const edit = new vscode.WorkspaceEdit();
   // An edit alone would get the line ends of the document.
   const lineEnds = vscode.TextEdit.setEndOfLine(text.includes('\r\n') ? vscode.EndOfLine.CRLF : vscode.EndOfLine.LF);

@@ -19,7 +19,7 @@ export function isLeftOut(name: string): boolean {
 }
 
 /** Says why no real file may have this name. */
-export function nameProblem(name: string, platform: NodeJS.Platform): string | undefined {
+export function nameProblem(name: string, platform: string): string | undefined {
   if (/^[. ]*$|[\0-\x1f\\]/.test(name)) return 'a real file cannot have this name';
   if (isLeftOut(name)) return `Kubelab does not change ${name}`;
   if (platform === 'win32' && (/[<>:"|?*]|[. ]$/.test(name) || WINDOWS_DEVICE.test(name))) return `Windows does not allow the name ${name}`;

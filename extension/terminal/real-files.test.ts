@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { FileChange } from '../../lab-cluster/index.ts';
-import { DiskFolder } from './disk-folder.ts';
+import { DiskFolder } from '../host/disk-folder.ts';
 import { RealFiles } from './real-files.ts';
 import type { RealFolder } from './real-folder.ts';
 import { needsUnix } from '../../lab-cluster/testing/skip.ts';

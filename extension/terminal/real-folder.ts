@@ -1,5 +1,5 @@
 // A folder of the real computer, and the check that keeps a path inside it. It knows nothing of VS Code.
-import { posix } from 'node:path';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { nameProblem } from './file-names.ts';
 
 export interface RealFacts {
@@ -14,7 +14,7 @@ export interface RealFacts {
 /** Paths are relative, with slashes. A content has one character for each byte. */
 export interface RealFolder {
   /** Decides which names are allowed. */
-  readonly platform: NodeJS.Platform;
+  readonly platform: string;
   /** Does not follow a link. Undefined if nothing is there. */
   facts(path: string): Promise<RealFacts | undefined>;
   list(path: string): Promise<readonly string[]>;

@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { HostedLab } from '../../lab-cluster/testing/fixtures/hosted-lab.ts';
 import type { Question } from '../notifications.ts';
-import { DiskFolder } from './disk-folder.ts';
+import { DiskFolder } from '../host/disk-folder.ts';
 import { RealFiles } from './real-files.ts';
 import { needsUnix } from '../../lab-cluster/testing/skip.ts';
 

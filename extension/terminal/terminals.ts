@@ -1,6 +1,8 @@
 // The terminals with the shell of the simulated computer: opens them, keeps their history, and answers what they ask of the editor.
-import { join, posix } from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
+import { globalStorage, hasPath, workspaceStorage } from '../host/places.ts';
 import type { TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
@@ -8,7 +10,7 @@ import type { LabClient } from '../lab/lab-client.ts';
 import { isInside, lessonsFolder } from '../lessons/folder-paths.ts';
 import type { Question } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
-import type { EditorColumns } from '../views/editor-columns.ts';
+import type { Columns } from '../views/editor-columns.ts';
 import { terminalProfile } from '../views/registry.ts';
 import { editCopy, editFile } from './edit-file.ts';
 import { EditorFolder } from './editor-folder.ts';
@@ -36,7 +38,7 @@ export interface FinishedLine {
 export interface TerminalServices {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
-  readonly columns: Pick<EditorColumns, 'forFiles'>;
+  readonly columns: Pick<Columns, 'forFiles'>;
   readonly ensureCluster: () => Promise<boolean>;
   readonly confirm: (question: Question) => Promise<boolean>;
 }
@@ -73,7 +75,7 @@ export class Terminals implements vscode.Disposable {
     const { lab, extension, confirm } = services;
     this.#services = services;
     this.#files = new RealFiles({
-      undoStorage: join((extension.storageUri ?? extension.globalStorageUri).fsPath, 'terminal-undo'),
+      undoStorage: host.path.join(workspaceStorage(extension), 'terminal-undo'),
       open: (key) => new EditorFolder(vscode.Uri.parse(key)),
       nameOf: (key) => nameOf(vscode.Uri.parse(key)),
       isLesson: (key) => this.#isLesson(vscode.Uri.parse(key)),
@@ -209,7 +211,7 @@ export class Terminals implements vscode.Disposable {
   }
 
   #isLesson(folder: vscode.Uri | undefined): boolean {
-    return folder?.scheme === 'file' && isInside(lessonsFolder(this.#services.extension.globalStorageUri.fsPath), folder.fsPath);
+    return folder !== undefined && hasPath(folder) && isInside(lessonsFolder(globalStorage(this.#services.extension)), host.pathOf(folder));
   }
 }
 

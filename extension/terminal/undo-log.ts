@@ -1,7 +1,5 @@
 // Saves what the last shell commands did to real files, so that an undo also works after the window has closed.
-import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { host } from '#host';
 import type { FileChange } from '../../lab-cluster/index.ts';
 
 /** What a command did to one folder in one exchange. */
@@ -34,7 +32,6 @@ export class UndoLog {
 
   /** `lesson`: the key of a lesson's folder, or undefined for the user's own folders. `command`: unique for the command. */
   async add(lesson: string | undefined, command: string, record: UndoRecord): Promise<void> {
-    await mkdir(this.#storage, { recursive: true, mode: 0o700 });
     const listed = await this.#list();
     await this.replace(`${(listed[0]?.order ?? 0) + 1}-${ownerOf(lesson)}-${hashOf(command)}.json`, record);
     const commands = new Set([hashOf(command)]);
@@ -51,7 +48,7 @@ export class UndoLog {
 
   /** Removes a damaged record, so that it does not block the earlier ones. */
   async read(name: string): Promise<UndoRecord> {
-    const text = await readFile(join(this.#storage, name), 'utf8');
+    const text = await host.files.readText(host.path.join(this.#storage, name));
     try {
       return JSON.parse(text) as UndoRecord;
     } catch {
@@ -61,19 +58,17 @@ export class UndoLog {
   }
 
   async replace(name: string, record: UndoRecord): Promise<void> {
-    const file = join(this.#storage, name);
-    await writeFile(`${file}.new`, JSON.stringify(record), { mode: 0o600 });
-    await rename(`${file}.new`, file);
+    await host.files.writePrivate(host.path.join(this.#storage, name), JSON.stringify(record));
   }
 
   remove(name: string): Promise<void> {
-    return rm(join(this.#storage, name), { force: true });
+    return host.files.remove(host.path.join(this.#storage, name));
   }
 
   /** The newest first. */
   async #list(): Promise<readonly Listed[]> {
-    const names = await readdir(this.#storage).catch(() => []);
-    const listed = names.flatMap((name) => {
+    const entries = await host.files.list(this.#storage).catch(() => []);
+    const listed = entries.flatMap(({ name }) => {
       const [, order, owner = '', command = ''] = /^(\d+)-(\w+)-(\w+)\.json$/.exec(name) ?? [];
       return order === undefined ? [] : [{ name, order: Number(order), owner, command }];
     });
@@ -86,5 +81,5 @@ function ownerOf(lesson: string | undefined): string {
 }
 
 function hashOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+  return host.sha256(text).slice(0, 16);
 }

@@ -1,7 +1,6 @@
 // Saves the cluster as a session file, opens such a file, and imports the objects of another cluster.
-import * as os from 'node:os';
-import * as path from 'node:path';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
 import { showInformation, showWarning } from '../notifications.ts';
@@ -10,11 +9,11 @@ import { withReplay } from './travel.ts';
 const filters = { 'Kubelab sessions': ['kubelab'] };
 
 export async function saveSession(app: App, argument?: unknown): Promise<void> {
-  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(os.homedir());
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
   const options = { title: 'Save the session, with its Secrets', defaultUri: vscode.Uri.joinPath(folder, 'session.kubelab'), filters };
   const uri = argument instanceof vscode.Uri ? argument : await vscode.window.showSaveDialog(options);
   if (uri === undefined) return;
-  const sentences = await app.lab.call('saveSessionTo', { path: uri.fsPath });
+  const sentences = await app.lab.call('saveSessionTo', { path: host.pathOf(uri) });
   app.log(...sentences);
   void showWarning(sentences.join(' '), 'Replace Keys').then((choice) => choice && vscode.commands.executeCommand('kubelab.replaceKeys'));
 }
@@ -22,7 +21,7 @@ export async function saveSession(app: App, argument?: unknown): Promise<void> {
 export async function openSession(app: App, argument?: unknown): Promise<void> {
   const file = await fileOf(argument, { title: 'Open a session', filters: { ...filters, 'All files': ['*'] } });
   if (file === undefined) return;
-  const name = path.basename(file);
+  const name = host.path.basename(file);
   try {
     if (!(await app.ensureCluster())) return;
     const opened = await withReplay(app, 'Opening the session', app.lab.call('openSessionFile', { path: file }));
@@ -40,7 +39,7 @@ export async function importObjects(app: App, argument?: unknown): Promise<void>
   const title = 'Import the output of kubectl get -o yaml';
   const file = await fileOf(argument, { title, filters: { 'YAML or JSON': ['yaml', 'yml', 'json'], 'All files': ['*'] } });
   if (file === undefined) return;
-  const source = path.basename(file);
+  const source = host.path.basename(file);
   try {
     if (!(await app.ensureCluster())) return;
     const progress = { location: vscode.ProgressLocation.Window, title: 'Importing objects' };
@@ -55,5 +54,6 @@ export async function importObjects(app: App, argument?: unknown): Promise<void>
 }
 
 async function fileOf(argument: unknown, options: vscode.OpenDialogOptions): Promise<string | undefined> {
-  return (argument instanceof vscode.Uri ? argument : (await vscode.window.showOpenDialog(options))?.[0])?.fsPath;
+  const uri = argument instanceof vscode.Uri ? argument : (await vscode.window.showOpenDialog(options))?.[0];
+  return uri && host.pathOf(uri);
 }

@@ -11,7 +11,7 @@ export class ActiveFaults {
   readonly #lab: LabClient;
   readonly #changes = new Emitter<void>();
   #marks: readonly FaultMark[] = [];
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
   #isVisible = false;
 
   constructor(lab: LabClient) {

@@ -41,7 +41,7 @@ scenario(
       await user.window.panels.restore('kubelab.cluster');
     });
     const { webview, iconPath } = panelOf(user);
-    expect(webview.html).toMatch(/<title>Cluster<\/title>[^]*<script nonce="[\w-]{22}">clusterView\(\)<\/script>/);
+    expect(webview.html).toMatch(/<title>Cluster<\/title>[^]*<script nonce="[\w-]{36}">clusterView\(\)<\/script>/);
     user.sees('panel', webview.options, Object.values(iconPath as object).map(String));
     seesMessages(user);
     await sends(user, { type: 'call', id: 1, method: 'pause', params: null });

@@ -14,7 +14,7 @@ import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
 import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources } from './applied-sources.ts';
-import type { EditorColumns } from './editor-columns.ts';
+import type { Columns } from './editor-columns.ts';
 import { FilePlaces } from './file-places.ts';
 import type { ObjectDocuments } from './object-documents.ts';
 import { allowedMethods, objectCommands } from './page-permissions.ts';
@@ -36,7 +36,7 @@ interface Services {
   readonly extensionUri: vscode.Uri;
   readonly lab: LabClient;
   readonly documents: ObjectDocuments;
-  readonly columns: EditorColumns;
+  readonly columns: Columns;
   readonly addresses: ServiceAddresses;
   readonly reader: ManifestClient;
   readonly manifests: Manifests;
@@ -47,7 +47,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #extensionUri: vscode.Uri;
   readonly #lab: LabClient;
   readonly #documents: ObjectDocuments;
-  readonly #columns: EditorColumns;
+  readonly #columns: Columns;
   readonly #addresses: ServiceAddresses;
   readonly #subscriptions: vscode.Disposable[];
   #panel: vscode.WebviewPanel | undefined;
@@ -308,7 +308,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       this.endPreview();
       if (this.#panel === panel) this.#panel = undefined;
     });
-    showPage(panel.webview, this.#extensionUri, 'Cluster', 'main.js');
+    showPage(panel, this.#extensionUri, 'Cluster', 'main.js');
   }
 
   #startListening(): void {

@@ -12,7 +12,7 @@ export class Components {
   readonly #lab: LabClient;
   readonly #changes = new Emitter<void>();
   #rows: readonly TreeComponent[] = [];
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
   #isVisible = false;
 
   constructor(lab: LabClient) {

@@ -1,6 +1,6 @@
 // Shows two texts in VS Code's diff editor that are in no file: the objects in the cluster, and the same objects after Apply.
 import { vscode } from '../vscode.ts';
-import type { EditorColumns } from './editor-columns.ts';
+import type { Columns } from './editor-columns.ts';
 
 const scheme = 'kubelab-diff';
 /** How many comparisons are kept. The oldest is dropped first. */
@@ -16,12 +16,12 @@ export interface Comparison {
 }
 
 export class DiffDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
-  readonly #columns: EditorColumns;
+  readonly #columns: Columns;
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly #registration: vscode.Disposable;
 
-  constructor(columns: EditorColumns) {
+  constructor(columns: Columns) {
     this.#columns = columns;
     // VS Code reads `onDidChange` at once, so that field must have its value.
     this.#registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);

@@ -19,6 +19,9 @@ export interface EditorLayout {
   readonly groups: readonly { readonly size: number; readonly groups?: readonly unknown[] }[];
 }
 
+/** The page has columns of its own. */
+export type Columns = Pick<EditorColumns, keyof EditorColumns>;
+
 export class EditorColumns implements vscode.Disposable {
   /** The cluster view reports this width. Until then, the window counts as wide. */
   #windowPx = threeColumnsPx;

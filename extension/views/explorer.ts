@@ -142,7 +142,7 @@ function watchWhileVisible(
   lists: readonly (Components | ActiveFaults)[],
 ): vscode.Disposable {
   let held: Subscription | undefined;
-  let timer: NodeJS.Timeout | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const hold = (): Subscription => store.hold(...watchedByTree, ...customPlurals());
   const holdAgain = (): void => {
     const before = held;

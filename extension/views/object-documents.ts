@@ -11,7 +11,7 @@ import { collectionPath, objectPath, type ObjectRef, parseRef, refText } from '.
 import { resourceByPlural } from '../kube/resources.ts';
 import { textOf } from '../lab/errors.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
-import type { EditorColumns } from './editor-columns.ts';
+import type { Columns } from './editor-columns.ts';
 import { throttle } from '../lab/throttle.ts';
 
 const scheme = 'kubelab';
@@ -27,7 +27,7 @@ interface Sources {
   readonly store: LiveStore;
   readonly reader: ManifestClient;
   readonly clock: Clock;
-  readonly columns: EditorColumns;
+  readonly columns: Columns;
   readonly addresses: ServiceAddresses;
 }
 
@@ -35,7 +35,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   readonly #api: KubeApi;
   readonly #reader: ManifestClient;
   readonly #clock: Clock;
-  readonly #columns: EditorColumns;
+  readonly #columns: Columns;
   readonly #addresses: ServiceAddresses;
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly #subscriptions: vscode.Disposable[];

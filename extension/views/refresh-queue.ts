@@ -10,7 +10,7 @@ export class RefreshQueue {
   readonly #pending = new Set<string>();
   /** The rows of the last refresh, until VS Code has requested one of them. */
   #awaited = new Set<string>();
-  #timer: NodeJS.Timeout | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #flush;
 
   /** `refresh` receives each added id once, and returns the ids of the rows that it refreshed. */

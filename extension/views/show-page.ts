@@ -1,15 +1,25 @@
 // Puts a built page into a webview.
-import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { vscode } from '../vscode.ts';
+import type * as vscode from 'vscode';
+import { host } from '#host';
+import { shippedPath } from '../host/places.ts';
+import { randomId } from '../lab/random-id.ts';
+import { textOf } from '../lab/errors.ts';
+import { showError } from '../notifications.ts';
 import { pageHtml } from './page-html.ts';
 
 /** `file`: the name of its script in dist/webview. */
-export function showPage(webview: vscode.Webview, extensionUri: vscode.Uri, title: string, file: string): void {
-  webview.html = pageHtml({
-    title,
-    nonce: randomBytes(16).toString('base64url'),
-    cspSource: webview.cspSource,
-    script: readFileSync(vscode.Uri.joinPath(extensionUri, 'dist', 'webview', file).fsPath, 'utf8'),
-  });
+export function showPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, title: string, file: string): void {
+  const { webview } = panel;
+  const show = (script: string): void => {
+    webview.html = pageHtml({ title, nonce: randomId(), cspSource: webview.cspSource, script });
+  };
+  const scriptFile = shippedPath({ extensionUri }, `dist/webview/${file}`);
+  const script = host.files.shippedText(scriptFile);
+  if (script !== undefined) return show(script);
+  let isOpen = true;
+  panel.onDidDispose(() => (isOpen = false));
+  host.files.readText(scriptFile).then(
+    (fetched) => isOpen && show(fetched),
+    (error: unknown) => showError(`“${title}” did not load. Check the network, and reload the tab. ${textOf(error)}`),
+  );
 }

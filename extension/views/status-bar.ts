@@ -1,7 +1,6 @@
 // The items in the status bar: the cluster's state, virtual time, speed and port for kubectl. They change at most twice a second.
 import { vscode } from '../vscode.ts';
-import type { LabState } from '../../lab-cluster/host/protocol.ts';
-import type { KubectlServer, Served } from '../lab/kubectl-server.ts';
+import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -22,7 +21,15 @@ export interface Picture {
   onShowsPast(listener: (showsPast: boolean) => void): Subscription;
 }
 
-export function createStatusBar(lab: LabClient, kubectl: KubectlServer, picture: Picture): vscode.Disposable {
+type Served = Pick<LabMethods['serve']['result'], 'server' | 'kubeconfig'>;
+
+/** A browser has none. */
+interface KubectlServer {
+  readonly served: Served | undefined;
+  onChange(listener: () => void): Subscription;
+}
+
+export function createStatusBar(lab: LabClient, picture: Picture, kubectl?: KubectlServer): vscode.Disposable {
   const items = [12, 11, 10, 9].map((priority, index) => {
     const item = vscode.window.createStatusBarItem(`kubelab.status.${index}`, vscode.StatusBarAlignment.Left, priority);
     item.name = ['Kubelab: state', 'Kubelab: virtual time', 'Kubelab: speed', 'Kubelab: served to kubectl'][index] ?? '';
@@ -30,7 +37,7 @@ export function createStatusBar(lab: LabClient, kubectl: KubectlServer, picture:
   });
   let shown = '';
   const update = throttle(updateMs, () => {
-    const texts = statusTexts(lab.state, kubectl.served, picture.showsPast);
+    const texts = statusTexts(lab.state, kubectl?.served, picture.showsPast);
     const signature = JSON.stringify(texts);
     if (signature === shown) return;
     shown = signature;
@@ -49,7 +56,7 @@ export function createStatusBar(lab: LabClient, kubectl: KubectlServer, picture:
     { dispose: () => update.dispose() },
     vscode.Disposable.from(
       lab.onState(() => update()),
-      kubectl.onChange(() => update()),
+      ...(kubectl === undefined ? [] : [kubectl.onChange(() => update())]),
       picture.onShowsPast(() => update()),
     ),
   );

@@ -40,6 +40,8 @@ export interface LabExtras {
   readonly userFiles?: () => Promise<UserFiles>;
   /** The files that the editor rehearses. `unsaved` gives the text of one that is open. */
   readonly diskFiles?: (unsaved: (path: string) => string | undefined) => SourceFiles;
+  /** In a browser, `diskFiles` has only the files that a trial has read. */
+  readonly fetchFiles?: (trial: () => unknown) => Promise<void>;
   /** Called with each new cluster, also after a rewind, before it continues to run. */
   readonly onCluster?: (cluster: Cluster, options: ClusterOptions) => void;
 }

@@ -8,3 +8,13 @@ export interface UserFiles {
   /** Returns what the user is told about the file. */
   saveSession(path: string, session: WrittenSession): Promise<readonly string[]>;
 }
+
+/** The content of a saved session file, and a warning. */
+export function savedSentences(path: string, bytes: number, { hash, inputs, secrets, whyNoInputs }: WrittenSession): readonly string[] {
+  const content = whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
+  return [
+    `Saved ${path} (${Math.ceil(bytes / 1024)} KiB): ${content}.`,
+    `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care: ` +
+      'with these keys, another user of this computer can become the administrator of this cluster, until you replace them.',
+  ];
+}

@@ -74,8 +74,10 @@ function commandsPage({ commands, menus }) {
 
 /** The opening comment of a command's file describes it. */
 function commandDescriptions() {
-  const folder = path.join(root, 'extension/commands');
-  const texts = readdirSync(folder).flatMap((name) => (/(?<!\.test)\.ts$/.test(name) ? readFileSync(path.join(folder, name), 'utf8') : []));
+  const files = ['extension/commands', 'extension/ports'].flatMap((folder) =>
+    readdirSync(path.join(root, folder)).map((name) => path.join(root, folder, name)),
+  );
+  const texts = files.flatMap((file) => (/(?<!\.test)\.ts$/.test(file) ? readFileSync(file, 'utf8') : []));
   return new Map(
     texts.flatMap((text) => {
       const comment = /^(?:\/\/ .*\n)*/

@@ -167,7 +167,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/exam/protocol.ts',
       'webview/rehearsal/protocol.ts',
     ],
-    packages: ['vscode', '@vscode/debugprotocol', 'node:*', 'yaml'],
+    packages: ['vscode', '@vscode/debugprotocol', '#host', 'node:*', 'yaml'],
   },
   'extension/page': {
     ours: [...lab('base/text', 'index.ts'), 'extension', 'package.json', 'webview/theme', 'webview/lesson/protocol.ts'],

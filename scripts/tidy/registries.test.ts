@@ -64,6 +64,7 @@ const registries: readonly Registry[] = [
     mark: /= defineRule\s*</,
   })),
   { folder: 'extension/commands', registry: 'extension/commands/registry.ts', mark: /= defineCommand\s*\(/ },
+  { folder: 'extension/ports', registry: 'extension/ports/registry.ts', mark: /= defineCommand\s*\(/ },
   { folder: 'webview/subjects', registry: 'webview/subjects/registry.ts', mark: /= define(Scene|Selection)\s*[<(]/ },
 ];
 

@@ -1,5 +1,4 @@
 // Keeps the last renderings, because underlines, previews and hovers all ask about the same state of the files.
-import { isDeepStrictEqual } from 'node:util';
 import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
 import type { RenderedSource, RenderOptions, Source } from '../../../lab-cluster/clients/sources/source-types.ts';
 import type { Target } from '../source-protocol.ts';
@@ -43,10 +42,16 @@ export class Renderings {
       <Method extends keyof SourceFiles>(method: Method) =>
       (path: string): Answer<Method> => {
         const answer = files[method]?.(path);
-        reads.set(`${method} ${path}`, (others) => isDeepStrictEqual(others[method]?.(path), answer));
+        reads.set(`${method} ${path}`, (others) => isSameAnswer(others[method]?.(path), answer));
         return answer as Answer<Method>;
       };
     const noted = { text: noting('text'), bytes: noting('bytes'), names: noting('names'), realPath: noting('realPath') };
     return { rendered: this.#renderer.render(source, noted, options), reads };
   }
+}
+
+function isSameAnswer(one: Answer<keyof SourceFiles>, other: Answer<keyof SourceFiles>): boolean {
+  if (one === other || typeof one !== 'object' || typeof other !== 'object') return one === other;
+  for (let index = 0; index < one.length; index++) if (one[index] !== other[index]) return false;
+  return one.length === other.length;
 }

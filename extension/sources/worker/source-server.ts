@@ -1,8 +1,9 @@
 // Answers the requests about charts and overlays in the manifest worker, from the disk and the unsaved texts. It loads on first use.
+import { nextTurn } from '../../editor/next-turn.ts';
 import { readDocument } from '../../../lab-cluster/clients/kubectl/yaml-documents.ts';
 import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { isBelow } from '../../../lab-cluster/clients/rendering/is-below.ts';
-import { diskFiles } from '../../../lab-cluster/clients/sources/disk-files.node.ts';
+import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
 import { relativePath } from '../../../lab-cluster/clients/sources/places.ts';
 import { type ProjectFiles, projectFiles } from '../../../lab-cluster/clients/sources/project-files.ts';
 import type { RenderedSource, SourceProblem } from '../../../lab-cluster/clients/sources/source-types.ts';
@@ -23,6 +24,7 @@ export type SourceHandlers = {
 
 export interface SourceServices {
   readonly reader: Renderer;
+  readonly diskFiles: (unsaved: (path: string) => string | undefined) => SourceFiles;
   /** Undefined until the extension has sent them. */
   settings(): Settings | undefined;
 }
@@ -33,7 +35,7 @@ interface Opened {
   readonly spots: Spots;
 }
 
-export function createSourceHandlers({ reader, settings }: SourceServices): SourceHandlers {
+export function createSourceHandlers({ reader, diskFiles, settings }: SourceServices): SourceHandlers {
   const renderings = new Renderings(reader);
   const picture = new SourcePicture();
   const open = ({ target, unsaved }: Question): Opened => {
@@ -110,7 +112,7 @@ async function inSlices(steps: Generator<void, readonly SourceProblem[]>): Promi
     const step = steps.next();
     if (step.done === true) return step.value;
     if (performance.now() < until) continue;
-    await new Promise((resolve) => setImmediate(resolve));
+    await nextTurn();
     until = performance.now() + SLICE_MS;
   }
 }

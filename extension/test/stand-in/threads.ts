@@ -10,6 +10,7 @@ import { serveDirectory } from '../../../lab-cluster/host/node/https/serve-direc
 import { listenLocally } from '../../../lab-cluster/host/node/ports/local-port.ts';
 import type { Platform } from '../../../lab-cluster/host/pace.ts';
 import { createManifestServer } from '../../editor/manifest-server.ts';
+import { workerDisk } from '../../editor/worker-disk.node.ts';
 
 export class Thread extends EventEmitter {
   readonly name: string;
@@ -27,7 +28,7 @@ export class Thread extends EventEmitter {
     super();
     this.name = name;
     const post = (message: unknown): void => this.#pass(message, (copy) => this.emit('message', copy));
-    this.#receive = file.endsWith('manifest-worker.cjs') ? createManifestServer(post) : this.#createHost(post);
+    this.#receive = file.endsWith('manifest-worker.cjs') ? createManifestServer(post, workerDisk) : this.#createHost(post);
   }
 
   postMessage(request: { readonly id: number; readonly method: string; readonly params: unknown }): void {

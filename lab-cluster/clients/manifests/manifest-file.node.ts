@@ -2,9 +2,7 @@
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type FileRole, roleOf } from './file-role.ts';
-
-/** Public install manifests have up to 4 MB. */
-const MAX_FILE_BYTES = 32_000_000;
+import { decodeText, MAX_FILE_BYTES } from './file-text.ts';
 
 /** `-` is standard input. Throws if the file is too large, without reading all of it. */
 export function readText(file: string): string {
@@ -39,13 +37,6 @@ function readPart(descriptor: number, into: Uint8Array): number {
     if ((error as NodeJS.ErrnoException).code === 'EOF') return 0;
     throw error;
   }
-}
-
-/** UTF-8, or UTF-16 if there is a byte order mark, as in files from PowerShell. */
-function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const encoding = first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
 }
 
 export function roleOfFile(file: string): FileRole {

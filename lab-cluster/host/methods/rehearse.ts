@@ -13,9 +13,10 @@ export const rehearse = defineMethod({
     /** The texts of open editors, by path. */
     unsaved: check<Readonly<Record<string, string>>>('a map of texts', (value) => isMap(value) && Object.values(value).every(isText)),
   },
-  run(lab, { order, unsaved }) {
+  async run(lab, { order, unsaved }) {
     const files = lab.extras.diskFiles?.((path) => unsaved[path]);
     if (files === undefined) throw new Error('this cluster cannot use the files of the computer');
+    await lab.extras.fetchFiles?.(() => loadRehearsal().readApplication(order, files));
     return loadRehearsal().rehearseFiles(order, files, async (progress) => {
       lab.post({ event: 'rehearsal', progress });
       await lab.letOthersRun();

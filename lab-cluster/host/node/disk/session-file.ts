@@ -3,6 +3,7 @@ import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
+import { savedSentences } from '../../user-files.ts';
 import { errorCode } from './error-code.ts';
 
 const GZIP_START = 0x1f8b;
@@ -77,13 +78,7 @@ function reasonOf(error: unknown): string {
   return REASONS[errorCode(error) ?? ''] ?? (error instanceof Error ? error.message : String(error));
 }
 
-/** Writes the file, and returns what the user is told about it: its content, and a warning. */
-export async function saveSession(path: string, { text, hash, inputs, secrets, whyNoInputs }: WrittenSession): Promise<readonly string[]> {
-  const bytes = await writeSessionFile(path, text);
-  const content = whyNoInputs === undefined ? `${inputs} inputs, hash ${hash}` : `only the stored state, because ${whyNoInputs}`;
-  return [
-    `Saved ${path} (${Math.ceil(bytes / 1024)} KiB): ${content}.`,
-    `The file holds the cluster's Secrets (${secrets} now), its keys, and what you sent to it, without encryption. Share it with care: ` +
-      'with these keys, another user of this computer can become the administrator of this cluster, until you replace them.',
-  ];
+/** Writes the file, and returns what the user is told about it. */
+export async function saveSession(path: string, session: WrittenSession): Promise<readonly string[]> {
+  return savedSentences(path, await writeSessionFile(path, session.text), session);
 }

@@ -5,8 +5,9 @@ import type { Service } from '../kube/shapes.ts';
 import { podOf, readObject } from '../pods/container-ref.ts';
 import { type ForwardablePort, portsOfPod, portsOfService } from '../pods/forwardable-ports.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
-import { defineCommand, when } from './command.ts';
-import { type PodTarget, podTarget, rowsWithPods } from './container-target.ts';
+import { defineCommand, when } from '../commands/command.ts';
+import { type PodTarget, podTarget, rowsWithPods } from '../commands/container-target.ts';
+import type { DesktopApp } from './desktop-app.ts';
 
 const title = 'Forward a port';
 
@@ -17,7 +18,7 @@ export const forwardPort = defineCommand({
   palette: when.running,
   enablement: when.trusted,
   menus: [{ menu: 'view/item/context', when: rowsWithPods, group: '2_container@3' }],
-  async run(app, argument) {
+  async run(app: DesktopApp, argument) {
     if (!(await app.ensureCluster())) return;
     const target = await podTarget(app, argument, title);
     const chosen = target && (await choosePort(app, target));

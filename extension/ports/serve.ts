@@ -1,10 +1,10 @@
 // Serves the cluster to kubectl on 127.0.0.1, and offers a terminal that is set up for it.
 import { vscode } from '../vscode.ts';
-import type { App } from '../app.ts';
 import { hasRealTerminals, type Served } from '../lab/kubectl-server.ts';
 import { isShellIntegrationOn } from '../lab/kubectl-terminal.ts';
 import { showInformation } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand, when } from '../commands/command.ts';
+import type { DesktopApp } from './desktop-app.ts';
 
 export const serve = defineCommand({
   id: 'kubelab.serve',
@@ -12,14 +12,14 @@ export const serve = defineCommand({
   icon: '$(plug)',
   palette: '!kubelab.served',
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running} && !kubelab.served`, group: '8_kubectl@1' }],
-  async run(app) {
+  async run(app: DesktopApp) {
     if (!(await app.ensureCluster())) return;
     await serveThen(app, (served) => void offerTerminal(app, served));
   },
 });
 
 /** Serves the cluster and then calls `then`. If that fails, for example because the port is taken, offers a free port. */
-export async function serveThen(app: App, then: (served: Served) => void): Promise<void> {
+export async function serveThen(app: DesktopApp, then: (served: Served) => void): Promise<void> {
   try {
     then(await app.kubectl.start());
   } catch (error) {
@@ -27,7 +27,7 @@ export async function serveThen(app: App, then: (served: Served) => void): Promi
   }
 }
 
-async function offerTerminal(app: App, { server, kubeconfig }: Served): Promise<void> {
+async function offerTerminal(app: DesktopApp, { server, kubeconfig }: Served): Promise<void> {
   const warnings = terminalWarnings();
   if (app.clusterView.isVisible && warnings === '') {
     // The status bar also gets an item that opens a terminal and names the kubeconfig.

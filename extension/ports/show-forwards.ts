@@ -2,13 +2,14 @@
 import { vscode } from '../vscode.ts';
 import { showInformation } from '../notifications.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand, when } from '../commands/command.ts';
+import type { DesktopApp } from './desktop-app.ts';
 
 export const showForwards = defineCommand({
   id: 'kubelab.showForwards',
   title: 'Show Forwarded Ports',
   palette: when.running,
-  async run(app) {
+  async run(app: DesktopApp) {
     const items = app.forwards.list.flatMap((forward) => [
       { label: `$(globe) Open ${forward.target.name}`, description: forward.address, act: () => openInBrowser(forward) },
       { label: `$(debug-stop) Stop ${forward.target.name}`, description: forward.address, act: () => app.forwards.stop(forward) },

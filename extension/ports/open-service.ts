@@ -4,8 +4,8 @@ import type { ServicePort } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { showInformation } from '../notifications.ts';
 import { openAddress } from '../pods/open-in-browser.ts';
-import { defineCommand, when } from './command.ts';
-import { objectTarget } from './targets.ts';
+import { defineCommand, when } from '../commands/command.ts';
+import { objectTarget } from '../commands/targets.ts';
 
 const title = 'Open a Service in the browser';
 

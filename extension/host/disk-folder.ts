@@ -1,10 +1,11 @@
 // A real folder on a disk of this computer. It uses Node, because the file system of VS Code has no permission bits.
 import { chmod, lstat, mkdir, readdir, readFile, rmdir, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { RealFacts, RealFolder } from './real-folder.ts';
+import type { RealFacts } from '../terminal/real-folder.ts';
+import type { Disk } from './host-types.ts';
 
-export class DiskFolder implements RealFolder {
-  readonly platform: NodeJS.Platform = process.platform;
+export class DiskFolder implements Disk {
+  readonly platform: string = process.platform;
   readonly #root: string;
 
   constructor(root: string) {

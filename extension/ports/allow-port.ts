@@ -1,6 +1,6 @@
 // Lets a cluster with objects from a session file, lesson or import call a webhook or an aggregated server on this computer.
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand, when } from '../commands/command.ts';
 
 export const allowPort = defineCommand({
   id: 'kubelab.allowPort',

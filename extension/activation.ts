@@ -1,0 +1,165 @@
+// Creates the services that all hosts share, and registers the commands and views. It starts no cluster, except one that ran before.
+import { vscode } from './vscode.ts';
+import { host } from '#host';
+import { shippedPath } from './host/places.ts';
+import type { App } from './app.ts';
+import type { Command } from './commands/command.ts';
+import { commands } from './commands/registry.ts';
+import { DebugSupport } from './debug/debug-support.ts';
+import { ApplicationWarnings } from './editor/application-warnings.ts';
+import { createCodeLenses } from './editor/code-lens.ts';
+import { createDiagnostics } from './editor/diagnostics.ts';
+import { createFieldHelp } from './editor/field-help.ts';
+import { LiveFiles } from './editor/live-files.ts';
+import { ManifestClient } from './editor/manifest-client.ts';
+import { Manifests } from './editor/manifests.ts';
+import { Refusals } from './editor/refusals.ts';
+import { WorkspaceFiles } from './editor/workspace-files.ts';
+import { sittingKindOf } from './exams/running-exam.ts';
+import { ClusterVerdicts } from './kube/cluster-verdicts.ts';
+import { KindNotes } from './kube/kind-notes.ts';
+import { LiveStore } from './kube/live-store.ts';
+import { definitionsPlural } from './kube/resources.ts';
+import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
+import { ClusterKeeper } from './lab/cluster-keeper.ts';
+import { createClusterStarter } from './lab/cluster-starter.ts';
+import { Emitter } from './lab/emitter.ts';
+import { textOf } from './lab/errors.ts';
+import { LabClient } from './lab/lab-client.ts';
+import { LabKubeApi } from './lab/lab-kube-api.ts';
+import { ServiceAddresses } from './lab/service-addresses.ts';
+import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/course-loader.ts';
+import { createLog } from './log.ts';
+import { confirm, showError, showInformation } from './notifications.ts';
+import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
+import { readSetting } from './settings.ts';
+import { SourceLoader } from './sources/source-loader.ts';
+import { Terminals } from './terminal/terminals.ts';
+import { ClusterView } from './views/cluster-view.ts';
+import { DiffDocuments } from './views/diff-documents.ts';
+import { EditorColumns } from './views/editor-columns.ts';
+import { createExplorer } from './views/explorer.ts';
+import { ObjectDocuments } from './views/object-documents.ts';
+import { createPacketNotice } from './views/packet-notice.ts';
+import { ProblemList } from './views/problem-list.ts';
+import { SharedSelection } from './views/shared-selection.ts';
+import { createWaitingNotice } from './views/waiting-notice.ts';
+import { createBookmarksView } from './views/bookmarks-view.ts';
+
+export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
+  const file = (name: string): string => shippedPath(extension, `dist/${name}`);
+  const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
+  const api = new LabKubeApi(lab);
+  const store = new LiveStore(api);
+  const mapper = new RestMapper(api);
+  const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
+  const manifests = new Manifests(reader);
+  const refusals = new Refusals(reader, manifests);
+  const columns = arrangement?.columns ?? new EditorColumns();
+  const diffs = new DiffDocuments(columns);
+  const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
+  const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses });
+  const clusterView = new ClusterView({ extensionUri: extension.extensionUri, lab, documents, columns, addresses, reader, manifests });
+  const log = createLog();
+  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
+  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
+  const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
+  const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
+  const ensureCluster = (): Promise<boolean> => starter.ensure();
+  const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
+  const sources = new SourceLoader(() => app);
+  const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
+  const app: App = {
+    extension,
+    ...cluster,
+    reader,
+    manifests,
+    refusals,
+    sources,
+    terminals,
+    addresses,
+    clusterView,
+    documents,
+    liveFiles,
+    diffs,
+    columns,
+    debug: new DebugSupport(() => app, lab),
+    course: new CourseLoader(loadCourse, () => app, arrangement),
+    rehearsals: createRehearsalLoader(() => app),
+    sentManifests: new Emitter(),
+    log: (...lines) => log.append(...lines),
+    showLog: () => log.show(),
+    ensureCluster,
+    confirm,
+    get warnings() {
+      return warnings;
+    },
+    get namespace() {
+      return readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');
+    },
+  };
+  const files = new WorkspaceFiles(reader);
+  const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
+  extension.subscriptions.push(
+    sources,
+    vscode.Disposable.from(...connectStore(lab, store, mapper)),
+    vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs),
+    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings),
+    ...createViews(app, new KindNotes(reader), files),
+    manifests,
+    ...registerCommands(app, commands),
+  );
+  sources.start();
+  manifests.start();
+  return app;
+}
+
+export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
+  return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
+}
+
+/** Everything that the user sees, besides the cluster view and the status bar. */
+function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonly vscode.Disposable[] {
+  const { lab, store, manifests, addresses, clusterView, reader, documents, verdicts, sources } = app;
+  const explorer = createExplorer({ lab, store, picture: clusterView, notes, addresses, verdicts });
+  return [
+    verdicts,
+    new ProblemList({ verdicts, reader, manifests, documents, clusterView }),
+    explorer,
+    new SharedSelection(app, explorer),
+    createBookmarksView(lab),
+    createWaitingNotice(lab, clusterView),
+    createPacketNotice(lab, clusterView),
+    createDiagnostics(manifests, app.extension.extensionUri),
+    createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
+    files,
+    createFieldHelp(app, files),
+  ];
+}
+
+/** The copies of objects are valid only for the running cluster. */
+function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
+  return [
+    store.hold(definitionsPlural),
+    lab.onNewCluster(() => {
+      mapper.reset();
+      store.connect();
+    }),
+    lab.onState((state) => {
+      if (state === null) store.disconnect();
+    }),
+  ];
+}
+
+/** Shows the error of a command in a message. */
+async function runCommand<Services extends App>(app: Services, command: Command<Services>, args: readonly unknown[]): Promise<void> {
+  if (command.isForExams !== true && sittingKindOf(app.keeper.running?.lesson) === 'exam') {
+    const offer = showInformation(`“${command.title}” is not available during a mock exam.`, 'Show the Exam');
+    return void offer.then((choice) => choice && vscode.commands.executeCommand('kubelab.startExam'));
+  }
+  try {
+    await command.run(app, ...args);
+  } catch (error) {
+    void showError(`${command.title}: ${textOf(error)}`);
+  }
+}

@@ -1,0 +1,83 @@
+// The host of VS Code for the web and of the page: files through `workspace.fs`, and web workers.
+import { vscode } from '../vscode.ts';
+import { fromByteArray, hexOf } from '../../lab-cluster/base/text/byte-text.ts';
+import { sha256 } from '../../lab-cluster/base/text/digest.ts';
+import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
+import { answerFileRequest } from '../../lab-cluster/clients/sources/file-requests.ts';
+import { BrowserFiles, uriOfPath } from './browser-files.ts';
+import { pathOfParts } from './browser-paths.ts';
+import type { Host, KeptFolder } from './host-types.ts';
+import { VirtualFolder } from './virtual-folder.ts';
+import { hasSavedCluster, startWebWorker } from './web-worker.ts';
+import { createWorkerFiles } from './worker-files.ts';
+
+/** A page from a plain http server has no locks. */
+declare const navigator: {
+  readonly userAgent: string;
+  readonly locks?: { request(name: string, options: { ifAvailable: true }, use: (lock: object | null) => unknown): Promise<unknown> };
+};
+
+const files = new BrowserFiles();
+let extension: vscode.ExtensionContext;
+
+/** Call this before anything uses the host. */
+export function prepareHost(context: vscode.ExtensionContext): Promise<void> {
+  extension = context;
+  return files.prepare(context.extensionUri);
+}
+
+export const host: Host = {
+  // VS Code for the web can open a folder of the user's disk.
+  get platform() {
+    return navigator.userAgent.includes('Windows') ? 'win32' : 'linux';
+  },
+  hasPorts: false,
+  path: posix,
+  files,
+  fileSchemes: () => [...new Set(['file', ...roots().map(({ scheme }) => scheme)])],
+  pathOf: pathOfParts,
+  uriOf: uriOfPath,
+  homeFolder: () => vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file('/'),
+  folder: (root) => new VirtualFolder(uriOfPath(root), host.platform),
+  diskFolder: () => undefined,
+  keptFolder,
+  hasSavedCluster,
+  startWorker(file, { name, data, onMessage, onEnd }) {
+    const service = createWorkerFiles((uri) =>
+      roots().some(({ scheme, authority }) => uri.scheme === scheme && uri.authority === authority),
+    );
+    const read = async (below: string): Promise<Uint8Array> =>
+      vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension.extensionUri, below));
+    const listener = {
+      message(message: unknown): void {
+        if (!answerFileRequest(message, service, (answer) => worker.postMessage(answer))) onMessage(message);
+      },
+      error: (text: string) => onEnd(`stopped: ${text}`),
+    };
+    const worker = startWebWorker(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
+    return worker;
+  },
+  sha256: (text) => hexOf(sha256(text)),
+  byteText: fromByteArray,
+};
+
+/** The folders that have the user's files. */
+function roots(): readonly vscode.Uri[] {
+  return [extension.globalStorageUri, ...(vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri)];
+}
+
+function keptFolder(folder: string): KeptFolder {
+  return {
+    hold: () =>
+      new Promise((resolve, reject) => {
+        if (navigator.locks === undefined) throw new Error('This browser has no locks.');
+        const use = (lock: object | null): unknown =>
+          lock === null ? resolve(undefined) : new Promise<void>((release) => resolve(release));
+        navigator.locks.request(`kubelab ${folder}`, { ifAvailable: true }, use).catch(reject);
+      }),
+    names: async () => ((await files.exists(folder)) ? await files.list(folder) : []).map(({ name }) => name),
+    read: (name) => files.readText(`${folder}/${name}`).catch(() => undefined),
+    write: (name, text) => files.writeText(`${folder}/${name}`, text),
+    remove: (name) => files.remove(`${folder}/${name}`),
+  };
+}

@@ -1,0 +1,89 @@
+// The host of desktop VS Code and of remote windows: the disk, and worker threads.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import * as path from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { vscode } from '../vscode.ts';
+import { readIfExists } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
+import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
+import { DiskFolder } from './disk-folder.ts';
+import type { Files, Host, KeptFolder } from './host-types.ts';
+
+/** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
+const resourceLimits = { maxYoungGenerationSizeMb: 64 };
+
+const files: Files = {
+  exists: async (file) => existsSync(file),
+  async list(folder) {
+    const entries = await readdir(folder, { withFileTypes: true });
+    return entries.map((entry) => ({ name: entry.name, type: entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'other' }));
+  },
+  sizeOf: async (file) => (await stat(file)).size,
+  readText: (file) => readFile(file, 'utf8'),
+  shippedText: (file) => readFileSync(file, 'utf8'),
+  readManifest: async (file) => readIfExists(file),
+  async writeText(file, text) {
+    await mkdir(path.dirname(file), { recursive: true });
+    await writeFile(file, text);
+  },
+  async writePrivate(file, text) {
+    await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
+    await writeFile(`${file}.new`, text, { mode: 0o600 });
+    await rename(`${file}.new`, file);
+  },
+  remove: (file) => rm(file, { force: true }),
+};
+
+export const host: Host = {
+  platform: process.platform,
+  hasPorts: true,
+  path,
+  files,
+  fileSchemes: () => ['file'],
+  pathOf: (uri) => uri.fsPath,
+  uriOf: (file) => vscode.Uri.file(file),
+  homeFolder: () => vscode.Uri.file(homedir()),
+  folder: (root) => new DiskFolder(root),
+  diskFolder: (uri) => (uri.scheme === 'file' ? new DiskFolder(uri.fsPath) : undefined),
+  keptFolder,
+  hasSavedCluster: (folder) => files.exists(path.join(folder, 'state.jsonl')),
+  startWorker(file, { name, data, onMessage, onEnd }) {
+    const worker = new Worker(file, { name, resourceLimits, workerData: data });
+    worker.on('message', onMessage);
+    worker.on('error', (error: Error) => onEnd(`stopped: ${error.message}`));
+    worker.on('exit', (code) => onEnd(`ended with code ${code}.`));
+    return worker;
+  },
+  sha256: (text) => createHash('sha256').update(text).digest('hex'),
+  byteText: (bytes) => Buffer.from(bytes).toString('latin1'),
+};
+
+function keptFolder(folder: string): KeptFolder {
+  return {
+    async hold() {
+      try {
+        return holdDirectory(folder, 'window');
+      } catch (error) {
+        if (error instanceof DirectoryHeld) return undefined;
+        throw error;
+      }
+    },
+    names: async () => (existsSync(folder) ? readdirSync(folder) : []),
+    async read(name) {
+      try {
+        return readFileSync(path.join(folder, name), 'utf8');
+      } catch {
+        return undefined;
+      }
+    },
+    async write(name, text) {
+      const file = path.join(folder, name);
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(`${file}.new`, text);
+      renameSync(`${file}.new`, file);
+    },
+    remove: async (name) => rmSync(path.join(folder, name), { force: true }),
+  };
+}

@@ -1,0 +1,33 @@
+// Says where the extension's own files are, and which documents are files.
+import type * as vscode from 'vscode';
+import { host } from '#host';
+
+/** `name`: below the extension's folder, with slashes. */
+export function shippedPath({ extensionUri }: Pick<vscode.ExtensionContext, 'extensionUri'>, name: string): string {
+  return host.path.join(host.pathOf(extensionUri), name);
+}
+
+/** An index that the build writes. */
+export function readIndex(extension: vscode.ExtensionContext, name: 'course' | 'exam-tasks'): unknown {
+  return JSON.parse(host.files.shippedText(shippedPath(extension, `dist/extension/${name}.json`)) ?? '');
+}
+
+/** The folder of the extension for all windows. */
+export function globalStorage(extension: vscode.ExtensionContext): string {
+  return host.pathOf(extension.globalStorageUri);
+}
+
+/** Windows without a workspace folder share one. */
+export function workspaceStorage(extension: vscode.ExtensionContext): string {
+  return host.pathOf(extension.storageUri ?? extension.globalStorageUri);
+}
+
+/** Whether the host and the workers can read it by its path. */
+export function hasPath({ scheme }: vscode.Uri): boolean {
+  return host.fileSchemes().includes(scheme);
+}
+
+/** Selects the documents for which `hasPath` holds. */
+export function fileSelector(filter: vscode.DocumentFilter = {}): readonly vscode.DocumentFilter[] {
+  return host.fileSchemes().map((scheme) => ({ ...filter, scheme }));
+}

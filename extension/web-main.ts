@@ -1,0 +1,17 @@
+// Entry point of the extension in a browser: in VS Code's web extension host, and in the page.
+import { vscode } from './vscode.ts';
+import { createApp } from './activation.ts';
+import type { App } from './app.ts';
+import { prepareHost } from './host/browser-host.ts';
+import type { Arrangement } from './lessons/course-loader.ts';
+import { Course } from './lessons/course.ts';
+import { createStatusBar } from './views/status-bar.ts';
+
+/** It has no `deactivate`, because a closing tab waits for nothing. The worker saves the cluster as it changes. */
+export async function activate(extension: vscode.ExtensionContext, arrangement?: Arrangement): Promise<{ readonly app: App }> {
+  void vscode.commands.executeCommand('setContext', 'kubelab.inBrowser', true);
+  await prepareHost(extension);
+  const app = createApp(extension, () => Course, arrangement);
+  extension.subscriptions.push(createStatusBar(app.lab, app.clusterView));
+  return { app };
+}

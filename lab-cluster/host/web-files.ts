@@ -1,0 +1,43 @@
+// Gives a cluster in a web worker the user's files, which it gets from the editor: for rehearsals, sessions and imports.
+import { decodeText } from '../clients/manifests/file-text.ts';
+import { FetchedFiles } from '../clients/sources/fetched-files.ts';
+import type { FileService } from '../clients/sources/file-requests.ts';
+import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from '../index.ts';
+import type { LabExtras } from './lab-extras.ts';
+import { savedSentences, type UserFiles } from './user-files.ts';
+
+const MIB = 1024 * 1024;
+
+export function webFiles(service: FileService): Required<Pick<LabExtras, 'diskFiles' | 'fetchFiles' | 'userFiles'>> {
+  const fetched = new FetchedFiles((wanted) => service.contents(wanted));
+  const read = async (path: string, maxBytes: number): Promise<Uint8Array> =>
+    (await service.read({ path, maxBytes })) ?? Promise.reject(new Error(`it is larger than ${maxBytes / MIB} MiB`));
+  const userFiles: UserFiles = {
+    readImportFile: async (path) => decodeText(await read(path, MAX_IMPORT_BYTES)),
+    readSessionFile: async (path) => unpacked(await read(path, MAX_SESSION_BYTES)),
+    async saveSession(path, session) {
+      const packed = new Blob([session.text]).stream().pipeThrough(new CompressionStream('gzip'));
+      const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+      await service.write({ path, bytes });
+      return savedSentences(path.slice(path.lastIndexOf('/') + 1), bytes.length, session);
+    },
+  };
+  return { diskFiles: fetched.files, fetchFiles: fetched.fetchFor, userFiles: () => Promise.resolve(userFiles) };
+}
+
+async function unpacked(bytes: Uint8Array): Promise<string> {
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw new Error('it is no session file of kubelab');
+  const reader = new Blob([bytes.slice()]).stream().pipeThrough<Uint8Array>(new DecompressionStream('gzip')).getReader();
+  const decoder = new TextDecoder();
+  let text = '';
+  for (let length = 0; length <= MAX_SESSION_BYTES; ) {
+    const { value } = await reader
+      .read()
+      .catch(() => Promise.reject(new Error('it is damaged: its end, checksum or compression is wrong')));
+    if (value === undefined) return text;
+    length += value.length;
+    text += decoder.decode(value, { stream: true });
+  }
+  await reader.cancel();
+  throw new Error(`it holds more than ${MAX_SESSION_BYTES / MIB} MiB`);
+}
