@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { courseIndex, examIndex } from './lib/course-index.mjs';
+import { courseIndex, examIndex, walkthroughSizes } from './lib/course-index.mjs';
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { lazyBundles } from './lib/lazy-bundles.mjs';
 import { bundledPackages, writeNotices } from './lib/notices.mjs';
@@ -26,6 +26,7 @@ const WORKER_ENTRY = `'use strict';
 const kind = globalThis.kubelabWorker?.kind;
 if (kind === undefined) require('./lab-cluster/host/node/worker.ts');
 if (kind === 'cluster') require('./lab-cluster/host/web.ts');
+if (kind === 'manifests') require('./extension/editor/manifest-web-worker.ts');
 `;
 
 /** The bundles with their source files. `shipped` bundles are in the extension's package. */
@@ -33,6 +34,13 @@ const bundles = [
   // First, because the others provide the modules that they share.
   ...lazyBundles.map(({ entry, file, options, shipped }) => ({ entry, file, shipped, options: { ...node, format: 'cjs', ...options } })),
   { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
+  // VS Code's web extension host loads one file, and no others.
+  {
+    entry: 'extension/web-main.ts',
+    file: 'extension/web.cjs',
+    shipped: true,
+    options: { ...browser, format: 'cjs', external: ['vscode'] },
+  },
   {
     entry: 'extension/lessons/course.ts',
     file: 'extension/course.cjs',
@@ -125,6 +133,7 @@ if (flags.has('--workers')) process.exit(broken.length);
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tasks.json'), JSON.stringify(examIndex()));
 if (flags.has('--page') || flags.has('--page-code')) process.exit(broken.length);
+if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/walkthroughs.json'), JSON.stringify(walkthroughSizes()));
 if (!flags.has('--command') && broken.length === 0) {
   writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
 }

@@ -4,18 +4,13 @@ import { fromByteArray, hexOf } from '../../lab-cluster/base/text/byte-text.ts';
 import { sha256 } from '../../lab-cluster/base/text/digest.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { answerFileRequest } from '../../lab-cluster/clients/sources/file-requests.ts';
+import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import type { Host, KeptFolder } from './host-types.ts';
 import { VirtualFolder } from './virtual-folder.ts';
-import { hasSavedCluster, startWebWorker } from './web-worker.ts';
+import { startWebWorker } from './web-worker.ts';
 import { createWorkerFiles } from './worker-files.ts';
-
-/** A page from a plain http server has no locks. */
-declare const navigator: {
-  readonly userAgent: string;
-  readonly locks?: { request(name: string, options: { ifAvailable: true }, use: (lock: object | null) => unknown): Promise<unknown> };
-};
 
 const files = new BrowserFiles();
 let extension: vscode.ExtensionContext;
@@ -70,6 +65,7 @@ function keptFolder(folder: string): KeptFolder {
   return {
     hold: () =>
       new Promise((resolve, reject) => {
+        // A page from a plain http server has none.
         if (navigator.locks === undefined) throw new Error('This browser has no locks.');
         const use = (lock: object | null): unknown =>
           lock === null ? resolve(undefined) : new Promise<void>((release) => resolve(release));

@@ -1,5 +1,7 @@
 // Entry point of the web worker: runs a cluster in a browser, for the page and VS Code for the web.
 import { hexOf } from '../base/text/byte-text.ts';
+import { createFileClient } from '../clients/sources/file-requests.ts';
+import { editorFiles } from './browser/editor-files.ts';
 import { holdFolder } from './browser/held-folder.ts';
 import { LabHost } from './lab-host.ts';
 import type { Platform } from './pace.ts';
@@ -34,10 +36,12 @@ const platform: Platform = {
 
 const scope = self as unknown as DedicatedWorkerGlobalScope & { readonly kubelabWorker?: WorkerSetup };
 const { warmsUp = false, keepsClusters = false } = scope.kubelabWorker ?? {};
+const files = createFileClient((request) => scope.postMessage(request));
 const host = new LabHost((message) => scope.postMessage(message), platform, {
   createSecret: () => hexOf(crypto.getRandomValues(new Uint8Array(32))),
+  ...editorFiles(files.service),
   keepsSpares: true,
   ...(keepsClusters && { openSaved: storedClusters(holdFolder, platform) }),
 });
-scope.onmessage = (event: MessageEvent<LabRequest>) => void host.receive(event.data);
+scope.onmessage = (event: MessageEvent<LabRequest>) => void (files.receive(event.data) || host.receive(event.data));
 if (warmsUp) scope.addEventListener('message', startWarmUp(platform), { once: true });

@@ -1,5 +1,5 @@
 // Lists the lessons, drills and exam tasks in walkthroughs/, so that the extension can show them without reading each one.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { root } from './paths.mjs';
@@ -26,4 +26,15 @@ export function examIndex() {
     const { title, items, minutes = 6 } = parse(readFileSync(path.join(folder, file), 'utf8'));
     return { name: path.basename(file, '.yaml'), title, items, minutes };
   });
+}
+
+/** The size of each file of the lessons, drills and samples. VS Code for the web cannot list the folders of an extension. */
+export function walkthroughSizes() {
+  const folder = path.join(root, 'walkthroughs');
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll(path.sep, '/'));
+  const sizes = names.sort().flatMap((name) => {
+    const facts = statSync(path.join(folder, name));
+    return facts.isFile() && /^(lessons|drills|samples)\//.test(name) ? [[name, facts.size]] : [];
+  });
+  return Object.fromEntries(sizes);
 }

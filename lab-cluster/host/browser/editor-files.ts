@@ -1,14 +1,14 @@
 // Gives a cluster in a web worker the user's files, which it gets from the editor: for rehearsals, sessions and imports.
-import { decodeText } from '../clients/manifests/file-text.ts';
-import { FetchedFiles } from '../clients/sources/fetched-files.ts';
-import type { FileService } from '../clients/sources/file-requests.ts';
-import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from '../index.ts';
-import type { LabExtras } from './lab-extras.ts';
-import { savedSentences, type UserFiles } from './user-files.ts';
+import { decodeText } from '../../clients/manifests/file-text.ts';
+import { FetchedFiles } from '../../clients/sources/fetched-files.ts';
+import type { FileService } from '../../clients/sources/file-requests.ts';
+import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from '../../index.ts';
+import type { LabExtras } from '../lab-extras.ts';
+import { savedSentences, type UserFiles } from '../user-files.ts';
 
 const MIB = 1024 * 1024;
 
-export function webFiles(service: FileService): Required<Pick<LabExtras, 'diskFiles' | 'fetchFiles' | 'userFiles'>> {
+export function editorFiles(service: FileService): Required<Pick<LabExtras, 'diskFiles' | 'fetchFiles' | 'userFiles'>> {
   const fetched = new FetchedFiles((wanted) => service.contents(wanted));
   const read = async (path: string, maxBytes: number): Promise<Uint8Array> =>
     (await service.read({ path, maxBytes })) ?? Promise.reject(new Error(`it is larger than ${maxBytes / MIB} MiB`));
