@@ -3,9 +3,11 @@ import { html, render } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import type { App } from '../../app.ts';
 import { showQuickPick } from '../dialogs/quick-pick.ts';
+import { SHIPPED } from '../files/paths.ts';
 import type { Places } from '../frame/places.ts';
 import type { Shell } from '../shell.ts';
 import { toolButton } from '../theme/icons.ts';
+import { Uri } from '../values/api-values.ts';
 import { changeSetting } from './configuration.ts';
 
 export function addPageCommands(shell: Shell, app: App, places: Places): void {
@@ -20,6 +22,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   commands.offer('kubelab.page.switchScreenReader', 'Switch the Terminal’s Mode for Screen Readers', () =>
     status.show(`The terminal’s mode for screen readers is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
   );
+  commands.offer('kubelab.page.showLicences', 'Show the Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
   render(
     html`${status.element}<span class="muted leave-hint"><kbd>F6</kbd> leaves the terminal</span>
       ${toolButton('New terminal', icon('plus'), () => run('kubelab.page.newTerminal'))}`,

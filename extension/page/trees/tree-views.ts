@@ -84,7 +84,7 @@ export class TreeViews {
         <div class="tree-head"><b class="grow">Course</b><span class="muted">${tree.message}</span></div>
         ${tree.element}
         <div class="course-links">${link('Export progress', 'kubelab.exportProgress')}${link('Import progress', 'kubelab.importProgress')}
-          <span class="grow"></span>${link('Settings', 'kubelab.page.changeSetting')}</div>`;
+          <span class="grow"></span>${link('Settings', 'kubelab.page.changeSetting')}${link('Licences', 'kubelab.page.showLicences')}</div>`;
     };
     void showDialog('Course', content, { kind: 'course', at: this.#parts.header.menuButton }).then(() => tree.setVisible(false));
     tree.focus((row) => (row as LessonRow).isCurrent);
