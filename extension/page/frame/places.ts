@@ -144,10 +144,12 @@ export class Places {
   }
 
   async #startLesson(id: string): Promise<void> {
-    const { course: loader, clusterView } = this.#app();
+    const { course: loader, clusterView, lab } = this.#app();
     const course = loader.load();
     const { page } = course;
     if (course.exams.running === 'exam') throw new Error(EXAM_RUNS);
+    // The cluster's worker loads while another one reads the lesson.
+    lab.expectStart();
     clusterView.show(true);
     await (page.kind === 'running' && page.entry.id === id ? course.open(id) : course.start(id, course.progress.of(id).task));
   }

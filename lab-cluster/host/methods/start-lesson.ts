@@ -27,7 +27,11 @@ export const startLesson = defineMethod({
   params: { folder: files, task: optional(wholeFrom(0, 50, 'the index of a task')), options: optional(labOptions) },
   run(lab, { folder, task = 0, options = {} }) {
     const lesson = lessonIn(folder);
-    return continueSaved(lab, lesson, options) ?? startAtTask(lab, lesson, task, options);
+    return (continueSaved(lab, lesson, options) ?? startAtTask(lab, lesson, task, options)).then((started) => {
+      // The editor needs the progress before the answer.
+      lab.feature(LessonFeed).update();
+      return started;
+    });
   },
 });
 
@@ -43,8 +47,6 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
     lab
       .feature(LessonFeed)
       .set(new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }));
-    // The editor needs the progress before the answer.
-    lab.feature(LessonFeed).update();
   };
   const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
