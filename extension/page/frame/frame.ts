@@ -22,6 +22,9 @@ export class Frame {
   readonly #editor: Area;
   readonly #editors: PageWorkspace['editors'];
   readonly #phone = matchMedia('(max-width: 759px)');
+  readonly #wide = matchMedia('(min-width: 1700px)');
+  /** A laptop has no room for a lesson above its file. */
+  readonly #low = matchMedia('(min-width: 1240px) and (max-height: 819px)');
   #front: Area = this.side;
 
   constructor(editors: PageWorkspace['editors'], memory: api.Memento) {
@@ -45,13 +48,14 @@ export class Frame {
     }
     editors.onDidChangeTabs(() => this.#update());
     editors.onDidShow(({ preserveFocus }) => this.bringToFront(preserveFocus ? this.#front : this.#editor));
-    this.#phone.addEventListener('change', () => this.#update());
+    for (const query of [this.#phone, this.#wide, this.#low]) query.addEventListener('change', () => this.#update());
     this.#update();
   }
 
   /** It decides the sizes that the user has not chosen. */
   setPurpose(purpose: 'lesson' | 'drill' | 'exam' | 'playground'): void {
     this.element.dataset['purpose'] = purpose;
+    this.#update();
   }
 
   bringToFront(area: Area): void {
@@ -80,6 +84,8 @@ export class Frame {
     this.#editor.element.hidden = this.#editors.tabs.length === 0;
     picture.element.hidden = picture.active === undefined;
     terminals.element.hidden = picture.active === undefined && terminals.active === undefined;
+    const wantsColumn = this.#wide.matches || (this.#low.matches && this.element.dataset['purpose'] !== 'playground');
+    this.element.classList.toggle('has-editor-column', wantsColumn && !this.#editor.element.hidden && !picture.element.hidden);
     if (this.#front.element.hidden) this.#front = side;
     for (const area of this.#areas) {
       const isCovered = this.#phone.matches && area !== this.#front;

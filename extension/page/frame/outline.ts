@@ -10,7 +10,7 @@ export const LOGO = [
 ] as const;
 
 export const outlineHtml = `<div id="loading"><style>
-#loading{--rule:1px solid light-dark(#e4e4e4,#373737);position:fixed;inset:0;z-index:30;display:grid;grid-template:52px 71fr 29fr/clamp(340px,31vw,480px) 1fr;
+#loading{--rule:1px solid light-dark(#e4e4e4,#373737);position:fixed;inset:0;z-index:30;display:grid;grid-template:52px 7fr 3fr/clamp(340px,31vw,480px) 1fr;
 color-scheme:light dark;background:light-dark(#fff,#1f1f1f);color:light-dark(#3b3b3b,#ccc);font:14px -apple-system,"Segoe UI",Inter,system-ui,sans-serif}
 #loading header{grid-column:1/-1;display:flex;align-items:center;gap:3px;padding:0 16px;border-bottom:var(--rule)}
 #loading b{width:22px;border-radius:6px;color:#10161c;font-size:12px;line-height:22px;text-align:center}

@@ -31,9 +31,9 @@ function bridge(start: Start): void {
     document.body.dataset['vscodeThemeKind'] = kind;
   };
   paint(start.theme);
-  // VS Code styles the links of every webview.
+  // VS Code styles the links of every webview. A ligature would join the dashes of a flag.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync('a{color:var(--vscode-textLink-foreground)}');
+  sheet.replaceSync('a{color:var(--vscode-textLink-foreground)}code{font-variant-ligatures:none!important}');
   document.adoptedStyleSheets = [sheet];
   addEventListener('message', (event: MessageEvent<{ readonly pageTheme?: Theme }>) => {
     // A site that embeds the page can send messages to this frame, too.
