@@ -4,11 +4,12 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { contribution } from './contributes.ts';
+import { portCommands } from './ports/registry.ts';
 import { lessonsViewId } from './views/registry.ts';
 
 interface Contributes {
   readonly commands: readonly { readonly command: string; readonly title: string }[];
-  readonly menus: Readonly<Record<string, readonly { readonly command: string }[]>>;
+  readonly menus: Readonly<Record<string, readonly { readonly command: string; readonly when?: string }[]>>;
   readonly viewsContainers: { readonly activitybar: readonly { readonly icon: string }[] };
   readonly walkthroughs: readonly {
     readonly steps: readonly { readonly description: string; readonly media: { readonly image: string } }[];
@@ -40,6 +41,15 @@ describe('package.json', () => {
   test('has menus for commands that exist', () => {
     const used = Object.values(contributes.menus).flat();
     expect(used.filter((entry) => !ids.includes(entry.command))).toEqual([]);
+  });
+
+  test('hides the commands for real ports in a browser, and no others', () => {
+    const places = Object.values(contributes.menus).flat();
+    const portIds = portCommands.map(({ id }) => id);
+    expect(places.filter(({ when }) => when?.includes('!kubelab.inBrowser'))).toEqual(
+      places.filter(({ command }) => portIds.includes(command)),
+    );
+    expect(contributes.menus['commandPalette']?.map(({ command }) => command)).toEqual(expect.arrayContaining(portIds));
   });
 
   test('has one entry in Get Started, whose pictures and buttons exist', () => {

@@ -7,6 +7,7 @@
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
 // --only rehearsal, which no other run includes, rehearses an application and repairs it.
 // --only exam --whole sits every task of the exam. --exam CKAD and --seed N choose another one.
+// --only web uses VS Code for the web, without a server. With --whole it solves lessons 1 to 6, and tries charts, rehearsals and an exam.
 import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -19,6 +20,7 @@ import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
 import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { withVscode } from './lib/session.mjs';
+import { withVscodeWeb } from './lib/vscode-web.mjs';
 import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
 
 const flag = (name) => (process.argv.includes(name) ? process.argv[process.argv.indexOf(name) + 1] : '');
@@ -65,6 +67,7 @@ try {
     await runInNewWindow('extension/test/drive/exam.ts', 'sitExam', wish);
   }
   if (!only || only === 'restricted') await runInUntrustedFolder();
+  if (!only || only === 'web') await runOnTheWeb();
 } finally {
   await browser.close();
 }
@@ -108,6 +111,15 @@ async function runInNewWindow(file, name, wish) {
     await runSteps(wish === undefined ? steps : steps(wish), { page, folder, screenshots, problems });
     // An open window would go on painting beside all later ones.
     await page.context().close();
+  });
+}
+
+async function runOnTheWeb() {
+  const { inWebHost } = await import(pathToFileURL(await bundleForNode('extension/test/drive/web-host.ts')).href);
+  await mkdir(screenshots, { recursive: true });
+  await withVscodeWeb(async (url) => {
+    const { page, problems } = await openWorkbench(browser, { url }, { folder: '' });
+    await runSteps(inWebHost({ isWhole: process.argv.includes('--whole') }), { page, folder: '', screenshots, problems });
   });
 }
 

@@ -162,6 +162,8 @@ export type ToView =
   | { readonly type: 'highlight'; readonly object: string; readonly isCursor?: true }
   /** The ports of Services that this computer reaches. */
   | { readonly type: 'services'; readonly ports: readonly ServicePort[] }
+  /** The extension runs in a browser. */
+  | { readonly type: 'noPorts' }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
   | { readonly type: 'lesson'; readonly strip: LessonStrip | undefined }
   /** Shows a step of a lesson's explanation in its trace. */

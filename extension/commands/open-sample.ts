@@ -1,5 +1,6 @@
 // Opens a sample manifest: its file in the workspace if there is one, otherwise a copy that the user can edit.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { defineCommand } from './command.ts';
 
 export const openSample = defineCommand({
@@ -8,7 +9,7 @@ export const openSample = defineCommand({
   async run(app, argument) {
     const name = typeof argument === 'string' ? argument : 'first-app.yaml';
     const content = await textOf(vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', name));
-    const [namesake] = await vscode.workspace.findFiles(name, undefined, 1);
+    const [namesake] = await host.findFiles(name, undefined, 1);
     // The user's own file may have the same name.
     const document =
       namesake !== undefined && (await textOf(namesake)) === content

@@ -19,7 +19,7 @@ export const previewApplication = defineCommand({
   ],
   async run(app, uri) {
     if (app.warnings.isHidden) return void showInformation('A drill has no preview, because it would show the causes.');
-    const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(yamlFiles, document) > 0;
+    const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(yamlFiles(), document) > 0;
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
     const visible = editors.map((each) => each.document).find((each) => isManifest(each) || app.sources.claims(each));

@@ -103,7 +103,7 @@ export class ApplicationWarnings implements vscode.Disposable {
   #open(): vscode.TextDocument[] {
     const { manifests } = this.#app;
     if (this.#isDisposed) return [];
-    return vscode.workspace.textDocuments.filter((each) => manifests.hasManifests(each) && vscode.languages.match(yamlFiles, each) > 0);
+    return vscode.workspace.textDocuments.filter((each) => manifests.hasManifests(each) && vscode.languages.match(yamlFiles(), each) > 0);
   }
 
   /** A drill that ran before a reload hides its causes before its cluster is back. */

@@ -70,7 +70,7 @@ interface Sources {
 
 export function createCodeLenses(sources: Sources): vscode.Disposable {
   const provider = new LensProvider(sources);
-  return vscode.Disposable.from(provider, vscode.languages.registerCodeLensProvider(yamlFiles, provider));
+  return vscode.Disposable.from(provider, vscode.languages.registerCodeLensProvider(yamlFiles(), provider));
 }
 
 type Phase = 'none' | 'starting' | 'running';
@@ -94,7 +94,7 @@ class LensProvider implements vscode.CodeLensProvider {
   readonly #requests = new LensRequests(
     () =>
       vscode.window.visibleTextEditors
-        .filter(({ document }) => vscode.languages.match(yamlFiles, document) > 0)
+        .filter(({ document }) => vscode.languages.match(yamlFiles(), document) > 0)
         .map(({ document }) => document.uri.toString()),
     () => this.#changed.fire(),
   );

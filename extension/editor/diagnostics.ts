@@ -39,7 +39,7 @@ export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri
       errors.delete(uri);
       warnings.delete(uri);
     }),
-    vscode.languages.registerCodeActionsProvider(yamlDocuments, fixes, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
+    vscode.languages.registerCodeActionsProvider(yamlDocuments(), fixes, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
   );
 }
 

@@ -34,13 +34,13 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
   const sources = { app, files, customKinds: new CustomKinds(app, files) };
   return vscode.Disposable.from(
     sources.customKinds,
-    vscode.languages.registerHoverProvider(yamlDocuments, {
+    vscode.languages.registerHoverProvider(yamlDocuments(), {
       async provideHover(document, position) {
         const help = await ask(sources, document, position, (question) => reader.call('help', question));
         return help && new vscode.Hover(new vscode.MarkdownString(help.markdown), rangeIn(document, help));
       },
     }),
-    vscode.languages.registerCompletionItemProvider(yamlDocuments, {
+    vscode.languages.registerCompletionItemProvider(yamlDocuments(), {
       async provideCompletionItems(document, position) {
         if (isLessonFile(document)) return [];
         const [before, offset] = [document.lineAt(position).text, document.offsetAt(position)];
@@ -53,13 +53,13 @@ export function createFieldHelp(app: App, files: WorkspaceFiles): vscode.Disposa
         return new vscode.CompletionList(items, /\bimage: /.test(before));
       },
     }),
-    vscode.languages.registerDefinitionProvider(yamlDocuments, {
+    vscode.languages.registerDefinitionProvider(yamlDocuments(), {
       async provideDefinition(document, position) {
         const found = await ask(sources, document, position, (question) => reader.call('definitions', question));
         return Promise.all((found ?? []).map((definition) => locationOf(app, document, definition)));
       },
     }),
-    vscode.languages.registerRenameProvider(yamlDocuments, {
+    vscode.languages.registerRenameProvider(yamlDocuments(), {
       async prepareRename(document, position) {
         const at = textAt(document, position);
         const label = at && (await reader.call('renamable', at));

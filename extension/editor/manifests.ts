@@ -1,5 +1,6 @@
 // Keeps a reading of every open YAML document: its manifests and their problems. The worker reads each document again after a change.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { lessonYaml } from '../lessons/lesson-languages.ts';
 import { isLessonFile } from './lesson-file.ts';
 import type { ManifestClient } from './manifest-client.ts';
@@ -9,20 +10,15 @@ import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import { changedReading } from '../../lab-cluster/clients/manifests/reading-change.ts';
 
 /** The user's own files. */
-export const yamlFiles: readonly vscode.DocumentFilter[] = [
-  { language: 'yaml', scheme: 'file' },
-  { language: 'yaml', scheme: 'untitled' },
-  { language: 'yaml', scheme: 'vscode-remote' },
-  { language: 'yaml', scheme: 'vscode-vfs' },
-  { language: lessonYaml, scheme: 'file' },
-  { language: lessonYaml, scheme: 'vscode-remote' },
-  // In a browser, the files of lessons and samples have this scheme.
-  { language: 'yaml', scheme: 'vscode-userdata' },
-  { language: lessonYaml, scheme: 'vscode-userdata' },
-];
+export function yamlFiles(): readonly vscode.DocumentFilter[] {
+  const schemes = new Set([...host.fileSchemes(), 'untitled', 'vscode-remote', 'vscode-vfs']);
+  return [...schemes].flatMap((scheme) => ['yaml', lessonYaml].map((language) => ({ language, scheme })));
+}
 
 /** The user's files, and the objects of the cluster that are open for editing. */
-export const yamlDocuments: vscode.DocumentSelector = [...yamlFiles, { scheme: liveScheme }];
+export function yamlDocuments(): vscode.DocumentSelector {
+  return [...yamlFiles(), { scheme: liveScheme }];
+}
 
 /** After more edits than this between two readings, the whole text is sent, because it is shorter. */
 const maxEdits = 500;
@@ -141,7 +137,7 @@ export class Manifests implements vscode.Disposable {
   }
 
   #track(document: vscode.TextDocument): void {
-    if (vscode.languages.match(yamlDocuments, document) === 0 || isLessonFile(document)) return;
+    if (vscode.languages.match(yamlDocuments(), document) === 0 || isLessonFile(document)) return;
     const key = document.uri.toString();
     if (this.#tracked.has(key)) return;
     const tracked: TrackedDocument = {

@@ -1,6 +1,7 @@
 // Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read at the first
 // question that needs them, and again after they change.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -117,7 +118,7 @@ export class WorkspaceFiles implements vscode.Disposable {
 }
 
 function findAll(): Thenable<readonly vscode.Uri[]> {
-  return vscode.workspace.findFiles(pattern, '**/node_modules/**', maxFiles);
+  return host.findFiles(pattern, '**/node_modules/**', maxFiles);
 }
 
 export function isFolder(uri: vscode.Uri): Thenable<boolean> {

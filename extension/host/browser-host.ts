@@ -7,6 +7,7 @@ import { answerFileRequest } from '../../lab-cluster/clients/sources/file-reques
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
+import { findFiles } from './find-files.ts';
 import type { Host, KeptFolder } from './host-types.ts';
 import { VirtualFolder } from './virtual-folder.ts';
 import { startWebWorker } from './web-worker.ts';
@@ -32,6 +33,7 @@ export const host: Host = {
   fileSchemes: () => [...new Set(['file', ...roots().map(({ scheme }) => scheme)])],
   pathOf: pathOfParts,
   uriOf: uriOfPath,
+  findFiles,
   homeFolder: () => vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file('/'),
   folder: (root) => new VirtualFolder(uriOfPath(root), host.platform),
   diskFolder: () => undefined,

@@ -13,6 +13,8 @@ export interface Host {
   fileSchemes(): readonly string[];
   pathOf(uri: vscode.Uri): string;
   uriOf(path: string): vscode.Uri;
+  /** As `workspace.findFiles`. */
+  findFiles(include: string, exclude: string | null | undefined, limit: number): Thenable<vscode.Uri[]>;
   /** Where a dialog offers to save a file that belongs to no workspace. */
   homeFolder(): vscode.Uri;
   folder(path: string): RealFolder;

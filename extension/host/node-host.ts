@@ -44,6 +44,7 @@ export const host: Host = {
   fileSchemes: () => ['file'],
   pathOf: (uri) => uri.fsPath,
   uriOf: (file) => vscode.Uri.file(file),
+  findFiles: (...search) => vscode.workspace.findFiles(...search),
   homeFolder: () => vscode.Uri.file(homedir()),
   folder: (root) => new DiskFolder(root),
   diskFolder: (uri) => (uri.scheme === 'file' ? new DiskFolder(uri.fsPath) : undefined),

@@ -1,6 +1,7 @@
 // Reads the container images that the user describes in .kubelab/images/*.yaml of the opened folders, if the user trusts these.
 import type { ImageDefinition } from '../../lab-cluster/index.ts';
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { textOf } from './errors.ts';
 import { loadImageReader } from './load-image-reader.ts';
 
@@ -17,7 +18,7 @@ export async function readUserImages(): Promise<UserImages> {
   const images: ImageDefinition[] = [];
   const problems: string[] = [];
   if (!vscode.workspace.isTrusted) return { images, problems };
-  const files = await vscode.workspace.findFiles(FILES, null, MAX_FILES);
+  const files = await host.findFiles(FILES, null, MAX_FILES);
   for (const file of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
     const name = vscode.workspace.asRelativePath(file);
     try {

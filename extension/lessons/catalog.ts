@@ -113,7 +113,7 @@ export class Catalog implements vscode.Disposable {
   }
 
   async #scan(): Promise<void> {
-    const files = await vscode.workspace.findFiles(`**/${lessonFile}`, '**/node_modules/**', maxWorkspaceLessons);
+    const files = await host.findFiles(`**/${lessonFile}`, '**/node_modules/**', maxWorkspaceLessons);
     const sorted = files.filter(hasPath).sort((a, b) => (a.path < b.path ? -1 : 1));
     const read = await Promise.all(sorted.map((file) => this.#read(file)));
     this.#workspace = read.map(({ entry }) => entry);

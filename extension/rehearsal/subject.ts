@@ -29,7 +29,7 @@ export function chosenUris(app: App, clicked: unknown, selected: unknown): reado
   const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter((each) => each instanceof vscode.Uri);
   if (given.length > 0) return given;
   const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat().map(({ document }) => document);
-  const open = documents.find((each) => vscode.languages.match(yamlFiles, each) > 0 || app.sources.claims(each));
+  const open = documents.find((each) => vscode.languages.match(yamlFiles(), each) > 0 || app.sources.claims(each));
   if (open === undefined) void showInformation('Open a YAML file of the application that you want to rehearse.');
   return open === undefined ? [] : [open.uri];
 }

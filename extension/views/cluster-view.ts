@@ -1,5 +1,6 @@
 // The panel of the cluster view. It passes messages between the page and the cluster, and opens files and documents for the page.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { PacketWalk, TraceStep } from '../../lab-cluster/index.ts';
 import type { FaultyLines, FromView, LessonStrip, Preview, ToView, ViewMethod } from '../../webview/protocol.ts';
@@ -319,6 +320,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#post({ type: 'sources', sources: this.#sources.list() });
     if (Object.keys(this.#faultyLines).length > 0) this.#post({ type: 'faultyLines', lines: this.#faultyLines });
     this.#postServices();
+    if (!host.hasPorts) this.#post({ type: 'noPorts' });
     this.#postAnalogy();
     this.#post({ type: 'lesson', strip: this.#strip });
     if (this.#preview !== undefined) this.#post({ type: 'preview', preview: this.#preview });

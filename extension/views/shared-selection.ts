@@ -47,7 +47,7 @@ export class SharedSelection implements vscode.Disposable {
     const wanted = [ref, ...(stored === undefined ? [] : ownersOf(stored, store))].map(refText);
     for (const editor of vscode.window.visibleTextEditors) {
       const { document } = editor;
-      if (vscode.languages.match(yamlFiles, document) === 0) continue;
+      if (vscode.languages.match(yamlFiles(), document) === 0) continue;
       const outline = manifests.of(document)?.documents.find((each) => {
         const named = refOfManifest(each, namespace);
         return named !== undefined && wanted.includes(refText(named));

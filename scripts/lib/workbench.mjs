@@ -25,7 +25,7 @@ export function launchBrowser(executablePath, flags = []) {
 
 /**
  * Opens `folder` in a new window and waits until it is ready. Calls `before(page)` before the page loads.
- * `problems` in the result receives the errors in the window's console.
+ * With '' as the folder, the server chooses it. `problems` in the result receives the errors in the window's console.
  */
 export async function openWorkbench(
   browser,
@@ -45,7 +45,7 @@ export async function openWorkbench(
     ['skipWelcome', 'true'],
     ['skipReleaseNotes', 'true'],
   ];
-  await page.goto(workbenchUrl(server, folder, [...quiet, ...payload]), { waitUntil: 'domcontentloaded' });
+  await page.goto(folder === '' ? server.url : workbenchUrl(server, folder, [...quiet, ...payload]), { waitUntil: 'domcontentloaded' });
   await page.locator('.monaco-workbench').waitFor();
   await page.locator('.part.statusbar .statusbar-item').first().waitFor();
   return { context, page, problems };

@@ -372,10 +372,11 @@ describe('messages of the extension', () => {
     const ports = [{ service: 'shop/web', port: 80, address: '', local: '' }];
     await view.receive({ type: 'sources', sources });
     await view.receive({ type: 'services', ports });
+    await view.receive({ type: 'noPorts' });
     await view.receive({ type: 'analogy', analogy: 'office' });
     await view.receive({ type: 'showRequests', search: 'web' });
     expect([view.state, view.sent()]).toMatchObject([
-      { sources, localPorts: ports, telling: 'office', requests: { isOpen: true, search: 'web' } },
+      { sources, localPorts: ports, hasPorts: false, telling: 'office', requests: { isOpen: true, search: 'web' } },
       [],
     ]);
   });

@@ -105,6 +105,8 @@ export class Conductor implements UserActions {
         return this.#store.dispatch({ do: 'sources', sources: message.sources });
       case 'services':
         return this.#store.dispatch({ do: 'services', ports: message.ports });
+      case 'noPorts':
+        return this.#store.dispatch({ do: 'noPorts' });
       case 'analogy':
         return this.#store.dispatch({ do: 'telling', telling: message.analogy });
       case 'lesson':

@@ -28,3 +28,7 @@ test('a workload leads with its repair if a pod fails, and the past only with re
     ['Open YAML', 'History and undo', 'Past requests'],
   ]);
 });
+
+test('a ready pod offers no port in a browser', () => {
+  expect(labels({}, the.NEW_POD, { hasPorts: false })).toEqual(['Follow logs', 'Open a shell', 'Open YAML']);
+});

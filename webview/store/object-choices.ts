@@ -67,7 +67,7 @@ function podWishes(pod: PodRow, change: string): readonly string[] {
   const undo = pod.version === 'new' ? ['Undo the rollout'] : [];
   switch (podLook(pod)) {
     case 'ready':
-      return ['Follow logs', 'Open a shell', 'Forward a port'];
+      return ['Follow logs', 'Open a shell', 'Forward a port', 'Open YAML'];
     case 'notReady':
       return ['Follow logs', 'Open a shell', 'Open YAML'];
     case 'broken':
@@ -108,7 +108,9 @@ function liveChoices(view: ViewData, object: string, actions: UserActions): read
     ...(hasService ? [packet] : []),
     ...(trafficTargets.includes(plural ?? '') ? [traffic] : []),
     ...(plural === 'nodes' ? [isOff ? run('Switch on', 'switchMachine') : switchOff] : []),
-    ...offered(commands, object).map(([label, command]) => run(label, command)),
+    ...offered(commands, object)
+      .filter(([, command]) => view.hasPorts || command !== 'forwardPort')
+      .map(([label, command]) => run(label, command)),
     ...(plural === 'nodes' ? faults() : []),
     ...offered(workloadCommands, workload).map(([label, command]) => run(`${label} ${nameOf(workload)}`, command, workload)),
     ...(plural === 'pods' ? offered(edited, workload) : []).map(([label, command]) =>

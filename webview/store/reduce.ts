@@ -49,6 +49,7 @@ export type Action =
   | { readonly do: 'problem'; readonly text: string }
   | { readonly do: 'sources'; readonly sources: ViewState['sources'] }
   | { readonly do: 'services'; readonly ports: ViewState['localPorts'] }
+  | { readonly do: 'noPorts' }
   | { readonly do: 'underCursor'; readonly object: string }
   | { readonly do: 'faultyLines'; readonly lines: ViewState['faultyLines'] }
   /** A packet that the view did not send. It replaces a selection, but not the past. */
@@ -107,6 +108,8 @@ function applyAction(state: ViewState, action: Action): ViewState {
       return { ...state, sources: action.sources };
     case 'services':
       return { ...state, localPorts: action.ports };
+    case 'noPorts':
+      return { ...state, hasPorts: false };
     case 'faultyLines':
       return { ...state, faultyLines: action.lines };
     case 'packetSeen':

@@ -78,6 +78,8 @@ export interface ViewData {
   readonly underCursor: string;
   /** Where Services are on the user's computer. */
   readonly localPorts: readonly ServicePort[];
+  /** Whether a port of this computer can be forwarded. */
+  readonly hasPorts: boolean;
   readonly scroll: Scroll;
   /** A text for screen readers, which read it once. */
   readonly announcement: string;
@@ -118,6 +120,7 @@ export const initialData: ViewData = {
   faultyLines: {},
   underCursor: '',
   localPorts: [],
+  hasPorts: true,
   scroll: { inspector: { key: '', top: 0 }, text: { key: '', top: 0 } },
   announcement: '',
   problem: '',

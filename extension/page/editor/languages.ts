@@ -2,7 +2,7 @@
 import type * as api from 'vscode';
 import type { Documents } from '../files/documents.ts';
 import { Disposable, EventEmitter, type Uri } from '../values/api-values.ts';
-import { matchesGlob } from '../values/glob.ts';
+import { matchesGlob } from '../../host/glob.ts';
 import type { TextDocument } from '../values/text-document.ts';
 
 interface Providers {

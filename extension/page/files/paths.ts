@@ -1,5 +1,5 @@
 // The folders of the page, and what follows from the path of a file. Pure.
-import { matchesGlob } from '../values/glob.ts';
+import { matchesGlob } from '../../host/glob.ts';
 import { lessonLanguages } from '../../lessons/lesson-languages.ts';
 import type { Uri } from '../values/api-values.ts';
 

@@ -1,7 +1,7 @@
 // The folders of the workspace, `workspace.fs` and the file watchers. The files are real ones in a temporary folder.
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { matchesGlob } from '../../page/values/glob.ts';
+import { matchesGlob } from '../../host/glob.ts';
 import { later, type Screen } from './screen.ts';
 import { EventEmitter, FileType, Uri } from './values.ts';
 

@@ -6,8 +6,8 @@ import { parseAllDocuments } from 'yaml';
 import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { LabMethod, LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { ToView } from '../../../webview/protocol.ts';
-import type { App } from '../../app.ts';
 import { activate, deactivate } from '../../main.ts';
+import type { DesktopApp } from '../../ports/desktop-app.ts';
 import { finish, finishOutside, passTime } from './clock.ts';
 import type { Contents, Installation } from './installation.ts';
 import { joined } from './screen.ts';
@@ -32,7 +32,7 @@ export interface WindowOptions extends Contents {
 
 export class User {
   window!: Workbench;
-  app!: App;
+  app!: DesktopApp;
   readonly installation: Installation;
   readonly threads: Thread[] = [];
   readonly workspaceState = new Map<string, unknown>();

@@ -1,0 +1,167 @@
+// Uses the extension in VS Code for the web, without a server: lessons, a reload, a virtual workspace, a chart, a session and a rehearsal.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { clusterPage } from './cluster-page.ts';
+import { sitExam } from './exam.ts';
+import { lessonPage, typeInTerminal, untilText } from './lesson.ts';
+import { reload } from './saved-cluster.ts';
+import { solving } from './solving.ts';
+import type { Step, StepContext } from './step.ts';
+import {
+  answerQuestions,
+  clickLens,
+  codeLens,
+  editorTab,
+  openSideBar,
+  runCommand,
+  treeRow,
+  typeOver,
+  webview,
+} from './workbench-actions.ts';
+
+export function inWebHost({ isWhole }: { readonly isWhole: boolean }): readonly Step[] {
+  const lessons = isWhole ? [1, 2, 3, 4, 5, 6] : [3];
+  const exam = (): readonly Step[] => sitExam({ exam: 'CKA', seed: 1, isWhole: false });
+  const rest = isWhole ? [solving('drills', 1), virtualWorkspace, session, chart, rehearsal, ...exam()] : [virtualWorkspace];
+  return [...lessons.map((number) => solving('lessons', number)), withoutPorts, afterReload(lessons), ...rest];
+}
+
+const withoutPorts: Step = {
+  name: 'on the web, the extension and the cluster run in web workers, and the palette offers no real port',
+  async act({ page }) {
+    const names = await Promise.all(page.workers().map((worker) => worker.evaluate<string>('self.name').catch(() => '')));
+    for (const name of [/ExtensionHostWorker/, /The cluster/]) assert.match(names.join(), name);
+    await page.locator('.editor-group-container .xterm').click();
+    await page.keyboard.press('F1');
+    await page.locator('.quick-input-widget:visible input').first().fill('>Kubelab: Open a');
+    const list = page.locator('.quick-input-list');
+    await list.getByText('Sample Chart').waitFor();
+    assert.doesNotMatch(await list.innerText(), /Your Own kubectl|in Browser/);
+    await page.keyboard.press('Escape');
+  },
+};
+
+function afterReload(lessons: readonly number[]): Step {
+  return {
+    name: 'on the web, a reload keeps the cluster, the files of the lesson and the progress',
+    async act(context) {
+      const { page } = context;
+      await typeInTerminal(page, 'echo file > note.txt; kubectl create configmap kept --from-literal=in=cluster');
+      await untilTerminalShows(page, 'configmap/kept created');
+      await reload(page);
+      await untilText(await lessonPage(page), `Lesson ${lessons.at(-1)} passed`);
+      await untilTerminalShows(page, '$');
+      await typeInTerminal(page, 'echo "$(cat note.txt) and $(kubectl get configmap kept -o jsonpath={.data.in})"');
+      await untilTerminalShows(page, 'file and cluster');
+      await (await clusterPage(page)).locator('kl-transport').waitFor();
+      await shoot(context, 'reloaded');
+      await openSideBar(page, 'Lessons');
+      await page
+        .locator('.part.sidebar')
+        .getByText(new RegExp(`^${lessons.length} of \\d+ lessons`))
+        .waitFor();
+    },
+  };
+}
+
+const virtualWorkspace: Step = {
+  name: 'on the web, the terminal writes a file of a virtual workspace, which is checked and applied',
+  async act(context) {
+    const { page } = context;
+    await runCommand(page, 'Kubelab: Stop Cluster');
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'Kubelab: Open a Terminal');
+    await typeInPanel(page, 'kubectl create deployment till --image=nginx:1.27 --dry-run=client -o yaml > till.yaml');
+    await openInExplorer(page, 'till.yaml');
+    await typeOver(page, 'replicas', 'replicas: many');
+    await page.locator('.squiggly-error').first().waitFor();
+    await typeOver(page, 'replicas', 'replicas: 2');
+    await page.keyboard.press('Control+s');
+    await clickLens(page, 'Apply', (timeout) => codeLens(page, '2/2 ready').first().waitFor({ timeout }));
+    await shoot(context, 'workspace');
+  },
+};
+
+const session: Step = {
+  name: 'on the web, a session file brings a deleted Deployment back',
+  async act({ page }) {
+    const choose = async (command: string): Promise<void> => {
+      await runCommand(page, command);
+      await page
+        .locator('.quick-input-list')
+        .getByText('..', { exact: true })
+        .or(page.locator('.quick-input-title').getByText('session'))
+        .first()
+        .waitFor();
+      await page.locator('.quick-input-widget:visible input[type=text]').fill('/session.kubelab');
+      await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    };
+    await choose('Kubelab: Save Session');
+    await page.locator('.notifications-toasts').getByText('Saved session.kubelab').waitFor();
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await typeInPanel(page, 'kubectl delete deployment till');
+    await codeLens(page, '2/2 ready').waitFor({ state: 'hidden' });
+    await choose('Kubelab: Open a Session File');
+    await codeLens(page, '2/2 ready').first().waitFor();
+  },
+};
+
+const chart: Step = {
+  name: 'on the web, the sample chart is rendered, checked and installed, and the sample overlay is applied',
+  async act(context) {
+    const { page } = context;
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'View: Toggle Panel Visibility');
+    await runCommand(page, 'Kubelab: Open a Sample Chart');
+    const chooses = (): Promise<void> => page.locator('.codelens-decoration > a').filter({ hasText: 'Preview' }).first().click();
+    await answerQuestions(page, chooses, ['only the defaults']);
+    await editorTab(page, 'greeter (rendered)').waitFor();
+    await typeOver(page, 'ClusterIP', 'type: Cluster');
+    await page.locator('.squiggly-error').first().waitFor();
+    await shoot(context, 'chart');
+    await typeOver(page, 'Cluster', 'type: ClusterIP');
+    await page.keyboard.press('Control+s');
+    await editorTab(page, 'greeter (rendered)').click({ button: 'middle' });
+    await clickLens(page, 'Install release greeter', (timeout) =>
+      codeLens(page, /Upgrade\srelease/)
+        .first()
+        .waitFor({ timeout }),
+    );
+    await runCommand(page, 'Kubelab: Open a Sample Overlay');
+    await clickLens(page, 'Apply overlay prod', (timeout) =>
+      codeLens(page, /(?<!of\s)2\sobjects\sin/)
+        .first()
+        .waitFor({ timeout }),
+    );
+  },
+};
+
+const rehearsal: Step = {
+  name: 'on the web, a rehearsal reads an overlay with its base, and has findings',
+  async act(context) {
+    await runCommand(context.page, 'Kubelab: Rehearse');
+    const report = await webview(context.page, '.rehearsal');
+    await report.getByRole('heading', { level: 1, name: /\d finding/ }).waitFor();
+    await shoot(context, 'rehearsal');
+  },
+};
+
+async function openInExplorer(page: Page, name: string): Promise<void> {
+  await runCommand(page, 'View: Show Explorer');
+  await treeRow(page, name).dblclick();
+}
+
+async function typeInPanel(page: Page, line: string): Promise<void> {
+  await page.locator('.part.panel .xterm-rows').filter({ hasText: '$' }).waitFor();
+  await page.locator('.part.panel .xterm').click();
+  await page.keyboard.type(`${line}\n`);
+}
+
+function untilTerminalShows(page: Page, text: string): Promise<void> {
+  return page.locator('.editor-group-container .xterm-rows').filter({ hasText: text }).waitFor();
+}
+
+async function shoot({ page, screenshots }: StepContext, name: string): Promise<void> {
+  await page.screenshot({ path: path.join(screenshots, `web-${name}.png`) });
+}
