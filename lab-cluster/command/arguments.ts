@@ -3,7 +3,7 @@ import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../f
 import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
 import { CHART_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
-import { type CourseArguments, gradeArguments, lessonArguments } from './course-arguments.ts';
+import { type CourseArguments, gradeArguments, lessonArguments, pageArguments } from './course-arguments.ts';
 import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
@@ -136,6 +136,7 @@ const VALUE_FLAGS = {
   test: REHEARSAL_FLAGS,
   grade: new Set(['--submission', '--junit']),
   lesson: new Set<string>(),
+  page: new Set(['--lessons', '--output']),
   replay: new Set<string>(),
   save: new Set(['--kubeconfig', '--context']),
   serve: new Set([
@@ -242,6 +243,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   if (command === 'grade') return gradeArguments(files, values);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
   if (command === 'lesson') return lessonArguments(files);
+  if (command === 'page') return pageArguments(files, values);
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;

@@ -1,4 +1,4 @@
-// The arguments of `kubelab grade` and `kubelab lesson`. Each function returns them, or a sentence about the error in them.
+// The arguments of `kubelab grade`, `lesson` and `page`. Each function returns them, or a sentence about the error in them.
 
 export interface GradeArguments {
   readonly command: 'grade';
@@ -12,7 +12,14 @@ export interface LessonArguments {
   readonly lessons: readonly string[];
 }
 
-export type CourseArguments = GradeArguments | LessonArguments;
+export interface PageArguments {
+  readonly command: 'page';
+  /** Undefined: the built-in course. */
+  readonly lessons: string | undefined;
+  readonly folder: string;
+}
+
+export type CourseArguments = GradeArguments | LessonArguments | PageArguments;
 
 export function gradeArguments([lesson, other]: readonly string[], values: ReadonlyMap<string, string>): GradeArguments | string {
   const submission = values.get('--submission');
@@ -25,4 +32,10 @@ export function gradeArguments([lesson, other]: readonly string[], values: Reado
 export function lessonArguments([action, ...lessons]: readonly string[]): LessonArguments | string {
   if (action !== 'check') return action === undefined ? 'name an action: check' : `unknown action "${action}": the only one is check`;
   return lessons.length === 0 ? 'name the folder of at least one lesson' : { command: 'lesson', lessons };
+}
+
+export function pageArguments([word]: readonly string[], values: ReadonlyMap<string, string>): PageArguments | string {
+  if (word !== undefined) return `page takes no files. For your own course, write --lessons ${word}`;
+  if (values.get('--output') === '') return '--output takes a folder';
+  return { command: 'page', lessons: values.get('--lessons'), folder: values.get('--output') ?? 'kubelab-page' };
 }

@@ -23,6 +23,11 @@ export function lessonAt(named: string): Lesson {
   return read.lesson;
 }
 
+/** Only the files that the lesson uses. A teacher's notes, or the work of learners, may be in the same folder. */
+export function lessonFiles(folder: string): LessonFolder {
+  return Object.fromEntries(Object.entries(readFolder(folder, LESSON_PART).files).filter(([name]) => LESSON_PART.test(name)));
+}
+
 /**
  * Reads the files that match `needed`, and as many others as fit, the smallest first. So a screenshot does no harm. Links are left out,
  * because they could point to any file of the computer.
@@ -52,7 +57,7 @@ export function refuseLinks(folder: string, file: string): void {
 }
 
 /** Paths with `/`, in order. */
-function filesBelow(folder: string): readonly string[] {
+export function filesBelow(folder: string): readonly string[] {
   const [files, folders] = [[] as string[], ['']];
   for (const inside of folders) {
     for (const entry of readdirSync(path.join(folder, inside), { withFileTypes: true })) {
@@ -81,7 +86,12 @@ export function folderOf(named: string): string {
 
 /** The lessons and drills that come with the command, by their names without the number. */
 function courseFolders(): ReadonlyMap<string, string> {
-  const root = path.join(path.dirname(realpathSync(process.argv[1] ?? '.')), '../../walkthroughs');
+  const root = path.join(packageFolder(), 'walkthroughs');
   const lists = ['lessons', 'drills'].map((list) => path.join(root, list)).filter((list) => existsSync(list));
   return new Map(lists.flatMap((list) => readdirSync(list).map((name) => [name.replace(/^\d+-/, ''), path.join(list, name)] as const)));
+}
+
+/** The root of the installed package, or of the checkout. */
+export function packageFolder(): string {
+  return path.join(path.dirname(realpathSync(process.argv[1] ?? '.')), '../..');
 }

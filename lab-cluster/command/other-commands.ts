@@ -9,6 +9,7 @@ import { runSnapshotCommand } from './etcd-snapshot.ts';
 import { grade } from './grade.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
+import { buildPage } from './page/page.ts';
 import { runRehearsal } from './rehearsal.ts';
 import { startCluster } from './library/library-cluster.ts';
 import { serve } from './serve.ts';
@@ -28,6 +29,8 @@ async function runOtherCommand(args: OtherArguments, output: Output): Promise<nu
       return shell(args, output);
     case 'check':
       return args.kubeconfig === undefined && args.context === undefined ? check(args, output) : checkBesideCluster(args, output);
+    case 'page':
+      return buildPage(args, output);
     case 'draw':
       return draw(args, output);
     case 'test':

@@ -29,6 +29,7 @@ export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this com
   kubelab envtest DIR          writes a folder for KUBEBUILDER_ASSETS, so that the Go tests of an operator use the simulation
   kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
   kubelab lesson check FOLDER  tries a lesson that you have written
+  kubelab page                 writes the course, or your own lessons, as a web page that needs no installation
   kubelab --version            prints the version of kubelab`;
 
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
@@ -214,6 +215,15 @@ docs/teach/teachers.md describes the format.
 
 Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
 
+const PAGE_USAGE = `kubelab page [--lessons DIR] [--output DIR]
+
+Writes a page in which lessons and cluster run in the browser: static files for any web server, and kubelab.html, the same in one file.
+
+  --lessons DIR   your lessons and drills, which replace those of the course. Each folder with a lesson.yaml is one
+  --output DIR    where the files go (default: kubelab-page). An earlier page there is replaced
+
+Exits with 1 and writes nothing if a lesson cannot be read. "kubelab lesson check" also tries the solutions.`;
+
 const ENVTEST_USAGE = `kubelab envtest DIR [--controllers NAME,…] [--scheduler] [--nodes N] [--images DIR]
 
 Writes the scripts kube-apiserver, etcd and kubectl for controller-runtime's envtest into DIR, and prints its path:
@@ -253,4 +263,5 @@ export const USAGE = {
   draw: DRAW_USAGE,
   grade: GRADE_USAGE,
   lesson: LESSON_USAGE,
+  page: PAGE_USAGE,
 } as const;
