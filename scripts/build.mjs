@@ -1,6 +1,6 @@
 // Builds all programs: the extension, the workers, the kubelab command, the two pages and the VS Code tests.
 // It also renews THIRD-PARTY-NOTICES.md.
-// --command builds only the kubelab command. --sizes prints a table of sizes. --dev keeps names and source maps.
+// --command builds only the kubelab command, with its page. --sizes prints a table of sizes. --dev keeps names and source maps.
 // --workers builds only the cluster's worker with its parts. --page builds only what the page needs, and --page-code only its own code.
 // --partly continues when one part does not build.
 import { isAscii } from 'node:buffer';
@@ -12,7 +12,7 @@ import { courseIndex, examIndex, walkthroughSizes } from './lib/course-index.mjs
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { lazyBundles } from './lib/lazy-bundles.mjs';
 import { bundledPackages, writeNotices } from './lib/notices.mjs';
-import { pageBundles } from './lib/page-build.mjs';
+import { pageBundles, writePageKit } from './lib/page-build.mjs';
 import { dist, out, root } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
@@ -73,7 +73,7 @@ const bundles = [
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
-  ...(flags.has('--page') || flags.has('--page-code') ? pageBundles : []),
+  ...pageBundles,
   {
     entry: 'extension/test/suite/index.ts',
     file: 'test/suite.cjs',
@@ -118,7 +118,8 @@ await mkdir(path.join(dist, 'api'), { recursive: true });
 await copyFile(path.join(root, descriptions.data), path.join(dist, descriptions.file));
 const built = [];
 const broken = [];
-for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^(extension|host|test|webview)\//.test(file))) {
+for (const bundle of bundles) {
+  if (flags.has('--command') && !bundle.file.startsWith('serve/') && !isOfPage(bundle)) continue;
   if (flags.has('--workers') && !isOfWorker(bundle)) continue;
   if (flags.has('--page') && !isOfPage(bundle)) continue;
   if (flags.has('--page-code') && !pageBundles.includes(bundle)) continue;
@@ -130,14 +131,15 @@ for (const bundle of bundles.filter(({ file }) => !flags.has('--command') || !/^
   }
 }
 if (flags.has('--workers')) process.exit(broken.length);
-if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
-if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/exam-tasks.json'), JSON.stringify(examIndex()));
+await writeFile(path.join(dist, 'extension/course.json'), JSON.stringify(courseIndex()));
+await writeFile(path.join(dist, 'extension/exam-tasks.json'), JSON.stringify(examIndex()));
 if (flags.has('--page') || flags.has('--page-code')) process.exit(broken.length);
 if (!flags.has('--command')) await writeFile(path.join(dist, 'extension/walkthroughs.json'), JSON.stringify(walkthroughSizes()));
 if (!flags.has('--command') && broken.length === 0) {
   writeNotices(built.filter(({ file, shipped }) => shipped || file.startsWith('serve/')).flatMap(({ packages }) => packages));
 }
 await copyFile(path.join(root, 'lab-cluster/command/library/public-types.ts'), path.join(dist, 'serve/library.d.cts'));
+if (broken.length === 0) await writePageKit();
 await saveCompiledCode();
 if (flags.has('--sizes')) printTable(['bundle', 'KB', 'KB gzipped', 'built in'], built.map(sizeRow));
 if (broken.length > 0 && !flags.has('--partly')) process.exit(1);

@@ -38,7 +38,7 @@ async function runQuickTests() {
 
 async function runRest() {
   const built = await script('build', ['build.mjs', '--sizes']);
-  if (!built) return;
+  if (!built || !(await script('page', ['page.mjs', '--built']))) return;
   // Before the two lanes, because Debian's installer runs only once at a time, and Wine needs it too.
   const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
   const hasOnlyDesktop = codeServerObstacle() !== '' && desktopCommand() !== '';
@@ -51,6 +51,7 @@ async function runRest() {
     },
     () => scriptUnless(noBrowser, 'determinism', ['determinism.mjs'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'cluster view', ['view.mjs', '--slice'], IN_A_LANE),
+    () => scriptUnless(noBrowser, 'course in the page', ['page-course.mjs', '--slice'], IN_A_LANE),
     () => script('kubectl', ['kubectl.mjs'], IN_A_LANE),
     () => script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE),
     () => script('kills', ['kills.mjs', '--slice'], IN_A_LANE),

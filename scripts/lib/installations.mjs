@@ -86,6 +86,11 @@ async function installAndRun(folder, source, env) {
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
   await mustRun('npx', ['--no', '--', 'kubelab', 'grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
   await mustRun('npx', ['--no', '--', 'kubelab', 'test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
+  await mustRun('npx', ['--no', '--', 'kubelab', 'page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
+    cwd: folder,
+    env,
+  });
+  expectFiles(path.join(folder, 'kubelab-page'), ['index.html', 'kubelab.html', 'licences.txt']);
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
   await useLibrary(folder, env);
   await useEnvtest(folder, env);

@@ -16,6 +16,7 @@ const MATERIAL = [
   ['Messages, default roles and other built-in objects of the simulated cluster', 'Kubernetes, copyright The Kubernetes Authors'],
   ['Messages and the API of the simulated etcd', 'etcd, copyright The etcd Authors'],
   ['Messages and cost rules of CEL', 'cel-go, copyright Google LLC'],
+  ['The decoder in the package `brotli`, which unpacks `kubelab.html`', 'Brotli, copyright 2013 Google Inc.'],
   [
     '`walkthroughs/samples/gateway-api/crds.yaml`',
     'The Gateway API, copyright The Kubernetes Authors. It has their fields, defaults and messages, in a shorter form',
@@ -44,7 +45,7 @@ export function noticesText(folders) {
   const packages = [...byId.keys()].sort().map((id) => byId.get(id));
   return `# Third-party notices
 
-The extension and the command \`kubelab\` contain the following work of others. \`npm run build\` generates this file from the bundles.
+The extension, the page and the command \`kubelab\` contain the following work of others. \`npm run build\` generates this file from the bundles.
 
 ## Data and samples
 

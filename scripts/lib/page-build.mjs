@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { brotliCompressSync, constants } from 'node:zlib';
 import { bundleForNode } from './bundle.mjs';
 import { dist, root } from './paths.mjs';
 
@@ -19,7 +18,8 @@ export const pageBundles = [
     shipped: true,
     options: { ...browser, alias: { vscode: './extension/page/vscode.ts' } },
   },
-  { entry: 'extension/page/files/loader.ts', file: 'page-code/loader.js', shipped: true, options: browser },
+  { entry: 'extension/page/loader/served.ts', file: 'page-code/served.js', shipped: true, options: browser },
+  { entry: 'extension/page/loader/single-file.ts', file: 'page-code/single-file.js', shipped: true, options: browser },
   { entry: 'webview/lesson/markdown.ts', file: 'page-code/markdown.js', shipped: true, options: { ...browser, format: 'esm' } },
 ];
 
@@ -35,20 +35,21 @@ const FILES = [
   'media/cluster-light.svg',
 ];
 
-export async function writePage() {
+/** A low `quality` of Brotli saves seconds, and makes the single file larger. */
+export async function writePage(quality) {
   const { siteFiles, writeSite } = await importSource('lab-cluster/command/page/site.ts');
-  writeSite(pageFolder, siteFiles(await pageParts()));
+  writeSite(pageFolder, siteFiles(await pageParts(), quality));
 }
 
-/** The kit only names the files that the npm package has anyway. Brotli packs the others a fifth tighter than npm would. */
+/** The kit only names the files that the npm package has anyway. */
 export async function writePageKit() {
   const { files, ...parts } = await pageParts();
   const packed = read('.npmignore').split(/\r?\n/);
   const isInstalled = (file) => packed.includes(`!/${file}`) || packed.includes(`!/${file.split('/', 2).join('/')}/**`);
   const own = Object.fromEntries(Object.entries(files).filter(([file]) => !isInstalled(file)));
   const kit = JSON.stringify({ ...parts, files: own, installed: Object.keys(files).filter(isInstalled) });
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
-  writeFileSync(path.join(dist, 'serve/page-kit.json.br'), brotliCompressSync(kit, { params }));
+  const { tightlyPacked } = await importSource('lab-cluster/command/page/site.ts');
+  writeFileSync(path.join(dist, 'serve/page-kit.json.br'), tightlyPacked(kit));
 }
 
 /** The `PageParts` of lab-cluster/command/page/site.ts. */
@@ -60,7 +61,11 @@ async function pageParts() {
     ['licences.txt', ['NOTICE', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].map(read).join('\n\n')],
   ]);
   const { outlineHtml } = await importSource('extension/page/frame/outline.ts');
-  return { loader: read('dist/page-code/loader.js'), outline: outlineHtml, files };
+  return {
+    loaders: { served: read('dist/page-code/served.js'), singleFile: read('dist/page-code/single-file.js') },
+    outline: outlineHtml,
+    files,
+  };
 }
 
 function filesBelow(folder) {

@@ -172,7 +172,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/page': {
     ours: [...lab('base/text', 'index.ts'), 'extension', 'package.json', 'webview/theme', 'webview/lesson/protocol.ts'],
-    packages: ['vscode', '@vscode/debugprotocol', 'lit', 'markdown-it', '@xterm/*', '@codemirror/*', '@lezer/highlight'],
+    packages: ['vscode', '@vscode/debugprotocol', 'lit', 'markdown-it', 'brotli', '@xterm/*', '@codemirror/*', '@lezer/highlight'],
   },
   // The development page applies files as the editor does.
   'webview/dev/apply-file.ts': { ours: lab('clients'), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },

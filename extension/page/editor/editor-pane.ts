@@ -35,6 +35,12 @@ interface Pane extends EditorServices {
 export function editorPane(pane: Pane): TemplateResult {
   const { host, tabs, activeTab } = pane;
   const main = mainAction(pane);
+  // The first Apply may have to wait for the cluster.
+  const press = ({ currentTarget }: Event): void => {
+    const button = currentTarget as HTMLElement;
+    button.ariaBusy = 'true';
+    attempt(host, () => Promise.resolve(main?.run()).finally(() => (button.ariaBusy = null)));
+  };
   // Before CodeMirror, which has another use for Ctrl+Enter.
   const keys = {
     capture: true,
@@ -52,7 +58,7 @@ export function editorPane(pane: Pane): TemplateResult {
         (tab) => tabName(pane, tab),
       )}</div>
       <button class="tool" aria-label="Editor actions" aria-haspopup="menu" @click=${(event: Event) => showActions(pane, event)}>${icon('more')}</button>
-      ${main && html`<button class="button primary" title="${MODIFIER}Enter" @click=${() => attempt(host, main.run)}>${icon(main.icon)}${main.label}</button>`}
+      ${main && html`<button class="button primary" title="${MODIFIER}Enter" @click=${press}>${icon(main.icon)}${main.label}</button>`}
     </div>
     ${note(pane)}
     ${repeat(

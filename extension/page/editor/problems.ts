@@ -1,8 +1,9 @@
-// Underlines the extension's diagnostics, and shows one of them with its quick fixes below the text, where keys and fingers reach it.
+// Underlines the extension's diagnostics, and counts them below the text. On request it shows one there, with its quick fixes.
 import { setDiagnostics } from '@codemirror/lint';
 import { Decoration, type EditorView } from '@codemirror/view';
 import { html, nothing, render } from 'lit';
 import type * as api from 'vscode';
+import { counted } from '../../../lab-cluster/base/text/phrases.ts';
 import { icon } from '../../../webview/theme/icons.ts';
 import { attempt } from '../files/workspace-host.ts';
 import { DiagnosticSeverity, NO_CANCELLATION, WorkspaceEdit } from '../values/api-values.ts';
@@ -17,6 +18,8 @@ export class Problems {
   readonly #context: EditorContext;
   #all: readonly api.Diagnostic[] = [];
   #shown: api.Diagnostic | undefined;
+  /** A message may give away the answer of a task, and takes room from the text. */
+  #isUnfolded = false;
 
   constructor(view: EditorView, context: EditorContext) {
     this.#view = view;
@@ -50,7 +53,7 @@ export class Problems {
   }
 
   goToNext(): void {
-    const isAtShown = this.#shown !== undefined && this.#startOf(this.#shown) === this.#view.state.selection.main.head;
+    const isAtShown = this.#isUnfolded && this.#shown !== undefined && this.#startOf(this.#shown) === this.#view.state.selection.main.head;
     const index = this.#all.findIndex((problem) => problem === this.#shown);
     this.#goTo(Math.max(0, index + Number(isAtShown)));
   }
@@ -68,6 +71,7 @@ export class Problems {
   }
 
   #goTo(index: number): void {
+    this.#isUnfolded = true;
     this.#shown = this.#all[index % this.#all.length];
     if (this.#shown !== undefined) this.#view.dispatch({ selection: { anchor: this.#startOf(this.#shown) }, scrollIntoView: true });
     this.#view.focus();
@@ -75,19 +79,28 @@ export class Problems {
 
   async #show(problem: api.Diagnostic | undefined): Promise<void> {
     this.#shown = problem;
+    if (this.#all.length === 0) this.#isUnfolded = false;
     if (problem === undefined) return void render(nothing, this.element);
-    const fixes = await this.#fixesFor(problem);
+    const fixes = this.#isUnfolded ? await this.#fixesFor(problem) : [];
     if (this.#shown !== problem) return;
     const [index, count] = [this.#all.indexOf(problem), this.#all.length];
     const link = (label: string, act: () => unknown) =>
       html`<button class="link" @click=${() => attempt(this.#context.host, act)}>${label}</button>`;
+    const fold = (): void => {
+      this.#isUnfolded = false;
+      this.#view.focus();
+      this.followCursor();
+    };
+    const buttons = this.#isUnfolded
+      ? [
+          ...fixes.map(({ title }) => link(title, () => this.#apply(problem, title))),
+          count > 1 ? link('Next problem', () => this.#goTo(index + 1)) : '',
+          link('Hide', fold),
+        ]
+      : link(`Show ${counted(count, 'problem')} (F8)`, () => this.#goTo(index));
     render(
-      html`<p class=${severityName(problem.severity)}>${icon('warning')}<span>${problem.message}</span></p>
-        <div>
-          ${fixes.map(({ title }) => link(title, () => this.#apply(problem, title)))}
-          ${link(`Line ${problem.range.start.line + 1}`, () => this.#goTo(index))}
-          ${count > 1 ? link(`Next of ${count} problems`, () => this.#goTo(index + 1)) : ''}
-        </div>`,
+      html`${this.#isUnfolded ? html`<p tabindex="0">Line ${problem.range.start.line + 1}: ${problem.message}</p>` : ''}
+        <div class=${severityName(problem.severity)}>${icon('warning')}${buttons}</div>`,
       this.element,
     );
   }

@@ -90,7 +90,7 @@ export class FilesTab {
         ${
           isFolder
             ? html`<button class="file-name" aria-expanded=${isExpanded} @click=${toggle}>${icon(isExpanded ? 'down' : 'next')}<span>${name}</span></button>`
-            : html`<button class="file-name" aria-current=${editors.active?.document.uri.path === path} @click=${open}>${icon('file')}<span>${name}</span></button>`
+            : html`<button class="file-name" title=${path.slice(this.#folder.length + 1)} aria-current=${editors.active?.document.uri.path === path} @click=${open}>${icon('file')}<span>${name}</span></button>`
         }
         <button class="tool" aria-label="Actions for ${name}" aria-haspopup="menu" @click=${showMenu}>${icon('more')}</button>
       </div>

@@ -102,6 +102,33 @@ export class PageTab {
     return (await this.editor.locator('.cm-line').allTextContents()).join('\n');
   }
 
+  /** Clicks the file in the tab Files, unless the editor shows it. */
+  async openFile(file: string): Promise<void> {
+    const shown = this.pane.locator('[aria-current=true]').getByText(path.posix.basename(file), { exact: true });
+    if (!file.includes('/') && (await shown.isVisible())) return;
+    await this.page.getByRole('tab', { name: 'Files' }).click();
+    const row = this.page.locator('.files-tab').getByTitle(file, { exact: true });
+    await row.click();
+    await row.and(this.page.locator('[aria-current=true]')).waitFor();
+  }
+
+  /** Clicks Apply, and waits for the answer of the API server. */
+  async apply(): Promise<void> {
+    await this.pane.locator('.editor-head').getByRole('button', { name: 'Apply', exact: true }).click();
+    await this.pane.locator('[aria-busy=true]').waitFor({ state: 'detached' });
+  }
+
+  /** Selects the whole text of the editor, and copies it. */
+  async copyText(): Promise<string> {
+    await this.editor.press('ControlOrMeta+a');
+    return this.editor.evaluate((element) => {
+      let copied = '';
+      const clipboardData = { clearData() {}, setData: (_type: string, text: string) => (copied = text) };
+      element.dispatchEvent(Object.assign(new Event('copy', { bubbles: true, cancelable: true }), { clipboardData }));
+      return copied;
+    });
+  }
+
   /** Selects the whole text of the editor, and pastes another one. */
   async replaceText(text: string): Promise<void> {
     await this.editor.press('ControlOrMeta+a');

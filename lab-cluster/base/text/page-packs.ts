@@ -2,7 +2,7 @@
 
 export const PACK_INDEX_ID = 'kubelab-packs';
 
-/** A pack is the content of its files, one after the other, in gzip format. */
+/** A pack is the content of its files, one after the other, and compressed. */
 export type PackIndex = readonly {
   /** Its address relative to the page, and in the single file the id of its element. */
   readonly name: string;

@@ -45,9 +45,12 @@ export function readOwnCourse(folder: string): OwnCourse {
 
 /** Relative to `folder`, in the order of their names, with 2 before 10. A lesson's own files are not searched. */
 function lessonFolders(folder: string): readonly string[] {
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) throw new Error(`--lessons takes a folder, and "${folder}" is none`);
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new Error(`--lessons takes a folder, and "${folder}" is none`);
   if (existsSync(path.join(folder, LESSON_FILE))) return ['.'];
-  const all = filesBelow(folder).filter((file) => path.posix.basename(file) === LESSON_FILE).map(path.posix.dirname);
+  const all = filesBelow(folder)
+    .filter((file) => path.posix.basename(file) === LESSON_FILE)
+    .map(path.posix.dirname);
   if (all.length === 0) throw new Error(`"${folder}" has no lesson: none of its folders contains a ${LESSON_FILE}`);
   if (all.length > MAX_LESSONS) throw new Error(`"${folder}" has ${all.length} lessons, and a page takes at most ${MAX_LESSONS}`);
   const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));

@@ -2,13 +2,13 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { PACK_INDEX_ID, type PackIndex, packTextOf } from '../../base/text/page-packs.ts';
 import { refuseLinks } from '../lesson-folder.ts';
 
 export interface PageParts {
-  /** The script that unpacks all others. */
-  readonly loader: string;
+  /** The scripts that unpack all others. */
+  readonly loaders: Readonly<Record<'served' | 'singleFile', string>>;
   /** The markup that shows until the program runs. */
   readonly outline: string;
   /** Texts by their path below the extension's folder. */
@@ -16,6 +16,7 @@ export interface PageParts {
 }
 
 export const SINGLE_FILE = 'kubelab.html';
+const INLINE_PACK = 'kubelab-pack';
 const NOTICES = 'licences.txt';
 /** Not `.gz`, which some web servers would unpack on the way. */
 const PACK_NAME = /^[\w.-]+-[\da-f]{10}\.bin$/;
@@ -28,7 +29,14 @@ const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
   samples: /^walkthroughs\//,
   docs: /^docs\//,
 };
-const EARLY_FILES = ['page/main.js', 'dist/host/worker.cjs', 'dist/webview/lesson.js', 'dist/webview/main.js'];
+const EARLY_FILES = [
+  'page/main.js',
+  'dist/host/worker.cjs',
+  'dist/webview/lesson.js',
+  'dist/webview/main.js',
+  'dist/computer/computers.cjs',
+  'dist/unix/programs.cjs',
+];
 
 /** Frames and workers inherit it. Inline scripts are those of the frames, which add a stricter policy of their own. */
 const POLICY = [
@@ -43,18 +51,25 @@ const POLICY = [
   "form-action 'none'",
 ];
 
-/** By the path below the page's folder. */
-export function siteFiles(parts: PageParts): ReadonlyMap<string, Buffer> {
+/** By the path below the page's folder. `quality` is that of Brotli. */
+export function siteFiles(parts: PageParts, quality = 9): ReadonlyMap<string, Buffer> {
   const packs = packsOf(parts.files);
   const index: PackIndex = packs.map(({ name, isEarly, files }) => ({ name, isEarly, files }));
-  const notices = parts.files[NOTICES] ?? '';
-  const inline = packs.map(({ name, bytes }) => dataElement(name, Buffer.from(packTextOf(bytes)).toString('latin1')));
+  const files = packs.flatMap((pack) => pack.files);
+  const all = Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
+  // gzip only adds the checksum that Brotli lacks.
+  const text = Buffer.from(packTextOf(gzipSync(tightlyPacked(all, quality), { level: 0 }))).toString('latin1');
   return new Map([
     ...packs.map(({ name, bytes }) => [name, bytes] as const),
-    [NOTICES, Buffer.from(notices)],
-    [SINGLE_FILE, Buffer.from(pageHtml(parts, index, inline))],
-    ['index.html', Buffer.from(pageHtml(parts, index, []))],
+    [NOTICES, Buffer.from(parts.files[NOTICES] ?? '')],
+    [SINGLE_FILE, Buffer.from(pageHtml(parts, [{ name: INLINE_PACK, isEarly: true, files }], text))],
+    ['index.html', Buffer.from(pageHtml(parts, index, undefined))],
   ]);
+}
+
+/** With its largest window, Brotli also finds the code that several bundles contain. That saves a quarter, compared with gzip. */
+export function tightlyPacked(content: Buffer | string, quality = 9): Buffer {
+  return brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 24 } });
 }
 
 /** Replaces an earlier page in the folder, and nothing else. */
@@ -96,9 +111,9 @@ function dataElement(id: string, text: string): string {
   return `<script type="text/plain" id="${id}">${text}</script>`;
 }
 
-/** With `inlinePacks`, the page may not even ask its own server. */
-function pageHtml({ loader, outline, files }: PageParts, index: PackIndex, inlinePacks: readonly string[]): string {
-  const policy = [...POLICY, inlinePacks.length === 0 ? "connect-src 'self' blob:" : 'connect-src blob:'];
+/** With `inlinePack`, the page may not even ask its own server. */
+function pageHtml({ loaders, outline, files }: PageParts, index: PackIndex, inlinePack: string | undefined): string {
+  const policy = [...POLICY, inlinePack === undefined ? "connect-src 'self' blob:" : 'connect-src blob:'];
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -115,8 +130,9 @@ function pageHtml({ loader, outline, files }: PageParts, index: PackIndex, inlin
 <body>
 <noscript><p>This page needs JavaScript, because the cluster runs in your browser.</p></noscript>
 ${outline}
-${[dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c')), ...inlinePacks].join('\n')}
-<script>${loader}</script>
+${dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c'))}
+<script>${inlinePack === undefined ? loaders.served : loaders.singleFile}</script>
+${inlinePack === undefined ? '' : dataElement(INLINE_PACK, inlinePack)}
 </body>
 </html>
 `;

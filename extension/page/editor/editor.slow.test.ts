@@ -1,0 +1,111 @@
+// Tests the page's editor in Chromium, with the extension's real providers.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { axeFindings } from '../../test/drive/lesson.ts';
+import type { PageTab } from '../../test/page/driver.ts';
+import { answer, button, openText, ready, runCommand } from '../../test/page/file-steps.ts';
+import { needsPage, usePage } from '../../test/page/page-tests.ts';
+
+const { openPage } = usePage();
+const withTypo = readFileSync(new URL('../../../walkthroughs/samples/deployment.yaml', import.meta.url), 'utf8');
+const paint = (colour: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: paint\ndata:\n  colour: ${colour}\n`;
+
+async function expectAccessible({ page }: PageTab): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.waitForFunction((scheme) => getComputedStyle(document.body).colorScheme === scheme, colorScheme);
+    await page.screenshot({ path: `out/shots/${Date.now()}-${colorScheme}.png` }); // SHOT
+    expect.soft(await axeFindings(page.mainFrame())).toEqual([]);
+  }
+}
+
+test('underlines, fixes, explains, completes and applies by keyboard', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  const { keyboard } = tab.page;
+  await openText(tab, 'typo.yaml', withTypo.replaceAll('\n', '\r\n'));
+  const underlined = tab.editor.locator('.cm-lintRange-error');
+  expect(await underlined.innerText()).toBe('replcas');
+  await expectAccessible(tab);
+  await keyboard.press('F8');
+  await keyboard.press('ControlOrMeta+.');
+  await answer(tab, 'replicas');
+  await underlined.waitFor({ state: 'detached' });
+  expect(await tab.editorText()).toContain('spec:\n  replicas: 3\n');
+
+  await keyboard.press('ControlOrMeta+i');
+  expect(await tab.pane.locator('.cm-tooltip-hover').innerText()).toContain('Number of desired pods');
+  await expectAccessible(tab);
+  await keyboard.press('End');
+  await keyboard.type('\nstrat');
+  await tab.pane.locator('.cm-completionInfo').getByText('deployment strategy').waitFor();
+  await expectAccessible(tab);
+  await keyboard.press('Enter');
+  await keyboard.insertText('type: Recreate');
+  expect(await tab.editorText()).toContain('  replicas: 3\n  strategy:\n    type: Recreate\n  selector:');
+  await keyboard.press('ControlOrMeta+/');
+  expect(await tab.editorText()).toContain('    # type: Recreate');
+  await keyboard.press('ControlOrMeta+z');
+
+  await keyboard.press('ControlOrMeta+Enter');
+  await button(tab, '3/3 ready').waitFor();
+  await tab.editor.press('Escape');
+  await keyboard.press('Tab');
+  expect(await tab.editor.locator('.lenses :focus').innerText()).toBe('Apply');
+  expect(tab.errors).toEqual([]);
+});
+
+test('inserts a whole object with linked names, and renames its label', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  await openText(tab, 'empty.yaml', '');
+  await tab.page.keyboard.type('Deploym');
+  await tab.pane.getByRole('option').first().click();
+  await tab.page.keyboard.insertText('shop');
+  expect(await tab.editorText()).toMatch(/name: shop\n[^]*app: shop\n[^]*app: shop\n[^]*image: nginx:1.27/);
+  await tab.editor.getByText('app: shop').first().click();
+  await tab.page.keyboard.press('End');
+  await tab.page.keyboard.press('F2');
+  await answer(tab, 'store');
+  await expect.poll(async () => (await tab.editorText()).match(/app: \w+/g)).toEqual(['app: store', 'app: store']);
+});
+
+test('shows differences read-only, and edits objects of the cluster', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  const expectColour = async (colour: string): Promise<void> => {
+    await tab.type("kubectl get cm paint -o jsonpath='it is {.data.colour}'");
+    await tab.untilTerminalShows(`it is ${colour}`);
+  };
+  const edit = async (from: string, to: string): Promise<void> =>
+    tab.replaceText((await tab.copyText()).replace(`colour: ${from}`, `colour: ${to}`));
+  await openText(tab, 'paint.yaml', paint('red'));
+  await tab.apply();
+  await tab.replaceText(paint('blue'));
+  await button(tab, 'Diff').click();
+  expect(await tab.editor.locator('del').innerText()).toBe('  colour: red');
+  await tab.editor.pressSequentially('typed');
+  expect(await tab.editor.locator('.added-line').allTextContents()).toEqual(['  colour: blue']);
+  expect(await tab.editorText()).not.toContain('typed');
+  await expectAccessible(tab);
+
+  for (const [end, printed] of Object.entries({ 'Cancel the edit': 'Edit cancelled', 'Save and close': 'configmap/paint edited' })) {
+    await tab.type('kubectl edit cm paint');
+    await button(tab, end).waitFor();
+    await edit('red', 'green');
+    await button(tab, end).click();
+    await tab.untilTerminalShows(printed);
+  }
+  await expectColour('green');
+
+  await tab.openFile('paint.yaml');
+  await runCommand(tab, 'Edit Object');
+  await button(tab, 'Save').waitFor();
+  await edit('green', 'black');
+  await tab.pane.getByText('Your changes are not in the cluster yet.').waitFor();
+  await tab.page.keyboard.press('ControlOrMeta+s');
+  await tab.pane.getByText('This text follows the cluster.').waitFor();
+  await expectColour('black');
+
+  await runCommand(tab, 'Show Which Kubernetes Features');
+  await tab.page.locator('dialog table').first().waitFor();
+  await tab.page.screenshot({ path: `out/shots/${Date.now()}-dark.png` }); // SHOT
+  expect(tab.errors).toEqual([]);
+});

@@ -1,0 +1,63 @@
+// Tests the tab Files in Chromium.
+import { expect, test } from 'vitest';
+import { axeFindings } from '../../test/drive/lesson.ts';
+import { answer, button, chooseForFile, downloaded, fileNames, message, openText, ready, upload } from '../../test/page/file-steps.ts';
+import { needsPage, usePage } from '../../test/page/page-tests.ts';
+
+const { openPage } = usePage();
+
+test('creates, renames and deletes files that the terminal sees too, and adds a sample', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  const dialog = tab.page.locator('dialog');
+  await button(tab, 'New file').click();
+  for (const [name, problem] of Object.entries({
+    '../up.yaml': 'cannot be named “..”',
+    'first-app.yaml': 'exists already',
+    'first-app.yaml/a': 'is a file, not a folder',
+    '/a': 'A slash must stand between two names',
+    ['a'.repeat(201)]: 'at most 200 characters',
+  })) {
+    await answer(tab, name);
+    await dialog.getByText(problem).waitFor();
+  }
+  const odd = '<img src=x> 100% #1.txt';
+  await answer(tab, `notes/${odd}`);
+  await tab.page.getByRole('textbox', { name: odd }).pressSequentially('my note');
+  await chooseForFile(tab, 'notes', 'Rename…');
+  await answer(tab, 'texts');
+  await tab.type('cat texts/*; echo new > texts/more.txt');
+  await tab.untilTerminalShows('my note');
+  await expect.poll(() => fileNames(tab)).toEqual(['first-app.yaml', `texts/${odd}`, 'texts/more.txt']);
+  expect(await tab.editorText()).toBe('my note');
+  expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
+
+  await chooseForFile(tab, 'texts', 'Delete…');
+  await dialog.locator(button(tab, 'Delete')).click();
+  await button(tab, `Close ${odd}`).waitFor({ state: 'detached' });
+  expect(await fileNames(tab)).toEqual(['first-app.yaml']);
+
+  await button(tab, 'Add a sample').click();
+  await answer(tab, 'Helm');
+  await button(tab, 'Close values.yaml').waitFor();
+  await tab.apply();
+  await tab.type('helm list');
+  await tab.untilTerminalShows(/greeter.*deployed/);
+  expect(tab.errors).toEqual([]);
+});
+
+test('uploads and downloads files with their line ends, and replaces none without asking', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  await openText(tab, 'windows.yaml', 'a: 1\r\nb: ä\r\n');
+  await tab.editor.press('ControlOrMeta+End');
+  await tab.page.keyboard.type('# c\n');
+  await upload(tab, { 'windows.yaml': 'other' });
+  await tab.page.getByRole('dialog', { name: 'The upload replaces windows.yaml.' }).locator(button(tab, 'Cancel')).click();
+  const file = await downloaded(tab, () => chooseForFile(tab, 'windows.yaml', 'Download'));
+  expect(file).toEqual({ name: 'windows.yaml', text: 'a: 1\r\nb: ä\r\n# c\r\n' });
+
+  await upload(tab, { 'small.yaml': '', 'large.yaml': Buffer.alloc(4 * 2 ** 20 + 1) });
+  await message(tab, 'large.yaml is too large. A file can have at most 4 MiB.').waitFor();
+  await upload(tab, { 'latin.yaml': Buffer.from([0xe4]) });
+  await message(tab, 'latin.yaml cannot be opened, because it is not text in UTF-8.').waitFor();
+  expect(await fileNames(tab)).toEqual(['first-app.yaml', 'latin.yaml', 'windows.yaml']);
+});

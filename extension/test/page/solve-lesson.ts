@@ -1,0 +1,79 @@
+// Solves a lesson or drill in the page with its own solutions: through its buttons, the editor and the terminal.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Locator } from 'playwright-core';
+import { lessonAt } from '../../../lab-cluster/command/lesson-folder.ts';
+import { type PageTab, paste } from './driver.ts';
+import { editedText, solutionSteps } from './solution-steps.ts';
+
+export { newProfile, PageTab, serveSite } from './driver.ts';
+
+const PATIENCE_MS = 8000;
+
+export type Counts = Record<'answers' | 'run' | 'terminal' | 'editor' | 'apply', number>;
+
+/** The tab must show the first task. Returns how often each means was used. */
+export async function solveLesson(tab: PageTab, folder: string): Promise<Counts> {
+  const { tasks, files, kind } = lessonAt(folder);
+  const { lesson, page } = tab;
+  const counts: Counts = { answers: 0, run: 0, terminal: 0, editor: 0, apply: 0 };
+  for (const [index, { question, solution }] of tasks.entries()) {
+    await lesson
+      .locator('main[aria-busy=false]')
+      .getByText(kind === 'drill' ? 'End and see why' : `Task ${index + 1} of`)
+      .waitFor();
+    if (question !== undefined) {
+      await lesson
+        .getByRole('radio')
+        .nth(question.choices.findIndex(({ isRight }) => isRight))
+        .check();
+      await tab.press('Check answer');
+      await lesson.getByRole('radio').first().waitFor({ state: 'detached' });
+      counts.answers += 1;
+    }
+    const isLast = index === tasks.length - 1;
+    const passed = isLast ? lesson.locator('.banner.passed') : lesson.getByRole('button', { name: 'Next task' });
+    const steps = solutionSteps(solution, Object.keys(files));
+    const runButton = lesson.getByRole('button', { name: `Run ${solution.trim()}`, exact: true });
+    if (steps.length === 1 && (await runButton.count()) === 1) {
+      await runButton.click();
+      counts.run += 1;
+    } else {
+      for (const step of steps) {
+        counts[step.in] += 1;
+        if (step.in === 'terminal') await runScript(tab, step.script, counts.terminal, step === steps.at(-1) ? passed : undefined);
+        else {
+          await tab.openFile(step.file);
+          await page.getByRole('tab').first().click();
+          await (step.in === 'apply' ? tab.apply() : tab.replaceText(editedText(step.script, step.file, await tab.copyText())));
+        }
+      }
+    }
+    await hurry(tab, passed.waitFor());
+    if (!isLast) await tab.press('Next task');
+  }
+  return counts;
+}
+
+/** A task that has `passed` may pause the cluster for the next question, and with it the script. */
+async function runScript(tab: PageTab, script: string, number: number, passed: Locator | undefined): Promise<void> {
+  await tab.untilTerminalShows(/\$\s*$/);
+  const input = tab.terminal.locator('textarea');
+  // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
+  await paste(input, `{\n${script}\n}; echo "step" ${number} ended`);
+  await input.press('Enter');
+  const ended = tab.untilTerminalShows(`step ${number} ended`);
+  await hurry(
+    tab,
+    Promise.race([ended, passed?.waitFor().then(() => tab.lesson.getByText('The cluster is paused for').waitFor()) ?? ended]),
+  );
+}
+
+/** Like a learner, it speeds the cluster up during a long wait. */
+async function hurry({ cluster }: PageTab, waiting: Promise<unknown>): Promise<void> {
+  if (await Promise.race([waiting.then(() => true), sleep(PATIENCE_MS, false)])) return;
+  const speed = (name: string): Locator => cluster.getByText(name, { exact: true }).filter({ visible: true });
+  const isSlow = await speed('1×').and(cluster.locator('[aria-pressed=true], [aria-checked=true]')).isVisible();
+  if (isSlow) await speed('10×').click();
+  await waiting;
+  if (isSlow) await speed('1×').click();
+}
