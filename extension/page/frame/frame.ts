@@ -1,5 +1,5 @@
 // The four areas of the page: lesson and files, the editor, the picture and the terminals. An empty one gives its room to the others.
-// A phone shows one at a time.
+// A phone shows one at a time, but the picture together with the terminal.
 import { html, render, type TemplateResult } from 'lit';
 import type * as api from 'vscode';
 import { icon, type IconName } from '../../../webview/theme/icons.ts';
@@ -12,6 +12,8 @@ interface Area {
   readonly element: HTMLElement;
   focus(): void;
 }
+
+const RING_MS = 1200;
 
 export class Frame {
   readonly element = Object.assign(document.createElement('main'), { className: 'frame' });
@@ -44,7 +46,7 @@ export class Frame {
       addSplitter(this.element, memory, split);
     for (const pane of [this.side, this.picture, this.terminals]) {
       pane.onChange(() => this.#update());
-      pane.onWanted(() => this.bringToFront(pane));
+      pane.onWanted(() => pane.element.matches('.is-covered') && this.bringToFront(pane));
     }
     editors.onDidChangeTabs(() => this.#update());
     editors.onDidShow(({ preserveFocus }) => this.bringToFront(preserveFocus ? this.#front : this.#editor));
@@ -52,10 +54,14 @@ export class Frame {
     this.#update();
   }
 
+  get purpose(): string {
+    return this.element.dataset['purpose'] ?? '';
+  }
+
   /** It decides the sizes that the user has not chosen. */
   setPurpose(purpose: 'lesson' | 'drill' | 'exam' | 'playground'): void {
     this.element.dataset['purpose'] = purpose;
-    this.#update();
+    this.side.update();
   }
 
   bringToFront(area: Area): void {
@@ -73,6 +79,9 @@ export class Frame {
     const next = stops.at((stops.findLastIndex(({ element }) => element.contains(document.activeElement)) + step) % stops.length);
     if (next === this.#editor) this.bringToFront(next);
     next?.focus();
+    // A frame has no ring of its own.
+    const ring = { outline: '2px solid var(--accent)', outlineOffset: '-2px' };
+    next?.element.animate([ring, ring], RING_MS);
   }
 
   get #areas(): readonly Area[] {
@@ -84,11 +93,11 @@ export class Frame {
     this.#editor.element.hidden = this.#editors.tabs.length === 0;
     picture.element.hidden = picture.active === undefined;
     terminals.element.hidden = picture.active === undefined && terminals.active === undefined;
-    const wantsColumn = this.#wide.matches || (this.#low.matches && this.element.dataset['purpose'] !== 'playground');
+    const wantsColumn = this.#wide.matches || (this.#low.matches && this.purpose !== 'playground');
     this.element.classList.toggle('has-editor-column', wantsColumn && !this.#editor.element.hidden && !picture.element.hidden);
     if (this.#front.element.hidden) this.#front = side;
     for (const area of this.#areas) {
-      const isCovered = this.#phone.matches && area !== this.#front;
+      const isCovered = this.#phone.matches && area !== this.#front && !(area === terminals && this.#front === picture);
       area.element.classList.toggle('is-covered', isCovered);
       if (area instanceof Pane) area.setCovered(isCovered);
     }

@@ -96,6 +96,7 @@ export class Pane {
       panel.setAttribute('aria-label', tab.label);
     }
     this.element.dataset['tabs'] = String(this.#panels.size);
+    this.element.classList.toggle('is-closable', active?.close !== undefined);
     render(html`${this.#bar()}${this.body}`, this.element);
     this.#changes.fire();
     const before = this.#visible;

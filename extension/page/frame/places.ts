@@ -54,6 +54,7 @@ export class Places {
     if (saved === 'exam') {
       await panels.restore(examPageType, 'Mock Exam');
       this.#place = saved;
+      this.#shell.frame.setPurpose(saved);
       return header.setPlace('Mock exam');
     }
     const { page } = course.load();
@@ -83,6 +84,7 @@ export class Places {
     frame.setPurpose(kind);
     await this.#enter('course', page.kind === 'start' ? 'Course' : `${entryName(page.entry)}: ${page.entry.title}`, folder);
     clusterView.show(true);
+    frame.bringToFront(frame.side);
     if (file !== undefined) await workspace.editors.show(file, { preview: false, preserveFocus: true });
     await terminals.open({ folder, preserveFocus: true });
   }
@@ -138,9 +140,9 @@ export class Places {
     else await this.#shell.commands.execute('workbench.action.terminal.new');
   }
 
-  /** On a phone, the lesson covers the terminal. */
+  /** On a phone, the lesson covers the picture and the terminal below it. */
   uncoverTerminal(): void {
-    this.#shell.frame.bringToFront(this.#shell.frame.terminals);
+    this.#shell.frame.bringToFront(this.#shell.frame.picture);
   }
 
   async #startLesson(id: string): Promise<void> {

@@ -58,6 +58,13 @@ function bridge(start: Start): void {
     event.preventDefault();
     send({ type: 'link', url });
   });
+  // A sandbox without forms fires no `submit`, and a site that embeds the page chooses its sandbox. Enter in a field also clicks the button.
+  addEventListener('click', (event) => {
+    const submitter = (event.target as Element).closest('button');
+    if (submitter?.type !== 'submit' || submitter.form === null) return;
+    event.preventDefault();
+    if (submitter.form.reportValidity()) submitter.form.dispatchEvent(new SubmitEvent('submit', { submitter, cancelable: true }));
+  });
   const editor = {
     postMessage: (message: unknown) => send({ type: 'message', message }),
     getState: () => state,

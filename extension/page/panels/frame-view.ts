@@ -45,7 +45,7 @@ export class FrameView {
     this.#isWanted = true;
     if (this.#frame !== undefined || this.#html === '') return;
     const frame = Object.assign(document.createElement('iframe'), { title: this.#title });
-    frame.setAttribute('sandbox', 'allow-scripts allow-forms');
+    frame.setAttribute('sandbox', 'allow-scripts');
     frame.dataset['view'] = this.#type;
     frame.srcdoc = withBridge(this.#html, { theme: this.#theme(), state: this.#state });
     frame.addEventListener('load', () => this.paint());

@@ -29,9 +29,11 @@ export class Panels {
   readonly create = (type: string, title: string, place: Place): Panel => {
     const isAtSide = type === lessonPageType || type === examPageType;
     const webview = new FrameView(type, title, () => (type === clusterViewType ? this.#themes.current : this.#textTheme(isAtSide)));
-    const panel = new Panel(isAtSide ? this.#frame.side : this.#frame.picture, webview, {
+    const pane = isAtSide ? this.#frame.side : this.#frame.picture;
+    const panel = new Panel(pane, webview, {
       title,
-      isClosable: !isAtSide && type !== clusterViewType,
+      isClosable: () => type !== clusterViewType && type !== this.#ownPage,
+      onReveal: () => this.#frame.bringToFront(pane),
       isRetained: type !== clusterViewType,
     });
     this.#open.set(type, panel);
@@ -58,6 +60,12 @@ export class Panels {
     await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
   }
 
+  /** The page without which the user could not go on. */
+  get #ownPage(): string | undefined {
+    const { purpose } = this.#frame;
+    return purpose === 'playground' ? undefined : purpose === 'exam' ? examPageType : lessonPageType;
+  }
+
   #textTheme(isTinted: boolean): Theme {
     const { kind, properties } = this.#themes.current;
     const tint = `color-mix(in srgb, ${properties['--vscode-foreground']} 4%, ${properties['--vscode-editor-background']})`;
@@ -72,6 +80,14 @@ export class Panels {
   }
 }
 
+interface PanelOptions {
+  readonly title: string;
+  /** Otherwise the page unloads while it is hidden, as the cluster view expects. */
+  readonly isRetained: boolean;
+  readonly isClosable: () => boolean;
+  readonly onReveal: () => void;
+}
+
 class Panel {
   visible = false;
   readonly webview: FrameView;
@@ -79,19 +95,23 @@ class Panel {
   readonly #tab: Tab & { label: string };
   readonly #changes = new EventEmitter<void>();
   readonly #disposals = new EventEmitter<void>();
+  readonly #onReveal: () => void;
   #isDisposed = false;
 
   readonly onDidChangeViewState = this.#changes.event;
   readonly onDidDispose = this.#disposals.event;
 
-  /** A page that is not retained unloads while it is hidden, as the cluster view expects. */
-  constructor(pane: Pane, webview: FrameView, options: { title: string; isClosable: boolean; isRetained: boolean }) {
+  constructor(pane: Pane, webview: FrameView, options: PanelOptions) {
+    const close = (): void => this.dispose();
+    this.#onReveal = options.onReveal;
     this.#pane = pane;
     this.webview = webview;
     this.#tab = {
       label: options.title,
       element: webview.element,
-      close: options.isClosable ? () => this.dispose() : undefined,
+      get close() {
+        return options.isClosable() ? close : undefined;
+      },
       focus: () => webview.focus(),
       setVisible: (isVisible) => {
         this.visible = isVisible;
@@ -112,7 +132,9 @@ class Panel {
   }
 
   reveal(_column?: api.ViewColumn, preserveFocus = false): void {
-    if (!this.#isDisposed) this.#pane.show(this.#tab, { preserveFocus });
+    if (this.#isDisposed) return;
+    this.#pane.show(this.#tab, { preserveFocus });
+    this.#onReveal();
   }
 
   dispose(): void {
