@@ -29,6 +29,8 @@ import { LabClient } from './lab/lab-client.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
 import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/course-loader.ts';
+import { createLinkLoader } from './links/link-loader.ts';
+import { registerLinkHandler } from './links/uri-handler.ts';
 import { createLog } from './log.ts';
 import { confirm, showError, showInformation } from './notifications.ts';
 import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
@@ -66,7 +68,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
   const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
   const ensureCluster = (): Promise<boolean> => starter.ensure();
-  const terminals = new Terminals({ extension, lab, columns, ensureCluster, confirm: (question) => app.confirm(question) });
+  const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
   const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
   const app: App = {
@@ -86,6 +88,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     debug: new DebugSupport(() => app, lab),
     course: new CourseLoader(loadCourse, () => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
+    links: () => links(),
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
@@ -98,6 +101,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
       return readSetting(vscode.workspace.getConfiguration(), 'kubelab.namespace');
     },
   };
+  const links = createLinkLoader(app);
   const files = new WorkspaceFiles(reader);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
@@ -107,6 +111,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings),
     ...createViews(app, new KindNotes(reader), files),
     manifests,
+    registerLinkHandler(),
     ...registerCommands(app, commands),
   );
   sources.start();

@@ -17,6 +17,7 @@ import type { LabClient } from './lab/lab-client.ts';
 import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
+import type { LinkSupport } from './links/link-support.ts';
 import type { Question } from './notifications.ts';
 import type { SourceSupport } from './sources/source-support.ts';
 import type { Terminals } from './terminal/terminals.ts';
@@ -59,6 +60,8 @@ export interface App {
   readonly course: CourseLoader;
   /** Loads them at the first call. Both commands take the arguments of the explorer's menu. */
   rehearsals(): Record<'rehearse' | 'rehearseUpgrade', (clicked: unknown, selected: unknown) => Promise<void>>;
+  /** Loads them at the first call. */
+  links(): LinkSupport;
   /** Fires after the editor has applied or deleted manifests. */
   readonly sentManifests: Emitter<SentManifests>;
   /** Appends lines to the output channel. Commands log themselves as the equivalent kubectl command. */

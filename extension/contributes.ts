@@ -94,6 +94,7 @@ export function contribution(): Contribution {
       `onDebugResolve:${debugConfiguration.type}`,
       `onFileSystem:${liveScheme}`,
       `onTerminalProfile:${terminalProfile.id}`,
+      'onUri',
       `onWebviewPanel:${clusterViewType}`,
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,

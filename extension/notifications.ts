@@ -24,7 +24,12 @@ export function showError<Button extends string>(text: string, ...buttons: reado
 
 /** Asks in a dialog, which shows no links. */
 export async function confirm({ message, detail, action }: Question): Promise<boolean> {
-  return (await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) === action;
+  return (await choose({ message, detail }, action)) === action;
+}
+
+/** The same with several buttons. */
+export function choose({ message, detail }: Omit<Question, 'action'>, ...buttons: readonly string[]): Thenable<string | undefined> {
+  return vscode.window.showWarningMessage(message, { modal: true, detail }, ...buttons);
 }
 
 function withoutLinks(text: string): string {

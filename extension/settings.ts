@@ -65,6 +65,13 @@ export const settings = {
       'Memory for the past of a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind runs again. On disk, the bookmarks and timelines of a workspace may take as much again.',
   },
   'kubelab.namespace': { type: 'string', default: 'default', description: 'Namespace for manifests that do not name one.' },
+  'kubelab.pageUrl': {
+    type: 'string',
+    default: '',
+    // A folder's settings must not send links to a stranger's page.
+    scope: 'application',
+    description: 'The address at which you or your school serve the page. Shared links then open there, in a browser.',
+  },
   'kubelab.ignoredWarnings': {
     type: 'array',
     default: [] as readonly string[],

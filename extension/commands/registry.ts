@@ -95,6 +95,8 @@ import { renameBookmark } from './rename-bookmark.ts';
 import { removeBookmark } from './remove-bookmark.ts';
 import { showHistory } from './show-history.ts';
 import { showDeletedHistory } from './show-deleted-history.ts';
+import { openLink } from './open-link.ts';
+import { shareLink } from './share-link.ts';
 import { saveSession } from './save-session.ts';
 import { openSession } from './open-session.ts';
 import { rehearse } from './rehearse.ts';
@@ -154,6 +156,8 @@ export const commands: readonly Command[] = [
   removeBookmark,
   showHistory,
   showDeletedHistory,
+  shareLink,
+  openLink,
   saveSession,
   openSession,
   importObjects,

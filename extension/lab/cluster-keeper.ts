@@ -6,14 +6,16 @@ import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts'
 import { showInformation, showWarning } from '../notifications.ts';
 import type { LabClient } from './lab-client.ts';
 
-/** Lessons, recordings and the instants of rehearsals have folders of their own, so that they do not replace the user's cluster. */
-export type Shelf = 'cluster' | 'lesson-cluster' | 'rehearsal-cluster';
+/** Lessons, recordings, links and the instants of rehearsals have folders of their own, so that they do not replace the user's cluster. */
+export type Shelf = 'cluster' | 'lesson-cluster' | 'rehearsal-cluster' | 'link-cluster';
 
 /** What ran in the window. It starts again after a reload or a crash. */
 export interface Running {
   readonly shelf: Shelf;
   /** What the course needs to continue its lesson. */
   readonly lesson?: unknown;
+  /** For the cluster of a link: the folder with its files, and what ran before it. */
+  readonly link?: { readonly folder: string; readonly before: Running | undefined };
 }
 
 type KeepResult = LabMethods['keep']['result'];
@@ -51,6 +53,19 @@ export class ClusterKeeper implements vscode.Disposable {
     if (JSON.stringify(running) !== JSON.stringify(this.running)) void this.#memory.update(runningKey, running);
   }
 
+  /** Undefined unless the cluster of a link runs. */
+  get linkFolder(): string | undefined {
+    return this.running?.link?.folder;
+  }
+
+  /** Says what happens to the running cluster while the `other` one runs. */
+  switchText(other: string): string {
+    const later = `It continues when you leave ${other}, as after a reload of the window.`;
+    if (this.keepsOwnCluster || (this.#isKept && this.linkFolder !== undefined)) return `Your cluster is saved and stopped. ${later}`;
+    if (this.running?.lesson !== undefined) return `The lesson stops. ${later}`;
+    return 'The cluster that runs now is not saved. Its objects will be lost. Your files stay.';
+  }
+
   /** Whether the running cluster is the user's own, and comes back after another one has replaced it. */
   get keepsOwnCluster(): boolean {
     return this.#isKept && this.running?.shelf === 'cluster';
@@ -66,7 +81,8 @@ export class ClusterKeeper implements vscode.Disposable {
     const isExpected = !afresh && this.running?.shelf === shelf;
     const result = await this.#lock(shelf, afresh);
     this.#isKept = result.outcome === 'kept';
-    if (afresh || this.running?.shelf !== shelf) this.running = { shelf };
+    if ((afresh && shelf !== 'link-cluster') || this.running?.shelf !== shelf) this.running = { shelf };
+    if (result.outcome === 'off') return undefined;
     if (result.outcome !== 'kept') {
       const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';
       void this.#warn(`This cluster is not saved, and ends with the window: ${result.problem}${advice}.`);

@@ -56,9 +56,10 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
   const start = async (shelf: Shelf, afresh: boolean): Promise<boolean> => {
     // The worker loads while VS Code reads the user's image files.
     lab.expectStart();
-    // A rehearsal brings its own options and date. With today's date, its new pods would seem stuck for years.
-    const wanted = shelf === 'rehearsal-cluster' ? { workers: 1 } : options();
+    // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
+    const wanted = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? { workers: 1 } : options();
     const open = async (): Promise<void> => {
+      if (shelf === 'link-cluster') await lab.call('isolate', null);
       const kept = await keeper.open(shelf, { afresh });
       if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted).then((isWanted) => isWanted && startAfresh());
     };

@@ -107,8 +107,8 @@ export class KubectlServer implements vscode.Disposable {
 
   /** Serves a new cluster if the previous one was served, or if the setting asks for it. */
   async #serveNewCluster(): Promise<void> {
-    // The keys of an exam's clusters follow from its seed.
-    if (this.#lab.hasExam) return;
+    // The keys of an exam's clusters follow from its seed, and a link gets no port.
+    if (this.#lab.hasExam || this.#lab.state?.isIsolated === true) return;
     const { port } = this.#lastAddress ?? {};
     if (port === undefined && !readSetting(vscode.workspace.getConfiguration(), 'kubelab.kubectl.serve')) return;
     for (let attempt = 1; ; attempt += 1) {

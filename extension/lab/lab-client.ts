@@ -13,6 +13,7 @@ const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'fork',
   'goToBookmark',
   'openSessionFile',
+  'openLink',
   'replaceKeys',
   'debugMove',
   'runBack',

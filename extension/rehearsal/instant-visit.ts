@@ -68,11 +68,7 @@ export class InstantVisit implements vscode.Disposable {
   async #enter(): Promise<boolean> {
     const { lab, keeper, starter } = this.#app;
     if (!this.#isVisiting) {
-      const detail = keeper.keepsOwnCluster
-        ? 'Your cluster is saved and stopped. It continues when you leave the rehearsal’s cluster, as after a reload of the window.'
-        : keeper.running?.lesson === undefined
-          ? 'The cluster that runs now is not saved. Its objects will be lost. Your files stay.'
-          : 'The lesson stops. It continues when you leave the rehearsal’s cluster, as after a reload of the window.';
+      const detail = keeper.switchText('the rehearsal’s cluster');
       const question = { message: 'Switch to the cluster of the rehearsal?', detail, action: 'Switch Cluster' };
       if (lab.state !== null && !(await this.#app.confirm(question))) return false;
       this.#before = keeper.running;

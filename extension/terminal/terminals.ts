@@ -39,6 +39,7 @@ export interface TerminalServices {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
   readonly columns: Pick<Columns, 'forFiles'>;
+  readonly keeper: { readonly linkFolder: string | undefined };
   readonly ensureCluster: () => Promise<boolean>;
   readonly confirm: (question: Question) => Promise<boolean>;
 }
@@ -93,13 +94,18 @@ export class Terminals implements vscode.Disposable {
       }),
       vscode.window.onDidChangeActiveTerminal(() => this.#noteEditor()),
       vscode.window.registerTerminalProfileProvider(terminalProfile.id, {
-        provideTerminalProfile: () => new vscode.TerminalProfile(optionsOf(this.#add(defaultFolder()))),
+        provideTerminalProfile: () => new vscode.TerminalProfile(optionsOf(this.#add(this.#defaultFolder()))),
       }),
     );
   }
 
   dispose(): void {
     this.#subscriptions.dispose();
+  }
+
+  /** That of the newest terminal, or else that of a new one. */
+  get workingFolder(): vscode.Uri | undefined {
+    return [...this.#open.values()].at(-1)?.folder ?? this.#defaultFolder();
   }
 
   /** Shows the terminal of the folder, and opens one if there is none. It starts the cluster if none runs. */
@@ -132,7 +138,7 @@ export class Terminals implements vscode.Disposable {
     }
   }
 
-  #show({ folder = defaultFolder(), viewColumn, preserveFocus = false, editor }: TerminalPlace): OpenTerminal {
+  #show({ folder = this.#defaultFolder(), viewColumn, preserveFocus = false, editor }: TerminalPlace): OpenTerminal {
     const known = [...this.#open.values()].findLast((open) => String(open.folder) === String(folder) && terminalOf(open) !== undefined);
     const open = known ?? this.#add(folder, editor);
     if (known === undefined)
@@ -210,6 +216,11 @@ export class Terminals implements vscode.Disposable {
     return { content: await editCopy(extension.globalStorageUri, { name, content: question.content }, await columns.forFiles()) };
   }
 
+  #defaultFolder(): vscode.Uri | undefined {
+    const { linkFolder } = this.#services.keeper;
+    return linkFolder === undefined ? workspaceFolder() : host.uriOf(linkFolder);
+  }
+
   #isLesson(folder: vscode.Uri | undefined): boolean {
     return folder !== undefined && hasPath(folder) && isInside(lessonsFolder(globalStorage(this.#services.extension)), host.pathOf(folder));
   }
@@ -219,7 +230,7 @@ function nameOf(folder: vscode.Uri): string {
   return posix.basename(folder.path);
 }
 
-function defaultFolder(): vscode.Uri | undefined {
+function workspaceFolder(): vscode.Uri | undefined {
   const active = vscode.window.activeTextEditor?.document.uri;
   return ((active && vscode.workspace.getWorkspaceFolder(active)) ?? vscode.workspace.workspaceFolders?.[0])?.uri;
 }

@@ -50,7 +50,7 @@ export class ComputerCaller implements LabFeature {
     const send = lab.extras.callLoopback;
     if (send === undefined) return;
     cluster.computerCalls.caller = (call, request) => {
-      if (!this.isOn || lab.isPreparing || lab.feature(LessonFeed).running !== undefined) return false;
+      if (!this.isOn || lab.isIsolated || lab.isPreparing || lab.feature(LessonFeed).running !== undefined) return false;
       if (this.#allowed?.has(request.port) === false) return this.#refuse(request.port);
       const signal: Cancellation = { cancel: undefined, isCancelled: false };
       this.#open.set(call, signal);

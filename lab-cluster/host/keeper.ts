@@ -53,7 +53,7 @@ export class Keeper implements LabFeature, Saver {
   async open(request: KeepRequest): Promise<KeepResult> {
     const { extras, post } = this.#lab;
     const open = extras.openSaved;
-    if (open === undefined) return { outcome: 'failed', problem: 'a browser has no folder for a cluster' };
+    if (open === undefined) return { outcome: 'off', problem: 'this host keeps no cluster' };
     await this.close();
     const { result, file, kept, past } = await open(request, (text) => post({ event: 'saving', works: this.problem === undefined, text }));
     this.#file = file;

@@ -34,7 +34,7 @@ export interface LabExtras {
   readonly clusterOptions?: Pick<ClusterOptions, 'calendarMs' | 'chosenParts' | 'rootCertificate'>;
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;
-  /** Opens the folder in which the editor keeps its cluster. Absent in browsers. */
+  /** Opens the folder in which the editor keeps its cluster. Absent in an embedded page. */
   readonly openSaved?: OpenSaved;
   /** Absent in browsers, and in the command, which reads its files itself. */
   readonly userFiles?: () => Promise<UserFiles>;

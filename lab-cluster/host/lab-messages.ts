@@ -40,6 +40,8 @@ export interface LabState {
   readonly past?: Past;
   /** Absent if the cluster's keys are secret. */
   readonly keyRisk?: KeyRisk;
+  /** The cluster comes from a link, and has no ports. */
+  readonly isIsolated?: true;
 }
 
 export interface Past {

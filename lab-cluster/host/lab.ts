@@ -45,6 +45,8 @@ export class Lab {
   readonly gateway: ClusterGateway;
   /** Grows with each input, rewind and change of a bookmark. The answer to such a request waits until the cluster is saved. */
   changeCount = 0;
+  /** An isolated lab opens no port of this computer, and calls none. */
+  isIsolated = false;
   readonly #features: readonly LabFeature[];
   #resume: LabExtras['resume'];
   #options: ClusterOptions = {};
@@ -271,6 +273,7 @@ export class Lab {
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
       boot: this.#isBooting && this.extras.hidesBoot !== true ? (cluster?.boot() ?? []) : [],
+      ...(this.isIsolated && { isIsolated: true }),
       ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
     for (const feature of this.#features) Object.assign(state, feature.stateFields?.());

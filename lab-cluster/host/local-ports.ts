@@ -26,7 +26,7 @@ export class LocalPorts implements LabFeature {
     this.#open = undefined;
     const { extras, gateway, post, platform } = this.#lab;
     const listenLocally = extras.listen;
-    if (!on || listenLocally === undefined) return;
+    if (!on || this.#lab.isIsolated || listenLocally === undefined) return;
     const listen: ListenLocally = (options) => listenLocally({ ...options, hosts: this.browserHosts });
     this.#open = {
       listen,

@@ -1,4 +1,4 @@
-// How a lab opens the folder in which the editor saves its cluster. Only Node can do that.
+// How a lab opens the folder in which the editor saves its cluster. Node has it on disk, and a browser in its storage.
 import type { ClusterOptions } from '../index.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import type { NotedState } from './saved-notes.ts';
@@ -23,8 +23,8 @@ export type KeepResult =
       /** A sentence about bookmarks that cannot be read. It names their folder. */
       readonly pastProblem?: string;
     }
-  /** `held`: another process uses the folder. `newer`: a newer release wrote the file. The cluster is not saved in these cases. */
-  | { readonly outcome: 'held' | 'newer' | 'failed'; readonly problem: string };
+  /** `held`: another process uses the folder. `newer`: a newer release wrote the file. `off`: as in an embedded page. Nothing is saved then. */
+  | { readonly outcome: 'held' | 'newer' | 'failed' | 'off'; readonly problem: string };
 
 export interface SavedFile extends Saver {
   follow(source: StateSource, options: ClusterOptions): void;

@@ -165,7 +165,7 @@ export class TimeTravel implements LabFeature {
 
   async replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival> {
     const cluster = this.#lab.feature(Spares).clusterFor(options, inputs, end);
-    await this.#inSlices(replaySteps(cluster, inputs, end));
+    await this.inSlices(replaySteps(cluster, inputs, end));
     return { cluster, options };
   }
 
@@ -173,7 +173,7 @@ export class TimeTravel implements LabFeature {
   async startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival> {
     const options = { ...settings, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
     const cluster = createCluster(options);
-    await this.#inSlices(bootSteps(cluster));
+    await this.inSlices(bootSteps(cluster));
     return { cluster, options };
   }
 
@@ -182,9 +182,12 @@ export class TimeTravel implements LabFeature {
     return this.startFrom({ ...options, eventsBefore: this.#lab.cluster.eventCount }, state, dateMs);
   }
 
-  async #inSlices(steps: Generator<void, void>): Promise<void> {
+  /** Answers other messages between the steps. Throws `Cancelled` after `cancel`. */
+  async inSlices<Result>(steps: Generator<void, Result>): Promise<Result> {
     let endMs = this.#lab.platform.nowMs() + SLICE_MS;
-    while (steps.next().done !== true) {
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
       if (this.#lab.platform.nowMs() < endMs) continue;
       await this.#lab.letOthersRun();
       if (this.#isCancelled) {

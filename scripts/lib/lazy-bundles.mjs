@@ -152,7 +152,7 @@ export const lazyBundles = [
     file: 'serve/commands.cjs',
     loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
     ownModules:
-      /^lab-cluster\/(command|host|clients\/(drawing\/(paint|layout|svg-file)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
+      /^lab-cluster\/(command|host|features\/links|unix\/compress|clients\/(drawing\/(paint|layout|svg-file)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
     isOnlyForCommand: true,
   }),
   lazyBundle({
@@ -182,6 +182,13 @@ export const lazyBundles = [
     file: 'extension/rehearsals.cjs',
     loaders: [{ source: 'extension/rehearsal/load-rehearsals.ts', load: 'loadRehearsals', exported: 'Rehearsals' }],
     ownModules: /^(?!extension\/|#host)|^extension\/(rehearsal\/|lessons\/page-panel|sources\/file-names|views\/registry)/,
+  }),
+  lazyBundle({
+    what: 'The support for links',
+    entry: 'extension/links/links.ts',
+    file: 'extension/links.cjs',
+    loaders: [{ source: 'extension/links/load-links.ts', load: 'loadLinks', exported: 'Links' }],
+    ownModules: /^(?!extension\/|#host)|^extension\/(links\/|lessons\/(learner|folder)-files)/,
   }),
   lazyBundle({
     what: 'The describer of objects',

@@ -139,6 +139,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
   'lab-cluster/features/rehearsal': feature('features/cluster-commands/chart-arguments.ts'),
+  'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),
 
   'lab-cluster/index.ts': { ours: lab(...belowHost), packages: [] },

@@ -168,7 +168,7 @@ function isBookmark(value: unknown): value is SessionBookmark {
   return typeof name === 'string' && isInstant(timeUs) && [revision, inputs, eventCount].every(isWhole);
 }
 
-function stateIn(state: unknown, path: string): SavedState {
+export function stateIn(state: unknown, path: string): SavedState {
   need(isPlainObject(state), path, 'a map');
   const { timeUs, starts, etcd, files } = state;
   need(isInstant(timeUs), `${path}.timeUs`, 'an instant');

@@ -67,7 +67,7 @@ export const openSessionFile = defineMethod({
 
 type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text'> & { readonly arrival: Arrival };
 
-function optionsOf({ options }: SessionFile): ClusterOptions {
+export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOptions {
   const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
   for (const [name, { holds, words }] of known) if (!holds(options[name])) throw new Error(`its option ${name} must be ${words}`);
   return Object.fromEntries(known.map(([name]) => [name, options[name]]));

@@ -97,6 +97,9 @@ import { openSessionFile } from './open-session-file.ts';
 import { openInstant } from './open-instant.ts';
 import { rehearse } from './rehearse.ts';
 import { importObjects } from './import-objects.ts';
+import { isolate } from './isolate.ts';
+import { makeLink } from './make-link.ts';
+import { openLink } from './open-link.ts';
 import { saveSessionTo } from './save-session-to.ts';
 
 export const methods = [
@@ -137,6 +140,9 @@ export const methods = [
   saveSessionFile,
   saveSessionTo,
   openSessionFile,
+  makeLink,
+  openLink,
+  isolate,
   rehearse,
   openInstant,
   importObjects,

@@ -1,0 +1,52 @@
+// How VS Code offers a new link, and shows an opened one.
+import { host } from '#host';
+import type { App } from '../app.ts';
+import { choose, showInformation } from '../notifications.ts';
+import { readSetting } from '../settings.ts';
+import { vscode } from '../vscode.ts';
+import type { LinkScreen, MadeLink } from './link-support.ts';
+
+const MAX_LISTED_FILES = 30;
+
+export function createEditorScreen(app: App): LinkScreen {
+  return {
+    isPlayground: false,
+    offer: (link) => offer(app, link),
+    async show(folder, file) {
+      if (file !== undefined) await vscode.window.showTextDocument(file, { viewColumn: await app.columns.forFiles(), preview: false });
+      app.clusterView.show(true);
+      await app.terminals.open({ folder, preserveFocus: true });
+    },
+    showEarlier: async () => app.keeper.running !== undefined && app.ensureCluster(),
+  };
+}
+
+/** VS Code passes such an address to this extension. */
+export function editorAddress(): string {
+  return `${vscode.env.uriScheme}://kubelab.kubelab/open`;
+}
+
+/** Undefined unless the user's settings name a page. */
+export function configuredPage(): string | undefined {
+  const url = readSetting(vscode.workspace.getConfiguration(), 'kubelab.pageUrl').trim();
+  if (url === '') return undefined;
+  if (!/^https?:\/\/[^\s"<>#]+$/.test(url)) throw new Error('The setting kubelab.pageUrl must be an http or https address without "#".');
+  return url;
+}
+
+async function offer(app: App, { fragment, files, summary, warnings, isTooLong }: MadeLink): Promise<void> {
+  const page = configuredPage();
+  const address = `${page ?? editorAddress()}#${fragment}`;
+  const more = files.length > MAX_LISTED_FILES ? ' and more, which the output “Kubelab” lists' : '';
+  const listed = files.length === 0 ? [] : [`Files: ${files.slice(0, MAX_LISTED_FILES).join(', ')}${more}`];
+  if (more !== '') app.log('', '# The files of the link', ...files);
+  const target = page === undefined ? 'It opens in VS Code. For a link that opens in a browser, set kubelab.pageUrl.' : `It opens ${page}`;
+  const detail = [summary, ...warnings, ...listed, target].join('\n\n');
+  const choice = await choose({ message: 'Share this cluster?', detail }, ...(isTooLong ? [] : ['Copy Link']), 'Save as File');
+  if (choice === undefined) return;
+  await (choice === 'Copy Link' ? vscode.env.clipboard.writeText(address) : app.links().saveAsFile(address));
+  if (choice === 'Copy Link') vscode.window.setStatusBarMessage('$(link) The link is in the clipboard', 8000);
+  if (!host.hasPorts || app.keeper.linkFolder !== undefined) return;
+  const keys = 'A link holds the keys of its cluster. Replace them before you serve this one on a computer with other users.';
+  void showInformation(keys, 'Replace Keys').then((wish) => wish && vscode.commands.executeCommand('kubelab.replaceKeys'));
+}

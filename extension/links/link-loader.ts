@@ -1,0 +1,29 @@
+// Notes the user's commands for a later link, and loads the support for links on first use.
+import type { App } from '../app.ts';
+import type { LinkSupport, Work } from './link-support.ts';
+import { loadLinks } from './load-links.ts';
+
+const MAX_COMMANDS = 500;
+
+export function createLinkLoader(app: App): () => LinkSupport {
+  const { lab, terminals, sentManifests, extension, keeper } = app;
+  const work: Work = { commands: [] };
+  const note = (line: string, file?: Work['commands'][number]['file']): void => {
+    if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
+  };
+  extension.subscriptions.push(
+    terminals.onLine(({ line }) => note(line)),
+    sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
+    lab.onPicture(({ cursor }) => (work.pastUs = cursor.at === 'past' ? cursor.timeUs : undefined)),
+    lab.onState((state) => {
+      // A rewind takes the later commands back, and a new cluster has none.
+      const nowUs = state?.timeUs ?? -1;
+      if (nowUs < (work.commands.at(-1)?.timeUs ?? 0)) work.commands = work.commands.filter(({ timeUs }) => timeUs <= nowUs);
+    }),
+  );
+  let links: LinkSupport | undefined;
+  const load = (): LinkSupport => (links ??= new (loadLinks())(app, work));
+  // After a reload, the status bar must offer the way back.
+  if (keeper.linkFolder !== undefined) load();
+  return load;
+}

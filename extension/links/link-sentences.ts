@@ -1,0 +1,55 @@
+// What the user reads about a link that was made or opened. Pure.
+import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
+import type { WrittenLink } from '../../lab-cluster/features/links/write-link.ts';
+import type { LabState } from '../../lab-cluster/host/protocol.ts';
+import { clockOf, RELEASE } from '../../lab-cluster/index.ts';
+import { named } from '../terminal/sentences.ts';
+import type { MadeLink } from './link-support.ts';
+
+/** Chats and mail programs may cut a longer link. */
+const LONG_CHARACTERS = 8000;
+/** Half of what Firefox takes as an address. */
+const MAX_ADDRESS_CHARACTERS = 500_000;
+
+export function describeLink(
+  { fragment, instantUs, secrets, isExact }: WrittenLink,
+  { files, commands, leftOut }: Record<'files' | 'commands' | 'leftOut', readonly string[]>,
+): MadeLink {
+  const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
+  const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
+  const warnings = [
+    secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Check ${named(secrets)}.`,
+    !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
+    leftOut.length > 0 && `Left out as hidden, binary, oddly named or too many: ${named(leftOut)}.`,
+    fragment.length > LONG_CHARACTERS &&
+      `${length} ${isTooLong ? 'That is too long for an address, so send it as a file.' : 'A chat or a mail may cut it, so a file is safer.'}`,
+  ].filter((warning) => warning !== false);
+  const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}. Nothing is uploaded: the link itself holds all of it.`;
+  return { fragment, files, commands, summary, warnings, isTooLong };
+}
+
+export function contentText(files: readonly string[], commands: readonly string[]): string {
+  return `${files.length} ${files.length === 1 ? 'file' : 'files'} and ${commands.length} ${commands.length === 1 ? 'command' : 'commands'}`;
+}
+
+export function openedText(outcome: LinkOutcome, state: LabState | null): { readonly text: string; readonly isWarning: boolean } {
+  const paused = `The cluster is paused at ${clockOf(state?.timeUs ?? 0)}`;
+  if (outcome.type === 'exact') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
+  if (outcome.type === 'stored')
+    return { text: `The link holds stored objects without their history, so every process has started again. ${paused}.`, isWarning: true };
+  if (outcome.type === 'script') {
+    const ended = outcome.exitCode === 0 ? 'have run' : `ended with exit code ${outcome.exitCode}`;
+    return { text: `The commands of the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`, isWarning: outcome.exitCode !== 0 };
+  }
+  const { release, rejected } = outcome;
+  const origin =
+    release === RELEASE ? 'Another build of kubelab made this link' : `Kubelab ${release} made this link, and this is ${RELEASE}`;
+  const failures = rejected === 0 ? '' : ` The API server rejected ${rejected} of their writes.`;
+  const text = `${origin}. Its commands ran again, but this is not the exact instant: names and times may differ.${failures} ${paused}.`;
+  return { text, isWarning: true };
+}
+
+/** A link's texts must not control a terminal, or change the direction of other text. */
+export function printable(text: string): string {
+  return text.replace(/(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu, '?');
+}

@@ -1,0 +1,40 @@
+// What the extension offers for links, and what the page does differently.
+import type * as vscode from 'vscode';
+
+export interface LinkSupport {
+  /** VS Code's own unless the page replaces it. */
+  screen: LinkScreen;
+  /** Undefined if no cluster starts, or if the user cancels. */
+  make(): Promise<MadeLink | undefined>;
+  /** Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster runs. */
+  open(source?: unknown): Promise<boolean>;
+  saveAsFile(address: string): Promise<void>;
+}
+
+export interface LinkScreen {
+  /** Whether the workspace exists only for the cluster. A link then takes all its files, and opens unasked where no cluster has run. */
+  readonly isPlayground: boolean;
+  offer(link: MadeLink): Promise<void>;
+  /** Shows the picture, the files and a terminal of an opened link. */
+  show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
+  /** Shows what ran before the link. */
+  showEarlier(): Promise<unknown>;
+}
+
+export interface MadeLink {
+  readonly fragment: string;
+  readonly files: readonly string[];
+  readonly commands: readonly string[];
+  /** A sentence about its content. */
+  readonly summary: string;
+  readonly warnings: readonly string[];
+  /** Only a file can hold it. */
+  readonly isTooLong: boolean;
+}
+
+/** What the user has done with the running cluster. */
+export interface Work {
+  commands: readonly { readonly line: string; readonly timeUs: number; readonly file?: vscode.Uri | undefined }[];
+  /** The instant that the picture showed last, unless that was the present. */
+  pastUs?: number | undefined;
+}

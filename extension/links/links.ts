@@ -1,0 +1,110 @@
+// Makes and opens links, for VS Code and for the page.
+import { host } from '#host';
+import { LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
+import { MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
+import type { App } from '../app.ts';
+import { textOf } from '../lab/errors.ts';
+import { showError, showInformation, showWarning } from '../notifications.ts';
+import { withReplay } from '../time/travel.ts';
+import { vscode } from '../vscode.ts';
+import { createEditorScreen } from './editor-screen.ts';
+import { checkFileNames, filesToShare, freeFolder } from './link-files.ts';
+import { describeLink, openedText, printable } from './link-sentences.ts';
+import type { LinkScreen, LinkSupport, MadeLink, Work } from './link-support.ts';
+import { LinkVisit } from './link-visit.ts';
+
+const filters = { 'Kubelab links': ['kubelab-link'] };
+
+export class Links implements LinkSupport {
+  screen: LinkScreen;
+  readonly #app: App;
+  readonly #work: Work;
+  readonly #visit: LinkVisit;
+  #isOpening = false;
+
+  constructor(app: App, work: Work) {
+    this.#app = app;
+    this.#work = work;
+    this.screen = createEditorScreen(app);
+    this.#visit = new LinkVisit(app, () => this.screen);
+    app.extension.subscriptions.push(this.#visit);
+  }
+
+  async make(): Promise<MadeLink | undefined> {
+    const app = this.#app;
+    if (!(await app.ensureCluster())) return undefined;
+    const timeUs = app.clusterView.showsPast ? this.#work.pastUs : undefined;
+    const used = this.#work.commands.filter((command) => timeUs === undefined || command.timeUs <= timeUs);
+    const commands = used.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
+    const { leftOut, ...files } = await filesToShare(app, used, this.screen);
+    try {
+      const written = await withReplay(
+        app,
+        'Making the link',
+        app.lab.call('makeLink', { ...files, commands, ...(timeUs !== undefined && { timeUs }) }),
+      );
+      return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut });
+    } catch (error) {
+      throw new Error(`The link cannot be made: ${textOf(error)}.`);
+    }
+  }
+
+  async open(source?: unknown): Promise<boolean> {
+    if (this.#isOpening) throw new Error('Another link is opening. Wait for it, or cancel it.');
+    this.#isOpening = true;
+    try {
+      const address = await addressIn(source ?? (await askForLink()));
+      return address !== undefined && (await this.#open(address));
+    } catch (error) {
+      void showError(`The link cannot be opened: ${printable(textOf(error)).slice(0, 300).replace(/\.$/, '')}.`);
+      return false;
+    } finally {
+      this.#isOpening = false;
+    }
+  }
+
+  async saveAsFile(address: string): Promise<void> {
+    const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'cluster.kubelab-link');
+    const uri = await vscode.window.showSaveDialog({ title: 'Save the link', defaultUri, filters });
+    if (uri !== undefined) await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${address}\n`));
+  }
+
+  async #open(address: string): Promise<boolean> {
+    const app = this.#app;
+    const link = readLink(address);
+    checkFileNames(link.files);
+    if (!(await this.#visit.confirm(link))) return false;
+    const files = await freeFolder(app, link.files);
+    const outcome = await this.#visit.enter(files.folder, address, () => files.write(link.files));
+    if (outcome === undefined) return false;
+    this.#work.commands = link.commands.map((line) => ({ line, timeUs: 0 }));
+    const { text, isWarning } = openedText(outcome, app.lab.state);
+    const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
+    app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
+    // Another extension may run what other types of files say.
+    const first = [link.open ?? '', ...Object.keys(link.files)].find((name) => /\.ya?ml$/.test(name));
+    await this.screen.show(host.uriOf(files.folder), first === undefined ? undefined : host.uriOf(files.pathOf(first)));
+    const buttons = [...(app.lab.state?.paused === true ? ['Resume'] : []), ...(link.commands.length > 0 ? ['Show Its Commands'] : [])];
+    void (isWarning ? showWarning : showInformation)(text, ...buttons).then((choice) => {
+      if (choice === 'Resume') void vscode.commands.executeCommand('kubelab.resume');
+      else if (choice !== undefined) app.showLog();
+    });
+    return true;
+  }
+}
+
+async function askForLink(): Promise<string | vscode.Uri | undefined> {
+  const title = 'Open a link';
+  const text = await vscode.window.showInputBox({
+    title,
+    prompt: 'Paste the link. To choose a file instead, leave this empty.',
+    ignoreFocusOut: true,
+  });
+  return text?.trim() === '' ? (await vscode.window.showOpenDialog({ title, filters }))?.[0] : text;
+}
+
+async function addressIn(source: unknown): Promise<string | undefined> {
+  if (!(source instanceof vscode.Uri)) return typeof source === 'string' ? source : undefined;
+  if ((await vscode.workspace.fs.stat(source)).size > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
+  return new TextDecoder().decode(await vscode.workspace.fs.readFile(source));
+}
