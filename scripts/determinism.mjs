@@ -1,10 +1,10 @@
-// Checks that a seed gives the same history in Node 20, Node 24 and a web worker in Chromium. Prints one row for each engine.
+// Checks that a seed gives the same history in Node 20, Node 24, Chromium and Firefox. Prints one row for each engine.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { root } from './lib/paths.mjs';
-import { inWebWorker } from './lib/web-worker.mjs';
+import { inWebWorker, webEngines } from './lib/web-worker.mjs';
 
 const SEEDS = [1, 2026];
 const outDir = path.join(root, 'out/determinism');
@@ -35,7 +35,8 @@ if (existsSync(node24)) {
   const version = execFileSync(node24, ['--version'], { encoding: 'utf8' }).trim();
   rows.push({ engine: `Node ${version}`, results: SEEDS.map((seed) => inNode(node24, seed)) });
 }
-rows.push({ engine: 'web worker in Chromium', results: await inWebWorker(path.join(outDir, 'worker.js'), SEEDS) });
+for (const { name, launch } of webEngines())
+  rows.push({ engine: name, results: await inWebWorker(path.join(outDir, 'worker.js'), SEEDS, launch) });
 for (const { engine, results } of rows) {
   for (const [i, result] of results.entries())
     console.log(
@@ -45,7 +46,7 @@ for (const { engine, results } of rows) {
 const failures = rows.flatMap(({ engine, results }) =>
   results.flatMap((result, i) => (result.hash === rows[0].results[i].hash && result.events > 1000 ? [] : [`${engine}, seed ${SEEDS[i]}`])),
 );
-if (rows.length < 3) console.log('Node 24 was not found: only two engines compared');
+if (!existsSync(node24)) console.log('Node 24 was not found, and is left out');
 if (failures.length > 0) {
   console.error(`histories differ: ${failures.join('; ')}`);
   process.exit(1);

@@ -7,17 +7,17 @@ import { gunzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { duration } from './lib/exec.mjs';
 import { out, root } from './lib/paths.mjs';
-import { inWebWorker } from './lib/web-worker.mjs';
+import { inWebWorker, webEngines } from './lib/web-worker.mjs';
 
 const usage = `npm run sessions -- [--count N] [--rewinds N] [--node FILE]… [--no-browser]
 
-Records random sessions with kubectl, shells, traffic and faults. It replays each file in this Node and in a web worker of Chromium,
+Records random sessions with kubectl, shells, traffic and faults. It replays each file in this Node and in Chromium and Firefox,
 and compares the hash and all stored objects with the recording.
 
   --count N      sessions (default 100)
   --rewinds N    rewinds and forks, each compared with the original history (default: twice the sessions)
   --node FILE    replay with this Node program, too. You can repeat the flag
-  --no-browser   leave out the web worker`;
+  --no-browser   leave out the browsers`;
 
 const [text, flag] = /** @type {const} */ ([{ type: 'string' }, { type: 'boolean' }]);
 const { values } = parseArgs({
@@ -48,8 +48,8 @@ async function inNode(file, ...args) {
   return JSON.parse((await promisify(execFile)(file, [program, ...args], { maxBuffer: 1 << 28 })).stdout);
 }
 
-async function inChromium(files) {
-  return (await inWebWorker(worker, [files.map((file) => gunzipSync(readFileSync(file)).toString())]))[0];
+async function inBrowser(files, launch) {
+  return (await inWebWorker(worker, [files.map((file) => gunzipSync(readFileSync(file)).toString())], launch))[0];
 }
 
 let started = performance.now();
@@ -60,7 +60,10 @@ console.log(`${count} sessions: ${sum('inputs')} inputs, ${sum('events')} events
 console.log(`  presets: ${distinct('preset')}\n  inputs: ${distinct('types')}`);
 console.log(`${rewinds - problems.length} of ${rewinds} rewinds and forks equal the original (${duration(performance.now() - started)})`);
 
-const engines = [...nodes, ...(values['no-browser'] ? [] : [{ name: 'web worker in Chromium', replay: inChromium }])];
+const engines = [
+  ...nodes,
+  ...(values['no-browser'] ? [] : webEngines().map(({ name, launch }) => ({ name, replay: (files) => inBrowser(files, launch) }))),
+];
 for (const { name, replay } of engines) {
   started = performance.now();
   const found = await replay(sessions.map(({ file }) => file));

@@ -13,7 +13,7 @@ export const workbenchMembers = {
     'removeBreakpoints',
     'startDebugging',
   ],
-  env: ['clipboard', 'remoteName'],
+  env: ['clipboard', 'remoteName', 'uriScheme'],
   languages: [
     'createDiagnosticCollection',
     'match',
@@ -42,6 +42,7 @@ export const workbenchMembers = {
     'onDidCloseTerminal',
     'registerTerminalProfileProvider',
     'registerTreeDataProvider',
+    'registerUriHandler',
     'registerWebviewPanelSerializer',
     'setStatusBarMessage',
     'showErrorMessage',

@@ -7,6 +7,7 @@ import { addPageCommands } from './commands/page-commands.ts';
 import type { PageWorkspace } from './files/workspace.ts';
 import { createArrangement } from './frame/arrangement.ts';
 import { Places } from './frame/places.ts';
+import { addLinks } from './share/page-links.ts';
 import { createShell, type PageOptions } from './shell.ts';
 import { install } from './vscode.ts';
 import { createWorkbench } from './workbench.ts';
@@ -29,7 +30,8 @@ export async function startPage(options: PageOptions): Promise<StartedPage> {
   const context = { ...workspace.context, subscriptions: [], extension: { packageJSON: { version } } };
   const { app } = await activate(context as unknown as api.ExtensionContext, createArrangement(places));
   addPageCommands(shell, app, places);
+  const showFirst = addLinks(shell, app, places);
   addEventListener('hashchange', () => void places.followAddress().catch(report));
   document.getElementById('loading')?.remove();
-  return { app, workspace, showPlayground: () => places.showPlayground(), showFirstPlace: () => places.showFirst().catch(report) };
+  return { app, workspace, showPlayground: () => places.showPlayground(), showFirstPlace: () => showFirst().catch(report) };
 }

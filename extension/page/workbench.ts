@@ -17,7 +17,7 @@ export function createWorkbench(shell: Shell): Workbench {
   return {
     commands: { executeCommand: commands.execute, registerCommand: commands.register },
     debug,
-    env: { clipboard, remoteName: undefined },
+    env: { clipboard, remoteName: undefined, uriScheme: 'vscode' },
     languages: workspace.languages,
     window: createWindow(shell),
     workspace: {
@@ -78,6 +78,7 @@ function createWindow({ commands, workspace, messages, status, frame, panels, te
     },
     onDidChangeActiveTerminal: terminals.onDidChangeActive,
     onDidCloseTerminal: terminals.onDidClose,
+    registerUriHandler: (handler: api.UriHandler) => commands.register('kubelab.page.handleUri', (uri: api.Uri) => handler.handleUri(uri)),
     registerTerminalProfileProvider: (_id: string, provider: { provideTerminalProfile(): { options: api.ExtensionTerminalOptions } }) =>
       commands.register('workbench.action.terminal.new', () => terminals.create(provider.provideTerminalProfile().options).show()),
   };

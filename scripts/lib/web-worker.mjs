@@ -1,24 +1,30 @@
-// Runs a bundled script as a web worker in Chromium.
+// Runs a bundled script as a web worker in a browser.
 import { readFileSync } from 'node:fs';
-import { findChromium } from './chromium.mjs';
+import { launchChromium } from './chromium.mjs';
+import { findFirefox, launchFirefox } from './firefox.mjs';
+import { serveSite } from './local-site.mjs';
 
-/** Starts a worker for each message, and returns their first answers. The browser's requests are answered here, without a network. */
-export async function inWebWorker(script, messages) {
-  const { chromium } = await import('playwright-core');
-  const executablePath = await findChromium();
-  const browser = await chromium.launch({ executablePath, headless: true, timeout: 180_000, args: ['--no-sandbox', '--disable-gpu'] });
+/** Chromium, and Firefox if it is installed. */
+export function webEngines() {
+  const chromium = { name: 'web worker in Chromium', launch: launchChromium };
+  if (findFirefox()) return [chromium, { name: 'web worker in Firefox', launch: launchFirefox }];
+  console.log('Firefox was not found, and is left out');
+  return [chromium];
+}
+
+/** Starts a worker for each message, and returns their first answers. */
+export async function inWebWorker(script, messages, launch = launchChromium) {
+  const browser = await launch();
+  const site = await serveSite((url) => (url === '/worker.js' ? readFileSync(script) : '<!doctype html>'));
   try {
     const page = await browser.newPage();
     page.setDefaultTimeout(180_000);
-    await page.route('http://lab.test/', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));
-    await page.route('http://lab.test/worker.js', (route) =>
-      route.fulfill({ contentType: 'text/javascript; charset=utf-8', body: readFileSync(script) }),
-    );
-    await page.goto('http://lab.test/');
+    await page.goto(site.url);
     const answers = [];
     for (const message of messages) answers.push(await page.evaluate(askWorker, message));
     return answers;
   } finally {
+    site.close();
     await browser.close();
   }
 }

@@ -1,4 +1,4 @@
-// The three places of the page: the course, an exam and the playground. It fills the areas for each, and returns there after a reload.
+// The places of the page: the course, an exam, a link and the playground. It fills the areas for each, and returns there after a reload.
 import type * as api from 'vscode';
 import { entryName } from '../../../webview/lesson/protocol.ts';
 import type { App } from '../../app.ts';
@@ -11,7 +11,7 @@ import type { Shell } from '../shell.ts';
 import { Uri, ViewColumn } from '../values/api-values.ts';
 import type { Tab } from './pane.ts';
 
-type Place = 'course' | 'exam' | 'playground';
+type Place = 'course' | 'exam' | 'playground' | 'link';
 
 const PLACE = 'page.place';
 /** The paths of the playground's open files. The last one is in front. */
@@ -51,6 +51,7 @@ export class Places {
       await ensureCluster();
     } else if (keeper.running !== undefined && location.hash !== '') await ensureCluster();
     if ((await this.followAddress()) || this.#place !== undefined) return;
+    if (keeper.linkFolder !== undefined) return this.showLink(Uri.file(keeper.linkFolder), undefined);
     if (saved === 'exam') {
       await panels.restore(examPageType, 'Mock Exam');
       this.#place = saved;
@@ -61,6 +62,16 @@ export class Places {
     if (saved === 'playground' || keeper.running !== undefined || page.kind !== 'start' || page.next === undefined)
       return this.openPlayground();
     await this.#startLesson(page.next.id);
+  }
+
+  get isShown(): boolean {
+    return this.#place !== undefined;
+  }
+
+  /** Shows the place of the cluster that ran before a link. */
+  showAgain(): Promise<void> {
+    this.#place = undefined;
+    return this.showFirst();
   }
 
   /** Follows `#lesson=ID` and `#playground` once, so that a reload stays where the user has gone since. False for other addresses. */
@@ -89,6 +100,17 @@ export class Places {
     await terminals.open({ folder, preserveFocus: true });
   }
 
+  async showLink(folder: api.Uri, file: api.Uri | undefined): Promise<void> {
+    const { clusterView, terminals } = this.#app();
+    const { frame, workspace } = this.#shell;
+    frame.setPurpose('playground');
+    clusterView.show(true);
+    await this.#enter('link', 'Shared link', folder);
+    frame.side.show(this.#files, { preserveFocus: true });
+    if (file !== undefined) await workspace.editors.show(Uri.file(file.path), { preview: false, preserveFocus: true });
+    await terminals.open({ folder, preserveFocus: true });
+  }
+
   async showExam(folder: api.Uri): Promise<void> {
     const { course, clusterView, terminals } = this.#app();
     const { frame } = this.#shell;
@@ -111,7 +133,7 @@ export class Places {
     clusterView.show(true);
     await this.#enter('playground', 'Playground', folder);
     frame.side.show(this.#files, { preserveFocus: true });
-    if (keeper.running?.lesson !== undefined) await starter.stop();
+    if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
     await terminals.open({ folder, preserveFocus: true });
   }
 
@@ -169,7 +191,7 @@ export class Places {
     else {
       panels.get(examPageType)?.dispose();
       frame.side.add(this.#files);
-      workspace.filesTab.showFolder(place === 'course' ? folder : undefined);
+      workspace.filesTab.showFolder(place === 'playground' ? undefined : folder);
     }
     if (!isMove) return;
     debug.disconnect();

@@ -1,5 +1,6 @@
 // Reads the files of the product from their packs, and runs the page's program, or says why it cannot.
 import { PACK_INDEX_ID, type PackIndex } from '../../../lab-cluster/base/text/page-packs.ts';
+import { isEmbedded, waitForStart } from '../embed/embedded.ts';
 import { type ShippedFiles, scriptUrl } from '../files/shipped-files.ts';
 
 /** Rejects with a sentence for the user. */
@@ -9,6 +10,7 @@ export async function loadPage(unpack: Unpack): Promise<void> {
   try {
     if (!CSS.supports('color', 'light-dark(red, red)'))
       throw new Error('This browser is too old. The page needs Chrome or Edge 123, Firefox 121 or Safari 17.5.');
+    if (isEmbedded()) await waitForStart();
     const files = createReader(unpack);
     Reflect.set(globalThis, 'kubelabFiles', files);
     const [styles, src] = await Promise.all([files.read('page/main.css'), scriptUrl('page/main.js')]);

@@ -36,6 +36,7 @@ export class Workbench {
   readonly trees = new Trees(this.screen);
   readonly languages = new Languages(this.screen, this.documents, this.tabs);
   readonly debugger = new Debugger(this.screen);
+  readonly uriHandlers = new Map<string, api.UriHandler>();
   readonly trustGrants = new EventEmitter<void>();
   readonly focusChanges = new EventEmitter<{ readonly focused: boolean }>();
   readonly #settingChanges = new EventEmitter<api.ConfigurationChangeEvent>();
@@ -61,6 +62,7 @@ export class Workbench {
 
   readonly env = {
     shell: '/bin/bash',
+    uriScheme: 'vscode',
     remoteName: undefined as string | undefined,
     clipboard: { writeText: (text: string) => later(() => this.screen.show(`clipboard: ${text}`)) },
     asExternalUri: (uri: Uri) => later(() => (this.env.remoteName === undefined ? uri : uri.with({ authority: 'proxy.example.com:8443' }))),
@@ -79,6 +81,7 @@ export class Workbench {
       ...this.panels.window,
       ...this.terminals.window,
       ...this.trees.window,
+      registerUriHandler: (handler: api.UriHandler) => this.screen.register(this.uriHandlers, 'kubelab.kubelab', handler),
       ...this.#events({
         onDidChangeActiveTextEditor: this.tabs.editorChanges,
         onDidChangeTextEditorSelection: this.tabs.selectionChanges,

@@ -1,6 +1,6 @@
 // Turns the content of a link into the fragment of an address, and back: `link=1.` and then JSON, in gzip, in base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
-import { utf8ByteText, utf8Text } from '../../base/text/utf8.ts';
+import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
@@ -15,8 +15,9 @@ export const TOO_LONG = `it has more than ${MAX_LINK_CHARACTERS} characters`;
 
 /** Throws an error if `readLink` would reject the result. */
 export function fragmentOf(link: Link): string {
-  const bytes = utf8ByteText(taggedJson(checkedLink(link)));
-  if (bytes.length > LINK_LIMITS.unpackedBytes) throw new Error(TOO_LARGE);
+  const json = taggedJson(checkedLink(link));
+  if (utf8Length(json) > LINK_LIMITS.unpackedBytes) throw new Error(TOO_LARGE);
+  const bytes = utf8ByteText(json);
   const packed = base64OfLatin([...compress(bytes, [tightBlocks(bytes), LAST_BLOCK])].join(''));
   // An address comes before it.
   if (packed.length > MAX_LINK_CHARACTERS - 4096) throw new Error(TOO_LONG);

@@ -3,6 +3,7 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { RELEASE } from '../../base/release.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
+import { valueAt } from '../../clients/kubectl/values.ts';
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { replaySteps } from '../../cluster/time/replay.ts';
@@ -12,6 +13,8 @@ import { ScriptRunner } from '../computer/script-runner.ts';
 import { type Link, LINK_LIMITS } from './link-format.ts';
 
 const SCRIPT_LIMIT_MS = 600_000;
+/** In another release, an input waits this long for the answer to the one before. */
+const ANSWER_US = 1_000_000;
 const MAX_OUTPUT = 20_000;
 const EVENTS_BETWEEN_PAUSES = 16;
 
@@ -80,9 +83,11 @@ function* limited<Result>(cluster: Cluster, steps: Generator<void, Result>): Gen
 }
 
 function* runTo(cluster: Cluster, untilUs: Micros, isDone = (): boolean => false): Generator<void, void> {
-  while (!isDone() && (cluster.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs && cluster.step())
+  while (!isDone()) {
+    if ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) > untilUs) return cluster.runUntil(Math.max(untilUs, cluster.nowUs));
+    cluster.step();
     if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
-  if (!isDone() && cluster.nowUs < untilUs) cluster.runUntil(untilUs);
+  }
 }
 
 function* runScript(cluster: Cluster, { files, commands, instantUs = 0 }: Link): Generator<void, LinkOutcome> {
@@ -97,27 +102,46 @@ function* runScript(cluster: Cluster, { files, commands, instantUs = 0 }: Link):
 function* repeat(cluster: Cluster, inputs: readonly LoggedInput[], instantUs: Micros): Generator<void, number> {
   // This release may need longer to start.
   const delayUs = Math.max(0, cluster.nowUs - (inputs[0]?.atUs ?? instantUs));
+  const endedSessions = new Set<number>();
   let rejected = 0;
   for (const { atUs, input } of inputs) {
     yield* runTo(cluster, atUs + delayUs);
     // It answers a call that only the author's computer has got.
     if (input.type === 'reply') continue;
-    cluster.apply(withoutPreconditions(input), (output) => {
+    if (input.type === 'disconnect') yield* runTo(cluster, atUs + delayUs + ANSWER_US, () => endedSessions.has(input.session));
+    let isAnswered = !['api', 'connect', 'login', 'visit'].includes(input.type);
+    cluster.apply(withOwnVersions(cluster, input), (output) => {
+      isAnswered = true;
+      if (output.type === 'end' && 'session' in input) endedSessions.add(input.session);
       if (output.type === 'api' && output.response.code >= 400 && 'request' in input && input.request.method !== 'GET') rejected++;
     });
-    yield;
+    yield* runTo(cluster, cluster.nowUs + ANSWER_US, () => isAnswered);
   }
   yield* runTo(cluster, instantUs + delayUs);
   return rejected;
 }
 
 /** The objects have other versions and UIDs here. */
-function withoutPreconditions(input: Input): Input {
-  if (input.type !== 'api' || !isPlainObject(input.request.body)) return input;
-  const { preconditions: _, ...body } = input.request.body;
-  if (isPlainObject(body['metadata'])) {
-    const { resourceVersion: _version, uid: _uid, ...metadata } = body['metadata'];
-    body['metadata'] = metadata;
+function withOwnVersions(cluster: Cluster, input: Input): Input {
+  if (input.type !== 'api') return input;
+  const { method, path, body: sent } = input.request;
+  const body = typeof sent === 'string' ? jsonIn(sent) : sent;
+  if (!isPlainObject(body)) return input;
+  const changed = (fields: object): Input => ({ ...input, request: { ...input.request, body: { ...body, ...fields } } });
+  if (method === 'DELETE') return changed({ preconditions: {} });
+  const { metadata } = body;
+  if (method === 'POST' || !isPlainObject(metadata)) return input;
+  const stored = cluster.read({ method: 'GET', path }).body;
+  const own = ['resourceVersion', 'uid']
+    .filter((name) => name in metadata)
+    .map((name) => [name, valueAt(stored, ['metadata', name]) ?? metadata[name]]);
+  return own.length === 0 ? input : changed({ metadata: { ...metadata, ...Object.fromEntries(own) } });
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
   }
-  return { ...input, request: { ...input.request, body } };
 }

@@ -1,0 +1,72 @@
+// The dialogs of Share and of Open in VS Code.
+import { html, nothing, type TemplateResult } from 'lit';
+import { icon } from '../../../webview/theme/icons.ts';
+import { configuredPage, editorAddress } from '../../links/editor-screen.ts';
+import { printable } from '../../links/link-sentences.ts';
+import type { LinkSupport, MadeLink } from '../../links/link-support.ts';
+import { clipboard } from '../dialogs/clipboard.ts';
+import { showDialog } from '../dialogs/dialog.ts';
+import { embedSnippet } from '../embed/embedded.ts';
+import './share.css';
+
+/** Browsers on Windows pass no longer address to another program. */
+const MAX_EDITOR_ADDRESS = 2000;
+
+export async function offerLink(link: MadeLink, links: LinkSupport): Promise<void> {
+  const page = configuredPage() ?? location.href.replace(/[?#].*/s, '');
+  const isOnServer = page.startsWith('http');
+  // The path of a local file tells the user's name, and is of no use on another computer.
+  const address = `${isOnServer ? page : 'kubelab.html'}#${link.fragment}`;
+  let copied = '';
+  const content = (close: (wish?: 'file') => void, redraw: () => void): TemplateResult => {
+    const copy = async (what: string, text: string): Promise<void> => {
+      await clipboard.writeText(text);
+      copied = `The ${what} is copied.`;
+      redraw();
+    };
+    const row = (what: string, text: string, style: string): TemplateResult => html`<div class="share-row">
+      <input class="field" readonly aria-label="The ${what}" .value=${text} @focus=${({ target }: Event) => (target as HTMLInputElement).select()} />
+      <button class="button ${style}" ?autofocus=${style !== ''} @click=${() => copy(what, text)}>Copy ${what}</button>
+    </div>`;
+    const embed = (): TemplateResult => html`<details>
+      <summary>Embed it in an article or in slides</summary>
+      <p class="muted">The frame starts on a click, and leaves the reader’s saved work alone.</p>
+      ${row('HTML', embedSnippet(page, link.fragment), '')}
+    </details>`;
+    return html`<p>${link.summary}</p>
+      ${link.warnings.map((warning) => html`<p class="share-warning" role="alert">${icon('warning', 'warn')}<span>${warning}</span></p>`)}
+      ${link.isTooLong ? nothing : row('link', address, 'primary')}
+      ${isOnServer ? nothing : html`<p class="muted">This page is a file, so the reader pastes the link: <kbd>F1</kbd>, then “Open a Link”.</p>`}
+      ${list('Files', link.files)} ${list('Commands', link.commands)} ${isOnServer && !link.isTooLong ? embed() : nothing}
+      <div class="buttons">
+        <span class="muted grow" role="status">${copied}</span>
+        <button class="button ${link.isTooLong ? 'primary' : ''}" title="The reader opens it with F1, “Open a Link”" @click=${() => close('file')}>Save as file</button>
+        <button class="button" @click=${() => close()}>Close</button>
+      </div>`;
+  };
+  if ((await showDialog('Share this cluster', content, { kind: 'share' })) === 'file') await links.saveAsFile(address);
+}
+
+export async function offerForEditor({ fragment, isTooLong }: MadeLink, links: LinkSupport): Promise<void> {
+  const address = `${editorAddress()}#${fragment}`;
+  const isPassed = address.length <= MAX_EDITOR_ADDRESS;
+  const how = isTooLong
+    ? 'This cluster is too large for a link. Save it as a file, and choose that with “Kubelab: Open a Link”.'
+    : `The button also copies the link. ${isPassed ? '' : 'Paste it when VS Code asks for it. '}If VS Code does not open, run “Kubelab: Open a Link” there.`;
+  const button = html`<a class="button primary" autofocus href=${isPassed ? address : editorAddress()} @click=${() => clipboard.writeText(address)}>Open VS Code</a>`;
+  const content = (close: (wish?: 'file') => void): TemplateResult => html`
+    <p>VS Code opens a copy of this cluster with its files. It needs the extension Learning Lab for Kubernetes.</p>
+    <p class="muted">${how}</p>
+    <div class="buttons">
+      <button class="button" @click=${() => close()}>Close</button>
+      <button class="button" @click=${() => close('file')}>Save as file</button>
+      ${isTooLong ? nothing : button}
+    </div>`;
+  if ((await showDialog('Open in VS Code', content, { kind: 'share' })) === 'file') await links.saveAsFile(address);
+}
+
+function list(title: string, lines: readonly string[]): TemplateResult | typeof nothing {
+  return lines.length === 0
+    ? nothing
+    : html`<details><summary>${title} (${lines.length})</summary><pre>${printable(lines.join('\n'))}</pre></details>`;
+}

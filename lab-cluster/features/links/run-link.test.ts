@@ -1,0 +1,121 @@
+// Tests that a link opens the cluster that was shared, in this release and in later ones.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { linksThatDoNotRun, linkWith } from '../../testing/sessions/bad-links.node.ts';
+import { fingerprintOf } from '../../testing/sessions/random-session.ts';
+import { TypedLab } from '../../testing/sessions/typed-lab.ts';
+import { fragmentOf, readLink } from './link-text.ts';
+
+/** Release 0.1.0 made these. Never write them again: links of this form exist. */
+const golden = (name: string): string => readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.kubelab-link`), 'utf8');
+const nothing = { files: {}, commands: [] };
+
+async function open(address: string) {
+  const lab = await TypedLab.start({ workers: 1 });
+  return { lab, outcome: await lab.call('openLink', { address }) };
+}
+
+test('opens paused at the present or at an earlier instant, with the same hash and objects', async () => {
+  const author = await TypedLab.start({ seed: 5 });
+  author.type('kubectl create deployment web --image=nginx:1.27');
+  author.wait(1);
+  const [timeUs, earlier] = [author.cluster.nowUs, fingerprintOf(author.cluster)];
+  author.wait(1);
+  author.type('kubelab machine node-1 off');
+  for (const [instant, fingerprint] of [
+    [{}, fingerprintOf(author.cluster)],
+    [{ timeUs }, earlier],
+  ] as const) {
+    const written = await author.call('makeLink', { ...nothing, ...instant });
+    const { lab, outcome } = await open(written.fragment);
+    expect([outcome, written.secrets, fingerprintOf(lab.cluster)]).toEqual([{ type: 'exact' }, [], fingerprint]);
+    expect(lab.state).toMatchObject({ paused: true, isIsolated: true, keyRisk: 'shared' });
+  }
+});
+
+test.each([
+  ['as it is', {}, {}],
+  ['from another release', { release: '0.0.9' }, { type: 'repeated', release: '0.0.9', rejected: 0 }],
+  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'repeated', rejected: 0 }],
+])('opens the files and runs the commands of a link of format 1, %s', async (_, change, expected) => {
+  const link = readLink(golden('history'));
+  expect(link.files['web.yaml']).toContain('kind: Deployment');
+  const { lab, outcome } = await open(fragmentOf({ ...link, ...change }));
+  expect(outcome).toMatchObject(expected);
+  const facts = lab.type(`kubectl get deploy web -o jsonpath='{.spec.replicas} '; kubectl get cm paint -o jsonpath='{.data.colour}\n'
+    kubectl exec box -- cat /tmp/note; ssh node-1 cat /tmp/note; helm list -q`);
+  expect(facts.split('\n')).toEqual(['3 blue', 'in the pod', 'on the node', 'shop']);
+  expect(lab.type('kubelab traffic list')).toContain('web');
+  expect(['kube-scheduler', 'kubelet/node-2'].map((name) => lab.cluster.parts.kernel.isRunning(name))).toEqual([false, false]);
+});
+
+test('opens a link of format 1 that begins with a stored state', async () => {
+  const { lab } = await open(fragmentOf({ ...readLink(golden('restarted')), release: '0.0.9' }));
+  expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
+});
+
+test('counts the writes that another release rejects', async () => {
+  const inputs = [[1, 1, { type: 'api', request: { method: 'DELETE', path: '/api/v1/namespaces/default/pods/gone' } }]];
+  const { outcome } = await open(linkWith({ release: '9', instantUs: 1e6, history: { inputs, end: { eventCount: 1, hash: '' } } }));
+  expect(outcome).toEqual({ type: 'repeated', release: '9', rejected: 1 });
+});
+
+test('runs the commands in one shell if a link has no history', async () => {
+  const commands = ['cd a', 'kubectl create configmap c --from-file=b', 'false'];
+  const { lab, outcome } = await open(linkWith({ files: { 'a/b': 'text' }, commands, instantUs: 12e6 }));
+  expect([outcome, lab.cluster.nowUs]).toEqual([{ type: 'script', exitCode: 1, output: 'configmap/c created\n' }, 12e6]);
+  expect(lab.options.podLimit).toBe(2000);
+});
+
+test('shares the stored state if the log of inputs is full', async () => {
+  const author = await TypedLab.start({ historyMegabytes: 0 });
+  author.type('kubectl create secret generic db');
+  const { fragment, ...facts } = await author.call('makeLink', nothing);
+  expect(facts).toMatchObject({ isExact: false, secrets: ['Secret default/db'] });
+  const { lab, outcome } = await open(fragment);
+  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored' }, 'secret/db']);
+});
+
+test('names a deleted Secret, and those in files and commands', async () => {
+  const author = await TypedLab.start();
+  author.type('kubectl create secret generic db; kubectl delete secret db');
+  const { secrets } = await author.call('makeLink', { files: { a: 'kind: Secret', b: 'kind: Pod' }, commands: ['export MY_TOKEN=1'] });
+  expect(secrets).toEqual(['the file a', 'a command', 'an earlier request']);
+});
+
+test('keeps the running cluster if a link does not run', async () => {
+  const lab = await TypedLab.start();
+  const before = fingerprintOf(lab.cluster);
+  for (const [name, address, reason] of linksThatDoNotRun) await expect(lab.call('openLink', { address }), name).rejects.toThrow(reason);
+  expect(fingerprintOf(lab.cluster)).toBe(before);
+});
+
+test('calls no port of the computer after a link, and refuses to serve its cluster', async () => {
+  let calls = 0;
+  const count = (): Promise<never> => new Promise(() => calls++);
+  const lab = await TypedLab.start({}, { callLoopback: count, serve: count });
+  const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
+  const hook = {
+    name: 'a.example.com',
+    clientConfig: { url: 'https://127.0.0.1:9443' },
+    rules,
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+    timeoutSeconds: 1,
+  };
+  const manifest = {
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingWebhookConfiguration',
+    metadata: { name: 'a' },
+    webhooks: [hook],
+  };
+  const script = `echo '${JSON.stringify(manifest)}' | kubectl apply -f -; sleep 1; timeout 3 kubectl create secret generic s || true`;
+  lab.type(script);
+  expect(calls).toBe(1);
+  await lab.call('openLink', { address: linkWith({ commands: [script], instantUs: 0 }) });
+  await lab.call('callComputer', { on: true });
+  expect(lab.type(script)).toContain('failed calling webhook');
+  await expect(lab.call('serve', { port: 0, dir: 'unused', holder: 'test' })).rejects.toThrow('gets no port');
+  expect(calls).toBe(1);
+});
