@@ -112,8 +112,10 @@ export class MockExams implements vscode.Disposable {
   async continue(kind: SittingKind): Promise<void> {
     const store = this.#stores[kind];
     await store.readAgain();
-    if (store.sitting !== undefined && !isFinished(store.sitting))
-      return this.#start(kind, { from: store.sitting, desks: await store.desks() });
+    const desks = await store.desks();
+    // A second click has come while the files were read.
+    if (this.#place.at === 'starting') return;
+    if (store.sitting !== undefined && !isFinished(store.sitting)) return this.#start(kind, { from: store.sitting, desks });
     this.#forgetRunning();
     this.#go(this.#restingPlace());
   }

@@ -103,11 +103,20 @@ test('the web worker knows a patch from its kustomization, and an edit waits for
     expect(edited).toContain('"change"');
   }));
 
-test('a worker gets no link, and nothing from another file system', () =>
+test('a worker follows no link, and gets nothing from another file system', () =>
   inWindow({ 'base/a.yaml': '' }, async (user) => {
     symlinkSync(user.installation.path('shop/base'), user.installation.path('shop/link'), 'junction');
     const base = virtual(user, 'shop/base');
     const paths = [pathOfParts(base), pathOfParts(virtual(user, 'shop/link')), `/@memfs@/../@other@${base.path}`, '/@memfs@%/'];
     const contents = createWorkerFiles(({ scheme }) => scheme === 'memfs').contents(paths.map((path) => ({ type: 'folder', path })));
-    expect(await contents).toEqual([['a.yaml'], undefined, undefined, undefined]);
+    expect(await contents).toEqual([['a.yaml'], 'link', undefined, undefined]);
+  }));
+
+test('the web worker names a link in a chart, instead of leaving its templates out', () =>
+  inWindow({}, async (user) => {
+    const chart = `${SAMPLES}/charts/greeter`;
+    symlinkSync(user.installation.path('shop'), user.installation.path(`${chart}/templates/more`), 'junction');
+    const source = { type: 'chart', path: pathOfParts(virtual(user, chart)), valueFiles: [] } as const;
+    const rendered = await webReader()('renderSource', { target: { source, namespace: 'default' }, unsaved: {} });
+    expect(rendered).toMatchObject({ message: expect.stringContaining('"templates/more" is a link') });
   }));

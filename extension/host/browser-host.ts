@@ -54,6 +54,8 @@ export const host: Host = {
     const worker = startWebWorker(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
     return worker;
   },
+  // A page from a plain http server has no `randomUUID`.
+  randomId: () => hexOf(crypto.getRandomValues(new Uint8Array(16))),
   sha256: (text) => hexOf(sha256(text)),
   byteText: fromByteArray,
 };

@@ -25,6 +25,8 @@ export interface Host {
   hasSavedCluster(folder: string): Promise<boolean>;
   /** `file`: the worker's bundle for Node. A browser starts its counterpart. */
   startWorker(file: string, options: WorkerOptions): HostWorker;
+  /** It cannot be guessed. */
+  randomId(): string;
   /** In hexadecimal digits. */
   sha256(text: string): string;
   /** A text with one character for each byte. */

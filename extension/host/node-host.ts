@@ -1,5 +1,5 @@
 // The host of desktop VS Code and of remote windows: the disk, and worker threads.
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
@@ -57,6 +57,7 @@ export const host: Host = {
     worker.on('exit', (code) => onEnd(`ended with code ${code}.`));
     return worker;
   },
+  randomId: randomUUID,
   sha256: (text) => createHash('sha256').update(text).digest('hex'),
   byteText: (bytes) => Buffer.from(bytes).toString('latin1'),
 };

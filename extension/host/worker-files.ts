@@ -13,7 +13,7 @@ export function createWorkerFiles(mayRead: (uri: vscode.Uri) => boolean): FileSe
     const uri = uriOfPath(cleanPath(path || '/'));
     if (!mayRead(uri)) return undefined;
     const stat = await fs.stat(uri);
-    // A link has another type. It counts as missing, because its target is unknown.
+    if ((stat.type & vscode.FileType.SymbolicLink) !== 0) return 'link';
     if (type === 'file') return stat.type === vscode.FileType.File && stat.size <= MAX_FILE_BYTES ? fs.readFile(uri) : undefined;
     return stat.type === vscode.FileType.Directory ? (await fs.readDirectory(uri)).map(([name]) => name).sort() : undefined;
   };

@@ -16,10 +16,13 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
   readonly #diagnostics = vscode.languages.createDiagnosticCollection('kubelab-rehearsal');
   readonly #refresh: ReturnType<typeof throttle>;
   readonly #subscriptions: vscode.Disposable;
+  /** A file may arrive after the report has gone. */
+  #isDisposed = false;
 
   constructor({ terminals }: App, followed: FollowedReport, onChange: () => void) {
     this.followed = followed;
     this.#refresh = throttle(FOLLOW_MS, () => {
+      if (this.#isDisposed) return;
       this.#underline();
       onChange();
     });
@@ -35,7 +38,7 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
       vscode.workspace.onDidChangeTextDocument(({ document }) => note(document.uri)),
       vscode.workspace.onDidCloseTextDocument(({ uri }) => note(uri)),
       // Nothing watches the folder of a lesson.
-      terminals.onLine(() => this.compare()),
+      terminals.onLine(() => void this.compare()),
       vscode.languages.registerCodeActionsProvider([{ pattern: '**' }], this, {
         providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
       }),
@@ -73,6 +76,7 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
   }
 
   dispose(): void {
+    this.#isDisposed = true;
     this.#subscriptions.dispose();
   }
 

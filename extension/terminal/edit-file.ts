@@ -2,7 +2,6 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
-import { randomId } from '../lab/random-id.ts';
 import { portableName } from './file-names.ts';
 
 /** A tab that moves to another column is closed, and then opened again. */
@@ -39,7 +38,7 @@ export async function editCopy(
   viewColumn: vscode.ViewColumn,
 ): Promise<string> {
   const { fs } = vscode.workspace;
-  const folder = vscode.Uri.joinPath(host.uriOf(host.pathOf(storage)), 'edited', randomId());
+  const folder = vscode.Uri.joinPath(host.uriOf(host.pathOf(storage)), 'edited', host.randomId());
   const uri = vscode.Uri.joinPath(folder, portableName(name));
   await fs.writeFile(uri, toByteArray(content));
   try {

@@ -1,6 +1,5 @@
 // Decides which changes of the shell reach the real folders, and undoes them. It knows nothing of VS Code.
 import { host } from '#host';
-import { randomId } from '../lab/random-id.ts';
 import type { FileChange, TerminalAnswer, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
@@ -42,7 +41,7 @@ export class RealFiles {
   readonly #services: RealFilesServices;
   readonly #log: UndoLog;
   readonly #shared = new Map<string, Shared>();
-  #worker = randomId();
+  #worker = host.randomId();
   /** Two terminals, or a terminal and an undo, must not change files at the same time. */
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -53,7 +52,7 @@ export class RealFiles {
 
   /** Call this when the worker has ended, because the next one numbers its commands anew. */
   forgetWorker(): void {
-    this.#worker = randomId();
+    this.#worker = host.randomId();
   }
 
   /** Makes the changes of the shell, and returns those of the real folder. */
@@ -112,7 +111,7 @@ export class RealFiles {
 
   /** The record may have the only copy of an overwritten file, so its contents become plain files. Returns sentences for the user. */
   async #setAside(failed: readonly FileChange[]): Promise<readonly string[]> {
-    const root = host.path.join(this.#services.undoStorage, 'not-restored', randomId());
+    const root = host.path.join(this.#services.undoStorage, 'not-restored', host.randomId());
     const files = failed.flatMap(({ path, before }) => (typeof before === 'string' ? [{ path, before }] : []));
     for (const { path, before } of files) await host.folder(root).write(path, before);
     return files.length === 0 ? [] : [`The earlier versions of the files that are not restored are in ${root}`];

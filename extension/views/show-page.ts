@@ -2,7 +2,6 @@
 import type * as vscode from 'vscode';
 import { host } from '#host';
 import { shippedPath } from '../host/places.ts';
-import { randomId } from '../lab/random-id.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError } from '../notifications.ts';
 import { pageHtml } from './page-html.ts';
@@ -11,7 +10,7 @@ import { pageHtml } from './page-html.ts';
 export function showPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, title: string, file: string): void {
   const { webview } = panel;
   const show = (script: string): void => {
-    webview.html = pageHtml({ title, nonce: randomId(), cspSource: webview.cspSource, script });
+    webview.html = pageHtml({ title, nonce: host.randomId(), cspSource: webview.cspSource, script });
   };
   const scriptFile = shippedPath({ extensionUri }, `dist/webview/${file}`);
   const script = host.files.shippedText(scriptFile);

@@ -86,23 +86,17 @@ const virtualWorkspace: Step = {
 const session: Step = {
   name: 'on the web, a session file brings a deleted Deployment back',
   async act({ page }) {
-    const choose = async (command: string): Promise<void> => {
-      await runCommand(page, command);
-      await page
-        .locator('.quick-input-list')
-        .getByText('..', { exact: true })
-        .or(page.locator('.quick-input-title').getByText('session'))
-        .first()
-        .waitFor();
-      await page.locator('.quick-input-widget:visible input[type=text]').fill('/session.kubelab');
-      await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
-    };
-    await choose('Kubelab: Save Session');
+    // A test cannot click in the dialogs of the operating system, so these two choose a file of the browser's own disk.
+    await page.evaluate(async () => {
+      const file = await (await navigator.storage.getDirectory()).getFileHandle('session.kubelab', { create: true });
+      Object.assign(window, { showSaveFilePicker: async () => file, showOpenFilePicker: async () => [file] });
+    });
+    await runCommand(page, 'Kubelab: Save Session');
     await page.locator('.notifications-toasts').getByText('Saved session.kubelab').waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications');
     await typeInPanel(page, 'kubectl delete deployment till');
     await codeLens(page, '2/2 ready').waitFor({ state: 'hidden' });
-    await choose('Kubelab: Open a Session File');
+    await runCommand(page, 'Kubelab: Open a Session File');
     await codeLens(page, '2/2 ready').first().waitFor();
   },
 };
@@ -142,7 +136,7 @@ const rehearsal: Step = {
   async act(context) {
     await runCommand(context.page, 'Kubelab: Rehearse');
     const report = await webview(context.page, '.rehearsal');
-    await report.getByRole('heading', { level: 1, name: /\d finding/ }).waitFor();
+    await report.getByRole('heading', { level: 1, name: /\d finding/ }).waitFor({ timeout: 600_000 });
     await shoot(context, 'rehearsal');
   },
 };

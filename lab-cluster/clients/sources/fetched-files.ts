@@ -2,6 +2,7 @@
 import { toByteArray } from '../../base/text/byte-text.ts';
 import { utf8ByteText } from '../../base/text/utf8.ts';
 import { decodeText } from '../manifests/file-text.ts';
+import { foldersAbove } from '../manifests/warnings/folders.ts';
 import type { SourceFiles } from '../rendering/rendering.ts';
 
 export interface WantedFile {
@@ -10,7 +11,7 @@ export interface WantedFile {
 }
 
 /** The bytes of a file, or the names in a folder. Undefined if nothing of that type is there. */
-export type FileContent = Uint8Array | readonly string[] | undefined;
+export type FileContent = Uint8Array | readonly string[] | 'link' | undefined;
 
 export class FetchedFiles {
   readonly #ask: (wanted: readonly WantedFile[]) => Promise<readonly FileContent[]>;
@@ -24,7 +25,8 @@ export class FetchedFiles {
 
   /** The files as they were last fetched. `unsaved` gives the text of a file that is open in an editor. */
   readonly files = (unsaved: (path: string) => string | undefined = () => undefined): SourceFiles => {
-    const saved = (path: string): Uint8Array | undefined => this.#content({ type: 'file', path }) as Uint8Array | undefined;
+    const found = (wanted: WantedFile): FileContent => (this.#content(wanted) === 'link' ? undefined : this.#content(wanted));
+    const saved = (path: string): Uint8Array | undefined => found({ type: 'file', path }) as Uint8Array | undefined;
     return {
       text(path) {
         const content = unsaved(path) ?? saved(path);
@@ -34,7 +36,10 @@ export class FetchedFiles {
         const text = unsaved(path);
         return text === undefined ? saved(path) : toByteArray(utf8ByteText(text));
       },
-      names: (path) => this.#content({ type: 'folder', path }) as readonly string[] | undefined,
+      names: (path) => found({ type: 'folder', path }) as readonly string[] | undefined,
+      // Simplified: the editor does not tell where a link leads, so it counts as being outside every folder.
+      realPath: (path) =>
+        [path, ...foldersAbove(path)].some((each) => this.#content({ type: 'folder', path: each }) === 'link') ? '?' : undefined,
     };
   };
 
