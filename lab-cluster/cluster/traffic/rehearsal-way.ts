@@ -5,7 +5,7 @@ import type { Micros, Sim } from '../../base/sim/sim.ts';
 import { lagUs } from '../../base/sim/timing.ts';
 import type { PacketSender } from '../../components/network/walk-types.ts';
 import type { Delivery } from '../../components/network/walk.ts';
-import { containersAt, doingAt } from '../../components/node/runtime/container-table.ts';
+import { containersAt, doingAt, isShuttingDown } from '../../components/node/runtime/container-table.ts';
 import type { ClusterParts } from '../cluster-types.ts';
 import type { Visit } from '../inputs/visits.ts';
 import type { TrafficPlan } from './traffic-plan.ts';
@@ -43,7 +43,7 @@ export function evidentFailure({ machine, packet }: Delivery, nowUs: Micros): st
   );
   if (server === undefined || server.isProcess) return undefined;
   if (doingAt(server, nowUs)?.doing !== 'serving') return 'refused';
-  if (server.stopRequested === true && server.program.onTerm !== undefined) return 'refused';
+  if (isShuttingDown(server)) return 'refused';
   return server.definition.isUnlisted === true ? '' : undefined;
 }
 

@@ -249,3 +249,22 @@ test('a server whose image ignores SIGTERM answers until its grace period ends',
   expect(ask(cluster, 'GET', `${pods}/web/log`)).toContain('Total Requests: 2');
   expect(answerAfter(15)).toContain('NotFound');
 });
+
+test.each([
+  ['that no client has used', {}, false],
+  ['that has answered before', {}, true],
+  ['that a shell has started', { command: ['sh', '-c', 'echo starting; exec slow'] }, true],
+])('a server %s refuses connections between SIGTERM and its exit', (_, command, isUsed) => {
+  const cluster = bootedCluster({ workers: 1 });
+  createPod(cluster, 'web', { image: 'kubelab/slow:1', ...command });
+  cluster.runUntil(cluster.nowUs + 90_000_000);
+  const answer = (): string => JSON.stringify(ask(cluster, 'GET', `${pods}/web:8080/proxy/`));
+  if (isUsed) expect(answer()).toContain('at last');
+  ask(cluster, 'DELETE', `${pods}/web`);
+  expect(answer()).toContain('connection refused');
+  const query = { command: ['true'], stdout: 'true' };
+  const request = { method: 'POST', path: `${pods}/web/exec`, query, user: admin, canUpgrade: true } as const;
+  cluster.apply({ type: 'connect', session: 1, request }, () => undefined);
+  expect(ask(cluster, 'GET', `${pods}/web`)).toMatchObject({ status: { phase: 'Running' } });
+  expect(answer()).toContain('connection refused');
+});

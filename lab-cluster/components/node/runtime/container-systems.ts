@@ -3,7 +3,7 @@ import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { toText } from '../../../unix/bytes.ts';
 import type { ContainerLog } from './container-log.ts';
-import { type ContainerRecord, type ContainerTable, doingAt, isAlive, logOf } from './container-table.ts';
+import { type ContainerRecord, type ContainerTable, doingAt, isShuttingDown, isAlive, logOf } from './container-table.ts';
 import { ContainerUnix, type ProcessEnd } from './container-unix.ts';
 import type { CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
@@ -43,6 +43,9 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
   const pids =
     config.targetId === undefined ? podProcesses(daemon.sim.onMachine('pause'), sandbox) : openSystem(daemon, config.targetId)?.pids;
   const { components } = daemon;
+  // An exec must not start a server again that SIGTERM has ended.
+  const computed =
+    isShuttingDown(container) && container.definition.component === undefined ? { ...container.program, ports: [] } : container.program;
   // No user waits for the requests of a program that never stops.
   const cause = (): Context =>
     system.client ?? { span: ctx.span, background: background || sim.clock.nowUs - system.openedAtUs > FOREGROUND_US };
@@ -58,7 +61,7 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
     log,
     serverMemoryBytes: serverMemoryBytes(container),
     ...(pids === undefined ? {} : { pids }),
-    ...(container.isProcess ? {} : { computed: container.program }),
+    ...(container.isProcess ? {} : { computed }),
     isStarting: () => {
       const latest = table.containers.get(id);
       return latest !== undefined && doingAt(latest, sim.clock.nowUs)?.doing === 'starting';

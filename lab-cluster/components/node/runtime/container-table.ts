@@ -101,5 +101,12 @@ export function isListening(container: ContainerRecord, port: number, nowUs: Mic
 
 /** The same for any address, also 127.0.0.1. */
 export function hasOpened(container: ContainerRecord, port: number, nowUs: Micros): boolean {
+  // A component decides itself when it stops answering. CoreDNS goes on for five seconds.
+  if (isShuttingDown(container) && container.definition.component === undefined) return false;
   return container.program.ports.includes(port) && doingAt(container, nowUs)?.doing === 'serving';
+}
+
+/** A computed program has got SIGTERM, and obeys it. Simplified: it closes its ports at once, however long it takes to exit. */
+export function isShuttingDown({ isProcess, stopRequested, program }: ContainerRecord): boolean {
+  return !isProcess && stopRequested === true && program.onTerm !== undefined;
 }

@@ -158,7 +158,7 @@ function* run(process: Process, { onServe, podName, image }: ProgramHost, progra
   if (onTerm === undefined) process.onSignal('TERM', 'ignore');
   else process.onSignal('TERM', () => (isStopping = true));
   onServe(server);
-  if (server.ports.length > 0) process.fork((child) => serveLater(child, image, server));
+  const listener = server.ports.length > 0 ? process.fork((child) => serveLater(child, image, server)) : undefined;
   const endUs = startUs + (lifetimeUs(program) ?? Number.POSITIVE_INFINITY);
   const due = prints.map((print) => ({ ...print, atUs: startUs + print.atMs * 1000 }));
   const say = (text: string): Task<unknown> =>
@@ -174,6 +174,8 @@ function* run(process: Process, { onServe, podName, image }: ProgramHost, progra
     else yield* process.sleep((nextUs - clock.nowUs) / 1000);
   }
   if (isStopping && onTerm !== undefined) {
+    onServe({ ...server, ports: [] });
+    if (listener !== undefined) process.system.kill(listener.pid, 'TERM', process);
     yield* process.sleep(onTerm.afterMs);
     return onTerm.exitCode;
   }
