@@ -52,8 +52,8 @@ test.each([
   [BUSYBOX, sh('ip link add a type dummy'), 'Failed: ip: RTNETLINK answers: Operation not permitted'],
   [
     BUSYBOX,
-    { ...sh('ip route del default'), securityContext: { privileged: true } },
-    "Failed: ip: kubelab does not simulate changes to a pod's network",
+    { ...sh('ip route add 192.0.2.0/24 dev eth0'), securityContext: { privileged: true } },
+    "Succeeded: ip: no effect: kubelab does not simulate changes to a pod's network",
   ],
   ['httpd:2.4.38-4', sh('[[ -d /tmp ]] && ls /usr/local/apache2/htdocs'), 'Succeeded: index.html'],
   ['nonroot:1.4', sh('id -u'), 'Succeeded: 1234'],

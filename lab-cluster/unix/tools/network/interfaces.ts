@@ -48,7 +48,7 @@ function* ipNetns(
 function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Task<number> {
   const words = args.filter((word) => !word.startsWith('-'));
   const [object = ''] = words;
-  if (/^(?:add|del|delete|set|change|replace|flush)$/.test(words[1] ?? '')) return yield* refuseChange(process);
+  if (/^(?:add|del|delete|set|change|replace|flush)$/.test(words[1] ?? '')) return yield* changeNetwork(process);
   const gateway = podGateway(address);
   const device = /^(?:a|l)/.test(object) ? words.slice(1).find((word) => !/^(?:show|list|ls|dev|up)$/.test(word)) : undefined;
   if (device !== undefined && !links(address).some(({ name }) => name === device)) {
@@ -83,15 +83,14 @@ function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Tas
   return 0;
 }
 
-/** Simplified: the interfaces and routes of a pod cannot change, even with the capability for it. */
-function* refuseChange(process: Process): Task<number> {
+/** Simplified: the interfaces and routes of a pod never change. With the capability the command succeeds, so that init containers go on. */
+function* changeNetwork(process: Process): Task<number> {
   const status = process.files.readFile('/proc/self/status');
   const [, set = '0'] = /^CapEff:\t(\w+)/m.exec(status.ok ? status.value : '') ?? [];
-  const why = hasCapability(set, 'NET_ADMIN')
-    ? "kubelab does not simulate changes to a pod's network"
-    : 'RTNETLINK answers: Operation not permitted';
-  yield* process.complain(`ip: ${why}\n`);
-  return 2;
+  const isAllowed = hasCapability(set, 'NET_ADMIN');
+  const text = isAllowed ? "no effect: kubelab does not simulate changes to a pod's network" : 'RTNETLINK answers: Operation not permitted';
+  yield* process.complain(`ip: ${text}\n`);
+  return isAllowed ? 0 : 2;
 }
 
 /** The pod's own address goes through lo, those of its node's pods go directly, and others through the gateway. */
