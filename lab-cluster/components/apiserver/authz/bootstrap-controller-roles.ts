@@ -175,9 +175,6 @@ selinux-warning-controller
 service-account-controller
   create core: serviceaccounts
   report events
-service-ca-cert-publisher
-  create,update core: configmaps
-  report events
 service-cidrs-controller
   read,patch,update networking.k8s.io: servicecidrs
   patch,update networking.k8s.io: servicecidrs/finalizers

@@ -12,7 +12,7 @@ const recording = join(oracleFolder(), 'discovery/bootstrap-rbac.json');
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 
 /** Roles of the distribution that was recorded. Kubernetes does not have them. */
-const FOREIGN = /openshift/;
+const FOREIGN = /openshift|:service-ca-cert-publisher$/;
 /** Roles that the recording lacks, because kubeadm did not set up the recorded cluster. Namespaced roles were not recorded either. */
 const ADDED = new Set(['kubeadm:cluster-admins', 'system:coredns', 'csi-disk-controller', 'cluster-autoscaler', 'network-agent']);
 
