@@ -44,7 +44,8 @@ export function accessOf(request: ApiRequest, target: Route, user: UserInfo): Ac
   const fieldSelector = selects ? queryText(request.query, 'fieldSelector') : nothing;
   return {
     user,
-    verb: target.verb,
+    // Kubernetes has no verb for OPTIONS, so only a rule for all verbs allows it.
+    verb: String(request.method) === 'OPTIONS' ? nothing : target.verb,
     isResource: true,
     group: requested.group,
     resource: requested.resource,

@@ -242,3 +242,19 @@ test('an error escapes HTML in user names', () => {
     message: 'nodes is forbidden: User "&lt;b&gt;&amp;" cannot list resource "nodes" in API group "" at the cluster scope',
   });
 });
+
+test.each([
+  ['get', 403],
+  ['*', 404],
+])('with the verb %s, OPTIONS on the proxy of a missing pod gets %i', (verb, code) => {
+  const lab = createApiLab();
+  const metadata = { name: 'one' };
+  lab.post(`${RBAC}/clusterroles`, { metadata, rules: [{ apiGroups: [''], resources: ['pods/proxy'], verbs: [verb] }] });
+  lab.post(`${RBAC}/clusterrolebindings`, {
+    metadata,
+    roleRef: { kind: 'ClusterRole', name: 'one' },
+    subjects: [{ kind: 'User', name: 'alice' }],
+  });
+  const path = '/api/v1/namespaces/default/pods/web/proxy/';
+  expect(lab.ask({ method: 'OPTIONS' as 'GET', path, user: { name: 'alice', groups: [] } }).code).toBe(code);
+});

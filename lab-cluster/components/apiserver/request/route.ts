@@ -98,7 +98,7 @@ function unsupported(kind: Kind, verb: string): Status {
 /** Undefined for unknown methods. Only proxies and custom resources accept HEAD. */
 function verbOfMethod(request: ApiRequest, { kind, subresource }: Place): MethodVerb | undefined {
   const method = String(request.method);
-  // Simplified: OPTIONS needs the right to get. Upstream has no verb for it, so only a rule for all verbs allows it.
+  // A proxy serves OPTIONS like GET. `accessOf` authorises it differently.
   if (method === 'OPTIONS' && subresource === 'proxy') return 'get';
   if (method === 'HEAD' && (subresource === 'proxy' || kind.custom !== undefined)) return 'get';
   return Object.hasOwn(METHOD_VERBS, method) ? METHOD_VERBS[request.method] : undefined;
