@@ -79,6 +79,9 @@ export class ProblemPlacer {
     const { chart, files } = this.#rendered;
     const { document, start, end } = question.spot;
     if (chart !== undefined) return blameField(chart, question);
+    // The first line of an item stands for the item. kustomize sorts its fields, so the user's item can begin with another one.
+    const isItem = /^- [\w.-]+:(?: |$)/.test(document.text.slice(Math.max(0, start - 2), end));
+    if (isItem) return writerOf(document.originOf(start - 2, start - 1));
     // The origin of a key is its whole entry.
     const origin = document.originOf(start, end);
     const isAtStart = textAt(files, origin.place).startsWith(`${document.text.slice(start, end)}:`);

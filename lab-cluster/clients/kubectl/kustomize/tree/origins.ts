@@ -3,10 +3,10 @@ import type { Origin, Place } from '../../../rendering/rendering.ts';
 import type { Node, Spot } from './nodes.ts';
 import { parseDocuments } from './parse.ts';
 
-/** Returns the origin of a range in `text`, which is the YAML of `node`. */
+/** Returns the origin of a range in `text`, which is the YAML of `node`. A dash alone stands for its item. */
 export function originsIn(text: string, node: Node): (start: number, end: number) => Origin {
   let pairs: readonly (readonly [printed: Spot, written: Spot])[] | undefined;
-  return (start) => {
+  return (start, end) => {
     pairs ??= pairsOf(parseDocuments({ path: '', text }, '1.1')[0], node, []);
     const from = start + Math.max(0, text.slice(start, start + 200).search(/[^\s-]|-\S/));
     let [low, high] = [0, pairs.length];
@@ -15,6 +15,8 @@ export function originsIn(text: string, node: Node): (start: number, end: number
       if ((pairs[middle]?.[0].start ?? 0) <= from) low = middle;
       else high = middle;
     }
+    // An item comes directly before its first field.
+    if (text.slice(start, end + 1) === '- ' && pairs[low - 1]?.[0].start === from) low--;
     const [printed, written = node.spot] = pairs[low] ?? [];
     const isValue = printed !== undefined && printed.valueStart > printed.start && from >= printed.valueStart;
     return originOf(isValue ? { ...written, start: written.valueStart } : written);
