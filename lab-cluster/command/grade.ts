@@ -1,6 +1,7 @@
 // `kubelab grade`: prints each goal of a lesson for a learner's files, and writes them as JUnit XML.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { type JunitCase, junitXml } from '../base/text/junit.ts';
 import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
 import type { GradeArguments } from './course-arguments.ts';
 import { type FolderContent, folderOf, lessonAt, readFolder, refuseLinks } from './lesson-folder.ts';
@@ -79,34 +80,16 @@ function summary(tasks: readonly GradedTask[]): string {
 
 /** GitLab and Jenkins merge cases that have the same class and name, so the class has the name of the submission. */
 function junitOf(lesson: string, submission: string, tasks: readonly GradedTask[]): string {
-  const counts = (some: readonly GradedTask[]): string => {
-    const [all, graded] = [some.flatMap(({ goals }) => goals), gradedGoals(some)];
-    return `tests="${all.length}" failures="${graded.filter(({ isMet }) => !isMet).length}" skipped="${all.length - graded.length}"`;
-  };
-  const suites = tasks.flatMap((task) => [
-    `  <testsuite name="${xml(task.title)}" ${counts([task])}>`,
-    ...task.goals.flatMap((goal) => [
-      `    <testcase classname="${xml(`${submission}: ${task.title}`)}" name="${xml(goal.title)}">`,
-      ...resultLines(goal, task.skipped),
-      '    </testcase>',
-    ]),
-    `    <system-out>${xml(task.output)}</system-out>`,
-    '  </testsuite>',
-  ]);
-  const all = counts(tasks);
-  return ['<?xml version="1.0" encoding="UTF-8"?>', `<testsuites name="${xml(lesson)}" ${all}>`, ...suites, '</testsuites>', ''].join('\n');
-}
-
-function resultLines({ points, earned, isMet, found }: GradedTask['goals'][number], skipped: string | undefined): readonly string[] {
-  if (skipped !== undefined) return [`      <skipped message="${xml(skipped)}"/>`];
-  return [
-    `      <properties><property name="points" value="${earned}"/><property name="maxPoints" value="${points}"/></properties>`,
-    ...(isMet ? [] : [`      <failure message="${xml(found)}"/>`]),
-  ];
-}
-
-function xml(text: string): string {
-  return printable(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.codePointAt(0)};`);
+  const suites = tasks.map(({ title, goals, skipped, output }) => {
+    const cases = goals.map(({ title: name, points, earned, isMet, found }): JunitCase => {
+      const names = { className: `${submission}: ${title}`, name };
+      if (skipped !== undefined) return { ...names, result: { type: 'skipped', message: skipped } };
+      const properties = { points: earned, maxPoints: points };
+      return { ...names, properties, result: isMet ? undefined : { type: 'failure', message: printable(found) } };
+    });
+    return { name: title, cases, output: printable(output) };
+  });
+  return junitXml(lesson, suites, ['failure', 'skipped']);
 }
 
 /** A submission may print control characters, which XML forbids and terminals obey. */

@@ -1,4 +1,5 @@
 // The picture as an SVG file that stands alone, for a README or a review. It has no script, no link and no font of its own.
+import { escapeXml } from '../../base/text/xml.ts';
 import { describeDiagram } from './describe.ts';
 import type { CardKey, Diagram, Traffic } from './diagram-types.ts';
 import { boundsOf, grown } from './layout/boxes.ts';
@@ -8,7 +9,7 @@ import { fileStyles } from './paint/file-styles.ts';
 import { boxAt, short } from './paint/geometry.ts';
 import { legend } from './paint/legend.ts';
 import { paint } from './paint/paint.ts';
-import { escapeXml, Pen } from './paint/pen.ts';
+import { Pen } from './paint/pen.ts';
 import type { Scene } from './paint/scene.ts';
 import { shortened } from './paint/words.ts';
 import { tableMeasure } from './table-measure.ts';

@@ -1,5 +1,5 @@
 // Writes a rehearsal as JUnit XML, with a case for each scenario. One that is not judged is an error, because CI passes skipped cases.
-import { escapeXml } from '../../clients/drawing/paint/pen.ts';
+import { junitXml } from '../../base/text/junit.ts';
 import type { Report } from './rehearsal-types.ts';
 import { remarkLines, reportLines } from './report-lines.ts';
 
@@ -31,22 +31,10 @@ export function junitOfErrors(application: string, lines: readonly string[]): st
 }
 
 function suiteOf(application: string, cases: readonly Case[], printed: readonly string[]): string {
-  const count = (wanted: Case['element']): number => cases.filter(({ element }) => element === wanted).length;
-  const counts = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="kubelab test" ${counts}>`,
-    `  <testsuite name="${escapeXml(application)}" ${counts}>`,
-    ...cases.flatMap(({ name, element, lines }) => [
-      `    <testcase classname="${escapeXml(application)}" name="${name}">`,
-      ...(element === undefined
-        ? []
-        : [`      <${element} message="${escapeXml(lines[0] ?? '')}">${escapeXml(lines.join('\n'))}</${element}>`]),
-      '    </testcase>',
-    ]),
-    `    <system-out>${escapeXml(printed.join('\n'))}</system-out>`,
-    '  </testsuite>',
-    '</testsuites>',
-    '',
-  ].join('\n');
+  const written = cases.map(({ name, element, lines }) => ({
+    className: application,
+    name,
+    result: element && { type: element, message: lines[0] ?? '', details: lines.join('\n') },
+  }));
+  return junitXml('kubelab test', [{ name: application, cases: written, output: printed.join('\n') }], ['failure', 'error', 'skipped']);
 }

@@ -1,4 +1,5 @@
 // Writes the SVG of one part, and records where its texts, bodies and targets are. All text becomes markup here, escaped.
+import { escapeXml } from '../../../base/text/xml.ts';
 import { boundsOf, grown } from '../layout/boxes.ts';
 import type { Box, Measure, Point } from '../layout-types.ts';
 import { boxAt, pair, short } from './geometry.ts';
@@ -19,13 +20,6 @@ interface Group {
   readonly hover?: string;
   readonly data?: readonly ['object' | 'problem' | 'open' | 'fold', string];
   readonly className?: string;
-}
-
-/** What XML forbids, and the marks that reverse the direction of text. */
-const UNWANTED = /[^\P{Cc}\n]|[\p{Cs}\ufffe\uffff\u202a-\u202e\u2066-\u2069]/gu;
-
-export function escapeXml(text: string): string {
-  return text.replaceAll(UNWANTED, (sign) => (sign === '\t' ? ' ' : '\ufffd')).replaceAll(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
 export class Pen {

@@ -1,0 +1,52 @@
+// Writes test results as JUnit XML, which CI systems read.
+import { escapeXml } from './xml.ts';
+
+const COUNTS = { failure: 'failures', error: 'errors', skipped: 'skipped' } as const;
+
+type ResultType = keyof typeof COUNTS;
+
+export interface JunitCase {
+  readonly className: string;
+  readonly name: string;
+  readonly properties?: Readonly<Record<string, number>>;
+  /** Undefined if the case has passed. */
+  readonly result: { readonly type: ResultType; readonly message: string; readonly details?: string } | undefined;
+}
+
+export interface JunitSuite {
+  readonly name: string;
+  readonly cases: readonly JunitCase[];
+  readonly output: string;
+}
+
+/** `types`: the results that the caller's cases can have. Each gets a count. */
+export function junitXml(name: string, suites: readonly JunitSuite[], types: readonly ResultType[]): string {
+  const counts = (cases: readonly JunitCase[]): string =>
+    [
+      `tests="${cases.length}"`,
+      ...types.map((type) => `${COUNTS[type]}="${cases.filter(({ result }) => result?.type === type).length}"`),
+    ].join(' ');
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="${escapeXml(name)}" ${counts(suites.flatMap(({ cases }) => cases))}>`,
+    ...suites.flatMap((suite) => [
+      `  <testsuite name="${escapeXml(suite.name)}" ${counts(suite.cases)}>`,
+      ...suite.cases.flatMap(caseLines),
+      `    <system-out>${suite.output.split('\t').map(escapeXml).join('\t')}</system-out>`,
+      '  </testsuite>',
+    ]),
+    '</testsuites>',
+    '',
+  ].join('\n');
+}
+
+function caseLines({ className, name, properties = {}, result }: JunitCase): readonly string[] {
+  const pairs = Object.entries(properties).map(([key, value]) => `<property name="${escapeXml(key)}" value="${value}"/>`);
+  const end = result?.details === undefined ? '/>' : `>${escapeXml(result.details)}</${result.type}>`;
+  return [
+    `    <testcase classname="${escapeXml(className)}" name="${escapeXml(name)}">`,
+    ...(pairs.length === 0 ? [] : [`      <properties>${pairs.join('')}</properties>`]),
+    ...(result === undefined ? [] : [`      <${result.type} message="${escapeXml(result.message)}"${end}`]),
+    '    </testcase>',
+  ];
+}
