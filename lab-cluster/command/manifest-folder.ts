@@ -1,11 +1,10 @@
 // Lists the files of a folder that may have manifests.
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { MANIFEST_NAME, SKIPPED_FOLDERS } from '../features/cluster-commands/application-files.ts';
 
 /** A folder with more is probably not a folder of manifests. */
 const MAX_FILES = 10_000;
-
-const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
 /**
  * Returns the file itself. For a folder, returns its YAML and JSON files and those of its subfolders, in order. The folder may come from
@@ -25,7 +24,7 @@ export function manifestFiles(named: string, refuse: (link: string) => void = ()
       // A broken link counts as a file, so that reading it fails.
       const facts = entry.isSymbolicLink() ? (existsSync(inside) ? statSync(inside) : undefined) : entry;
       const isFolder = facts?.isDirectory() === true;
-      if (isFolder ? SKIPPED_FOLDERS.has(entry.name) : facts?.isFile() === false || !/\.(?:ya?ml|json)$/i.test(entry.name)) continue;
+      if (isFolder ? SKIPPED_FOLDERS.has(entry.name) : facts?.isFile() === false || !MANIFEST_NAME.test(entry.name)) continue;
       if (entry.isSymbolicLink() && facts !== undefined && !path.join(realpathSync(inside), path.sep).startsWith(top)) refuse(inside);
       else if (isFolder) collect(inside);
       else files.push(inside);

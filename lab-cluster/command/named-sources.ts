@@ -10,6 +10,7 @@ import { projectFiles } from '../clients/sources/project-files.ts';
 import { sourceAt, sourceOf, wholeSources } from '../clients/sources/source-of.ts';
 import type { RenderedSource, Source } from '../clients/sources/source-types.ts';
 import { checkManifest } from '../index.ts';
+import { chartFlagErrors, withValueFiles } from '../features/cluster-commands/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';
@@ -39,13 +40,17 @@ export function renderNamed(args: SourceArguments, definitions: Definitions): Na
   const found = all.filter(
     ({ source }, index) => all.findIndex((other) => JSON.stringify(other.source) === JSON.stringify(source)) === index,
   );
-  const errors = flagErrors(args, new Set(found.flatMap(({ source }) => (source.type === 'chart' ? [source.path] : []))).size);
+  const errors = chartFlagErrors(
+    chart,
+    found.map(({ source }) => source),
+    (file) => disk.text(keyOf(file)) !== undefined,
+  );
   if (found.length === 0 || errors.length > 0) return { sources: [], plain: errors.length > 0 ? [] : plain, errors };
   const reader = new (loadSources().SourceReader)(checkManifest, definitions);
   const valueFiles = chart?.valueFiles.map(keyOf) ?? [];
   const sources = found.map(({ named: argument, source }) => {
     const files = projectFiles(disk, isFolder(argument) ? keyOf(argument) : source.path, valueFiles);
-    const chosen = source.type === 'chart' ? { ...source, valueFiles: [...source.valueFiles, ...valueFiles] } : source;
+    const chosen = withValueFiles(source, valueFiles);
     return { named: argument, files, rendered: reader.render(chosen, files, { release: chart?.release, set: chart?.set, namespace }) };
   });
   const links = new Set(sources.flatMap(({ files }) => [...files.linksOut]));
@@ -64,17 +69,6 @@ export function isInChart(file: string, sources: readonly NamedSource[]): boolea
 
 export function isFolder(named: string): boolean {
   return named !== '-' && existsSync(named) && statSync(named).isDirectory();
-}
-
-function flagErrors({ chart }: SourceArguments, charts: number): string[] {
-  if (chart === undefined) return [];
-  const flags = '--values, --set and --release';
-  if (charts === 0) return [`${flags} are for a Helm chart, and the arguments have none`];
-  if (charts > 1) return [`${flags} are for one chart, and the arguments have ${charts}. Name one of them`];
-  const disk = diskFiles();
-  return chart.valueFiles
-    .filter((file) => disk.text(keyOf(file)) === undefined)
-    .map((file) => `--values: "${file}" is no file that can be read`);
 }
 
 function sourcesIn(named: string, files: SourceFiles): readonly Source[] {

@@ -1,9 +1,9 @@
 // `kubelab test`: reads an application, rehearses it, and prints the report.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { releaseNameOf } from '../clients/sources/source-of.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadRehearsal, type RehearsalSource } from '../index.ts';
+import { previousChart } from '../features/cluster-commands/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { shownPath } from './named-sources.ts';
@@ -60,14 +60,9 @@ async function rehearseFiles(
   return { code: EXIT_CODES[report.outcome], junit: junitOfReport(args.files.join(' '), report, showPath) };
 }
 
-/** Both versions of a chart are one release with the same values, whatever their folders are called. */
 function readPrevious(args: RehearsalArguments, inputs: readonly RunInput[], output: Output): readonly RehearsalSource[] | undefined {
-  const [chart, another] = inputs.flatMap((input) =>
-    'rendered' in input && input.rendered.source.type === 'chart' ? [input.rendered.source] : [],
-  );
-  const named =
-    chart && !another ? { valueFiles: [], set: [], ...args.chart, release: args.chart?.release ?? releaseNameOf(chart) } : args.chart;
-  const previous = { ...args, files: args.from, chart: named };
+  const sources = inputs.flatMap((input) => ('rendered' in input ? [input.rendered.source] : []));
+  const previous = { ...args, files: args.from, chart: previousChart(args.chart, sources) };
   const old = readRunInputs(previous, output);
   return old && sourcesOf(old, previous);
 }

@@ -1,15 +1,13 @@
 // Reads what `kubelab run` applies, in the order of its arguments: plain manifests, overlays and charts.
 import { Definitions } from '../clients/manifests/definitions.ts';
-import { listed } from '../base/text/phrases.ts';
 import { type ReadObjects, readObjects } from '../clients/kubectl/read-objects.ts';
-import { isMap } from '../clients/kubectl/values.ts';
-import { isManifest, looksLikeManifest } from '../clients/manifests/is-manifest.ts';
 import { readText, roleOfFile } from '../clients/manifests/manifest-file.node.ts';
 import { folderOf } from '../clients/manifests/warnings/folders.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { kustomizationIn, rivalOverlays } from '../clients/sources/source-of.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { hasManifests, rivalErrors } from '../features/cluster-commands/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';
@@ -68,7 +66,7 @@ function manifestsIn(folder: string, sources: readonly NamedSource[], errors: st
   )
     .filter(isPlain)
     .map(manifestInput)
-    .filter(({ objects, text }) => objects.some((object) => isMap(object) && isManifest(object)) || looksLikeManifest(text));
+    .filter(hasManifests);
 }
 
 function alternativeErrors(sources: readonly NamedSource[]): readonly string[] {
@@ -76,5 +74,5 @@ function alternativeErrors(sources: readonly NamedSource[]): readonly string[] {
     const together = sources.flatMap((each) => (each.named === named ? [each.rendered.source] : []));
     return rivalOverlays(together, files).map(({ path }) => shownPath(path, named));
   });
-  return names.length === 0 ? [] : [`${listed(names)} are overlays of the same base. Name the one to run`];
+  return rivalErrors(names, 'Name the one to run');
 }

@@ -45,3 +45,10 @@ test.each(['/w/app/deep', '/w/app/deep/a.yaml'])('refuses a folder in which %s i
   const linked = { ...files, realPath: (path: string) => path.replace(link, '/private') };
   expect(readApplication({ paths: ['/w/app'], from: [] }, linked).errors).toContainEqual(expect.stringContaining(`"${link}" is a link`));
 });
+
+test('refuses a values file that does not exist, as the command does', () => {
+  const chart = { valueFiles: ['/w/none.yaml'], set: [], release: undefined };
+  expect(readApplication({ paths: ['/w/old'], from: [], chart }, files).errors).toEqual([
+    'error: --values: "/w/none.yaml" is no file that can be read',
+  ]);
+});

@@ -1,15 +1,20 @@
 // Reads the manifests, charts and overlays that some paths name or contain, from the files of the editor or of the simulated computer.
 import { checkManifest } from '../../../api/check-manifest.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { readObjects } from '../../../clients/kubectl/read-objects.ts';
-import { isMap } from '../../../clients/kubectl/values.ts';
 import { roleOf } from '../../../clients/manifests/file-role.ts';
-import { isManifest, looksLikeManifest } from '../../../clients/manifests/is-manifest.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { loadSources } from '../../../clients/sources/load-sources.ts';
 import { projectFiles } from '../../../clients/sources/project-files.ts';
-import { nameOf, releaseNameOf, rivalOverlays, sourceAt, sourceOf, wholeSources } from '../../../clients/sources/source-of.ts';
+import { nameOf, rivalOverlays, sourceAt, sourceOf, wholeSources } from '../../../clients/sources/source-of.ts';
 import type { Source } from '../../../clients/sources/source-types.ts';
+import {
+  chartFlagErrors,
+  hasManifests,
+  MANIFEST_NAME,
+  previousChart,
+  rivalErrors,
+  SKIPPED_FOLDERS,
+  withValueFiles,
+} from '../../cluster-commands/application-files.ts';
 import type { ChartArguments } from '../../cluster-commands/chart-arguments.ts';
 import type { RehearsalSource } from '../rehearsal-types.ts';
 
@@ -44,12 +49,9 @@ const MAX_NAMES = 20_000;
 export function readApplication(named: NamedApplication, files: SourceFiles): ReadApplication {
   const reading: Reading = { files, errors: [], folders: [] };
   const sources = [...new Set(named.paths)].flatMap((path) => readPath(reading, path, named));
-  const charts = sources.flatMap((each) => ('rendered' in each && each.rendered.source.type === 'chart' ? [each.rendered.source] : []));
-  if (named.chart !== undefined && charts.length !== 1)
-    reading.errors.push(`--values, --set and --release are for one chart, and the arguments have ${charts.length}`);
-  // Both versions of a chart are one release, whatever their folders are called.
-  const release = named.chart?.release ?? (charts.length === 1 ? charts.map(releaseNameOf)[0] : undefined);
-  const old = { ...named, chart: { valueFiles: [], set: [], ...named.chart, release } };
+  const built = sources.flatMap((each) => ('rendered' in each ? [each.rendered.source] : []));
+  reading.errors.push(...chartFlagErrors(named.chart, built, (file) => files.text(file) !== undefined));
+  const old = { ...named, chart: previousChart(named.chart, built) };
   const from = named.from.length === 0 ? undefined : named.from.flatMap((path) => readPath(reading, path, old));
   return { sources, from, folders: reading.folders, errors: reading.errors.map((error) => `error: ${error}`) };
 }
@@ -65,9 +67,9 @@ function readPath(reading: Reading, path: string, { chart, namespace, project }:
   const files = projectFiles(all, project ?? own?.path ?? path, chosen);
   const found = own === undefined ? search({ ...reading, files }, path) : { sources: [own], manifests: [] };
   const rivals = rivalOverlays(found.sources, files).map((overlay) => nameOf(overlay.path));
-  if (rivals.length > 0) errors.push(`${listed(rivals)} are overlays of the same base. Choose the one to rehearse`);
+  errors.push(...rivalErrors(rivals, 'Choose the one to rehearse'));
   const built = found.sources.map((source) => {
-    const whole = source.type === 'chart' ? { ...source, valueFiles: [...source.valueFiles, ...valueFiles] } : source;
+    const whole = withValueFiles(source, valueFiles);
     return {
       files,
       release,
@@ -79,7 +81,7 @@ function readPath(reading: Reading, path: string, { chart, namespace, project }:
   const manifests = found.manifests
     .filter((file) => !parts.has(file) && isPlain(file, files))
     .flatMap((file) => manifestAt({ ...reading, files }, file))
-    .filter(({ text }) => looksLikeManifest(text) || readObjects(text).objects.some((object) => isMap(object) && isManifest(object)));
+    .filter(hasManifests);
   for (const link of files.linksOut) errors.push(`"${link}" is a link out of its folder, so it is not read`);
   return [...manifests, ...built];
 }
@@ -114,8 +116,8 @@ function search(
     const source = sourceAt(folder, files);
     if (source !== undefined) sources.push(source);
     for (const name of source?.type === 'chart' ? [] : names.toSorted()) {
-      if (name === 'node_modules' || name === '.git') continue;
-      if (!/\.(?:ya?ml|json)$/i.test(name)) queue.push(`${folder}/${name}`);
+      if (SKIPPED_FOLDERS.has(name)) continue;
+      if (!MANIFEST_NAME.test(name)) queue.push(`${folder}/${name}`);
       else if (source === undefined) manifests.push(`${folder}/${name}`);
     }
     if (queue.length + manifests.length <= MAX_NAMES) continue;

@@ -1,0 +1,44 @@
+// The rules by which files form an application. The command applies them to the disk; the editor and the terminal to their own files.
+import { listed } from '../../base/text/phrases.ts';
+import { readObjects } from '../../clients/kubectl/read-objects.ts';
+import { isMap } from '../../clients/kubectl/values.ts';
+import { isManifest, looksLikeManifest } from '../../clients/manifests/is-manifest.ts';
+import { releaseNameOf } from '../../clients/sources/source-of.ts';
+import type { Source } from '../../clients/sources/source-types.ts';
+import type { ChartArguments } from './chart-arguments.ts';
+
+export const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
+export const MANIFEST_NAME = /\.(?:ya?ml|json)$/i;
+
+/** False for the files of other tools. `objects` are those of the text, if the caller has read them. */
+export function hasManifests({ text, objects }: { readonly text: string; readonly objects?: readonly unknown[] }): boolean {
+  return looksLikeManifest(text) || (objects ?? readObjects(text).objects).some((object) => isMap(object) && isManifest(object));
+}
+
+export function withValueFiles(source: Source, valueFiles: readonly string[]): Source {
+  return source.type === 'chart' ? { ...source, valueFiles: [...source.valueFiles, ...valueFiles] } : source;
+}
+
+export function chartFlagErrors(
+  chart: ChartArguments | undefined,
+  sources: readonly Source[],
+  isReadable: (file: string) => boolean,
+): readonly string[] {
+  if (chart === undefined) return [];
+  const flags = '--values, --set and --release';
+  const charts = new Set(sources.flatMap(({ type, path }) => (type === 'chart' ? [path] : []))).size;
+  if (charts === 0) return [`${flags} are for a Helm chart, and the arguments have none`];
+  if (charts > 1) return [`${flags} are for one chart, and the arguments have ${charts}. Name one of them`];
+  return chart.valueFiles.filter((file) => !isReadable(file)).map((file) => `--values: "${file}" is no file that can be read`);
+}
+
+/** `names` are those of `rivalOverlays`, as the user knows them. */
+export function rivalErrors(names: readonly string[], advice: string): readonly string[] {
+  return names.length === 0 ? [] : [`${listed(names)} are overlays of the same base. ${advice}`];
+}
+
+/** Both versions of a chart are one release with the same values, whatever their folders are called. */
+export function previousChart(chart: ChartArguments | undefined, sources: readonly Source[]): ChartArguments | undefined {
+  const [only, another] = sources.filter(({ type }) => type === 'chart');
+  return only && !another ? { valueFiles: [], set: [], ...chart, release: chart?.release ?? releaseNameOf(only) } : chart;
+}
