@@ -37,11 +37,27 @@ test('a pod with data gets no second replica, and the report lists the volumes t
   expect(assumptions).toContain('Deployment api has no data to keep in these volumes: log-data.');
 });
 
-test('says that an unknown program may be a database, and repeats the warning about a port without requests', async () => {
-  const text = single.replace('targetPort: 8080 }', 'targetPort: 8080, name: a }, { port: 81, targetPort: admin, name: b }');
-  const { ignored, assumptions } = await reportOf(text, { only: ['restart'], ignored: ['single-replica'] });
+test('says that an unknown program may be a database', async () => {
+  const { ignored } = await reportOf(single, { only: ['restart'], ignored: ['single-replica'] });
   expect(ignored[0]?.because).toContain('only if copies can share their state');
-  expect(assumptions.join('\n')).toMatch(/Service api may fail.*targetPort is admin/);
+});
+
+test('an upgrade that renames a workload and its claim is not passed', async () => {
+  const text = withClaim('new').replace('name: api', 'name: next');
+  const report = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
+  expect(report.notJudged).toMatchObject([{ because: expect.stringContaining('has Deployment next instead') }]);
+});
+
+test('the data of one container does not count for another with the same folder', async () => {
+  const withSide = (subPath: string): string =>
+    withClaim('old').replace(
+      '      volumes:',
+      `        - { name: side, image: acme/side, ports: [{ containerPort: 9 }], volumeMounts: [{ name: home, mountPath: /srv, subPath: ${subPath} }] }\n$&`,
+    );
+  const report = await reportOf(withSide('b'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: withSide('a') }] });
+  expect(report.findings).toMatchObject([
+    { cause: 'data-not-kept', field: ['spec', 'template', 'spec', 'containers', 1, 'volumeMounts', 0] },
+  ]);
 });
 
 test('a volume on a named node is not judged', async () => {

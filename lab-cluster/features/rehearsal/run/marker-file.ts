@@ -10,28 +10,27 @@ import type { DataFolder } from './symptom.ts';
 const WRITE = 'mkdir -p "$0" && echo kept > "$0/$1"';
 const READ = 'test -s "$0/$1"';
 
-/** False if the container has no shell, or may not write there. */
-export function writeMarker(run: Run, workload: Workload, pod: Pod, data: DataFolder): boolean {
-  if (succeeds(run, pod, data, WRITE)) return true;
+/** Returns the name of the file, which no other marker has. Undefined if the container has no shell, or may not write there. */
+export function writeMarker(run: Run, workload: Workload, pod: Pod, data: DataFolder): string | undefined {
+  const marker = `.kubelab-rehearsal-${run.cluster.inputs.length}`;
+  if (succeeds(run, pod, data, WRITE, marker)) return marker;
   const { object } = workload;
   const because = `a shell in container ${data.placed.container.name} cannot write a file to ${data.folder}`;
   if (isOnClaim(data, workload))
     run.assumptions.add(`The claim of ${object.kind} ${object.metadata.name} keeps its data. That was not tried, because ${because}.`);
   else run.report({ type: 'untried', object, because });
-  return false;
+  return undefined;
 }
 
-/** `origin` is the folder in which it was written. An upgrade may mount its volume elsewhere. */
-export function hasMarker(run: Run, pod: Pod, data: DataFolder, origin = data.folder): boolean {
-  return succeeds(run, pod, data, READ, origin);
+export function hasMarker(run: Run, pod: Pod, data: DataFolder, marker: string): boolean {
+  return succeeds(run, pod, data, READ, marker);
 }
 
 export function hasShell(run: Run, pod: Pod, data: DataFolder): boolean {
   return succeeds(run, pod, data, 'true');
 }
 
-function succeeds(run: Run, pod: Pod, { placed, folder }: DataFolder, script: string, origin = folder): boolean {
-  const file = `.kubelab-rehearsal${origin.replaceAll('/', '-')}`;
+function succeeds(run: Run, pod: Pod, { placed, folder }: DataFolder, script: string, file = ''): boolean {
   const query = { container: placed.container.name, command: ['sh', '-c', script, folder, file], stdout: 'true' };
   const request = { method: 'POST', path: `${run.pathOf(pod)}/exec`, query, user: ADMIN, canUpgrade: true } as const;
   let hasSucceeded = false;

@@ -18,9 +18,7 @@ export const restart = defineScenario({
         .map((pod) => ({ workload, pod })),
     );
     const written = chosen.flatMap(({ workload, pod }) =>
-      dataFoldersOf(run, workload)
-        .filter((data) => writeMarker(run, workload, pod, data))
-        .map((data) => ({ workload, pod, data })),
+      dataFoldersOf(run, workload).map((data) => ({ workload, pod, data, marker: writeMarker(run, workload, pod, data) })),
     );
     const old = new Set(run.store.listAt('pods').map(({ metadata }) => metadata.uid));
     const avoided = run.variation.hasWorstPlacement ? written.map(({ pod }) => pod.spec.nodeName) : [];
@@ -35,9 +33,11 @@ export const restart = defineScenario({
     for (const {
       workload: { object },
       data,
+      marker,
     } of written) {
       const next = run.failed.has(run.keyOf(object)) ? undefined : run.podsOf({ object }).find(({ metadata }) => !old.has(metadata.uid));
-      if (next !== undefined && !hasMarker(run, next, data)) run.report({ type: 'data-lost', object, data });
+      if (next !== undefined && marker !== undefined && !hasMarker(run, next, data, marker))
+        run.report({ type: 'data-lost', object, data });
     }
   },
 });

@@ -1,6 +1,8 @@
 // Applies the application over its previous version. The data on its claims must still be there.
 import type { Pod } from '../../../api/core/pod/types.ts';
+import { listed } from '../../../base/text/phrases.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
+import type { Release } from '../release/release.ts';
 import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
 import { install } from '../run/install.ts';
@@ -9,6 +11,7 @@ import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
 import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
+import { identityOf } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
 
 export const upgrade = defineScenario({
@@ -24,20 +27,27 @@ export const upgrade = defineScenario({
       if (folders.some((data) => !isOnClaim(data, workload)))
         run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
       return folders
-        .filter((data) => pod && isOnClaim(data, workload) && writeMarker(run, workload, pod, data))
-        .map((data) => ({ workload, data }));
+        .filter((data) => isOnClaim(data, workload))
+        .map((data) => ({ workload, data, marker: pod && writeMarker(run, workload, pod, data) }));
     });
     await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
     inspect(run);
-    for (const { workload, data } of written) lookForData(run, workload, data);
+    for (const { workload, data, marker } of written) if (marker !== undefined) lookForData(run, workload, data, marker);
   },
 });
 
-function lookForData(run: Run, previous: Workload, old: DataFolder): void {
+function lookForData(run: Run, previous: Workload, old: DataFolder, marker: string): void {
   const key = run.keyOf(previous.object);
   if (run.failed.has(key)) return;
   const untried = (reason: string): void =>
     run.report({ type: 'untried', object: previous.object, because: `it had data in ${old.folder}, and ${reason}` });
+  const successors = successorsOf(run, previous);
+  if (successors.length > 0) {
+    const names = listed(successors.map(({ object }) => `${object.kind} ${object.metadata.name}`));
+    return successors.some((each) => holdsMarker(run, each, marker))
+      ? undefined
+      : untried(`this version has ${names} instead, where that data was not found`);
+  }
   const workload = run.workloads.find(({ object }) => run.keyOf(object) === key);
   const pod = workload && firstPodOf(run, workload);
   if (workload === undefined || pod === undefined) return untried('has no pod in this version');
@@ -45,10 +55,24 @@ function lookForData(run: Run, previous: Workload, old: DataFolder): void {
   const named = dataFoldersOf(run, workload);
   // A known program reads only its own folder. Another one may still read the old folder.
   const folders = placed && named.every(({ isGuessed }) => isGuessed) ? [...named, { ...old, placed }] : named;
-  if (folders.some((data) => hasMarker(run, pod, data, old.folder))) return;
-  const data = folders.find(({ folder }) => folder === old.folder) ?? folders[0];
+  if (folders.some((data) => hasMarker(run, pod, data, marker))) return;
+  const same = folders.filter(({ folder }) => folder === old.folder);
+  const data = same.find((each) => each.placed === placed) ?? same[0] ?? folders[0];
   if (data === undefined || !hasShell(run, pod, data)) return untried('no shell in this version can look for it');
   run.report({ type: 'data-lost', object: workload.object, data });
+}
+
+/** The new workloads with data, if this version lacks the previous one. Apply deletes nothing, so a renamed workload still has its old pod. */
+function successorsOf(run: Run, previous: Workload): readonly Workload[] {
+  const isIn = (release: Release | undefined, { object }: Workload): boolean =>
+    release?.objects.some((manifest) => release.isManifestOf(manifest, identityOf(object))) === true;
+  if (isIn(run.setup.release, previous)) return [];
+  return run.workloads.filter((workload) => !isIn(run.setup.previous, workload) && dataFoldersOf(run, workload).length > 0);
+}
+
+function holdsMarker(run: Run, workload: Workload, marker: string): boolean {
+  const pod = firstPodOf(run, workload);
+  return pod !== undefined && dataFoldersOf(run, workload).some((data) => hasMarker(run, pod, data, marker));
 }
 
 /** In a StatefulSet, that is the same member before and after. */
