@@ -1,5 +1,6 @@
 // Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
 import { coverage, type CoverageRow } from '../../components/apiserver/coverage/coverage.ts';
+import { REHEARSAL_LIMITS } from './rehearsal-limits.ts';
 import { UPSTREAM_RESULTS } from './upstream-results.ts';
 
 const INTRODUCTION = `# What kubelab implements of Kubernetes 1.34
@@ -19,7 +20,9 @@ const ORIGIN = `---
 export function coverageText(): string {
   const rows = coverage();
   const areas = [...new Set(rows.map(({ area }) => area))];
-  return [INTRODUCTION, summary(rows, areas), UPSTREAM_RESULTS, ...areas.map((area) => section(area, rows)), ORIGIN].join('\n');
+  return [INTRODUCTION, summary(rows, areas), UPSTREAM_RESULTS, ...areas.map((area) => section(area, rows)), REHEARSAL_LIMITS, ORIGIN].join(
+    '\n',
+  );
 }
 
 function summary(rows: readonly CoverageRow[], areas: readonly string[]): string {
