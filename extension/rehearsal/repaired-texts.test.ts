@@ -11,7 +11,12 @@ function repairOf(text: string, index: number, change: Partial<ProvenRepair['cha
   const found = splitDocuments(text)[index];
   const start = found?.start ?? 0;
   const place = { path: 'a', start, end: start, line: 1, document: found && { start, end: start + found.text.length } };
-  return { text: '', isProvenWithOthers: false, changes: [{ object: { kind: 'Deployment', name: 'web' }, edits: [], place, ...change }] };
+  return {
+    text: '',
+    isProvenWithOthers: false,
+    proof: '',
+    changes: [{ object: { kind: 'Deployment', name: 'web' }, edits: [], place, ...change }],
+  };
 }
 
 test('changes several documents of a file, keeps comments, and adds a shared manifest once', () => {

@@ -69,9 +69,15 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
     return offers
       .filter((findings) => this.followed.replacementsFor(findings).length > 0)
       .map((findings) => {
-        const title = findings.length > 1 ? `Apply all ${findings.length} repairs of the rehearsal` : `${findings[0]?.repair?.text}`;
+        const repair = findings[0]?.repair;
+        const limit = repair?.isProvenWithOthers === true ? ' (proven only with the other repairs)' : '';
+        const title = findings.length > 1 ? `Apply all ${findings.length} repairs of the rehearsal` : `${repair?.text}${limit}`;
         const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-        return Object.assign(action, { edit: this.#editFor(findings), diagnostics: ours, isPreferred: findings.length === 1 });
+        return Object.assign(action, {
+          edit: this.#editFor(findings),
+          diagnostics: ours,
+          isPreferred: findings.length === 1 && limit === '',
+        });
       });
   }
 

@@ -32,9 +32,9 @@ export function reportPage(followed: FollowedReport): ReportPage {
 
 function shownRepair(followed: FollowedReport, finding: Finding): ShownRepair | undefined {
   if (finding.repair === undefined) return undefined;
-  const { text, isProvenWithOthers } = finding.repair;
+  const { text, proof } = finding.repair;
   const texts = followed.textsWith(finding);
-  if (texts === undefined) return { text, isProvenWithOthers, state: 'manual', lines: objectLines(finding.repair) };
+  if (texts === undefined) return { text, proof, state: 'manual', lines: objectLines(finding.repair) };
   const lines = [...texts].flatMap(([path, after]) => changedLines(followed.rehearsed.get(path) ?? '', after));
-  return { text, isProvenWithOthers, lines, state: followed.applied.includes(finding) ? 'applied' : 'offered' };
+  return { text, proof, lines, state: followed.applied.includes(finding) ? 'applied' : 'offered' };
 }

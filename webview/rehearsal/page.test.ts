@@ -12,7 +12,7 @@ const remark = {
   place: 'a.yaml:3',
   repair: undefined,
 };
-const finding = { ...remark, repair: { text: 'Sleep', isProvenWithOthers: false, state: 'offered', lines: ['+ sleep'] } } as const;
+const finding = { ...remark, repair: { text: 'Sleep', proof: 'Proven with others.', state: 'offered', lines: ['+ sleep'] } } as const;
 
 beforeEach(() => void openBrowser());
 
@@ -57,6 +57,7 @@ test('shows the names of a finding as text, and offers its repair only while it 
   const sent = await show({ outcome: 'failed', findings: [finding] });
   for (const name of ['a.yaml:3', 'Apply repair', 'Show the failing instant']) await click(button(name));
   expect(sent).toEqual(['openPlace', 'repair', 'showInstant'].map((type) => ({ type, id: 4 })));
+  expect(texts('.proof')).toEqual(['Proven with others.']);
   expect(texts('article h2')).toEqual(['<i>web</i> fails']);
   expect(texts(`#${button('Apply repair').getAttribute('aria-describedby')}`)).toEqual(['<i>web</i> fails']);
   await show({ outcome: 'failed', state: 'stale', findings: [finding] });

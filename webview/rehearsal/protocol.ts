@@ -32,7 +32,8 @@ export interface ShownRemark extends Pick<Remark, 'cause' | 'scenarios' | 'what'
 
 export interface ShownRepair {
   readonly text: string;
-  readonly isProvenWithOthers: boolean;
+  /** Sentences that say what the runs have shown. */
+  readonly proof: string;
   /** `manual`: the editor cannot write it. */
   readonly state: 'offered' | 'applied' | 'manual';
   /** Each begins with `+`, `-` or a space. */

@@ -36,14 +36,14 @@ function facts({ id, place, scenarios, cause }: ShownRemark, send: Send): Templa
   </p>`;
 }
 
-function repairPart({ text, lines, state, isProvenWithOthers }: ShownRepair): TemplateResult {
+function repairPart({ text, lines, state, proof }: ShownRepair): TemplateResult {
   const rows = lines.map(
     (line) => html`<code class=${line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : ''}>${line}</code>`,
   );
   return html`<div class="repair">
     <p><b>${text}.</b></p>
     ${state === 'applied' || rows.length === 0 ? nothing : html`<div class="change">${rows}</div>`}
-    <p class="small proof">${icon('check', 'met')}Proven by a second run${isProvenWithOthers ? ' with all repairs' : ''}.
+    <p class="small proof">${icon('check', 'met')}${proof}
       ${state === 'manual' ? 'Make this change yourself: the editor changes only plain manifests.' : nothing}</p>
   </div>`;
 }

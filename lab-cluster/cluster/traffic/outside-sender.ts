@@ -68,7 +68,8 @@ function* keepSending(sim: Sim, parts: ClusterParts, sender: OutsideSender): Tas
       plannedUs = sim.clock.nowUs;
     }
     if (sender.plan !== undefined && (isCalm?.(sender.plan) !== true || turn % order.perSecond === 0))
-      sim.spawn(sendOne(sim, parts, order, sender.plan, turn % sender.plan.urls.length));
+      for (const index of order.morePorts ? sender.plan.urls.keys() : [turn % sender.plan.urls.length])
+        sim.spawn(sendOne(sim, parts, order, sender.plan, index));
     yield* sleep(sim, 1000 / order.perSecond, true);
   }
 }

@@ -56,7 +56,7 @@ export function runningTraffic({ machines, store }: Pick<ClusterParts, 'machines
 }
 
 /** Returns a sentence if a field is wrong. Orders also come from files. */
-export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port, isRehearsal }: TrafficOrder): StartOrder | string {
+export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port, morePorts, isRehearsal }: TrafficOrder): StartOrder | string {
   if (typeof target !== 'string') return 'Name a Service, an Ingress, a Gateway or an HTTPRoute.';
   if (!Number.isInteger(perSecond) || perSecond < 1 || perSecond > MAX_RATE) return `The rate is 1 to ${MAX_RATE} requests a second.`;
   if (path !== undefined && (typeof path !== 'string' || !/^\/[!-~]{0,200}$/.test(path)))
@@ -68,6 +68,7 @@ export function startOrderOf({ target, perSecond = DEFAULT_RATE, path, port, isR
     ...(path !== undefined && { path }),
     ...(typeof port === 'number' && { port }),
     ...(isRehearsal === true && { isRehearsal }),
+    ...(isRehearsal === true && Array.isArray(morePorts) && { morePorts }),
   };
 }
 

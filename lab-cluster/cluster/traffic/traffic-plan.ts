@@ -44,7 +44,7 @@ export function planTraffic(parts: Parts, target: KubeObject, order: TrafficOrde
 
 function enter(parts: Parts, target: KubeObject, order: TrafficOrder): Entered | string {
   const { kind, apiVersion } = target;
-  if (kind === 'Service' && apiVersion === 'v1') return enterService(parts, target as Service, order.port);
+  if (kind === 'Service' && apiVersion === 'v1') return enterPorts(parts, target as Service, order);
   if (order.port !== undefined) return `The port can be chosen only for a Service, not for the kind ${kind}.`;
   if (kind === 'Ingress') return enterIngress(parts, target as Ingress);
   const isOfGateways = apiVersion.startsWith(`${GATEWAY_GROUP}/`);
@@ -54,6 +54,13 @@ function enter(parts: Parts, target: KubeObject, order: TrafficOrder): Entered |
     return enterGateway(parts, target as Gateway, routes);
   }
   return `Traffic goes to a Service, an Ingress, a Gateway or an HTTPRoute, not to the kind ${kind}.`;
+}
+
+function enterPorts(parts: Parts, entry: Service, { port, morePorts = [] }: TrafficOrder): Entered | string {
+  const first = enterService(parts, entry, port);
+  if (typeof first === 'string') return first;
+  const all = [first, ...morePorts.slice(0, MAX_URLS).map((each) => enterService(parts, entry, each))];
+  return { entry, urls: all.flatMap((each) => (typeof each === 'string' ? [] : each.urls)) };
 }
 
 function enterService(parts: Parts, entry: Service, wanted: number | undefined): Entered | string {

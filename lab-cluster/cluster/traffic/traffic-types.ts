@@ -10,6 +10,8 @@ export interface TrafficOrder {
   readonly path?: string;
   /** Of a Service. Default: its first TCP port. */
   readonly port?: number;
+  /** Further ports of the Service. The client of a rehearsal sends each request to these, too. */
+  readonly morePorts?: readonly number[];
   /** The client of a rehearsal needs no pod to reach a Service inside the cluster, and passes NetworkPolicies. */
   readonly isRehearsal?: true;
 }

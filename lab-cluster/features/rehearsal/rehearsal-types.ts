@@ -130,8 +130,10 @@ export interface ProvenRepair {
   /** A sentence without an end. */
   readonly text: string;
   readonly changes: readonly (ObjectChange & { readonly place: FilePlace | undefined })[];
-  /** The second run also had the repairs of other findings. */
+  /** No run has proven it without the repairs of the other findings. */
   readonly isProvenWithOthers: boolean;
+  /** Sentences that say what the runs have shown. */
+  readonly proof: string;
 }
 
 export interface ObjectChange {

@@ -78,3 +78,13 @@ test('reports its progress, and can be cancelled between runs', async () => {
   );
   expect([result, seen.at(-1)]).toEqual([{ type: 'cancelled' }, { done: 1, total: 21, text: 'start, seed 2' }]);
 });
+
+test('a request that was refused during the start does not make a Service broken', async () => {
+  const script = 'sleep 4; wget -T1 web; sleep 9999';
+  const text = plain.twin
+    .replace('replicas: 2', 'replicas: 1')
+    .replace('nginx:1.27', 'acme/web')
+    .replace(/readinessProbe.*/, '')
+    .replace(/lifecycle.*/, `$&\n        - { name: early, image: busybox, command: [sh, -c, '${script}'] }`);
+  expect((await reportOf(text, { only: ['start'] })).findings).toEqual([]);
+});

@@ -50,7 +50,7 @@ function nameErrors({ only = [], ignored = [], from }: Types.RehearsalRequest): 
     ...unknown(
       'cause',
       ignored.map((entry) => entry.replace(/:.*/, '')),
-      causes.filter(({ verdict }) => verdict === 'finding'),
+      causes.filter(({ verdict, canBeIgnored }) => verdict === 'finding' || canBeIgnored),
     ),
     ...lacking.map(({ name }) => `error: the scenario ${name} needs the previous version. Name it with --from`),
   ];
@@ -71,7 +71,9 @@ function resultsOf(
     .filter((seen) => !isIgnored(seen, ignored))
     .map(findingOf)
     .sort(byPlace);
-  const notJudged = having('not-judged').map(remarkOf);
+  const notJudged = having('not-judged')
+    .filter((seen) => !isIgnored(seen, ignored))
+    .map(remarkOf);
   const results = round.played.map(({ scenario: { name, summary }, runs, isSkipped }): Types.ScenarioResult => {
     const isIn = (remarks: readonly Types.Remark[]): boolean => remarks.some((remark) => remark.scenarios.includes(name));
     return { name, summary, runs, outcome: isIn(findings) ? 'failed' : isIn(notJudged) ? 'not-judged' : isSkipped ? 'skipped' : 'passed' };
@@ -81,9 +83,7 @@ function resultsOf(
     outcome: findings.length > 0 ? 'failed' : isJudged ? 'passed' : 'not-judged',
     scenarios: results,
     findings,
-    ignored: having('finding')
-      .filter((seen) => isIgnored(seen, ignored))
-      .map(findingOf),
+    ignored: round.seen.filter((seen) => isIgnored(seen, ignored)).map(findingOf),
     unavoidable: having('unavoidable').map((seen) => ({ ...remarkOf(seen), seconds: seen.seconds, isOpenEnded: seen.isOpenEnded })),
     notJudged,
   };

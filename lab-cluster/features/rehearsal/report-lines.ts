@@ -46,8 +46,8 @@ export function reportLines(report: Report, showPath: ShowPath = String): readon
 
 export function remarkLines(remark: Remark & Pick<Finding, 'repair'>, showPath: ShowPath = String): readonly string[] {
   const { because, repair, advice } = remark;
-  const proof = `Proven by a second run${repair?.isProvenWithOthers === true ? ' with all repairs' : ''}.`;
-  const next = repair === undefined ? advice && `${advice}.${'instant' in remark ? ' Not proven.' : ''}` : `${repair.text}. ${proof}`;
+  const next =
+    repair === undefined ? advice && `${advice}.${'instant' in remark ? ' Not proven.' : ''}` : `${repair.text}. ${repair.proof}`;
   return [headline(remark, showPath), `  because ${because}.`, ...(next ? [`  → ${next}`] : [])];
 }
 
@@ -89,5 +89,7 @@ function lastLine({ outcome, findings }: Report): string {
   if (outcome === 'not-judged') return 'Not passed: the rehearsal cannot judge all of this application.';
   if (outcome === 'passed') return 'Passed: no finding under these assumptions.';
   const proven = findings.filter(({ repair }) => repair !== undefined).length;
-  return `Failed: ${counted(findings.length, 'finding')}, ${proven} with a proven repair. A finding says what can happen, not how often.`;
+  const joint = findings.filter(({ repair }) => repair?.isProvenWithOthers === true).length;
+  const limit = joint === 0 ? '' : ` (${joint} only together with the others)`;
+  return `Failed: ${counted(findings.length, 'finding')}, ${proven} with a proven repair${limit}. A finding says what can happen, not how often.`;
 }

@@ -12,7 +12,7 @@ export interface Merged extends Observation {
 }
 
 export interface Round {
-  readonly played: readonly { readonly scenario: Scenario; readonly runs: number; readonly isSkipped: boolean }[];
+  readonly played: readonly { readonly scenario: Scenario; readonly runs: number; readonly events: number; readonly isSkipped: boolean }[];
   readonly seen: readonly Merged[];
   readonly assumptions: ReadonlySet<string>;
 }
@@ -21,6 +21,8 @@ export class Rounds {
   readonly setup: Setup;
   readonly #variations: readonly Variation[];
   readonly #beforeRun: BeforeRun;
+  /** The work of all rounds so far. */
+  events = 0;
   #done = 0;
 
   constructor(setup: Setup, variations: readonly Variation[], beforeRun: BeforeRun) {
@@ -38,16 +40,19 @@ export class Rounds {
     const assumptions = new Set<string>();
     for (const scenario of scenarios) {
       let isSkipped = true;
+      let events = 0;
       for (const variation of this.#variations) {
         const text = `${scenario.name}${changes.length > 0 ? ' with the repairs' : ''}, seed ${variation.seed}`;
         if ((await this.#beforeRun({ done: this.#done++, total, text })) === 'cancel') return undefined;
         const result = await play({ ...this.setup, changes }, scenario, variation);
+        events += result.events;
         isSkipped &&= result.isSkipped;
         for (const sentence of result.assumptions) assumptions.add(sentence);
         for (const each of result.observations)
           seen.push({ ...each, scenarios: [each.scenario], instant: { ...result.timeline, scenario: each.scenario, timeUs: each.timeUs } });
       }
-      played.push({ scenario, runs, isSkipped });
+      this.events += events;
+      played.push({ scenario, runs, events, isSkipped });
     }
     return { played, assumptions, seen: [...grouped(seen, ({ key }) => [key]).values()].map((same) => same.reduce(merge)) };
   }

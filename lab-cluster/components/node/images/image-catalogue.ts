@@ -5,6 +5,7 @@ import { type ImageFile, imageFiles } from '../generated/images.ts';
 import { asBase, builtDefinition, SCRATCH_IMAGE } from './built/built-definition.ts';
 import { type BuiltImage, type ImageRecipe, layerBytes, SCRATCH } from './built/built-image.ts';
 import { ImageRegistry, isOnRegistry } from './built/image-registry.ts';
+import { isDistroless, withoutShell } from './distroless.ts';
 import type { ImageDefinition } from './image-definition.ts';
 import { readImage } from './image-file.ts';
 import { type ImageReference, parseImageReference } from './image-reference.ts';
@@ -121,6 +122,10 @@ export class ImageCatalogue {
       return { ...reference, missing: 'tag' };
     const plain = definition?.isUnlisted === true ? placeholderOf(definition, canonical) : (definition ?? unlistedImage(canonical));
     const found = imageOfVersion(withTiming(plain, this.#timing), `${repository}:${tag}${reference.digest && '@'}`);
+    // Only a rehearsal takes the name as a fact. Elsewhere it is a reason for a warning.
+    const isDescribed = this.#userImages.has(canonical) && found.contents !== 'any';
+    if (this.#timing !== undefined && !isDescribed && isDistroless(repository, tag))
+      return { ...reference, definition: withoutShell(found), sizeBytes: sizeOf(found, tag) };
     return { ...reference, definition: /alpine/.test(tag) ? alpineVariant(found) : found, sizeBytes: sizeOf(found, tag) };
   }
 }

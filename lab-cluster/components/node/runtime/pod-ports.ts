@@ -62,7 +62,7 @@ export function* joinStreams(sim: Sim, connection: Connection, client: ByteReade
 }
 
 /** Whether a container of the pod accepts connections, as a process or as a computed program. */
-export function isPortOpen({ machine, clock }: Sim, address: string, port: number): boolean {
+export function isPortOpen({ machine, clock }: Pick<Sim, 'machine' | 'clock'>, address: string, port: number): boolean {
   const containers = containersAt(machine, address);
   if (isLoopbackOnlyAt(machine, address, port)) return false;
   return isListeningAt(machine, address, port) || containers.some((each) => isListening(each, port, clock.nowUs));

@@ -10,6 +10,8 @@ export interface Cause {
   /** Users write it after `--ignore`, so it never changes. */
   readonly name: string;
   readonly verdict: 'finding' | 'unavoidable' | 'not-judged';
+  /** The user can know what the rehearsal does not. Findings can always be ignored. */
+  readonly canBeIgnored?: true;
   /** Undefined if this is not the cause. */
   explain(symptom: Symptom, run: Run): Explanation | undefined;
 }

@@ -1,5 +1,5 @@
 // A new pod counts as ready before its program has opened the port.
-import { serverOf } from '../run/workloads.ts';
+import { lastingStatuses, serverOf } from '../run/workloads.ts';
 import { defineCause, isLoss } from './cause.ts';
 
 export const readyTooEarly = defineCause({
@@ -8,7 +8,7 @@ export const readyTooEarly = defineCause({
   explain(symptom, run) {
     if (!isLoss(symptom, 'closed') || run.disturbance === 'none') return undefined;
     const { container, path } = serverOf(symptom.workload, symptom.port);
-    const status = symptom.pod?.status?.containerStatuses?.find(({ name }) => name === container.name);
+    const status = symptom.pod && lastingStatuses(symptom.pod).find(({ name }) => name === container.name);
     if ((status?.restartCount ?? 0) > 0) return undefined;
     if (container.readinessProbe === undefined)
       return {

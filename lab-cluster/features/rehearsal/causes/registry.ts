@@ -1,8 +1,10 @@
 // All causes. The first one that explains a symptom counts, so special ones come before general ones.
 import { allPodsReplaced } from './all-pods-replaced.ts';
+import { assumedPrestop } from './assumed-prestop.ts';
 import { barePod } from './bare-pod.ts';
 import { broken } from './broken.ts';
 import { changedService } from './changed-service.ts';
+import { closedPort } from './closed-port.ts';
 import { dataNotKept } from './data-not-kept.ts';
 import { deadEndpoints } from './dead-endpoints.ts';
 import { deadMachine } from './dead-machine.ts';
@@ -15,6 +17,7 @@ import { looseBudget } from './loose-budget.ts';
 import { lostDns } from './lost-dns.ts';
 import { noBudget } from './no-budget.ts';
 import { noPrestop } from './no-prestop.ts';
+import { noRequests } from './no-requests.ts';
 import { notSpread } from './not-spread.ts';
 import { notTried } from './not-tried.ts';
 import { outsideObject } from './outside-object.ts';
@@ -28,6 +31,7 @@ import { shortPrestop } from './short-prestop.ts';
 import { singleCopy } from './single-copy.ts';
 import { singleReplica } from './single-replica.ts';
 import { strictBudget } from './strict-budget.ts';
+import { undeclaredPort } from './undeclared-port.ts';
 import { unexplained } from './unexplained.ts';
 import { unknownKind } from './unknown-kind.ts';
 import { unknownPrestop } from './unknown-prestop.ts';
@@ -35,6 +39,10 @@ import type { Cause } from './cause.ts';
 
 export const causes: readonly Cause[] = [
   notTried,
+  noRequests,
+  assumedPrestop,
+  closedPort,
+  undeclaredPort,
   unknownKind,
   rejected,
   dataNotKept,

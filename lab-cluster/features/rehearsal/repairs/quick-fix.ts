@@ -2,7 +2,7 @@
 import { defineRepair, editing } from './repair.ts';
 
 export const quickFix = defineRepair({
-  causes: ['broken', 'keeps-restarting', 'data-not-kept'],
+  causes: ['broken', 'closed-port', 'keeps-restarting', 'data-not-kept'],
   plan({ explanation: { mistake } }) {
     return mistake?.repair.edits && editing(mistake.object, mistake.repair.text, mistake.repair.edits);
   },

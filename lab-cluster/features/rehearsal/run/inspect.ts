@@ -1,11 +1,13 @@
 // Asks for the verdict of each object of an application that has settled, and notes what the simulation only assumes.
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { kindKeyOf } from '../../../clients/application/surroundings.ts';
 import type { Run } from './run.ts';
+import { reachedPorts } from './service-ports.ts';
 import { wantedPods } from './workloads.ts';
 
 /** Load balancers, proxies and the first metrics come later than the pods. */
@@ -36,9 +38,18 @@ export function inspect(run: Run): void {
 function isBroken(run: Run, object: KubeObject): boolean {
   if (object.kind === 'PodDisruptionBudget' || followsFromFailure(run, object)) return false;
   const why = run.cluster.why(run.keyOf(object));
-  if (why?.isProblem !== true) return false;
+  if (why?.isProblem !== true || isPastRefusal(run, why.text)) return false;
   const mistakes = run.workloads.flatMap((workload) => run.application.mistakesOf(workload.object));
   return !mistakes.some(({ name, because }) => name === 'data-outside-volume' && why.text.includes(because));
+}
+
+/** A client has called while the application was starting, and not since. All ports of that Service are open now. */
+function isPastRefusal(run: Run, why: string): boolean {
+  const [, name] = /Service (\S+) did not answer the last request: (?:Nothing in pod|\S+ refuses the connection)/.exec(why) ?? [];
+  const services = run.store.listAt<Service>('services').filter(({ metadata }) => metadata.name === name);
+  const isOpen = (service: Service): boolean =>
+    reachedPorts(run, service).filter(({ target }) => target !== undefined).length === service.spec.ports?.length;
+  return services.length > 0 && services.every(isOpen);
 }
 
 /** A Service before a failed workload, or a claim that waits for it, would only repeat its finding. */

@@ -58,8 +58,8 @@ export class Observations {
 
   add(symptom: Symptom, run: Run): void {
     if (symptom.type !== 'loss') return void this.#entryFor(symptom, run);
-    const { fate, service, pod, atUs } = symptom;
-    const alike = [run.disturbance, fate, service.metadata.uid, pod?.metadata.uid, ...run.deadNodes].join();
+    const { fate, service, pod, port, atUs } = symptom;
+    const alike = [run.disturbance, fate, service.metadata.uid, pod?.metadata.uid, port, ...run.deadNodes].join();
     const entry = this.#ofLosses.get(alike) ?? this.#entryFor(symptom, run);
     this.#ofLosses.set(alike, entry);
     if (atUs - entry.toUs > SERIES_GAP_US) entry.fromUs = atUs;
@@ -112,6 +112,9 @@ function effectOf(symptom: Symptom, { disturbance }: Run): string {
     rejected: 'cannot be applied',
     'not-evicted': 'blocks the drain of its node',
     'data-lost': 'loses its data with its pod',
+    'closed-port': 'refuses requests on one of its ports',
+    unasked: '',
+    'assumed-hook': '',
     untried: '',
   }[symptom.type];
 }

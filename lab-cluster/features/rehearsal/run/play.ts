@@ -4,6 +4,7 @@ import { bootToIdle } from '../../../cluster/boot-to-idle.ts';
 import { inputEntry } from '../../../cluster/time/session-format.ts';
 import type { FailingInstant, Variation } from '../rehearsal-types.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
+import { reportGaps } from './gaps.ts';
 import { inspect } from './inspect.ts';
 import { install } from './install.ts';
 import { type Observation, Observations } from './observations.ts';
@@ -15,6 +16,8 @@ export interface Played {
   readonly observations: readonly Observation[];
   readonly assumptions: ReadonlySet<string>;
   readonly isSkipped: boolean;
+  /** The work of the run. Unlike its time, it is the same on every computer. */
+  readonly events: number;
   readonly timeline: Pick<FailingInstant, 'options' | 'inputs'>;
 }
 
@@ -48,6 +51,7 @@ export async function play(setup: Setup, scenario: Scenario, variation: Variatio
   else if (problem !== undefined && scenario.name !== 'start')
     untried('these scenarios leave out the parts that do not start or cannot be judged');
   const isSkipped = run.workloads.length === 0 || (await scenario.play(run)) === 'skipped';
+  if (!isSkipped) reportGaps(run);
   const timeline = { options: run.options, inputs: run.cluster.inputs.map(inputEntry) };
-  return { observations: observations.all, assumptions: run.assumptions, isSkipped, timeline };
+  return { observations: observations.all, assumptions: run.assumptions, isSkipped, timeline, events: run.cluster.eventCount };
 }

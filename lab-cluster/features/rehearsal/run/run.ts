@@ -44,6 +44,7 @@ export class Run {
   /** The machines that are off. */
   readonly deadNodes = new Set<string>();
   disturbance: Disturbance = 'none';
+  hasSentRequests = false;
   readonly report: (symptom: Symptom) => void;
   /** Called after each virtual second. */
   onSecond: (() => void) | undefined;

@@ -4,6 +4,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
+import type { Link } from '../../../clients/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 
 /** What a scenario does to pods. */
@@ -16,6 +17,12 @@ export type Symptom =
   | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
   | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder }
+  /** No pod listens at a further port of a Service. */
+  | { readonly type: 'closed-port'; readonly object: KubeObject; readonly link: Exclude<Link, { readonly state: 'whole' }> }
+  /** A workload got no requests at this port. Without a port, no part of the application got any. */
+  | { readonly type: 'unasked'; readonly object: KubeObject; readonly port: number | undefined }
+  /** A preStop hook has run a command that the real image may lack. */
+  | { readonly type: 'assumed-hook'; readonly object: KubeObject; readonly placed: PlacedContainer }
   /** The rehearsal could not try something. */
   | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly because: string };
 

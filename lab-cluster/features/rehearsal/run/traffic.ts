@@ -8,6 +8,7 @@ import { trafficAction } from '../../../cluster/traffic/traffic-action.ts';
 import { SYNC_MS } from '../variations.ts';
 import { LossReader } from './losses.ts';
 import type { Run } from './run.ts';
+import { portsOfOtherContainers } from './service-ports.ts';
 import type { Disturbance } from './symptom.ts';
 
 /** A request has its result after so many seconds. */
@@ -26,11 +27,19 @@ export async function underTraffic(run: Run, disturbance: Disturbance, act: () =
   const reader = new LossReader(run);
   const perSecond = RATES[disturbance === 'power-loss' ? disturbance : 'other'];
   for (const object of targets) {
-    const order = { action: 'start', target: run.keyOf(object), perSecond, isRehearsal: true } as const;
+    const morePorts = morePortsOf(run, object);
+    const order = {
+      action: 'start',
+      target: run.keyOf(object),
+      perSecond,
+      isRehearsal: true,
+      ...(morePorts.length > 0 && { morePorts }),
+    } as const;
     cluster.act(trafficAction(order), ({ isRejected, lines }) => {
       if (isRejected) run.report({ type: 'untried', object, because: `it got no requests: ${lines.join(' ')}` });
     });
   }
+  run.hasSentRequests ||= targets.some(isService);
   run.disturbance = disturbance;
   run.onSecond = () => reader.readUntil(cluster.nowUs - ANSWER_SECONDS * 1_000_000);
   await act();
@@ -49,22 +58,33 @@ export function servicesOf(run: Run, workload: Workload): readonly Service[] {
   return run.objects.filter(isService).filter((service) => selects(service, workload));
 }
 
+/** A headless Service beside another one, or one that lists unready pods, is for peers. */
+export function clientServicesOf(run: Run, workload: Workload): readonly Service[] {
+  const all = servicesOf(run, workload);
+  const balanced = all.filter(({ spec }) => spec.clusterIP !== 'None');
+  return balanced.length > 0 ? balanced : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
+}
+
+function morePortsOf(run: Run, object: KubeObject): readonly number[] {
+  if (!isService(object) || (object.spec.ports?.length ?? 0) < 2) return [];
+  return run.workloads.flatMap((workload) => (selects(object, workload) ? portsOfOtherContainers(run, object, workload) : []));
+}
+
 function targetsOf(run: Run): readonly KubeObject[] {
   const { objects, workloads } = run;
   const services = workloads.flatMap((workload) => {
-    const all = servicesOf(run, workload);
-    // A headless Service beside another one, or one that lists unready pods, is for peers.
-    const balanced = all.filter(({ spec }) => spec.clusterIP !== 'None');
-    const chosen = balanced.length > 0 ? balanced : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
+    const chosen = clientServicesOf(run, workload);
     const { kind, metadata } = workload.object;
     if (chosen.length === 0 && run.failed.size === 0)
-      run.assumptions.add(`${kind} ${metadata.name} has no Service for clients, so it may pause.`);
+      run.assumptions.add(`${kind} ${metadata.name} has no Service for clients, so it got no requests, and may pause.`);
     return chosen;
   });
   if (services.some(({ spec }) => spec.clusterIP === 'None'))
-    run.assumptions.add('Clients of a headless Service do not cache its addresses.');
+    run.assumptions.add('Clients of a headless Service use its first TCP port, and do not cache its addresses.');
   if (services.some(({ spec }) => (spec.ports?.length ?? 0) > 1))
-    run.assumptions.add('The first TCP port of a Service stands for its other ports.');
+    run.assumptions.add(
+      'Requests went to the first TCP port of each Service, and to one port of each further container, except ports for monitoring.',
+    );
   if (objects.some(({ kind }) => kind === 'NetworkPolicy'))
     run.assumptions.add('The NetworkPolicies allow the clients of each Service inside the cluster.');
   return [...new Set(services), ...objects.filter((object) => ['Ingress', 'HTTPRoute'].includes(kindKeyOf(object)))];

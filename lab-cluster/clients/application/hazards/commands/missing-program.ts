@@ -1,4 +1,5 @@
 // Small images lack the programs that users take for granted: bash, curl, or any shell.
+import { EVERYDAY_COMMANDS, isDistroless } from '../../../../components/node/images/distroless.ts';
 import type { Mistake } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { baseName, type CommandLine, commandLinesOf, effectOf, scriptOf } from '../reading/command-lines.ts';
@@ -8,7 +9,6 @@ import { forContainers } from '../reading/pod-rule.ts';
 import { rows } from '../../note-rows.ts';
 
 const CLIENTS = ['kubectl', 'git', 'jq', 'psql', 'pg_isready', 'mysql', 'mysqladmin', 'redis-cli', 'python', 'python3'];
-const EVERYDAY = ['sh', 'bash', 'sleep', 'cat', 'ls', 'cp', 'test', 'curl', 'wget'];
 /** The script installs or downloads programs, or looks for them. */
 export const INSTALLS =
   /\b(?:apk|apt|apt-get|yum|dnf|microdnf)\b.{0,200}\b(?:add|install)\b|\b(?:command -v|which|type) |\bPATH=|\bchmod .{0,200}bin\//;
@@ -70,11 +70,11 @@ function calledPrograms(line: CommandLine): readonly string[] {
 /** Image files do not list every program, so only well-known ones count. */
 function lackingIn(image: ImageFacts): readonly string[] {
   const { name, tag, definition } = image;
-  if (definition === undefined) return /distroless/.test(`${name}:${tag}`) && !/debug|shell/.test(tag) ? EVERYDAY : [];
+  if (definition === undefined) return isDistroless(name, tag) ? EVERYDAY_COMMANDS : [];
   const { contents, tools, executables } = definition;
   const without = (programs: readonly string[]): readonly string[] =>
     programs.filter((program) => !tools.includes(program) && !executables.includes(program));
-  if (contents === 'none') return /debug|alpine|shell/.test(tag) ? [] : without(EVERYDAY);
+  if (contents === 'none') return /debug|alpine|shell/.test(tag) ? [] : without(EVERYDAY_COMMANDS);
   if (/^(?:busybox|alpine)$/.test(name)) return without(['bash', 'curl', 'apt', 'apt-get', 'yum', 'dig', 'apk', ...CLIENTS]);
   if (/^(?:debian|ubuntu)$/.test(name)) return without(['curl', 'wget', 'nc', 'ping', 'nslookup', 'dig', 'apk', 'yum', ...CLIENTS]);
   if (name === 'curlimages/curl') return ['bash', ...CLIENTS];

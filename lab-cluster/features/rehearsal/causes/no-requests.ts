@@ -1,0 +1,19 @@
+// A workload got no requests, so no run can show whether it loses any.
+import { defineCause } from './cause.ts';
+
+export const noRequests = defineCause({
+  name: 'no-requests',
+  verdict: 'not-judged',
+  canBeIgnored: true,
+  explain(symptom) {
+    if (symptom.type !== 'unasked') return undefined;
+    const { object, port } = symptom;
+    return {
+      because:
+        port === undefined
+          ? 'the application had no Service for clients, so no request was sent'
+          : `it declares port ${port}, but has no Service for clients, so it got no requests`,
+      advice: `Add the file with its Service. If it has no clients, ignore no-requests:${object.metadata.name}`,
+    };
+  },
+});

@@ -1,0 +1,62 @@
+// Tests that an application does not pass for something that no request has tried.
+import { expect, test } from 'vitest';
+import { reportOf, weakApplication } from '../../testing/rehearsals/weak-applications.ts';
+
+const sound = weakApplication('single-replica').twin;
+const only = ['rollout'];
+const worker = (ports: string): string => `---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: worker }
+spec:
+  selector: { matchLabels: { app: worker } }
+  template:
+    metadata: { labels: { app: worker } }
+    spec: { containers: [{ name: main, image: acme/worker, ports: [${ports}] }] }
+`;
+const withHook = (image: string, command: string): string =>
+  sound.replace('ghcr.io/acme/api:1.4', image).replace('sleep: { seconds: 5 }', `exec: { command: [${command}] }`);
+const withPort = (target: string, name = 'b'): string =>
+  sound.replace('targetPort: 8080 }', `targetPort: 8080, name: a }, { port: 81, targetPort: ${target}, name: ${name} }`);
+const withSide = (text: string): string =>
+  text.replace(
+    /lifecycle.*/,
+    '$&\n        - { name: side, image: acme/side, ports: [{ containerPort: 9000 }], readinessProbe: { tcpSocket: { port: 9000 } } }',
+  );
+const asNginx = (text: string): string => text.replace('ghcr.io/acme/api:1.4', 'nginx:1.27').replaceAll('8080', '80');
+
+test.each([
+  ['an application without a Service', 'no-requests', worker('')],
+  ['a server without a Service beside a judged one', 'no-requests', sound + worker('{ containerPort: 3000 }')],
+  ['the command sleep in an unknown image', 'assumed-prestop', withHook('acme/api:1', 'sleep, "5"')],
+  ['a second port that an unknown program does not declare', 'undeclared-port', withPort('9999')],
+])('does not judge %s', async (_, cause, text) => {
+  expect(await reportOf(text, { only })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause, scenarios: only }] });
+});
+
+test.each([
+  ['sleep in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('acme/api:1-distroless', '/bin/sleep, "5"')],
+  ['a shell in a distroless image', 'failing-prestop', 'sleep.seconds to 5', withHook('gcr.io/distroless/java21', 'sh, -c, sleep 5')],
+  ['a second port with a wrong name', 'closed-port', 'targetPort to 8080', withPort('admin')],
+  ['a second port that nginx does not open', 'closed-port', 'targetPort to 80', asNginx(withPort('9999'))],
+  ['a second port whose container has no hook', 'no-prestop', 'sleep.seconds to 5', withSide(withPort('9000'))],
+])('finds and repairs %s', async (_, cause, repair, text) => {
+  expect(await reportOf(text, { only })).toMatchObject({
+    findings: [{ cause, repair: { text: expect.stringContaining(repair) } }],
+    notJudged: [],
+  });
+});
+
+test.each([
+  ['a worker beside a judged tier', sound + worker('{ name: metrics, containerPort: 9090 }')],
+  ['the command sleep in an image that has it', asNginx(withHook('nginx:1.27', 'sleep, "5"'))],
+  ['the command sleep in an image whose tag names a distribution', withHook('acme/api:1-alpine', 'sleep, "5"')],
+  ['an exporter without a hook', withSide(withPort('9000', 'metrics'))],
+])('passes %s', async (_, text) => {
+  expect(await reportOf(text, { only })).toMatchObject({ outcome: 'passed', findings: [], notJudged: [] });
+});
+
+test('a lone worker passes its start, and its rollout once the user says that it has no clients', async () => {
+  const report = await reportOf(worker(''), { only: ['start', 'rollout'], ignored: ['no-requests:worker'] });
+  expect(report).toMatchObject({ outcome: 'passed', ignored: [{ cause: 'no-requests', scenarios: only }] });
+});
