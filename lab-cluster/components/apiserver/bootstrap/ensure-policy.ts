@@ -12,6 +12,8 @@ import { bootstrapPolicy, type PolicyObject } from '../authz/bootstrap-policy.ts
 import { uncovered } from '../authz/covers.ts';
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
+/** Earlier versions created so many more objects. Their uids are still drawn, so that a seed keeps the pod names of saved sessions. */
+const RETIRED_OBJECTS = 2;
 
 type RbacObject = KubeObject &
   Partial<BindingParts> & { readonly rules?: readonly PolicyRule[] | null; readonly aggregationRule?: unknown };
@@ -20,7 +22,8 @@ type RbacObject = KubeObject &
 export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefined>> {
   const missing: KubeObject[] = [];
   const changed: KubeObject[] = [];
-  for (const wanted of bootstrapPolicy()) {
+  const policy = bootstrapPolicy();
+  for (const wanted of policy) {
     const { namespace, name } = wanted.object.metadata;
     const found: RbacObject | undefined = server.cache.get(wanted.kind, registryKey(wanted.kind, namespace, name));
     if (found === undefined) missing.push(create(wanted, server));
@@ -29,6 +32,7 @@ export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefin
       if (next !== found) changed.push(next);
     }
   }
+  if (missing.length === policy.length) for (let drawn = 0; drawn < RETIRED_OBJECTS; drawn++) server.sim.rng.uuid();
   return missing.length === 0 && changed.length === 0
     ? { ok: true, value: undefined }
     : yield* server.storage.writeMany(ctx, missing, changed);
