@@ -1,7 +1,7 @@
 // Lists the files of a folder that may have manifests.
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { MANIFEST_NAME, SKIPPED_FOLDERS } from '../features/cluster-commands/application-files.ts';
+import { MANIFEST_NAME, SKIPPED_FOLDERS } from '../clients/sources/application-files.ts';
 
 /** A folder with more is probably not a folder of manifests. */
 const MAX_FILES = 10_000;

@@ -10,7 +10,7 @@ import { projectFiles } from '../clients/sources/project-files.ts';
 import { sourceAt, sourceOf, wholeSources } from '../clients/sources/source-of.ts';
 import type { RenderedSource, Source } from '../clients/sources/source-types.ts';
 import { checkManifest } from '../index.ts';
-import { chartFlagErrors, withValueFiles } from '../features/cluster-commands/application-files.ts';
+import { chartFlagErrors, withValueFiles } from '../clients/sources/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';

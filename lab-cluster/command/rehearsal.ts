@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadRehearsal, type RehearsalSource } from '../index.ts';
-import { previousChart } from '../features/cluster-commands/application-files.ts';
+import { previousChart } from '../clients/sources/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { shownPath } from './named-sources.ts';

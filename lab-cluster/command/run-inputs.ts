@@ -7,7 +7,7 @@ import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { kustomizationIn, rivalOverlays } from '../clients/sources/source-of.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { hasManifests, rivalErrors } from '../features/cluster-commands/application-files.ts';
+import { hasManifests, rivalErrors } from '../clients/sources/application-files.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { keyOf } from './check-warnings.ts';
 import { manifestFiles } from './manifest-folder.ts';

@@ -128,7 +128,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
 
   'lab-cluster/features/cluster-commands': {
     ours: lab('base', 'api', 'clients/kubectl'),
-    types: lab('components', 'cluster'),
+    types: lab('components', 'cluster', 'clients/sources/application-files.ts'),
     packages: [],
   },
   'lab-cluster/features/computer': feature(
@@ -138,7 +138,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   ),
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
-  'lab-cluster/features/rehearsal': feature('features/cluster-commands/chart-arguments.ts'),
+  'lab-cluster/features/rehearsal': feature(),
   'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),
 

@@ -1,12 +1,6 @@
 // The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart.
+import type { ChartArguments } from '../../clients/sources/application-files.ts';
 import type { CommandLine, Values } from './command-line.ts';
-
-export interface ChartArguments {
-  readonly valueFiles: readonly string[];
-  readonly set: readonly string[];
-  /** Undefined: the name of the chart's folder. */
-  readonly release: string | undefined;
-}
 
 export interface SourceArguments {
   readonly files: readonly string[];

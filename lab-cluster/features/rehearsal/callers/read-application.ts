@@ -7,6 +7,7 @@ import { projectFiles } from '../../../clients/sources/project-files.ts';
 import { nameOf, rivalOverlays, sourceAt, sourceOf, wholeSources } from '../../../clients/sources/source-of.ts';
 import type { Source } from '../../../clients/sources/source-types.ts';
 import {
+  type ChartArguments,
   chartFlagErrors,
   hasManifests,
   MANIFEST_NAME,
@@ -14,8 +15,7 @@ import {
   rivalErrors,
   SKIPPED_FOLDERS,
   withValueFiles,
-} from '../../cluster-commands/application-files.ts';
-import type { ChartArguments } from '../../cluster-commands/chart-arguments.ts';
+} from '../../../clients/sources/application-files.ts';
 import type { RehearsalSource } from '../rehearsal-types.ts';
 
 /** All paths are absolute, with `/` between folders. */

@@ -1,11 +1,17 @@
 // The rules by which files form an application. The command applies them to the disk; the editor and the terminal to their own files.
 import { listed } from '../../base/text/phrases.ts';
-import { readObjects } from '../../clients/kubectl/read-objects.ts';
-import { isMap } from '../../clients/kubectl/values.ts';
-import { isManifest, looksLikeManifest } from '../../clients/manifests/is-manifest.ts';
-import { releaseNameOf } from '../../clients/sources/source-of.ts';
-import type { Source } from '../../clients/sources/source-types.ts';
-import type { ChartArguments } from './chart-arguments.ts';
+import { readObjects } from '../kubectl/read-objects.ts';
+import { isMap } from '../kubectl/values.ts';
+import { isManifest, looksLikeManifest } from '../manifests/is-manifest.ts';
+import { releaseNameOf } from './source-of.ts';
+import type { Source } from './source-types.ts';
+
+export interface ChartArguments {
+  readonly valueFiles: readonly string[];
+  readonly set: readonly string[];
+  /** Undefined: the name of the chart's folder. */
+  readonly release: string | undefined;
+}
 
 export const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git']);
 export const MANIFEST_NAME = /\.(?:ya?ml|json)$/i;
