@@ -11,6 +11,7 @@ const MAX_LISTED_FILES = 30;
 export function createEditorScreen(app: App): LinkScreen {
   return {
     isPlayground: false,
+    isEmbedded: false,
     offer: (link) => offer(app, link),
     async show(folder, file) {
       if (file !== undefined) await vscode.window.showTextDocument(file, { viewColumn: await app.columns.forFiles(), preview: false });

@@ -18,7 +18,7 @@ export function describeLink(
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
-    secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Check ${named(secrets)}.`,
+    secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Found: ${named(secrets)}.`,
     !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
     leftOut.length > 0 && `Left out as hidden, binary, oddly named or too many: ${named(leftOut)}.`,
     fragment.length > LONG_CHARACTERS &&

@@ -14,6 +14,8 @@ export interface LinkSupport {
 export interface LinkScreen {
   /** Whether the workspace exists only for the cluster. A link then takes all its files, and opens unasked where no cluster has run. */
   readonly isPlayground: boolean;
+  /** An embedded page has no other cluster to return to. */
+  readonly isEmbedded: boolean;
   offer(link: MadeLink): Promise<void>;
   /** Shows the picture, the files and a terminal of an opened link. */
   show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;

@@ -30,7 +30,7 @@ export class LinkVisit implements vscode.Disposable {
       item,
       vscode.commands.registerCommand(LEAVE, () => (this.#cancel === undefined ? this.#leave() : this.#cancel())),
       app.lab.onState((state) => state === null && item.hide()),
-      app.lab.onNewCluster(() => app.keeper.linkFolder !== undefined && item.show()),
+      app.lab.onNewCluster(() => app.keeper.linkFolder !== undefined && !screen().isEmbedded && item.show()),
     );
   }
 

@@ -34,7 +34,7 @@ test('a link takes only the files that its commands name, and opens from a file'
     await user.waits(1);
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript).toContain('Files: base/a.yaml, chart/Chart.yaml, chart/templates/a.tpl, paint.yaml, prod/kustomization.yaml');
-    expect(user.transcript).toMatch(/Check Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=1\./s);
+    expect(user.transcript).toMatch(/Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=1\./s);
     await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
     await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
     expect(user.transcript).toContain('exactly as it was shared');

@@ -12,6 +12,7 @@ export function addLinks({ commands, report }: Shell, app: App, places: Places):
   let offer = offerLink;
   links.screen = {
     isPlayground: true,
+    isEmbedded: isEmbedded(),
     offer: (link) => offer(link, links),
     show: (folder, file) => places.showLink(folder, file),
     showEarlier: () => places.showAgain(),

@@ -4,7 +4,7 @@ import { createRng } from '../../../lab-cluster/base/sim/rng.ts';
 import { readSession } from '../../../lab-cluster/cluster/time/session-format.ts';
 import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
 import { recordSession } from '../../../lab-cluster/testing/sessions/random-session.ts';
-import { button, message } from '../../test/page/file-steps.ts';
+import { button } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 
 const { openPage, profile } = usePage();
@@ -38,7 +38,7 @@ for (const seed of seeds) {
     if (count !== undefined) console.log(`${fragment.length} characters, ${lab.options.resume ? 'with' : 'without'} a stored state`);
     await (await profile()).addInitScript(OBSERVER);
     const tab = await openPage(`#${fragment}`);
-    expect(await message(tab, 'The ').textContent()).toContain('exactly as it was shared');
+    expect(await tab.page.locator('.message', { hasText: /paused|cannot/ }).textContent()).toContain('exactly as it was shared');
     expect(stateOf(await tab.page.evaluate('readCluster()'))).toEqual(stateOf((await lab.call('saveSessionFile', null)).text));
     await button(tab, 'Share').click();
     const again = readLink(await tab.page.getByRole('textbox', { name: 'The link' }).inputValue());

@@ -115,14 +115,15 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
   await tab.untilTerminalShows('</script>"\'><img data-planted');
   for (const picture of ['Application', 'Cluster']) {
     await cluster.getByRole('tab', { name: picture }).click();
-    const marked = cluster.locator('[aria-label*="data-planted"]:visible');
+    const marked = cluster.locator('[aria-label*="<img"], [title*="<img"], :text("<img")').filter({ visible: true });
+    await shoot(tab, `markup-${picture}`);
     await marked.first().waitFor();
-    for (const element of await marked.elementHandles()) {
+    for (const element of (await marked.elementHandles()).slice(0, 8)) {
       await element.evaluate((own) => own.dispatchEvent(new MouseEvent('click', { bubbles: true, composed: true })));
       await expectText();
     }
-    await shoot(tab, `markup-${picture}`);
   }
+  await page.getByRole('tab', { name: 'Tree' }).click();
   await runCommand(tab, 'Show the Output');
   await button(tab, 'Share').click();
   await page.locator('.share-warning').filter({ hasText: markup }).waitFor();

@@ -62,6 +62,22 @@ test('replaces the records after a rewind, and when they have grown', async () =
   expect((await storage.openTab()).secrets()).toBe('');
 });
 
+test('a bookmark and a link are exact after two reloads, and a reset removes the past', async () => {
+  const storage = new Storage();
+  await (await storage.openTab()).saves('kubectl create secret generic a; kubelab fault apply switch-off node-1');
+  const second = await storage.openTab();
+  await second.lab.call('addBookmark', { name: 'mine' });
+  const { traceHash } = second.lab.cluster;
+  await second.saves('kubectl delete secret a');
+  const { lab, secrets } = await storage.openTab();
+  const { fragment } = await lab.call('makeLink', { files: {}, commands: [] });
+  await lab.call('goToBookmark', { id: lab.bookmarks.find(({ name }) => name === 'mine')?.id ?? 0 });
+  expect([lab.cluster.traceHash, secrets()]).toEqual([traceHash, 'secret/a']);
+  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'exact' });
+  await (await storage.openTab(true)).saves('true');
+  expect([...storage.lists].filter(([name, values]) => name.endsWith('.jsonl') && values.length > 0)).toHaveLength(1);
+});
+
 test('says once that the storage is full, and saves again when it has room', async () => {
   const storage = new Storage();
   const { saves } = await storage.openTab();
@@ -72,7 +88,10 @@ test('says once that the storage is full, and saves again when it has room', asy
   storage.isFull = false;
   storage.tick();
   expect(await saves('true')).toBeUndefined();
-  expect(storage.reports).toEqual([expect.stringContaining("the browser's storage is full"), expect.stringContaining('again')]);
+  expect(storage.reports.filter((text) => text.startsWith('the cluster'))).toEqual([
+    expect.stringContaining("the browser's storage is full"),
+    expect.stringContaining('again'),
+  ]);
   expect((await storage.openTab()).secrets()).toBe('secret/a');
 });
 

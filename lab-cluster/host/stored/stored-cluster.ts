@@ -5,6 +5,7 @@ import type { OpenSaved } from '../saved-folder-types.ts';
 import { type NotedState, readNotes } from '../saved-notes.ts';
 import { historyOf, StateSum } from '../state-sum.ts';
 import { type RecordFolder, storageProblem } from './record-folder.ts';
+import { openStoredPast } from './stored-past.ts';
 import { FORMAT, STATE, type StoredBatch, StoredState } from './stored-state.ts';
 
 class NewerRecords extends Error {}
@@ -24,8 +25,10 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
       if (kept === undefined && records.length > 0) await folder.write([{ name: STATE, from: 0, values: [] }]);
       const outcome = kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
       const problem = isDamaged && { pastProblem: `The cluster in the browser's storage is damaged. ${outcome}` };
+      const { past, ...lostPast } = await openStoredPast(folder, { continued: kept, report });
       return {
-        result: { outcome: 'kept', ...(kept && { options: kept.options }), ...problem },
+        result: { outcome: 'kept', ...(kept && { options: kept.options }), ...lostPast, ...problem },
+        ...(past && { past }),
         file: new StoredState(folder, platform, report),
         ...(kept && { kept }),
       };

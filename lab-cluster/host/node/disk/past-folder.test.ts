@@ -8,7 +8,8 @@ import { LabHost } from '../../lab-host.ts';
 import { nodePlatform } from '../platform.ts';
 import { type ObjectList, RELEASE } from '../../../index.ts';
 import { openSavedFolder } from './saved-folder.ts';
-import { INDEX_FILE, type PastIndex, readIndex } from './past-files.ts';
+import type { PastIndex } from '../../past/past-store.ts';
+import { INDEX_FILE, readIndex } from './past-files.ts';
 import { encodeLine } from './state-format.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';

@@ -6,7 +6,8 @@ import type { NotedState } from '../../saved-notes.ts';
 import { STATE_FILE, writePrivate } from './data-directory.ts';
 import { DirectoryHeld, holdDirectory, isHeld } from './directory-lock.ts';
 import { savedIn, readIndex, removeOwnFiles } from './past-files.ts';
-import { PastFolder, type PastFolderOptions } from './past-folder.ts';
+import { PastFolder, type PastFolderOptions } from '../../past/past-folder.ts';
+import { pastOnDisk } from './past-on-disk.ts';
 import { NewerFile, readIntactPart } from './read-state-file.ts';
 import { damagedName } from './saved-warnings.ts';
 import { StateFile } from './state-file.ts';
@@ -25,8 +26,7 @@ export function openSavedFolder(request: KeepRequest, report: (message: string) 
     release = holdDirectory(request.dir, request.holder);
     const file = path.join(request.dir, STATE_FILE);
     const { kept, damagedFile } = existsSync(file) ? readSaved(file, request) : {};
-    const continued = kept && { kept, ...(damagedFile === undefined && { file }) };
-    const { past, ...problem } = openPast(request, { continued, report, isHeld: () => isHeld(request.dir, request.holder) });
+    const { past, ...problem } = openPast(request, damagedFile === undefined ? file : undefined, { continued: kept, report });
     return {
       result: { outcome: 'kept', ...(kept && { options: kept.options }), ...(damagedFile !== undefined && { damagedFile }), ...problem },
       ...(past && { past }),
@@ -58,20 +58,22 @@ function readSaved(file: string, { afresh = false }: KeepRequest): { readonly ke
 
 /** The cluster starts also if its past cannot be read. */
 function openPast(
-  { dir: parent, afresh = false }: KeepRequest,
+  { dir: parent, holder, afresh = false }: KeepRequest,
+  continuedFile: string | undefined,
   options: Omit<PastFolderOptions, 'index'>,
 ): { readonly past?: PastFolder; readonly pastProblem?: string } {
   const dir = path.join(parent, PAST_FOLDER);
+  const store = pastOnDisk(dir, continuedFile, () => isHeld(parent, holder));
   try {
     const index = readIndex(dir);
     if (index === 'damaged') {
       const aside = damagedName(dir);
       renameSync(dir, aside);
       const pastProblem = `The list of bookmarks is damaged. It is kept in ${aside}, with their stored states.`;
-      return { past: new PastFolder(dir, { ...options, index: undefined }), pastProblem };
+      return { past: new PastFolder(store, { ...options, index: undefined }), pastProblem };
     }
     if (afresh && index !== undefined) removeOwnFiles(dir);
-    return { past: new PastFolder(dir, { ...options, index: afresh ? undefined : index }) };
+    return { past: new PastFolder(store, { ...options, index: afresh ? undefined : index }) };
   } catch (error) {
     return { pastProblem: `Bookmarks and the past end with this window: ${error instanceof Error ? error.message : String(error)}.` };
   }

@@ -1,7 +1,6 @@
 // Turns the inputs of a running cluster into the lines of a timeline's file.
-import { type Cluster, type ClusterOptions, historyOptionsOf, inputEntry, RELEASE, taggedJson } from '../../../index.ts';
-import type { TimelineEntry, TimelineRecord } from './past-files.ts';
-import { encodeLine } from './state-format.ts';
+import { type Cluster, type ClusterOptions, historyOptionsOf, inputEntry, RELEASE, taggedJson } from '../../index.ts';
+import type { TimelineEntry, TimelineRecord } from './past-store.ts';
 
 const INPUTS_IN_A_LINE = 500;
 
@@ -21,14 +20,14 @@ export class TimelineLog {
   }
 
   /** The lines for what has happened since the last call. The log ends before an input that the cluster dropped, or that is code. */
-  takeLines(): readonly Buffer[] {
+  takeLines(): readonly string[] {
     const { inputs, inputsEndUs, eventCount, nowUs, traceHash } = this.cluster;
     if (!this.entry.isComplete || (this.#count === inputs.length && this.#last?.eventCount === eventCount)) return [];
     const fresh = inputs.slice(this.#count).map(inputEntry);
     const code = fresh.indexOf(undefined);
     const entries = code < 0 ? fresh : fresh.slice(0, code);
     this.entry.isComplete = code < 0 && inputsEndUs === undefined;
-    const lines: Buffer[] = [];
+    const lines: string[] = [];
     do {
       const part = entries.splice(0, INPUTS_IN_A_LINE);
       const after = this.#count;
@@ -39,7 +38,7 @@ export class TimelineLog {
         ? { eventCount, atUs: nowUs, hash: traceHash }
         : { eventCount: newest?.eventCount ?? 0, atUs: newest?.atUs ?? 0, hash: '' };
       const head = this.#last === undefined && { options: historyOptionsOf(this.options) };
-      lines.push(encodeLine(taggedJson({ ...head, after, inputs: part, last } satisfies TimelineRecord)));
+      lines.push(taggedJson({ ...head, after, inputs: part, last } satisfies TimelineRecord));
       this.#last = last;
     } while (entries.length > 0);
     return lines;

@@ -1,32 +1,15 @@
-// Keeps the bookmarks and timelines of the editor's cluster in a folder, within a budget. At a start it reads only the list of bookmarks.
-import { linkSync, rmSync } from 'node:fs';
-import { appendFile, open, readdir, rename, rm, stat } from 'node:fs/promises';
-import path from 'node:path';
-import type { Bookmark, Bookmarks } from '../../bookmarks.ts';
-import { type NotedState, withOptions } from '../../saved-notes.ts';
-import type { SavedPast, SavedPoint, SavedRecording } from '../../saved-past.ts';
-import { type Cluster, type ClusterOptions, RELEASE, type SavedState, stateAtRevision } from '../../../index.ts';
-import { makeFolder } from './make-folder.ts';
-import {
-  type BookmarkEntry,
-  type BookmarkFacts,
-  FORMAT,
-  INDEX_FILE,
-  OWN_FILE,
-  type PastIndex,
-  readStoredState,
-  readTimeline,
-  type TimelineEntry,
-} from './past-files.ts';
-import { encodeLine } from './state-format.ts';
-import { StateLog } from './state-log.ts';
+// Keeps the bookmarks and timelines of the editor's cluster on disk or in a browser's storage, within a budget.
+import type { Bookmark, Bookmarks } from '../bookmarks.ts';
+import { type NotedState, withOptions } from '../saved-notes.ts';
+import type { SavedPast, SavedPoint, SavedRecording } from '../saved-past.ts';
+import { type Cluster, type ClusterOptions, RELEASE, type SavedState, stateAtRevision } from '../../index.ts';
+import { type BookmarkEntry, type BookmarkFacts, FORMAT, type PastIndex, type PastStore, type TimelineEntry } from './past-store.ts';
 import { TimelineLog } from './timeline-log.ts';
 
 export interface PastFolderOptions {
   readonly index: PastIndex | undefined;
-  /** The cluster that the next start continues. `file` has exactly its state, and is replaced rather than changed. */
-  readonly continued: { readonly kept: NotedState; readonly file?: string } | undefined;
-  readonly isHeld: () => boolean;
+  /** The cluster that the next start continues. */
+  readonly continued: NotedState | undefined;
   readonly report: (message: string) => void;
 }
 
@@ -34,14 +17,14 @@ export interface PastFolderOptions {
 const MIN_BUDGET_BYTES = 4 * 1024 * 1024;
 
 export class PastFolder implements SavedPast {
-  readonly #dir: string;
+  readonly #store: PastStore;
   readonly #options: PastFolderOptions;
   readonly #entries = new Map<number, BookmarkEntry>();
   readonly #timelines: Map<string, TimelineEntry>;
   /** The files of the states from which timelines began. */
   readonly #startFiles = new WeakMap<SavedState, string>();
   /** What is not on disk yet, by the name of its file. */
-  readonly #unwritten = new Map<string, SavedState | Buffer[]>();
+  readonly #unwritten = new Map<string, SavedState | string[]>();
   /** The sizes of the files. Undefined before the first save. */
   #bytes: Map<string, number> | undefined;
   #files: number;
@@ -54,9 +37,9 @@ export class PastFolder implements SavedPast {
   #hasFailed = false;
   #isClosed = false;
 
-  constructor(dir: string, options: PastFolderOptions) {
+  constructor(store: PastStore, options: PastFolderOptions) {
     const { index, continued } = options;
-    this.#dir = dir;
+    this.#store = store;
     this.#options = options;
     this.#files = index?.files ?? 0;
     this.#timelines = new Map(Object.entries(index?.timelines ?? {}));
@@ -64,7 +47,7 @@ export class PastFolder implements SavedPast {
       this.#entries.set(facts.id, { state, timelines, ...(point && { point }) });
       return facts;
     });
-    if (continued !== undefined) this.#markRestart(continued.kept, continued.file, index?.present);
+    if (continued !== undefined) this.#markRestart(continued, index?.present);
   }
 
   get isFull(): boolean {
@@ -95,7 +78,7 @@ export class PastFolder implements SavedPast {
     if (this.#bookmarks === undefined) {
       this.#bookmarks = bookmarks;
       // Another lesson has replaced the saved cluster.
-      if (this.#options.continued !== undefined && this.#options.continued.kept.state !== resume) this.#earlier = [];
+      if (this.#options.continued !== undefined && this.#options.continued.state !== resume) this.#earlier = [];
       bookmarks.adopt(
         this.#earlier.map((facts) => ({ ...facts, isExact: this.#isExact(facts.id) })),
         resume?.timeUs ?? 0,
@@ -130,8 +113,8 @@ export class PastFolder implements SavedPast {
     if (timeline === undefined) throw new Error('its inputs are not kept');
     const { release, start, isComplete } = timeline;
     if (release !== RELEASE) throw new Error(`kubelab ${release} wrote it, and this is ${RELEASE}`);
-    const { options, inputs, last } = readTimeline(this.#pathOf(name));
-    const resume = start === undefined ? undefined : readStoredState(this.#pathOf(start)).state;
+    const { options, inputs, last } = this.#store.readTimeline(name);
+    const resume = start === undefined ? undefined : this.#store.readState(start).state;
     if (resume !== undefined && start !== undefined) this.#startFiles.set(resume, start);
     const points = new Map<number, SavedPoint>();
     for (const { id } of this.#bookmarks?.all ?? []) {
@@ -144,16 +127,17 @@ export class PastFolder implements SavedPast {
   }
 
   readState(bookmark: number): NotedState {
-    return readStoredState(this.#pathOf(this.#entries.get(bookmark)?.state ?? ''));
+    return this.#store.readState(this.#entries.get(bookmark)?.state ?? '');
   }
 
   get #budgetBytes(): number {
     // The archive has half of the setting.
-    return Math.max(MIN_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0));
+    return Math.min(this.#store.maxBytes, Math.max(MIN_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0)));
   }
 
-  #markRestart({ state, options, calendarMs }: NotedState, file: string | undefined, timeline: string | undefined): void {
-    const name = (file === undefined ? undefined : this.#link(file)) ?? this.#addState(withOptions(state, options));
+  #markRestart({ state, options, calendarMs }: NotedState, timeline: string | undefined): void {
+    const name = this.#newName('state');
+    if (this.#store.link?.(name) !== true) this.#unwritten.set(name, withOptions(state, options));
     this.#startFiles.set(state, name);
     const id = Math.max(0, ...this.#entries.keys()) + 1;
     const number = Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
@@ -161,20 +145,6 @@ export class PastFolder implements SavedPast {
     const facts = { id, name: `Before restart ${number}`, timeUs, revision: etcd.revision, dateMs: calendarMs + timeUs / 1000 };
     this.#entries.set(id, { state: name, timelines: timeline === undefined ? [] : [timeline] });
     this.#earlier = [...this.#earlier, { ...facts, isFork: true, isRestart: true }];
-  }
-
-  /** A second name for the file costs the start no time. Undefined if the file system has no such links. */
-  #link(file: string): string | undefined {
-    const name = this.#newName('state');
-    try {
-      makeFolder(this.#dir, 0o700);
-      // A start that ended early may have left this name.
-      rmSync(this.#pathOf(name), { force: true });
-      linkSync(file, this.#pathOf(name));
-      return name;
-    } catch {
-      return undefined;
-    }
   }
 
   #add({ id, revision, timeUs, recording, state }: Bookmark): void {
@@ -208,7 +178,7 @@ export class PastFolder implements SavedPast {
     const log = this.#present;
     const lines = log?.takeLines() ?? [];
     if (log === undefined || lines.length === 0) return;
-    this.#unwritten.set(log.name, [...((this.#unwritten.get(log.name) as Buffer[] | undefined) ?? []), ...lines]);
+    this.#unwritten.set(log.name, [...((this.#unwritten.get(log.name) as string[] | undefined) ?? []), ...lines]);
   }
 
   async #write(): Promise<void> {
@@ -224,45 +194,39 @@ export class PastFolder implements SavedPast {
     const needed = this.#neededFiles();
     const text = JSON.stringify(this.#index(needed));
     if (text === this.#indexText) return;
-    if (!this.#options.isHeld()) throw new Error('another process has taken over the directory');
-    await replaceFile(this.#pathOf(INDEX_FILE), encodeLine(text));
+    await this.#store.writeIndex(text);
     this.#indexText = text;
     this.#hasFailed = false;
     for (const name of [...bytes.keys()].filter((each) => !needed.has(each))) {
       bytes.delete(name);
-      await rm(this.#pathOf(name), { force: true });
+      await this.#store.remove(name);
     }
   }
 
-  /** A file that is new replaces one that an unfinished start has left. Inputs are not flushed: the state file has their results. */
-  async #writeFile(name: string, content: SavedState | Buffer[], bytes: Map<string, number>): Promise<void> {
-    const file = this.#pathOf(name);
+  /** A file that is new replaces one that an unfinished start has left. */
+  async #writeFile(name: string, content: SavedState | string[], bytes: Map<string, number>): Promise<void> {
     if (Array.isArray(content)) {
-      const lines = Buffer.concat(content);
       const timeline = this.#timelines.get(name);
-      await appendFile(file, lines, { mode: 0o600, flag: bytes.has(name) ? 'a' : 'w' }).catch((error: unknown) => {
+      const added = await this.#store.writeLines(name, content, bytes.has(name) ? 'append' : 'replace').catch((error: unknown) => {
         // Later lines would follow a gap.
         if (timeline !== undefined) timeline.isComplete = false;
         this.#unwritten.delete(name);
         throw error;
       });
-      bytes.set(name, (bytes.get(name) ?? 0) + lines.length);
+      bytes.set(name, (bytes.get(name) ?? 0) + added);
       return;
     }
     try {
-      (await StateLog.create(file, { seed: 1, nodes: 3 }, content)).close();
+      bytes.set(name, await this.#store.writeState(name, content));
     } catch (error) {
       this.#unwritten.set(name, content);
       throw error;
     }
-    bytes.set(name, (await stat(file)).size);
   }
 
   /** Files with numbers that the list does not know are left from a start that ended early. */
   async #readSizes(): Promise<Map<string, number>> {
-    makeFolder(this.#dir, 0o700);
-    const names = (await readdir(this.#dir)).filter((name) => OWN_FILE.test(name) && !this.#unwritten.has(name));
-    return new Map(await Promise.all(names.map(async (name) => [name, (await stat(this.#pathOf(name))).size] as const)));
+    return new Map((await this.#store.sizes()).filter(([name]) => !this.#unwritten.has(name)));
   }
 
   /** Drops the oldest automatic bookmarks, then the inputs of the user's own, and then ends the log of the running cluster. */
@@ -304,7 +268,7 @@ export class PastFolder implements SavedPast {
 
   #fail(error: unknown): void {
     const reason = error instanceof Error ? error.message : String(error);
-    if (!this.#hasFailed) this.#options.report(`new bookmarks and the past cannot be saved in ${this.#dir}: ${reason}`);
+    if (!this.#hasFailed) this.#options.report(`new bookmarks and the past cannot be saved in ${this.#store.place}: ${reason}`);
     this.#hasFailed = true;
   }
 
@@ -315,19 +279,4 @@ export class PastFolder implements SavedPast {
   #newName(kind: 'state' | 'timeline'): string {
     return `${kind}-${++this.#files}.jsonl`;
   }
-
-  #pathOf(name: string): string {
-    return path.join(this.#dir, path.basename(name));
-  }
-}
-
-async function replaceFile(file: string, content: Buffer): Promise<void> {
-  const draft = await open(`${file}.tmp`, 'w', 0o600);
-  try {
-    await draft.writeFile(content);
-    await draft.datasync();
-  } finally {
-    await draft.close();
-  }
-  await rename(`${file}.tmp`, file);
 }
