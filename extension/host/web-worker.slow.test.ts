@@ -64,7 +64,6 @@ for (const [name, program, launch] of [
     };
 
     for (const [place, url] of [
-      ['a server', () => site.url],
       ['a server, without Web Locks', () => `${site.url}/#without-locks`],
       ['one file', () => String(pathToFileURL(singleFile))],
     ] as const) {

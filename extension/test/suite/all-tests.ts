@@ -9,6 +9,7 @@ import { customResources } from './custom-resources.ts';
 import { editing, inactiveAtFirst } from './editing.ts';
 import { etcdKeys } from './etcd-keys.ts';
 import { keeping } from './keeping.ts';
+import { links } from './links.ts';
 import { simulatedTerminal } from './terminal.ts';
 import { userImages } from './user-images.ts';
 import type { SuiteTest } from './suite-test.ts';
@@ -36,4 +37,5 @@ export const tests: readonly SuiteTest[] = [
   ...courseCommands,
   ...realFiles,
   ...keeping,
+  links,
 ];
