@@ -65,6 +65,6 @@ function hasAssumedSleep(run: Run, workload: Workload, placed: PlacedContainer):
   // A hook that is known to be missing has failed in the run.
   if (traits?.contents !== 'any' || possibleCommands(traits, [program]).length === 0) return false;
   const isOfficial = definition !== undefined && !name.includes('/');
-  const hasShell = isOfficial || isShell(command[0] ?? '') || (DISTRIBUTION.test(tag) && !/bash$/.test(program));
+  const hasShell = isOfficial || isShell(command[0] ?? '') || (DISTRIBUTION.test(tag) && !program.endsWith('bash'));
   return !hasShell && !traits.tools.includes(program) && mountAt(program, mountsOf(placed, workload)) === undefined;
 }
