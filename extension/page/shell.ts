@@ -48,7 +48,7 @@ export async function createShell({ storage, isEmbedded = false }: PageOptions) 
   const themes = new Themes(settings);
   const header = new Header({ run, themes, storage: workspace.storage, isEmbedded });
   const frame = new Frame(editors, settings);
-  const debug = new Debugger(report);
+  const debug = new Debugger(report, () => frame.terminals.focus());
   frame.terminals.body.append(debug.element);
   document.body.append(header.element, frame.element, frame.switcher, messages.element);
   return {

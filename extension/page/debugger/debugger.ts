@@ -17,6 +17,7 @@ export class Debugger {
   readonly element = Object.assign(document.createElement('section'), { className: 'debugger', hidden: true });
   breakpoints: readonly Breakpoint[] = [];
   readonly #report: (error: unknown) => void;
+  readonly #passFocus: () => void;
   readonly #changes = new EventEmitter<{ readonly added: readonly Breakpoint[] }>();
   readonly #stack = new Tree(
     'Call Stack',
@@ -29,7 +30,9 @@ export class Debugger {
 
   readonly onDidChangeBreakpoints = this.#changes.event;
 
-  constructor(report: (error: unknown) => void) {
+  /** `passFocus` gives the keyboard to another part of the page. */
+  constructor(report: (error: unknown) => void, passFocus: () => void) {
+this.#passFocus = passFocus;
     this.#report = report;
     this.element.setAttribute('aria-label', 'Debugger');
     void this.#stack.setVisible(true);
@@ -69,6 +72,7 @@ export class Debugger {
 
   /** The cluster runs on. The breakpoints stay for the next session. */
   disconnect(): void {
+if (this.element.contains(document.activeElement)) this.#passFocus();
     this.#session?.request('disconnect').catch(this.#report);
     this.#session = undefined;
     this.#take('continued');

@@ -23,11 +23,7 @@ const SOLUTION_LIMIT_MS = 600_000;
 
 export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
   const sitting = drawnSitting(exam, seed);
-  // A solution that waits takes real time.
-  const waits = (index: number): number =>
-    sitting.tasks[index]?.solution.match(/sleep|wait|rollout|ssh|until|exec|--rm|logs|delete/g)?.length ?? 0;
-  const all = [...sitting.tasks.keys()];
-  const solved = isWhole ? all : all.toSorted((a, b) => waits(a) - waits(b)).slice(0, 3);
+  const solved = isWhole ? [...sitting.tasks.keys()] : quickestTasks(sitting).slice(0, 3);
   const [first = 0, second = 0, ...others] = solved;
   const solve = (page: Page, index: number): Promise<void> => type(page, sitting.tasks[index]?.solution ?? '');
   return [
@@ -116,7 +112,13 @@ async function end(context: StepContext, { exam = 'CKA', tasks }: Sitting, solve
   await untilText(frame, `You solved ${solved.length} of ${tasks.length} tasks`);
 }
 
-function drawnSitting(exam: ExamName, seed: number): Sitting {
+/** The indexes of all tasks. A solution that waits takes real time, and comes last. */
+export function quickestTasks({ tasks }: Sitting): readonly number[] {
+  const waits = (index: number): number => tasks[index]?.solution.match(/sleep|wait|rollout|ssh|until|exec|--rm|logs|delete/g)?.length ?? 0;
+  return [...tasks.keys()].sort((a, b) => waits(a) - waits(b));
+}
+
+export function drawnSitting(exam: ExamName, seed: number): Sitting {
   const files = new Map(readdirSync(FOLDER).map((name) => [path.basename(name, '.yaml'), readFileSync(path.join(FOLDER, name), 'utf8')]));
   const entries = [...files].map(([name, file]) => ({ minutes: 6, ...(parse(file) as object), name }) as TaskEntry);
   return createSitting({ exam, seed, tasks: drawExam(exam, entries, seed).map(({ name }) => ({ name, file: files.get(name) ?? '' })) }, 0);

@@ -1,0 +1,51 @@
+// Checks the page in Chromium at the sizes from a phone to a projector and in all colours, with axe.
+import { expect, test } from 'vitest';
+import { needsPage, usePage } from '../../test/page/page-tests.ts';
+import { audit } from '../../test/page/window.ts';
+
+const { openPage } = usePage();
+
+const screens = [
+  { width: 1366, height: 768, colorScheme: 'light', forcedColors: 'none', theme: 'vscode-light' },
+  { width: 1920, height: 1080, colorScheme: 'dark', forcedColors: 'active', theme: 'vscode-high-contrast' },
+  { width: 1024, height: 768, colorScheme: 'dark', forcedColors: 'none', theme: 'vscode-dark' },
+] as const;
+
+test('the areas fill each screen, and follow the colours of the system or the switch', needsPage, async () => {
+  const tab = await openPage('#lesson=lessons/services', { reducedMotion: 'reduce' });
+  const { page, lesson, cluster } = tab;
+  const untilTheme = (theme: string) => Promise.all([lesson, cluster].map((frame) => frame.locator(`body.${theme}`).waitFor()));
+  await tab.untilTerminalShows('services $');
+  for (const { width, height, theme, ...media } of screens) {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia(media);
+    await untilTheme(theme);
+    await audit(tab, `${width} × ${height}`);
+    const boxes = await page.locator('.top, .pane').evaluateAll((all) => all.map((each) => ({ width: each.getBoundingClientRect().width, height: each.getBoundingClientRect().height })));
+    expect(boxes.reduce((sum, box) => sum + box.width * box.height, 0) / (width * height)).toBeCloseTo(1, 2);
+    expect(boxes.slice(1).filter((box) => box.width < 340 || box.height < 200)).toEqual([]);
+  }
+  await page.getByRole('button', { name: 'Switch to light colours' }).click();
+  await untilTheme('vscode-light');
+  await page.getByRole('separator', { name: 'Width of the lesson' }).hover();
+  await page.mouse.down();
+  await page.mouse.move(512, 300, { steps: 4 });
+  await page.mouse.up();
+  await page.locator('[role=separator][aria-valuenow="50"]').first().waitFor();
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await tab.terminal.waitFor({ state: 'hidden' });
+  await audit(tab, 'the lesson on a phone');
+  await tab.press(/^Run/);
+  await tab.untilTerminalShows('app=web');
+  await cluster.getByText('Lesson 6, task 1').waitFor();
+  await audit(tab, 'the picture on a phone');
+  await page.getByRole('navigation').getByRole('button', { name: 'Editor' }).click();
+  expect(await tab.editorText()).toContain('kind: Service');
+
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.reload();
+  await untilTheme('vscode-light');
+  expect((await page.locator('.pane.side').boundingBox())?.width).toBe(512);
+  expect(tab.errors).toEqual([]);
+});

@@ -1,0 +1,47 @@
+// Opens the single file from the disk, in a frame that allows only scripts, and uses each kind of panel there.
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { axeFindings } from '../../test/drive/lesson.ts';
+import { needsPage, usePage } from '../../test/page/page-tests.ts';
+
+const { openPage, site } = usePage();
+
+test('a lesson with its forms, both pictures, a rehearsal and an exam open in a sandbox', needsPage, async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-article-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const article = path.join(folder, 'article.html');
+  await writeFile(article, `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#lesson=lessons/first-pod"></iframe>`);
+  const tab = await openPage(pathToFileURL(article).href);
+  const page = tab.page.frameLocator('iframe');
+  const panel = (name: string) => page.frameLocator(`iframe[data-view="kubelab.${name}"]`);
+  const run = async (...options: RegExp[]): Promise<void> => {
+    await page.getByRole('button', { name: 'Commands' }).click();
+    for (const name of options) await page.getByRole('option', { name }).first().click();
+  };
+  await panel('lesson').getByText('What if?').press('Enter');
+  await panel('lesson').getByLabel('Try commands on a copy').fill('kubectl run tried --image=nginx');
+  await panel('lesson').locator('form:has(#script) button').first().press('Enter');
+  await panel('lesson').getByText('pod/tried created').waitFor();
+
+  await run(/^Open the Playground/);
+  await page.getByText('Apply all 2 objects', { exact: true }).click();
+  for (const name of ['Cluster', 'Application']) {
+    await panel('cluster').getByRole('tab', { name }).press('Enter');
+    await panel('cluster').getByRole('tab', { name, selected: true }).waitFor();
+  }
+  await run(/^Rehearse$/);
+  await panel('rehearsal').getByText(/run \d+ of/).first().waitFor();
+  const report = await (await panel('rehearsal').owner().elementHandle())?.contentFrame();
+  expect(report && (await axeFindings(report))).toEqual([]);
+  await page.getByRole('button', { name: 'Close Rehearsal' }).click();
+  await panel('cluster').getByRole('button', { name: /Deployment web/ }).first().press('Shift+F10');
+  await panel('cluster').getByRole('menuitem', { name: /Describe/ }).press('Enter');
+  await page.locator('.cm-line', { hasText: /^Namespace:/ }).waitFor();
+
+  await run(/^Start a Mock Exam/, /developers/);
+  await panel('exam').getByRole('button', { name: 'Start the exam' }).waitFor();
+  expect(tab.errors).toEqual([]);
+});
