@@ -16,7 +16,7 @@ export const workbenchMembers = {
   env: ['clipboard', 'remoteName', 'uriScheme'],
   languages: [
     'createDiagnosticCollection',
-    'match',
+    'getDiagnostics','match',
     'registerCodeActionsProvider',
     'registerCodeLensProvider',
     'registerCompletionItemProvider',

@@ -1,10 +1,9 @@
-// Starts the page: creates its window, and activates the extension in it.
+// Starts the page: creates its window, activates the extension in it, and shows the first place.
 import type * as api from 'vscode';
 import { version } from '../../package.json';
 import type { App } from '../app.ts';
 import { activate } from '../web-main.ts';
 import { addPageCommands } from './commands/page-commands.ts';
-import type { PageWorkspace } from './files/workspace.ts';
 import { createArrangement } from './frame/arrangement.ts';
 import { Places } from './frame/places.ts';
 import { addLinks } from './share/page-links.ts';
@@ -12,16 +11,7 @@ import { createShell, type PageOptions } from './shell.ts';
 import { install } from './vscode.ts';
 import { createWorkbench } from './workbench.ts';
 
-export interface StartedPage {
-  readonly app: App;
-  readonly workspace: PageWorkspace;
-  /** Leaves a lesson, and shows the files, the picture and a terminal. It starts the user's cluster if none runs. */
-  showPlayground(): Promise<void>;
-  /** Shows what the address names, or the place before the reload, or the first lesson. */
-  showFirstPlace(): Promise<void>;
-}
-
-export async function startPage(options: PageOptions): Promise<StartedPage> {
+export async function startPage(options: PageOptions): Promise<void> {
   const shell = await createShell(options);
   const { workspace, commands, report } = shell;
   install(createWorkbench(shell));
@@ -33,5 +23,5 @@ export async function startPage(options: PageOptions): Promise<StartedPage> {
   const showFirst = addLinks(shell, app, places);
   addEventListener('hashchange', () => void places.followAddress().catch(report));
   document.getElementById('loading')?.remove();
-  return { app, workspace, showPlayground: () => places.showPlayground(), showFirstPlace: () => showFirst().catch(report) };
+  await showFirst().catch(report);
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { workbenchMembers } from '../../extension/host/workbench.ts';
 import * as standIn from '../../extension/page/vscode.ts';
 import { transformSync } from 'esbuild';
-import { importsOf, readSource } from './sources.ts';
+import { importsOf, listFiles, readSource } from './sources.ts';
 
 /** The page replaces what these do (page/frame/arrangement.ts). */
 const ARRANGING = /\/(editor-columns|lesson-layout|user-layout)\.ts$/;
@@ -46,4 +46,12 @@ test('the page has every command of VS Code that its code runs', () => {
     .flatMap(([, code]) => [...code.matchAll(/executeCommand\("((?!kubelab\.)[^"]+)"/g)].map(([, id]) => id));
   expect(run).toContain('vscode.diff');
   expect(run.filter((id) => !ofPage.includes(`"${id}":`) && !ofPage.includes(`register("${id}"`))).toEqual([]);
+});
+
+test('the page has every command that a lesson names', () => {
+  const lessons = listFiles().filter((file) => /^walkthroughs\/.*\.yaml$/.test(file));
+  const titles = lessons.flatMap((file) => [...readSource(file).text.matchAll(/\*\*Kubelab: ([^*]+)\*\*/g)].map(([, title]) => title));
+  const commands = [...files].filter((file) => file.startsWith('extension/commands/')).map((file) => readSource(file).text);
+  expect(titles).toContain('Rewind Time');
+  expect(titles.filter((title) => !commands.some((text) => text.includes(`title: '${title}'`)))).toEqual([]);
 });

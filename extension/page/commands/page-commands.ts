@@ -24,7 +24,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   );
   commands.offer('kubelab.page.showLicences', 'Show the Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
   render(
-    html`${status.element}<span class="muted leave-hint"><kbd>F6</kbd> leaves the terminal</span>
+    html`${status.element}<span class="muted ellipsis leave-hint"><kbd>F6</kbd> leaves the terminal · <kbd>Ctrl+Backspace</kbd> stands for Ctrl+W</span>
       ${toolButton('New terminal', icon('plus'), () => run('kubelab.page.newTerminal'))}`,
     frame.terminals.tools,
   );

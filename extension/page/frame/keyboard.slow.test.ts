@@ -1,7 +1,8 @@
 // Uses the page in Chromium without a pointer, and checks each state with axe.
 import { expect, test } from 'vitest';
+import { answer, runCommand } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
-import { answer, audit, runCommand, tabTo, untilFocused } from '../../test/page/window.ts';
+import { audit, tabTo, untilFocused } from '../../test/page/window.ts';
 
 const { openPage } = usePage();
 
@@ -19,7 +20,9 @@ test('a first visit lands in lesson 1, and the keyboard reaches every area and l
   await lesson.getByRole('button', { name: 'Next task' }).waitFor();
   await press('F6', '.pane.picture');
   await press('F6', '.xterm');
-  await page.keyboard.type('kubectl get namesp\t\n');
+  await page.keyboard.type('kubectl get wrong');
+ await press('Control+Backspace');
+  await page.keyboard.type('namesp\t\n');
   await tab.untilTerminalShows('kube-public');
   await press('Shift+Tab', '.terminals .pane-bar');
   await press('F6', '.top .place');

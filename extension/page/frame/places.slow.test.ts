@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { scoreOf } from '../../../lab-cluster/index.ts';
 import { drawnSitting, quickestTasks } from '../../test/drive/exam.ts';
+import { runCommand } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
-import { audit, chooseInCourse, runCommand } from '../../test/page/window.ts';
+import { audit, chooseInCourse } from '../../test/page/window.ts';
 
 const { openPage } = usePage();
 const MARKUP = '<img src=x class=injected>';

@@ -121,29 +121,23 @@ export class Places {
     frame.bringToFront(frame.side);
   }
 
-  /** Leaves a lesson, and shows the user's own cluster. The lesson keeps its progress. */
-  async showPlayground(): Promise<void> {
+  /** Leaves a lesson, and shows the user's own cluster with the files that were open. The first visit gets a sample. */
+  async openPlayground(): Promise<void> {
     const { course, keeper, starter, clusterView, terminals } = this.#app();
     const { frame } = this.#shell;
     const { exams } = course.load();
     if (exams.running === 'exam') throw new Error(EXAM_RUNS);
     const folder = Uri.file(WORKSPACE);
+    const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
     await exams.leavePractice();
     frame.setPurpose('playground');
     clusterView.show(true);
     await this.#enter('playground', 'Playground', folder);
     frame.side.show(this.#files, { preserveFocus: true });
+    // Another tab may have deleted a file.
+    for (const path of paths) await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
     if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
     await terminals.open({ folder, preserveFocus: true });
-  }
-
-  /** With the files that were open there, or at the first visit with a sample. */
-  async openPlayground(): Promise<void> {
-    const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
-    await this.showPlayground();
-    // Another tab may have deleted a file.
-    for (const path of paths)
-      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
   }
 
   /** If the user has closed the page of this place, the playground follows. */

@@ -48,7 +48,11 @@ export class FrameView {
     frame.setAttribute('sandbox', 'allow-scripts');
     frame.dataset['view'] = this.#type;
     frame.srcdoc = withBridge(this.#html, { theme: this.#theme(), state: this.#state });
-    frame.addEventListener('load', () => this.paint());
+    frame.addEventListener('load', () => {
+      this.paint();
+      // The empty document that had the keyboard is gone.
+      if (document.activeElement === frame) this.focus();
+    });
     addEventListener('message', this.#receive);
     this.#frame = frame;
     this.element.append(frame);
@@ -68,7 +72,7 @@ export class FrameView {
 
   focus(): void {
     this.#wantsFocus = this.#frame === undefined;
-    this.#frame?.focus();
+    this.#frame?.contentWindow?.focus();
   }
 
   readonly #receive = ({ source, data }: MessageEvent<FromFrame>): void => {

@@ -36,7 +36,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('rehearsal').getByText(/run \d+ of/).first().waitFor();
   const report = await (await panel('rehearsal').owner().elementHandle())?.contentFrame();
   expect(report && (await axeFindings(report))).toEqual([]);
-  await page.getByRole('button', { name: 'Close Rehearsal' }).click();
+  await page.getByRole('button', { name: /^Close Rehears/ }).click();
   await panel('cluster').getByRole('button', { name: /Deployment web/ }).first().press('Shift+F10');
   await panel('cluster').getByRole('menuitem', { name: /Describe/ }).press('Enter');
   await page.locator('.cm-line', { hasText: /^Namespace:/ }).waitFor();

@@ -62,6 +62,12 @@ export class Screen {
     const key = event.key.toLowerCase();
     if ((key === 'tab' && shiftKey) || ['f5', 'f11', 'f12'].includes(key)) return false;
     if (!ctrlKey || altKey || type !== 'keydown') return true;
+    if (key === 'backspace') {
+      // It stands for Ctrl+W, which the browser keeps.
+      event.preventDefault();
+      this.terminal.input('\x17');
+      return false;
+    }
     // In vi, Ctrl+V selects a block.
     if (key === 'v') return !shiftKey && this.terminal.buffer.active.type === 'alternate';
     if (key !== 'c' || !(shiftKey || this.terminal.hasSelection())) return true;

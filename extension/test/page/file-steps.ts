@@ -29,9 +29,10 @@ export async function answer({ page }: PageTab, text: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-export async function runCommand(tab: PageTab, title: string): Promise<void> {
+/** `texts`: the title, and then the answer to each question. */
+export async function runCommand(tab: PageTab, ...texts: readonly string[]): Promise<void> {
   await tab.page.keyboard.press('F1');
-  await answer(tab, title);
+  for (const text of texts) await answer(tab, text);
 }
 
 export async function chooseForFile(tab: PageTab, file: string, item: string): Promise<void> {

@@ -1,23 +1,10 @@
-// Uses the frame of the page as a user does: the list of commands, the menu of the course and the keyboard. It also runs axe.
+// Uses the frame of the page as a user does: the menu of the course and the keyboard. It also runs axe.
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { axeFindings } from '../drive/lesson.ts';
 import type { PageTab } from './driver.ts';
 
 const MAX_KEYS = 40;
-
-/** Presses F1, and types the name of a command and then each answer. */
-export async function runCommand(tab: PageTab, ...texts: readonly string[]): Promise<void> {
-  await tab.page.keyboard.press('F1');
-  for (const text of texts) await answer(tab, text);
-}
-
-export async function answer({ page }: PageTab, text: string): Promise<void> {
-  const field = await page.waitForSelector('dialog[open] input:focus');
-  await field.fill(text);
-  await page.keyboard.press('Enter');
-  await field.waitForElementState('hidden');
-}
 
 /** Clicks a part of the course's menu, and then rows. */
 export async function chooseInCourse({ page }: PageTab, part: string, ...rows: readonly RegExp[]): Promise<void> {
@@ -26,19 +13,20 @@ export async function chooseInCourse({ page }: PageTab, part: string, ...rows: r
   for (const name of rows) await page.getByRole('dialog').getByRole('treeitem', { name }).click();
 }
 
-export function hasFocus(target: Locator): Promise<boolean> {
+function hasFocus(target: Locator): Promise<boolean> {
   return target.evaluate((element) => element.ownerDocument.hasFocus() && element.contains(element.ownerDocument.activeElement));
 }
 
 export function untilFocused(target: Locator): Promise<void> {
-  return expect.poll(() => hasFocus(target), { timeout: 30_000, message: `the focus in ${String(target)}` }).toBe(true);
+  return expect.poll(() => hasFocus(target), { message: `the focus in ${String(target)}` }).toBe(true);
 }
 
 /** Presses Tab until the target has the keyboard. */
 export async function tabTo({ page }: PageTab, target: Locator): Promise<void> {
   for (let keys = 0; !(await hasFocus(target)); keys++) {
     if (keys === MAX_KEYS) throw new Error(`Tab does not reach ${String(target)}`);
-    await page.keyboard.press('Tab');
+    // The focus reaches another frame a moment later.
+    await page.keyboard.press('Tab', { delay: 100 });
   }
 }
 

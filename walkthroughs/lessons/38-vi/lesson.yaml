@@ -158,7 +158,7 @@ tasks:
       - say: Type `:%s/staging/prod/g` and Enter. Then save and quit.
     solution: |
       ssh control-plane "KUBE_EDITOR='vi -c %s/staging/prod/g -c wq' kubectl edit configmap links"
-    explanation: If the API server rejects your change, vi opens again with the reason at the top. On your computer, `vi` and `kubectl edit` open a tab of VS Code. To practise there, run `export KUBELAB_EDITOR=terminal`.
+    explanation: If the API server rejects your change, vi opens again with the reason at the top. On your computer, `vi` and `kubectl edit` open a tab in the editor. To practise there, run `export KUBELAB_EDITOR=terminal`.
 review:
   - "`i` begins to type, and Esc ends it. `:wq` saves and quits, and `:q!` only quits."
   - "`/` searches, `dd` deletes, `yy` copies, `p` puts and `u` undoes. A number repeats a command."
