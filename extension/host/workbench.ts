@@ -16,7 +16,8 @@ export const workbenchMembers = {
   env: ['clipboard', 'remoteName', 'uriScheme'],
   languages: [
     'createDiagnosticCollection',
-    'getDiagnostics','match',
+    'getDiagnostics',
+    'match',
     'registerCodeActionsProvider',
     'registerCodeLensProvider',
     'registerCompletionItemProvider',

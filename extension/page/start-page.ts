@@ -23,5 +23,10 @@ export async function startPage(options: PageOptions): Promise<void> {
   const showFirst = addLinks(shell, app, places);
   addEventListener('hashchange', () => void places.followAddress().catch(report));
   document.getElementById('loading')?.remove();
+  // On a slow network the cluster view is there long before the worker, and would offer to start a second cluster.
+  const unveil = shell.frame.veilPicture();
+  const states = app.lab.onState((state) => state !== null && unveil());
   await showFirst().catch(report);
+  states.dispose();
+  unveil();
 }

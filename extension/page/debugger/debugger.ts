@@ -32,7 +32,7 @@ export class Debugger {
 
   /** `passFocus` gives the keyboard to another part of the page. */
   constructor(report: (error: unknown) => void, passFocus: () => void) {
-this.#passFocus = passFocus;
+    this.#passFocus = passFocus;
     this.#report = report;
     this.element.setAttribute('aria-label', 'Debugger');
     void this.#stack.setVisible(true);
@@ -72,7 +72,7 @@ this.#passFocus = passFocus;
 
   /** The cluster runs on. The breakpoints stay for the next session. */
   disconnect(): void {
-if (this.element.contains(document.activeElement)) this.#passFocus();
+    if (this.element.contains(document.activeElement)) this.#passFocus();
     this.#session?.request('disconnect').catch(this.#report);
     this.#session = undefined;
     this.#take('continued');

@@ -64,6 +64,12 @@ export class Frame {
     this.side.update();
   }
 
+  /** Says that the cluster is starting, until the result is called. */
+  veilPicture(): () => void {
+    this.picture.body.inert = true;
+    return () => (this.picture.body.inert = false);
+  }
+
   bringToFront(area: Area): void {
     this.#front = area;
     this.#update();

@@ -21,7 +21,7 @@ test('a first visit lands in lesson 1, and the keyboard reaches every area and l
   await press('F6', '.pane.picture');
   await press('F6', '.xterm');
   await page.keyboard.type('kubectl get wrong');
- await press('Control+Backspace');
+  await press('Control+Backspace');
   await page.keyboard.type('namesp\t\n');
   await tab.untilTerminalShows('kube-public');
   await press('Shift+Tab', '.terminals .pane-bar');

@@ -21,7 +21,11 @@ test('the areas fill each screen, and follow the colours of the system or the sw
     await page.emulateMedia(media);
     await untilTheme(theme);
     await audit(tab, `${width} × ${height}`);
-    const boxes = await page.locator('.top, .pane').evaluateAll((all) => all.map((each) => ({ width: each.getBoundingClientRect().width, height: each.getBoundingClientRect().height })));
+    const boxes = await page
+      .locator('.top, .pane')
+      .evaluateAll((all) =>
+        all.map((each) => ({ width: each.getBoundingClientRect().width, height: each.getBoundingClientRect().height })),
+      );
     expect(boxes.reduce((sum, box) => sum + box.width * box.height, 0) / (width * height)).toBeCloseTo(1, 2);
     expect(boxes.slice(1).filter((box) => box.width < 340 || box.height < 200)).toEqual([]);
   }

@@ -135,7 +135,8 @@ export class Places {
     await this.#enter('playground', 'Playground', folder);
     frame.side.show(this.#files, { preserveFocus: true });
     // Another tab may have deleted a file.
-    for (const path of paths) await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
+    for (const path of paths)
+      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
     if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
     await terminals.open({ folder, preserveFocus: true });
   }

@@ -32,8 +32,13 @@ function bridge(start: Start): void {
   };
   paint(start.theme);
   // VS Code styles the links of every webview. A ligature would join the dashes of a flag.
+  // A tablet shows no scrollbar, so a shadow says that the text goes on.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync('a{color:var(--vscode-textLink-foreground)}code{font-variant-ligatures:none!important}');
+  sheet.replaceSync(`a{color:var(--vscode-textLink-foreground)}code{font-variant-ligatures:none!important}
+    @supports(animation-timeline:scroll()){
+      html::after{content:'';position:fixed;inset:100% 0 auto;opacity:0;box-shadow:0 0 14px 7px light-dark(#0004,#000c);
+        animation:more-below linear;animation-timeline:scroll(root)}
+      @keyframes more-below{0%,90%{opacity:1}}}`);
   document.adoptedStyleSheets = [sheet];
   addEventListener('message', (event: MessageEvent<{ readonly pageTheme?: Theme }>) => {
     // A site that embeds the page can send messages to this frame, too.

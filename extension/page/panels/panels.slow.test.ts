@@ -13,7 +13,10 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   const folder = await mkdtemp(path.join(tmpdir(), 'kubelab-article-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const article = path.join(folder, 'article.html');
-  await writeFile(article, `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#lesson=lessons/first-pod"></iframe>`);
+  await writeFile(
+    article,
+    `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#lesson=lessons/first-pod"></iframe>`,
+  );
   const tab = await openPage(pathToFileURL(article).href);
   const page = tab.page.frameLocator('iframe');
   const panel = (name: string) => page.frameLocator(`iframe[data-view="kubelab.${name}"]`);
@@ -33,12 +36,19 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
     await panel('cluster').getByRole('tab', { name, selected: true }).waitFor();
   }
   await run(/^Rehearse$/);
-  await panel('rehearsal').getByText(/run \d+ of/).first().waitFor();
+  await panel('rehearsal')
+    .getByText(/run \d+ of/)
+    .first()
+    .waitFor();
   const report = await (await panel('rehearsal').owner().elementHandle())?.contentFrame();
   expect(report && (await axeFindings(report))).toEqual([]);
   await page.getByRole('button', { name: /^Close Rehears/ }).click();
-  await panel('cluster').getByRole('button', { name: /Deployment web/ }).first().press('Shift+F10');
-  await panel('cluster').getByRole('menuitem', { name: /Describe/ }).press('Enter');
+  await panel('cluster')
+    .getByRole('img', { name: /^Deployment web/ })
+    .click({ button: 'right', position: { x: 40, y: 12 } });
+  await panel('cluster')
+    .getByRole('menuitem', { name: /Describe/ })
+    .press('Enter');
   await page.locator('.cm-line', { hasText: /^Namespace:/ }).waitFor();
 
   await run(/^Start a Mock Exam/, /developers/);

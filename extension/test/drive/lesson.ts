@@ -119,7 +119,9 @@ export async function inspect({ page, screenshots }: StepContext, name: string):
 /** What axe finds on a page, and whether the page scrolls sideways. */
 export async function axeFindings(frame: Frame): Promise<readonly string[]> {
   await frame.evaluate(axe.source);
-  const { violations } = await frame.evaluate<axe.AxeResults>("axe.run({ preload: false, iframes: false, rules: { 'target-size': { enabled: true } } })");
+  const { violations } = await frame.evaluate<axe.AxeResults>(
+    "axe.run({ preload: false, iframes: false, rules: { 'target-size': { enabled: true } } })",
+  );
   const findings = violations.flatMap(({ id, nodes }) =>
     nodes.map(({ html, any }) => `${id}: ${html.slice(0, 100)} ${any[0]?.message ?? ''}`),
   );
