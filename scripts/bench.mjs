@@ -66,6 +66,7 @@ Measures this version of kubelab, and prints a table.
                   editor      the editor's checks of manifests
                   vscode      the extension in a real VS Code
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
+                  page        the page: its bytes, and the time to the first running pod, beside the extension
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, data, sizes and waits.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
@@ -113,6 +114,7 @@ const parts = {
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
+  page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),
   waits: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other }),
 };
 

@@ -20,12 +20,22 @@ const yamlIndent = indentService.of((context, offset) => {
   return /^[^#]*:(?: +[|>][+-]?)? *$/.test(text) ? lead + 2 : lead;
 });
 
+/** The browser would put the caret into the CodeLenses above the first line, where the first key is lost. */
+const caretOnFocus = EditorView.domEventObservers({
+  focus(_event, view) {
+    if (view.state.selection.main.to === 0) view.focus();
+  },
+});
+
 export function basicEditing({ name, languageId, isEditable }: { name: string; languageId: string; isEditable: boolean }): Extension {
   const keys = isEditable ? 'Tab indents. To leave the editor, press Escape and then Tab.' : 'Read-only.';
   return [
     lineNumbers(),
     history(),
+    caretOnFocus,
     highlightSpecialChars(),
+    // A snippet has the same name in several places.
+    EditorState.allowMultipleSelections.of(true),
     EditorState.readOnly.of(!isEditable),
     EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
     EditorView.contentAttributes.of({ 'aria-label': `Text of ${name}`, 'aria-description': keys, tabindex: '0' }),

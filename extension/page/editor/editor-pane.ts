@@ -94,8 +94,7 @@ function note({ activeTab, documents, close }: Pane): TemplateResult | undefined
     label,
   } = activeTab;
   const line = (content: unknown) => html`<p class="editor-note">${content}</p>`;
-  if (original !== undefined)
-    return line(original.getText() === document.getText() ? 'Both texts are equal.' : `${label}. − marks the left side, + the right.`);
+  if (original !== undefined) return line(original.getText() === document.getText() ? 'Both texts are equal.' : legendOf(label));
   if (!documents.isEditable(document)) return line('Read-only');
   if (document.uri.scheme !== 'file' && !document.isUntitled)
     return line(document.isDirty ? 'Your changes are not in the cluster yet.' : 'This text follows the cluster.');
@@ -105,6 +104,12 @@ function note({ activeTab, documents, close }: Pane): TemplateResult | undefined
     return close(activeTab);
   };
   return line(html`The terminal waits for this file. <button class="link" @click=${cancel}>Cancel the edit</button>`);
+}
+
+/** The title of a comparison names its sides, as in `web: in the cluster ↔ after Apply`. */
+function legendOf(title: string): string {
+  const [, left = 'before', right = 'after'] = /^(?:.*?: )?(.+) ↔ (.+)$/.exec(title) ?? [];
+  return `Lines with −: ${left}. Lines with +: ${right}.`;
 }
 
 function showActions({ host, activeTab: { editor } }: Pane, { currentTarget }: Event): void {

@@ -14,7 +14,6 @@ async function expectAccessible({ page }: PageTab): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await page.waitForFunction((scheme) => getComputedStyle(document.body).colorScheme === scheme, colorScheme);
-    await page.screenshot({ path: `out/shots/${Date.now()}-${colorScheme}.png` }); // SHOT
     expect.soft(await axeFindings(page.mainFrame())).toEqual([]);
   }
 }
@@ -44,7 +43,7 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   expect(await tab.editorText()).toContain('  replicas: 3\n  strategy:\n    type: Recreate\n  selector:');
   await keyboard.press('ControlOrMeta+/');
   expect(await tab.editorText()).toContain('    # type: Recreate');
-  await keyboard.press('ControlOrMeta+z');
+  await keyboard.press('ControlOrMeta+/');
 
   await keyboard.press('ControlOrMeta+Enter');
   await button(tab, '3/3 ready').waitFor();
@@ -96,6 +95,7 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   await expectColour('green');
 
   await tab.openFile('paint.yaml');
+  await tab.editor.press('ControlOrMeta+Home');
   await runCommand(tab, 'Edit Object');
   await button(tab, 'Save').waitFor();
   await edit('green', 'black');
@@ -106,6 +106,5 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
 
   await runCommand(tab, 'Show Which Kubernetes Features');
   await tab.page.locator('dialog table').first().waitFor();
-  await tab.page.screenshot({ path: `out/shots/${Date.now()}-dark.png` }); // SHOT
   expect(tab.errors).toEqual([]);
 });

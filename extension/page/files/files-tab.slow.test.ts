@@ -39,7 +39,7 @@ test('creates, renames and deletes files that the terminal sees too, and adds a 
   await button(tab, 'Add a sample').click();
   await answer(tab, 'Helm');
   await button(tab, 'Close values.yaml').waitFor();
-  await tab.apply();
+  await Promise.all([tab.apply(), dialog.getByRole('option').first().click()]);
   await tab.type('helm list');
   await tab.untilTerminalShows(/greeter.*deployed/);
   expect(tab.errors).toEqual([]);

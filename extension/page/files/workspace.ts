@@ -33,7 +33,8 @@ export async function openWorkspace(host: WorkspaceHost, { storage }: { readonly
     return store.flush();
   };
   // A command in the terminal must find the newest text, and so must the page after a reload.
-  for (const event of ['focusout', 'visibilitychange', 'beforeunload', 'pagehide']) addEventListener(event, () => void flush());
+  addEventListener('focusout', () => documents.saveFiles());
+  for (const event of ['visibilitychange', 'beforeunload', 'pagehide']) addEventListener(event, () => void flush());
   return {
     workspace: { ...files.workspace, ...documents.workspace },
     languages: languages.api,

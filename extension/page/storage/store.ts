@@ -96,6 +96,7 @@ export class Store {
       return this.#report(replaced);
     }
     if (this.#unsaved.size === 0) this.#report(undefined);
+    else this.#startWrite();
     this.#otherTabs?.postMessage(rows.map(({ key }) => key));
     for (const [index, { key, stamp }] of rows.entries()) {
       const earlier = replaced[index];

@@ -1,4 +1,4 @@
-// Gives a test file Chromium and a server for the built page, and each of its tests a new profile.
+// Gives a test file Chromium and a server for the built page, and each of its tests a new profile. A failure leaves screenshots in out/.
 import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core';
 import { afterAll, afterEach } from 'vitest';
 import { needs } from '../../../lab-cluster/testing/skip.ts';
@@ -14,7 +14,11 @@ export function usePage() {
   let browser: Browser | undefined;
   let served: Site | undefined;
   let current: BrowserContext | undefined;
-  afterEach(async () => {
+  afterEach(async ({ task }) => {
+    for (const [index, page] of (task.result?.state === 'fail' ? (current?.pages() ?? []) : []).entries())
+      await page
+        .screenshot({ path: `out/page-failures/${task.name.slice(0, 40).replace(/\W+/g, '-')}-${index + 1}.png` })
+        .catch(() => undefined);
     await current?.close();
     current = undefined;
   });

@@ -11,7 +11,7 @@ const PATIENCE_MS = 8000;
 
 export type Counts = Record<'answers' | 'run' | 'terminal' | 'editor' | 'apply', number>;
 
-/** The tab must show the first task. Returns how often each means was used. */
+/** The tab must show the first task, and each task must have an explanation. Returns how often each means was used. */
 export async function solveLesson(tab: PageTab, folder: string): Promise<Counts> {
   const { tasks, files, kind } = lessonAt(folder);
   const { lesson, page } = tab;

@@ -42,6 +42,7 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'command.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP }, script: server('shop') },
   'certificates.md': { options: { preset: 'kubeadm' } },
   'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
+  'course-page.md': { copies: { 'my-course': 'walkthroughs/lessons/02-first-pod' } },
   'teachers.md': {
     copies: { 'my-lesson': 'walkthroughs/lessons/02-first-pod' },
     files: { 'alice/solution.sh': 'lab-cluster/testing/manual/testdata/first-pod.sh' },

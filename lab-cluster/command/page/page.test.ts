@@ -1,0 +1,114 @@
+// Tests `kubelab page` with a small kit: what the page contains, what it replaces, and its errors.
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect, onTestFinished, test } from 'vitest';
+import type { PackIndex } from '../../base/text/page-packs.ts';
+import { parseArguments } from '../arguments.ts';
+import { buildPage } from './page.ts';
+import { tightlyPacked } from './site.ts';
+
+const BUILT_IN = 'walkthroughs/lessons/01-a/lesson.yaml';
+const KIT = { loaders: { served: '', singleFile: '' }, outline: '', files: { 'licences.txt': 'Apache' }, installed: [BUILT_IN] };
+
+const lesson = (title: string): string => `title: ${title}
+tasks:
+  - { title: Create it, text: Use kubectl., goals: [{ title: It exists, object: configmap/a }], solution: kubectl create configmap a }
+`;
+
+function folderWith(files: Readonly<Record<string, string>>) {
+  const root = mkdtempSync(path.join(tmpdir(), 'kubelab-page-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [name, text] of Object.entries({
+    ...files,
+    [BUILT_IN]: 'built in',
+    'dist/serve/page-kit.json.br': tightlyPacked(JSON.stringify(KIT)),
+  })) {
+    mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
+    writeFileSync(path.join(root, name), text);
+  }
+  const folder = path.join(root, 'site');
+  const read = (name: string): Buffer => readFileSync(path.join(folder, name));
+  const build = (lessons?: string) => {
+    const lines: string[] = [];
+    const print = (line: string): void => void lines.push(line.replaceAll(root + path.sep, '').replaceAll(path.sep, '/'));
+    return {
+      code: buildPage({ command: 'page', lessons: lessons && path.join(root, lessons), folder }, { out: print, err: print }, root),
+      lines,
+    };
+  };
+  const index = () => JSON.parse(/id="kubelab-packs">([^<]*)/.exec(String(read('index.html')))?.[1] ?? '') as PackIndex;
+  const shipped = (): Record<string, string> =>
+    Object.fromEntries(
+      index().flatMap((pack) => {
+        let start = 0;
+        return pack.files.map(([name, size]) => [name, gunzipSync(read(pack.name)).toString('utf8', start, (start += size))]);
+      }),
+    );
+  return { folder, read, build, index, shipped };
+}
+
+test('the own lessons replace the course, in the order of their numbers, without other files of their folders', () => {
+  const { build, shipped } = folderWith({
+    'class/10-last/lesson.yaml': lesson('Größe'),
+    'class/2-first/lesson.yaml': lesson('First'),
+    'class/2-first/files/lesson.yaml': 'a file for the learner',
+    'class/2-first/marks.csv': 'private',
+    'class/tests/one/lesson.yaml': `kind: drill\n${lesson('Repair')}`,
+  });
+  expect(build('class')).toEqual({
+    code: 0,
+    lines: ['lesson 1: First', 'lesson 2: Größe', 'drill 1: Repair', expect.stringContaining('site/kubelab.html')],
+  });
+  const { 'dist/extension/course.json': course = '', ...others } = shipped();
+  expect(JSON.parse(course)).toMatchObject(['2-first', '10-last', 'tests/one'].map((name) => ({ id: `workspace/class/${name}` })));
+  expect(others).toEqual({
+    'licences.txt': 'Apache',
+    'walkthroughs/lessons/1-own/lesson.yaml': lesson('First'),
+    'walkthroughs/lessons/1-own/files/lesson.yaml': 'a file for the learner',
+    'walkthroughs/lessons/2-own/lesson.yaml': lesson('Größe'),
+    'walkthroughs/drills/1-own/lesson.yaml': `kind: drill\n${lesson('Repair')}`,
+  });
+});
+
+test('a second build removes the packs of the first one, and keeps other files', () => {
+  const { build, shipped, index, folder } = folderWith({ 'one/lesson.yaml': lesson('One'), 'site/packs/mine.bin': '' });
+  expect([build('one').code, build().code]).toEqual([0, 0]);
+  expect(shipped()).toEqual({ 'licences.txt': 'Apache', [BUILT_IN]: 'built in' });
+  expect(readdirSync(path.join(folder, 'packs')).sort()).toEqual([...index().map(({ name }) => path.basename(name)), 'mine.bin'].sort());
+});
+
+test.each(['index.html', 'kubelab.html', 'licences.txt'])('does not replace a %s of the user', (name) => {
+  const { build, read } = folderWith({ [`site/${name}`]: 'mine' });
+  expect(build()).toEqual({ code: 1, lines: [expect.stringContaining(`"site/${name}" is not part of an earlier page`)] });
+  expect(String(read(name))).toBe('mine');
+});
+
+test.each([
+  ['missing', {}, [/takes a folder, and "class" is none/]],
+  ['without lessons', { 'class/a.yaml': '' }, [/none of its folders contains a lesson.yaml/]],
+  [
+    'too large',
+    Object.fromEntries(Array.from({ length: 201 }, (_, index) => [`class/${index}/lesson.yaml`, ''])),
+    [/201 lessons.*at most 200/],
+  ],
+  [
+    'with two bad lessons',
+    {
+      'class/a/lesson.yaml': `minuts: 3\n${lesson('A')}`,
+      'class/b/lesson.yaml': lesson('B'),
+      'class/c/lesson.yaml': `kind: quiz\n${lesson('C')}`,
+    },
+    [/^error: class\/a\/lesson.yaml: .*minuts/, /^error: class\/c\/lesson.yaml: kind/],
+  ],
+])('names each problem of a folder that is %s, and writes nothing', (_, files, problems) => {
+  const { build, folder } = folderWith(files);
+  expect(build('class')).toEqual({ code: 1, lines: problems.map((problem) => expect.stringMatching(problem)) });
+  expect(existsSync(folder)).toBe(false);
+});
+
+test('a folder without its flag is an error that names the flag', () => {
+  expect(parseArguments(['page', 'class'])).toMatchObject({ command: 'wrong', problem: expect.stringContaining('--lessons class') });
+  expect(parseArguments(['page'])).toEqual({ command: 'page', lessons: undefined, folder: 'kubelab-page' });
+});
