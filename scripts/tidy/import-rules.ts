@@ -173,7 +173,18 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/page': {
     ours: [...lab('base/text', 'index.ts'), 'extension', 'package.json', 'webview/theme', 'webview/lesson/protocol.ts'],
-    packages: ['vscode', '@vscode/debugprotocol', 'lit', 'markdown-it', 'brotli', '@xterm/*', '@codemirror/*', '@lezer/highlight'],
+    types: ['webview/lesson/markdown.ts'],
+    packages: [
+      'vscode',
+      '@vscode/debugprotocol',
+      'lit',
+      'markdown-it',
+      'brotli',
+      '@xterm/xterm',
+      '@xterm/addon-fit',
+      ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map((name) => `@codemirror/${name}`),
+      '@lezer/highlight',
+    ],
   },
   // The development page applies files as the editor does.
   'webview/dev/apply-file.ts': { ours: lab('clients'), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },

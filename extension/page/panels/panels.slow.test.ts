@@ -46,10 +46,8 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('cluster')
     .getByRole('img', { name: /^Deployment web/ })
     .click({ button: 'right', position: { x: 40, y: 12 } });
-  await panel('cluster')
-    .getByRole('menuitem', { name: /Describe/ })
-    .press('Enter');
-  await page.locator('.cm-line', { hasText: /^Namespace:/ }).waitFor();
+  await panel('cluster').getByRole('menuitem', { name: 'Open YAML' }).press('Enter');
+  await page.locator('.cm-line', { hasText: 'namespace: default' }).waitFor();
 
   await run(/^Start a Mock Exam/, /developers/);
   await panel('exam').getByRole('button', { name: 'Start the exam' }).waitFor();
