@@ -29,6 +29,8 @@ test.each([
   ['an application without a Service', 'no-requests', worker('')],
   ['a server without a Service beside a judged one', 'no-requests', sound + worker('{ containerPort: 3000 }')],
   ['the command sleep in an unknown image', 'assumed-prestop', withHook('acme/api:1', 'sleep, "5"')],
+  ['the command sleep in a hardened image', 'assumed-prestop', withHook('dhi.io/api:1-debian13', 'sleep, "5"')],
+  ['a server whose port only sounds like monitoring', 'no-requests', sound + worker('{ name: healthcare, containerPort: 3000 }')],
   ['a second port that an unknown program does not declare', 'undeclared-port', withPort('9999')],
 ])('does not judge %s', async (_, cause, text) => {
   expect(await reportOf(text, { only })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause, scenarios: only }] });
@@ -59,4 +61,10 @@ test.each([
 test('a lone worker passes its start, and its rollout once the user says that it has no clients', async () => {
   const report = await reportOf(worker(''), { only: ['start', 'rollout'], ignored: ['no-requests:worker'] });
   expect(report).toMatchObject({ outcome: 'passed', ignored: [{ cause: 'no-requests', scenarios: only }] });
+});
+
+test('names a second port that the settings mention, and at which nothing has answered', async () => {
+  const text = withPort('9000').replace(/lifecycle.*/, '$&\n          env: [{ name: ADMIN, value: "0.0.0.0:9000" }]');
+  const known = text.replace('ghcr.io/acme/api:1.4', 'tomcat:10');
+  expect((await reportOf(known, { only: ['start'] })).assumptions.join()).toContain('answer at its port 81');
 });

@@ -10,6 +10,8 @@ import { isForMonitoring, reachedPorts } from './service-ports.ts';
 import { clientServicesOf } from './traffic.ts';
 
 const DISTRIBUTION = /alpine|busybox|debian|ubuntu|bullseye|bookworm|trixie/;
+/** Such images name their distribution, but leave out its shell. */
+const STRIPPED = /chisel|hardened|\bdhi\b/;
 
 /** Runs after the scenario, so that an upgrade is judged by its new version. */
 export function reportGaps(run: Run): void {
@@ -35,6 +37,10 @@ function reportClosedPorts(run: Run, service: Service): void {
     const link = run.application.linksOf(service).find(({ path }) => path[1] === 'ports' && path[2] === index);
     // A real program opens the ports that its pod declares, even if its image file omits them.
     if (link !== undefined && link.state !== 'whole') run.report({ type: 'closed-port', object: service, link });
+    else
+      run.assumptions.add(
+        `The real pods of Service ${service.metadata.name} answer at its port ${service.spec.ports?.[index]?.port}. The simulated ones did not.`,
+      );
   }
 }
 
@@ -65,6 +71,7 @@ function hasAssumedSleep(run: Run, workload: Workload, placed: PlacedContainer):
   // A hook that is known to be missing has failed in the run.
   if (traits?.contents !== 'any' || possibleCommands(traits, [program]).length === 0) return false;
   const isOfficial = definition !== undefined && !name.includes('/');
-  const hasShell = isOfficial || isShell(command[0] ?? '') || (DISTRIBUTION.test(tag) && !program.endsWith('bash'));
+  const isOrdinary = isOfficial || (DISTRIBUTION.test(tag) && !program.endsWith('bash'));
+  const hasShell = isShell(command[0] ?? '') || (isOrdinary && !STRIPPED.test(placed.container.image ?? ''));
   return !hasShell && !traits.tools.includes(program) && mountAt(program, mountsOf(placed, workload)) === undefined;
 }
