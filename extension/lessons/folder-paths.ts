@@ -6,6 +6,11 @@ export function lessonsFolder(storage: string): string {
   return host.path.join(storage, 'course');
 }
 
+/** The folder of the shared link that has this path, which has slashes. It stays a stranger's folder after its cluster has ended. */
+export function linkFolderOf(path: string): string | undefined {
+  return /^.*?\/course\/[\da-f]{8}\/link(?=\/|$)/.exec(path)?.[0];
+}
+
 export function isInside(folder: string, file: string): boolean {
   const relative = host.path.relative(folder, file);
   return relative !== '' && relative.split(host.path.sep)[0] !== '..' && !host.path.isAbsolute(relative);

@@ -100,3 +100,19 @@ test.each([
   const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true };
   expect(describeLink(written, { files: [], commands: [], leftOut: [] })).toMatchObject({ warnings, isTooLong });
 });
+
+test('an overlay of a link uses its own base, and none outside its folder', () =>
+  withUser({ files: { ...files, 'kustomization.yaml': 'resources: [paint.yaml]' } }, async (user) => {
+    const applies = async (base: string): Promise<void> => {
+      const theirs = { 'base/kustomization.yaml': 'resources: [a.yaml]', 'base/a.yaml': configMapText('paint', 'blue') };
+      const link = linkWith({ options: { workers: 1 }, files: { 'top/kustomization.yaml': `resources: [${base}]`, ...theirs } });
+      await user.answers('Open Link').runs('openLink', link);
+      await user.runs('applyFile', user.editor.document.uri);
+    };
+    await applies('../base');
+    await expectColour(user, 'blue');
+    await applies(path.relative(path.dirname(user.editor.document.uri.fsPath), user.uri('').fsPath).replaceAll(path.sep, '/'));
+    expect(await user.get('/api/v1/namespaces/default/configmaps')).not.toMatchObject({
+      items: expect.arrayContaining([expect.objectContaining({ data: { colour: 'red' } })]),
+    });
+  }));

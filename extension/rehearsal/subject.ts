@@ -64,10 +64,10 @@ export async function subjectOf(app: App, { uris, previous }: Choice): Promise<S
   }
   const target = await sources.targetOf(first);
   if (target === undefined) return undefined;
-  const { source, namespace, project, release, set = [] } = target;
+  const { source, namespace, project, isSealed, release, set = [] } = target;
   const chart = source.type === 'chart' ? { valueFiles: source.valueFiles, release, set } : undefined;
   const title = `${titleOf(target)}${chart ? ` with ${valuesText(source)}` : ''}${upgrade}`;
-  return { title, order: { paths: [source.path], from, chart, namespace, project } };
+  return { title, order: { paths: [source.path], from, chart, namespace, project, isSealed } };
 }
 
 function namesOf(paths: readonly string[]): string {

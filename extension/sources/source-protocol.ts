@@ -34,6 +34,8 @@ export interface Target {
   readonly set?: readonly string[];
   /** The workspace folder that has the source. No symbolic link out of it is followed. Default: the folder of the source. */
   readonly project?: string;
+  /** `project` is the folder of a shared link, so an overlay reads nothing outside it. */
+  readonly isSealed?: true;
 }
 
 export interface Question {

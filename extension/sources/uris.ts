@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { hasPath } from '../host/places.ts';
+import { linkFolderOf } from '../lessons/folder-paths.ts';
 import type { Spot, Target, Unsaved } from './source-protocol.ts';
 
 /** The scheme of the documents with rendered objects. */
@@ -19,8 +20,10 @@ export function pathOf(uri: vscode.Uri): string {
     .replace(/(?<=[^:])\/$/, '');
 }
 
-/** The workspace folder that has the file or folder, as a part of a request. */
-export function projectOf(path: string): Pick<Target, 'project'> {
+/** The workspace folder that has the file or folder, or that of its shared link, as a part of a request. */
+export function projectOf(path: string): Pick<Target, 'project' | 'isSealed'> {
+  const ofLink = linkFolderOf(path);
+  if (ofLink !== undefined) return { project: ofLink, isSealed: true };
   const folder = vscode.workspace.getWorkspaceFolder(host.uriOf(path));
   return folder === undefined ? {} : { project: pathOf(folder.uri) };
 }

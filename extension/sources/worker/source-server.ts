@@ -5,7 +5,7 @@ import { valueAt } from '../../../lab-cluster/clients/kubectl/values.ts';
 import { isBelow } from '../../../lab-cluster/clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../lab-cluster/clients/rendering/rendering.ts';
 import { relativePath } from '../../../lab-cluster/clients/sources/places.ts';
-import { type ProjectFiles, projectFiles } from '../../../lab-cluster/clients/sources/project-files.ts';
+import { type ProjectFiles, projectFiles, sealedFiles } from '../../../lab-cluster/clients/sources/project-files.ts';
 import type { RenderedSource, SourceProblem } from '../../../lab-cluster/clients/sources/source-types.ts';
 import { SLICE_MS } from '../../editor/reading-slices.ts';
 import type { Settings } from '../../editor/workspace-warnings.ts';
@@ -43,7 +43,7 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
     // The user has picked the values files from other folders. Those of the project may be links.
     const chosen = source.type === 'chart' ? source.valueFiles.filter((path) => !isBelow(path, project)) : [];
     const disk = diskFiles((path) => unsaved[path]);
-    const files = projectFiles(disk, project, chosen);
+    const files = projectFiles(target.isSealed && source.type === 'overlay' ? sealedFiles(disk, project) : disk, project, chosen);
     return { files, rendered: renderings.of(target, files), spots: new Spots(files) };
   };
   return {

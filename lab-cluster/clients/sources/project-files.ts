@@ -36,3 +36,15 @@ export function projectFiles(files: SourceFiles, project: string, chosen: readon
     names: (path) => (leadsOut(path) ? undefined : files.names(path)),
   };
 }
+
+/** For the files of a shared link, whose kustomization must not name a base of the user. Nothing outside `folder` exists. */
+export function sealedFiles(files: SourceFiles, folder: string): SourceFiles {
+  // Windows also takes a backslash as a separator.
+  const isOwn = (path: string): boolean => isBelow(path, folder) && !/\\|\/\.\.(?:\/|$)/.test(path.slice(folder.length));
+  return {
+    text: (path) => (isOwn(path) ? files.text(path) : undefined),
+    bytes: (path) => (isOwn(path) ? files.bytes(path) : undefined),
+    names: (path) => (isOwn(path) ? files.names(path) : undefined),
+    realPath: (path) => (isOwn(path) ? files.realPath?.(path) : undefined),
+  };
+}

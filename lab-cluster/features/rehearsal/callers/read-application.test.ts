@@ -52,3 +52,16 @@ test('refuses a values file that does not exist, as the command does', () => {
     'error: --values: "/w/none.yaml" is no file that can be read',
   ]);
 });
+
+test('an overlay in the folder of a shared link finds no base outside it', () => {
+  const two = filesInMemory({
+    '/link/kustomization.yaml': 'resources: [../mine]',
+    '/mine/kustomization.yaml': 'configMapGenerator: [{ name: private }]',
+  });
+  const texts = ([undefined, true] as const).flatMap((isSealed) =>
+    readApplication({ paths: ['/link'], from: [], project: '/link', isSealed }, two).sources.map(
+      (source) => 'rendered' in source && source.rendered.text().includes('private'),
+    ),
+  );
+  expect(texts).toEqual([true, false]);
+});

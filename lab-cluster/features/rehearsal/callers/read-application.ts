@@ -1,9 +1,10 @@
 // Reads the manifests, charts and overlays that some paths name or contain, from the files of the editor or of the simulated computer.
 import { checkManifest } from '../../../api/check-manifest.ts';
 import { roleOf } from '../../../clients/manifests/file-role.ts';
+import { isBelow } from '../../../clients/rendering/is-below.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { loadSources } from '../../../clients/sources/load-sources.ts';
-import { projectFiles } from '../../../clients/sources/project-files.ts';
+import { projectFiles, sealedFiles } from '../../../clients/sources/project-files.ts';
 import { nameOf, rivalOverlays, sourceAt, sourceOf, wholeSources } from '../../../clients/sources/source-of.ts';
 import type { Source } from '../../../clients/sources/source-types.ts';
 import {
@@ -27,6 +28,8 @@ export interface NamedApplication {
   readonly namespace?: string | undefined;
   /** No symbolic link out of this folder is followed. Default: each named folder. */
   readonly project?: string | undefined;
+  /** `project` is the folder of a shared link, so its overlays read nothing outside it. */
+  readonly isSealed?: true | undefined;
 }
 
 export interface ReadApplication {
@@ -56,7 +59,7 @@ export function readApplication(named: NamedApplication, files: SourceFiles): Re
   return { sources, from, folders: reading.folders, errors: reading.errors.map((error) => `error: ${error}`) };
 }
 
-function readPath(reading: Reading, path: string, { chart, namespace, project }: NamedApplication): readonly RehearsalSource[] {
+function readPath(reading: Reading, path: string, { chart, namespace, project, isSealed }: NamedApplication): readonly RehearsalSource[] {
   const { files: all, errors } = reading;
   const isFolder = all.names(path) !== undefined;
   const own = sourceAt(path, all) ?? (isFolder || isPlain(path, all) ? undefined : sourceOf(path, all));
@@ -64,7 +67,8 @@ function readPath(reading: Reading, path: string, { chart, namespace, project }:
   const { valueFiles = [], release, set } = chart ?? {};
   // In a project, the editor has found the values files, and they may be links.
   const chosen = valueFiles.filter((file) => project === undefined || !file.startsWith(`${project}/`));
-  const files = projectFiles(all, project ?? own?.path ?? path, chosen);
+  const isConfined = isSealed && project !== undefined && isBelow(path, project) && own?.type !== 'chart';
+  const files = projectFiles(isConfined ? sealedFiles(all, project) : all, project ?? own?.path ?? path, chosen);
   const found = own === undefined ? search({ ...reading, files }, path) : { sources: [own], manifests: [] };
   const rivals = rivalOverlays(found.sources, files).map((overlay) => nameOf(overlay.path));
   errors.push(...rivalErrors(rivals, 'Choose the one to rehearse'));
