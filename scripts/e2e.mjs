@@ -66,8 +66,8 @@ try {
     const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || 1), isWhole: process.argv.includes('--whole') };
     await runInNewWindow('extension/test/drive/exam.ts', 'sitExam', wish);
   }
-  if (!only || only === 'restricted') await runInUntrustedFolder();
   if (!only || only === 'web') await runOnTheWeb();
+  if (!only || only === 'restricted') await runInUntrustedFolder();
 } finally {
   await browser.close();
 }
@@ -120,6 +120,7 @@ async function runOnTheWeb() {
   await withVscodeWeb(async (url) => {
     const { page, problems } = await openWorkbench(browser, { url }, { folder: '' });
     await runSteps(inWebHost({ isWhole: process.argv.includes('--whole') }), { page, folder: '', screenshots, problems });
+    await page.context().close();
   });
 }
 

@@ -49,7 +49,7 @@ export class Rehearsals implements vscode.Disposable {
       this.#panel,
       this.#visit,
       this.#panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => showError(`Rehearsal: ${textOf(error)}`))),
-      this.#panel.onVisibility(() => this.#panel.isVisible && this.#marks?.compare()),
+      this.#panel.onVisibility(() => this.#panel.isVisible && void this.#marks?.compare()),
       this.#panel.onClose(() => this.#forget()),
       app.clusterView.onHidesCauses(hideCauses),
       app.lab.onState(hideCauses),

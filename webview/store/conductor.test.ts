@@ -371,8 +371,8 @@ describe('messages of the extension', () => {
     const sources = [{ object: WEB, file: 'web.yaml', lines: { image: 1, command: 1, requests: 1, placement: 1 } }];
     const ports = [{ service: 'shop/web', port: 80, address: '', local: '' }];
     await view.receive({ type: 'sources', sources });
-    await view.receive({ type: 'services', ports });
     await view.receive({ type: 'noPorts' });
+    await view.receive({ type: 'services', ports });
     await view.receive({ type: 'analogy', analogy: 'office' });
     await view.receive({ type: 'showRequests', search: 'web' });
     expect([view.state, view.sent()]).toMatchObject([

@@ -106,7 +106,7 @@ export class Conductor implements UserActions {
       case 'services':
         return this.#store.dispatch({ do: 'services', ports: message.ports });
       case 'noPorts':
-        return this.#store.dispatch({ do: 'noPorts' });
+        return this.#store.dispatch({ do: 'services', ports: [], hasPorts: false });
       case 'analogy':
         return this.#store.dispatch({ do: 'telling', telling: message.analogy });
       case 'lesson':

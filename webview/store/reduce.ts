@@ -48,8 +48,7 @@ export type Action =
   | { readonly do: 'announce'; readonly text: string }
   | { readonly do: 'problem'; readonly text: string }
   | { readonly do: 'sources'; readonly sources: ViewState['sources'] }
-  | { readonly do: 'services'; readonly ports: ViewState['localPorts'] }
-  | { readonly do: 'noPorts' }
+  | { readonly do: 'services'; readonly ports: ViewState['localPorts']; readonly hasPorts?: false }
   | { readonly do: 'underCursor'; readonly object: string }
   | { readonly do: 'faultyLines'; readonly lines: ViewState['faultyLines'] }
   /** A packet that the view did not send. It replaces a selection, but not the past. */
@@ -107,9 +106,7 @@ function applyAction(state: ViewState, action: Action): ViewState {
     case 'sources':
       return { ...state, sources: action.sources };
     case 'services':
-      return { ...state, localPorts: action.ports };
-    case 'noPorts':
-      return { ...state, hasPorts: false };
+      return { ...state, localPorts: action.ports, hasPorts: action.hasPorts ?? state.hasPorts };
     case 'faultyLines':
       return { ...state, faultyLines: action.lines };
     case 'packetSeen':
