@@ -122,7 +122,7 @@ for (const bundle of bundles) {
   if (flags.has('--command') && !bundle.file.startsWith('serve/') && !isOfPage(bundle)) continue;
   if (flags.has('--workers') && !isOfWorker(bundle)) continue;
   if (flags.has('--page') && !isOfPage(bundle)) continue;
-  if (flags.has('--page-code') && !pageBundles.includes(bundle)) continue;
+  if (flags.has('--page-code') && !bundle.file.startsWith('page-code/')) continue;
   try {
     built.push(await build(bundle));
   } catch (error) {

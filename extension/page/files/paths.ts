@@ -1,4 +1,5 @@
 // The folders of the page, and what follows from the path of a file. Pure.
+import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
 import { matchesGlob } from '../../host/glob.ts';
 import { lessonLanguages } from '../../lessons/lesson-languages.ts';
 import type { Uri } from '../values/api-values.ts';
@@ -14,9 +15,7 @@ export function isWithin(folder: string, path: string): boolean {
   return `${path}/`.startsWith(`${folder}/`);
 }
 
-export function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1);
-}
+export const nameOf = (path: string): string => posix.basename(path);
 
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));

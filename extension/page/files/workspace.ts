@@ -1,5 +1,6 @@
 // Joins storage, files, documents and editors into the parts of VS Code's API that the page's frame hands to the extension.
 import { webWorkerSettings } from '../../host/web-worker.ts';
+import { portableName } from '../../terminal/file-names.ts';
 import { Editors } from '../editor/editors.ts';
 import { Languages } from '../editor/languages.ts';
 import { Memento } from '../storage/memento.ts';
@@ -21,7 +22,7 @@ export async function openWorkspace(host: WorkspaceHost, { storage }: { readonly
   const store = new Store();
   store.onDidChangeProblem(() => store.problem !== undefined && warn(store.problem));
   if (storage === 'browser') await store.connect();
-  const tab = storage === 'browser' && store.problem === undefined ? await claimTabNumber(store).catch(() => 'memory') : 'memory';
+  const tab = storage === 'browser' && store.problem === undefined ? await claimTabName() : 'memory';
   webWorkerSettings.gzipUrlOf = shippedFiles().gzipUrlOf;
   webWorkerSettings.keepsClusters = tab !== 'memory';
   const files = new FileSystem(store, shippedFiles(), warn);
@@ -61,4 +62,12 @@ export async function openWorkspace(host: WorkspaceHost, { storage }: { readonly
       flush,
     },
   };
+}
+
+/** Several courses may share one host, and none can continue the lesson of another. A teacher's lessons have ids with the course's name. */
+async function claimTabName(): Promise<string> {
+  const [first] = JSON.parse(new TextDecoder().decode(await shippedFiles().read('dist/extension/course.json'))) as { id: string }[];
+  const name = /^workspace\/([^/]+)/.exec(first?.id ?? '')?.[1];
+  const course = name === undefined ? '' : `${portableName(name)}-`;
+  return `${course}${await claimTabNumber(course)}`;
 }

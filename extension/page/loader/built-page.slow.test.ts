@@ -30,7 +30,7 @@ test('neither the page nor its frames and workers can ask a second server', need
   onTestFinished(() => other.close());
   const { page } = await ready(openPage('#playground'));
   const request = `fetch('${other.url}', { mode: 'no-cors' }).then(() => 'sent', () => 'refused')`;
-  const places = [...page.frames(), ...page.workers()];
+  const places: { evaluate(code: string): Promise<unknown> }[] = [...page.frames(), ...page.workers()];
   expect(places.length).toBeGreaterThan(2);
   for (const place of places) expect(await place.evaluate(request)).toBe('refused');
   await page.evaluate((src) => Object.assign(new Image(), { src }).decode().catch(String), other.url);
@@ -58,17 +58,23 @@ test('says why a cut or changed file, or an index.html without its packs, does n
   expect(await alertAt(pathToFileURL(path.join(folder, 'index.html')).href)).toContain('Open kubelab.html instead');
 });
 
-test("kubelab page makes a file in which a teacher's lesson can be solved", needsCommand, async () => {
-  const title = '</script><b>Paint';
-  const folder = folderWith({
-    ...smallCourse,
-    'lessons/paint/lesson.yaml': smallCourse['lessons/paint/lesson.yaml']
-      .replace('Paint', title)
-      .replace('again.', 'again.\n    explanation: Done.'),
-  });
-  execFileSync(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'page', '--lessons', 'lessons/paint'], { cwd: folder });
-  const tab = await openPage(pathToFileURL(path.join(folder, 'kubelab-page/kubelab.html')).href);
-  await solveLesson(tab, path.join(folder, 'lessons/paint'));
-  expect(await tab.page.locator('header').innerText()).toContain(`Lesson 1: ${title}`);
-  expect(tab.errors).toEqual([]);
-});
+test(
+  "kubelab page makes a file in which a teacher's lesson can be solved, also after a visit to another course",
+  needsCommand,
+  async () => {
+    const title = '</script><b>Paint';
+    const folder = folderWith({
+      ...smallCourse,
+      'lessons/paint/lesson.yaml': smallCourse['lessons/paint/lesson.yaml']
+        .replace('Paint', title)
+        .replace('again.', 'again.\n    explanation: Done.'),
+    });
+    execFileSync(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'page', '--lessons', 'lessons/paint'], { cwd: folder });
+    const tab = await openPage(pathToFileURL(path.join(PAGE_FOLDER, 'kubelab.html')).href);
+    await tab.untilTerminalShows('$');
+    await tab.page.goto(pathToFileURL(path.join(folder, 'kubelab-page/kubelab.html')).href);
+    await solveLesson(tab, path.join(folder, 'lessons/paint'));
+    expect(await tab.page.locator('header').innerText()).toContain(`Lesson 1: ${title}`);
+    expect(tab.errors).toEqual([]);
+  },
+);

@@ -1,27 +1,31 @@
 // Gives each open tab a number that no other one has. The number names the storage of its lesson, its exam and its cluster.
-import type { Store } from './store.ts';
 
-const KEY = 'kubelab-tab';
 /** After a reload, the earlier document may hold its number for a moment. A duplicated tab waits this long in vain. */
 const RELOAD_MS = 1500;
 const ANSWER_MS = 300;
 
-/** A reloaded tab keeps its number. A new tab continues the one that was used last, unless that one is still open. */
-export async function claimTabNumber(store: Store): Promise<number> {
-  const own = Number(sessionStorage.getItem(KEY));
-  let number = own || Number(store.get(KEY) ?? 1);
-  if (!(await claim(number, own === 0 ? 0 : RELOAD_MS))) {
+/** A reloaded tab keeps its number, and a new one takes the lowest that is free. Each `course` counts its own tabs. */
+export async function claimTabNumber(course: string): Promise<number> {
+  const key = `kubelab-${course}tab`;
+  let number = Number(inSession((session) => session.getItem(key)));
+  if (!(number > 0 && (await claim(`${key}-${number}`, RELOAD_MS)))) {
     number = 1;
-    while (!(await claim(number, 0))) number += 1;
+    while (!(await claim(`${key}-${number}`, 0))) number += 1;
   }
-  sessionStorage.setItem(KEY, String(number));
-  store.set(KEY, number);
-  document.addEventListener('visibilitychange', () => document.hidden || store.set(KEY, number));
+  inSession((session) => session.setItem(key, String(number)));
   return number;
 }
 
-function claim(number: number, waitMs: number): Promise<boolean> {
-  const name = `${KEY}-${number}`;
+/** If the browser blocks this storage, a reloaded tab counts as a new one. */
+function inSession<T>(use: (session: Storage) => T): T | undefined {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+function claim(name: string, waitMs: number): Promise<boolean> {
   // A page that is served over plain HTTP has no locks.
   return holdLock(name, waitMs).catch(() => askOtherTabs(name));
 }

@@ -11,7 +11,13 @@ const prompt: Sign = { selector: '.xterm-rows', text: '\\$\\s*$' };
 export async function firstLesson(page: Page, url: string): Promise<number> {
   const tab = new PageTab(page);
   await page.goto(url, { waitUntil: 'domcontentloaded' });
-  const shownMs = await whenShown(page, [prompt, { selector: '[data-object="nodes/node-3"]' }, { selector: 'main[aria-busy=false] .run' }]);
+  const inFrame = async (view: string, selector: string): Promise<void> => {
+    const frame = await (await page.locator(`iframe[data-view="kubelab.${view}"]`).elementHandle())?.contentFrame();
+    await frame?.waitForFunction((wanted) => document.querySelector(wanted), selector);
+  };
+  await whenShown(page, [prompt]);
+  await Promise.all([inFrame('cluster', '[data-object="nodes/node-3"]'), inFrame('lesson', 'main[aria-busy=false] .run')]);
+  const shownMs = Date.now();
   await tab.press('Run kubectl get nodes');
   await tab.untilTerminalShows('node-3');
   return shownMs - (await openedMs(page));
