@@ -14,6 +14,9 @@ import { FolderReader } from '../terminal/folder-reader.ts';
 import { vscode } from '../vscode.ts';
 import type { LinkScreen, Work } from './link-support.ts';
 
+/** In other commands, `.` does not mean the manifests of the folder. */
+const SENDS_FOLDER = /(?:\s-[fk]|--filename|kustomize(?: build)?|\b(?:helm|kubelab) [^|;&\n]*)[ =]\.\/?(?:[\s;|&]|$)/;
+
 type SharedFiles = Pick<Link, 'files' | 'open'> & { readonly leftOut: readonly string[] };
 
 /** Of a real workspace it takes only the files that the commands name, and the visible manifests. */
@@ -32,7 +35,13 @@ export async function filesToShare(
   const takesAll = isPlayground || isInside(lessonsFolder(globalStorage(extension)), host.pathOf(folder));
   const chosen = takesAll
     ? [...all.keys()]
-    : namedFiles(all, [...visible, ...commands.flatMap(({ line, file }) => [...wordsOf(line), ...pathOf(file)])]);
+    : namedFiles(all, [
+        ...visible,
+        ...commands.flatMap(({ line, file }) => [
+          ...wordsOf(line).filter((word) => !/^[./]+$/.test(word) || SENDS_FOLDER.test(line)),
+          ...pathOf(file),
+        ]),
+      ]);
   const files = new Map<string, string>();
   const check = createNameCheck();
   for (const path of chosen) {
@@ -47,17 +56,17 @@ export async function filesToShare(
 
 /** The name of a folder stands for its manifests, or for all files of its chart. A kustomization names further files. */
 function namedFiles(all: ReadonlyMap<string, string>, words: readonly string[]): readonly string[] {
-  const names = new Set(words.map((word) => posix.join('/', word, '.')));
+  const names = new Set(words.map((word) => posix.join('.', word)));
   const found = new Set<string>();
   for (const name of names) {
-    const own = name.slice(1).replace(/\/$/, '');
-    const below = own === '' ? '' : `${own}/`;
+    const own = name.replace(/\/$/, '');
+    const below = own === '.' ? '' : `${own}/`;
     const isChart = all.has(`${below}Chart.yaml`);
     for (const [path, text] of all) {
       const isPart = path.startsWith(below) && (isChart || /^[^/]*\.ya?ml$/.test(path.slice(below.length)));
       if (found.has(path) || (path !== own && !isPart)) continue;
       found.add(path);
-      if (/(?:^|\/)kustomization\.ya?ml$/.test(path)) for (const word of wordsOf(text)) names.add(posix.join('/', path, '..', word));
+      if (/(?:^|\/)kustomization\.ya?ml$/.test(path)) for (const word of wordsOf(text)) names.add(posix.join(path, '..', word));
     }
   }
   return [...found].sort();

@@ -1,4 +1,5 @@
 // Runs the cluster of a link in place of the user's, which stays saved in its own folder, and leads back to that one.
+import { host } from '#host';
 import type { Link } from '../../lab-cluster/features/links/link-format.ts';
 import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
 import type { App } from '../app.ts';
@@ -26,12 +27,22 @@ export class LinkVisit implements vscode.Disposable {
       tooltip: 'This cluster comes from a link. Click to end it, and to return to your own.',
       command: LEAVE,
     });
+    let visited: string | undefined;
+    // Stop Cluster and lessons also end a visit. The way back must also show while the link's cluster fails.
+    const follow = (): void => {
+      const { linkFolder } = app.keeper;
+      if (linkFolder === visited) return;
+      if (visited !== undefined) app.terminals.close(host.uriOf(visited));
+      visited = linkFolder;
+      if (linkFolder === undefined || screen().isEmbedded) item.hide();
+      else item.show();
+    };
     this.#subscriptions = vscode.Disposable.from(
       item,
       vscode.commands.registerCommand(LEAVE, () => (this.#cancel === undefined ? this.#leave() : this.#cancel())),
-      app.lab.onState((state) => state === null && item.hide()),
-      app.lab.onNewCluster(() => app.keeper.linkFolder !== undefined && !screen().isEmbedded && item.show()),
+      app.lab.onState(follow),
     );
+    follow();
   }
 
   async confirm(link: Link): Promise<boolean> {

@@ -30,7 +30,7 @@ test('a link takes only the files that its commands name, and opens from a file'
   return withUser({ files: { ...files, ...others }, settings: { 'kubelab.pageUrl': 'https://example.com/lab/' } }, async (user) => {
     await user.runs('applyFile', user.uri('paint.yaml'));
     await user.runs('openKubelabTerminal');
-    await user.types('ls ./prod/ chart .env; kubectl create secret generic db');
+    await user.types('ls ./prod/ chart .env . .. ../private.yaml; kubectl create secret generic db');
     await user.waits(1);
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript).toContain('Files: base/a.yaml, chart/Chart.yaml, chart/templates/a.tpl, paint.yaml, prod/kustomization.yaml');
@@ -64,6 +64,15 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     await user.runs('leaveLink');
     await expectColour(user, 'red');
     expect([user.read('paint.yaml'), readFileSync(edited, 'utf8')]).toEqual([files['paint.yaml'], '# mine']);
+  }));
+
+test('the terminal of a link closes when the user’s own cluster starts', () =>
+  withUser({ hasCluster: false }, async (user) => {
+    await user.answers('Open Link').runs('openLink', strangers);
+    await user.does('stops the cluster', () => user.app.starter.stop());
+    await user.runs('start');
+    expect(user.app.terminals.workingFolder?.fsPath).toBe(user.uri('').fsPath);
+    expect(user.window.dialogs.statusBar.join()).not.toContain('Leave');
   }));
 
 test('a declined link and links with forbidden files leave the cluster running', () =>

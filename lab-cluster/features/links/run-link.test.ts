@@ -55,6 +55,13 @@ test('opens a link of format 1 that begins with a stored state', async () => {
   expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
 });
 
+test('shares machines that have no cluster yet', async () => {
+  const author = await TypedLab.start({ preset: 'bare' });
+  author.type('ssh node-1 touch /tmp/note');
+  const { lab, outcome } = await open((await author.call('makeLink', nothing)).fragment);
+  expect([outcome, lab.type('ssh node-1 ls /tmp/note')]).toEqual([{ type: 'exact' }, '/tmp/note']);
+});
+
 test('counts the writes that another release rejects', async () => {
   const inputs = [[1, 1, { type: 'api', request: { method: 'DELETE', path: '/api/v1/namespaces/default/pods/gone' } }]];
   const { outcome } = await open(linkWith({ release: '9', instantUs: 1e6, history: { inputs, end: { eventCount: 1, hash: '' } } }));
