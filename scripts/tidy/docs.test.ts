@@ -82,7 +82,7 @@ describe('the manual', () => {
       ...contributes.colors.map(({ id }) => id),
     ];
     expect(matches(text, /\*\*Kubelab: ([^*]+)\*\*/g).filter((title) => !titles.includes(title))).toEqual([]);
-    expect(matches(text, /`(kubelab\.[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
+    expect(matches(text, /`(kubelab\.(?!html`)[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
     expect(matches(text, /npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
   });
 

@@ -11,7 +11,7 @@ const typed = (newText: string) => [{ range: new Range(0, 0, 0, 0), newText }];
 async function workspaceWith(texts: Readonly<Record<string, string>>) {
   const warnings: string[] = [];
   const warn = (text: string): void => void warnings.push(text);
-  const shipped = { sizes: new Map([['docs/a.md', 2]]), read: async () => new TextEncoder().encode('hi'), gzipUrlOf: () => undefined };
+  const shipped = { sizes: new Map([['media/a.txt', 2]]), read: async () => new TextEncoder().encode('hi'), gzipUrlOf: () => undefined };
   const files = new FileSystem(new Store(), shipped, warn);
   const write = (name: string, text: string) => files.fs.writeFile(at(name), new TextEncoder().encode(text));
   const read = async (name: string) => new TextDecoder().decode(await files.fs.readFile(at(name)));
@@ -31,8 +31,8 @@ test('lists saved and shipped files, and finds only those of the workspace', asy
     ['c.yml', FileType.File],
     ['node_modules', FileType.Directory],
   ]);
-  expect(await fs.readDirectory(at('../extension'))).toEqual([['docs', FileType.Directory]]);
-  expect(await read('../extension/docs/a.md')).toBe('hi');
+  expect(await fs.readDirectory(at('../extension'))).toEqual([['media', FileType.Directory]]);
+  expect(await read('../extension/media/a.txt')).toBe('hi');
   expect(await findFiles('**/*.{yaml,yml}', '**/node_modules/**')).toEqual([at('a.yaml'), at('b/c.yml')]);
   expect(await findFiles('**', null, 1)).toEqual([at('a.yaml')]);
 });
@@ -42,7 +42,7 @@ test('rejects what a disk would reject, and changes nothing then', async () => {
   await expect(read('none')).rejects.toMatchObject({ code: 'FileNotFound' });
   await expect(write('b', '')).rejects.toMatchObject({ code: 'FileIsADirectory' });
   await expect(write('a/x/y', '')).rejects.toMatchObject({ code: 'FileNotADirectory' });
-  await expect(write('../extension/docs/a.md', '')).rejects.toMatchObject({ code: 'NoPermissions' });
+  await expect(write('../extension/media/a.txt', '')).rejects.toMatchObject({ code: 'NoPermissions' });
   await expect(fs.rename(at('a'), at('b/c'))).rejects.toMatchObject({ code: 'FileExists' });
   await expect(fs.rename(at('b'), at('b/d'))).rejects.toThrow('one contains the other');
   await expect(fs.delete(at('b'))).rejects.toThrow('not empty');
