@@ -29,7 +29,9 @@ function call(method: string, params: unknown): Promise<unknown> {
   return new Promise((resolve, reject) => {
     failure.catch(reject);
     messages.event((message) => {
-      if ('id' in message && message.id === id) 'error' in message ? reject(new Error(message.error)) : resolve(message.result);
+      if (!('id' in message) || message.id !== id) return;
+      if ('error' in message) reject(new Error(message.error));
+      else resolve(message.result);
     });
   });
 }

@@ -63,7 +63,10 @@ async function askOtherTabs(name: string, waitMs: number): Promise<Release | und
     channel.postMessage('wanted');
     setTimeout(resolve, waitMs, false);
   });
-  if (isHeld) return void channel.close();
+  if (isHeld) {
+    channel.close();
+    return undefined;
+  }
   channel.onmessage = ({ data }) => data === 'wanted' && channel.postMessage('held');
   return () => channel.close();
 }
