@@ -5,6 +5,7 @@ import { sha256 } from '../../lab-cluster/base/text/digest.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { answerFileRequest } from '../../lab-cluster/clients/sources/file-requests.ts';
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
+import { holdLock } from '../../lab-cluster/host/browser/web-lock.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
@@ -67,14 +68,7 @@ function roots(): readonly vscode.Uri[] {
 
 function keptFolder(folder: string): KeptFolder {
   return {
-    hold: () =>
-      new Promise((resolve, reject) => {
-        // A page from a plain http server has none.
-        if (navigator.locks === undefined) throw new Error('This browser has no locks.');
-        const use = (lock: object | null): unknown =>
-          lock === null ? resolve(undefined) : new Promise<void>((release) => resolve(release));
-        navigator.locks.request(`kubelab ${folder}`, { ifAvailable: true }, use).catch(reject);
-      }),
+    hold: () => holdLock(`kubelab ${folder}`),
     names: async () => ((await files.exists(folder)) ? await files.list(folder) : []).map(({ name }) => name),
     read: (name) => files.readText(`${folder}/${name}`).catch(() => undefined),
     write: (name, text) => files.writeText(`${folder}/${name}`, text),

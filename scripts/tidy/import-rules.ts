@@ -163,7 +163,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   extension: {
     ours: [
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
-      ...lab('host/browser/cluster-database.ts', 'features/links'),
+      ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'features/links'),
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',
@@ -172,7 +172,13 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['vscode', '@vscode/debugprotocol', '#host', 'node:*', 'yaml'],
   },
   'extension/page': {
-    ours: [...lab('base/text', 'index.ts'), 'extension', 'package.json', 'webview/theme', 'webview/lesson/protocol.ts'],
+    ours: [
+      ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts'),
+      'extension',
+      'package.json',
+      'webview/theme',
+      'webview/lesson/protocol.ts',
+    ],
     types: ['webview/lesson/markdown.ts'],
     packages: [
       'vscode',

@@ -1,4 +1,5 @@
 // Gives each open tab a number that no other one has. The number names the storage of its lesson, its exam and its cluster.
+import { holdLock } from '../../../lab-cluster/host/browser/web-lock.ts';
 
 /** After a reload, the earlier document may hold its number for a moment. A duplicated tab waits this long in vain. */
 const RELOAD_MS = 1500;
@@ -27,19 +28,7 @@ function inSession<T>(use: (session: Storage) => T): T | undefined {
 
 function claim(name: string, waitMs: number): Promise<boolean> {
   // A page that is served over plain HTTP has no locks.
-  return holdLock(name, waitMs).catch(() => askOtherTabs(name));
-}
-
-function holdLock(name: string, waitMs: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const signal = waitMs > 0 ? AbortSignal.timeout(waitMs) : undefined;
-    navigator.locks
-      .request(name, signal === undefined ? { ifAvailable: true } : { signal }, (lock) => {
-        resolve(lock !== null);
-        return lock && new Promise(() => {});
-      })
-      .catch((error: unknown) => (signal?.aborted === true ? resolve(false) : reject(error)));
-  });
+  return holdLock(name, waitMs).then(Boolean, () => askOtherTabs(name));
 }
 
 /** Each tab announces when it began to claim the name, and the earliest one keeps it. */

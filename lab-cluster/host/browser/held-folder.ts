@@ -1,11 +1,10 @@
 // Gives one worker at a time a folder of the browser's database. Each write checks the holder, so a lost lock cannot mix two clusters.
 import type { RecordFolder } from '../stored/record-folder.ts';
 import { changeRecords, keysOf, openDatabase, recordsIn, resultOf } from './cluster-database.ts';
+import { holdLock, type Release } from './web-lock.ts';
 
 /** Without Web Locks, a holder has this long to say that it still runs. */
 const ANSWER_MS = 500;
-
-type Release = () => void;
 
 /** Undefined if another tab holds the folder. */
 export async function holdFolder(dir: string): Promise<RecordFolder | undefined> {
@@ -20,7 +19,7 @@ export async function holdFolder(dir: string): Promise<RecordFolder | undefined>
   };
   try {
     // Pages from `http:` addresses have no Web Locks.
-    release = await webLock(lockName).catch(async () => {
+    release = await holdLock(lockName).catch(async () => {
       const wasHeld = (await resultOf(recordsIn(database).count(holderKey))) > 0;
       return askOtherTabs(lockName, wasHeld ? ANSWER_MS : 0);
     });
@@ -46,14 +45,6 @@ export async function holdFolder(dir: string): Promise<RecordFolder | undefined>
       }),
     close: () => changeAsHolder((records) => records.delete(holderKey)).then(close, close),
   };
-}
-
-function webLock(name: string): Promise<Release | undefined> {
-  return new Promise((resolve, reject) => {
-    navigator.locks
-      .request(name, { ifAvailable: true }, (lock) => (lock === null ? resolve(undefined) : new Promise<void>(resolve)))
-      .catch(reject);
-  });
 }
 
 async function askOtherTabs(name: string, waitMs: number): Promise<Release | undefined> {
