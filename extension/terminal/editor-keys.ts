@@ -6,7 +6,7 @@ export const EDITOR_IN_TERMINAL = 'kubelab.editorInTerminal';
 /** Ctrl+V is missing, because it pastes on Windows. There Ctrl+Q selects a block. */
 const CONTROL_KEYS = ['b', 'e', 'f', 'g', 'j', 'k', 'o', 'p', 'q', 'r', 'w', '\\'];
 
-export const editorKeybindings = [
+const bindings = [
   ...CONTROL_KEYS.map((key) => [`ctrl+${key}`, String.fromCharCode(key.charCodeAt(0) & 31)]),
   ['ctrl+/', '\x1f'],
   ['ctrl+shift+-', '\x1f'],
@@ -20,3 +20,13 @@ export const editorKeybindings = [
   // On macOS, the commands of VS Code use Cmd, and Alt types characters.
   when: `terminalFocus && terminalAltBufferActive && ${EDITOR_IN_TERMINAL}${key?.startsWith('alt') === true ? ' && !isMac' : ''}`,
 }));
+
+/** Where no real shell can run, as on the web, VS Code disables the keys of `sendSequence`. The command itself works there. */
+const webBindings = bindings.map(({ key, command, args, when }) => ({
+  key,
+  command: 'runCommands',
+  args: { commands: [{ command, args }] },
+  when: `${when} && !terminalProcessSupported`,
+}));
+
+export const editorKeybindings = [...bindings, ...webBindings];
