@@ -33,7 +33,7 @@ export async function changeSetting(configuration: api.WorkspaceConfiguration): 
   }));
   const picked = await showQuickPick(items, { title: 'Settings', placeHolder: 'Which setting?', matchOnDetail: true });
   const value = picked && (await askValue(picked.label, settings[picked.label], picked.description));
-  if (picked !== undefined && value !== undefined) await configuration.update(picked.label, value);
+  if (picked !== undefined && value !== undefined) await configuration.update(picked.label, value === '' ? undefined : value);
 }
 
 async function askValue(title: string, setting: Setting, value: string): Promise<unknown> {
@@ -44,7 +44,12 @@ async function askValue(title: string, setting: Setting, value: string): Promise
     return (await showQuickPick(items, { title }))?.choice;
   }
   if (type === 'string')
-    return showInputBox({ title, prompt, value, validateInput: (text) => (/^\S+$/.test(text) ? '' : `${title} must be one word.`) });
+    return showInputBox({
+      title,
+      prompt: `${prompt} An empty field gives the default.`,
+      value,
+      validateInput: (text) => (/^\S*$/.test(text) ? '' : `${title} must be one word.`),
+    });
   if (type === 'array')
     return (await showInputBox({ title, prompt: `${prompt} Separate them with commas.`, value }))?.split(/[\s,]+/).filter(Boolean);
   const isAllowed = (number: number): boolean => number >= minimum && number <= maximum && (type === 'number' || Number.isInteger(number));

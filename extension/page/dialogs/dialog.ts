@@ -39,10 +39,12 @@ export function showDialog<Result>(
       close();
     });
     draw();
+    // In a sandboxed frame, the browser rejects the attribute with an error.
+    const first = dialog.querySelector<HTMLElement>('[autofocus]');
+    first?.removeAttribute('autofocus');
     document.body.append(dialog);
     dialog.showModal();
-    // A sandboxed frame ignores the attribute.
-    dialog.querySelector<HTMLElement>('[autofocus]')?.focus();
+    first?.focus();
     if (at !== undefined) place(dialog, at);
   });
 }

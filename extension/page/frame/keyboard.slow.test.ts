@@ -89,7 +89,9 @@ test('the tree, its menu, the debugger and the settings work by keyboard', needs
   await page.getByText('kubelab.workers must be a whole number from 1 to 200.').waitFor();
   await audit(tab, 'a rejected value');
   await answer(tab, '2');
+  for (const value of ['other', '']) await runCommand(tab, 'Settings', 'kubelab.namespace', value);
   await runCommand(tab, 'Settings');
+  await page.getByRole('option', { name: /^kubelab.namespace default/ }).waitFor();
   await page.getByRole('option', { name: /^kubelab.workers 2/ }).waitFor();
   expect(tab.errors).toEqual([]);
 });

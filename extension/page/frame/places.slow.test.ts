@@ -18,7 +18,12 @@ test('a lesson and the playground keep their state, and the texts of users stay 
   await audit(tab, 'a message');
   await page.getByRole('button', { name: 'Close the message' }).click();
 
-  await chooseInCourse(tab, 'Playground');
+  await page.evaluate("location.hash = 'lesson=lessons/services'");
+  await page.getByRole('dialog', { name: 'Open another lesson?' }).press('Escape');
+  await tab.type('echo "still" here');
+  await tab.untilTerminalShows(/still here.*what-a-cluster-is/);
+  await page.evaluate("location.hash = 'playground'");
+  await page.getByRole('button', { name: 'Open It' }).click();
   await tab.untilTerminalShows('workspace $');
   await tab.type('kubectl create configmap mine');
   await tab.untilTerminalShows('mine created');

@@ -74,12 +74,13 @@ export class Places {
     return this.showFirst();
   }
 
-  /** Follows `#lesson=ID` and `#playground` once, so that a reload stays where the user has gone since. False for other addresses. */
+  /** Follows `#lesson=ID` and `#playground` once, so that a reload stays where the user has gone since. False if it goes nowhere. */
   async followAddress(): Promise<boolean> {
     const wishes = new URLSearchParams(location.hash.slice(1));
     const id = wishes.get('lesson');
     if (id === null && !wishes.has('playground')) return false;
     history.replaceState(null, '', location.href.split('#')[0]);
+    if (!(await this.#mayLeaveFor(id))) return false;
     await (id === null ? this.openPlayground() : this.#startLesson(id));
     const { page } = this.#app().course.load();
     const isFound = id === null || (page.kind !== 'start' && page.entry.id === id);
@@ -162,11 +163,23 @@ export class Places {
     this.#shell.frame.bringToFront(this.#shell.frame.picture);
   }
 
+  /** An address may come from a stranger. `id`: the lesson that it names. The playground's cluster is kept, so it needs no question. */
+  async #mayLeaveFor(id: string | null): Promise<boolean> {
+    const { keeper, confirm } = this.#app();
+    const noted = keeper.running?.lesson as { readonly id?: string } | undefined;
+    if (sittingKindOf(noted) === 'exam') throw new Error(EXAM_RUNS);
+    if (noted === undefined ? keeper.linkFolder === undefined : noted.id === id) return true;
+    return confirm({
+      message: `Open ${id === null ? 'the playground' : 'another lesson'}?`,
+      detail: 'This address ends the cluster that runs now. Your finished tasks stay, but your work on the current one is lost.',
+      action: 'Open It',
+    });
+  }
+
   async #startLesson(id: string): Promise<void> {
     const { course: loader, clusterView, lab } = this.#app();
     const course = loader.load();
     const { page } = course;
-    if (course.exams.running === 'exam') throw new Error(EXAM_RUNS);
     // The cluster's worker loads while another one reads the lesson.
     lab.expectStart();
     clusterView.show(true);

@@ -30,7 +30,9 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('lesson').getByText('pod/tried created').waitFor();
 
   await run(/^Open the Playground/);
-  await page.getByText('Apply all 2 objects', { exact: true }).click();
+  // A click on Apply would bring the picture to the front a moment later, and might cover the report.
+  await page.locator('.xterm', { hasText: 'workspace $' }).locator('textarea').pressSequentially('kubectl apply -f first-app.yaml\n');
+  await page.getByText('service/web created').waitFor();
   for (const name of ['Cluster', 'Application']) {
     await panel('cluster').getByRole('tab', { name }).press('Enter');
     await panel('cluster').getByRole('tab', { name, selected: true }).waitFor();

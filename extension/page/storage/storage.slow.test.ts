@@ -29,6 +29,7 @@ test('the single file keeps progress and the last keystroke over a reload, and a
   await tab.press('Run kubectl get nodes');
   await tab.press('Next task');
   await tab.page.goto(`${singleFileUrl}#playground`);
+  await tab.page.getByRole('button', { name: 'Open It' }).click();
   await (await ready(tab)).editor.pressSequentially('# größe');
   await tab.page.reload();
   expect(await (await ready(tab)).editorText()).toMatch(/^# größe/);
