@@ -14,6 +14,8 @@ const APPLY = /^kubectl apply -f (\S+)$/;
 
 /** `files`: those that the lesson gives to the learner. */
 export function solutionSteps(solution: string, files: readonly string[]): readonly SolutionStep[] {
+  // The output of a job in the background would hide the prompt that a further step waits for.
+  if (/ &$/m.test(solution)) return [{ in: 'terminal', script: solution.trim() }];
   const steps: SolutionStep[] = [];
   for (const [script] of solution.matchAll(COMMAND)) {
     if (script.startsWith('#')) continue;
