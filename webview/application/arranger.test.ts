@@ -28,6 +28,14 @@ test('only a level, the focus and Fit give a fresh layout, and not news or anoth
   expect([...versions, arranger.arrange(shop, wish, live).version]).toEqual([1, 1, 1, 2, 3, 4, 5]);
 });
 
+test.each([20, 400])('no card is cut off when the picture gets narrower in steps of %i px', (step) => {
+  const arranger = new Arranger();
+  for (let width = 1000; width >= 600; width -= step) {
+    const { cards, scale } = arranger.arrange(shop, { ...wish, width }, live).layout;
+    expect(Math.max(...cards.map((card) => (card.x + card.width) * scale))).toBeLessThanOrEqual(width + 1);
+  }
+});
+
 test('the cards that only problems bring move no other card', () => {
   const spec = 'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: gone}}';
   const autoscalers = ['a', 'b', 'c'].map((name) => manifest('HorizontalPodAutoscaler', `shop/${name}`, spec));

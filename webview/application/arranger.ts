@@ -1,4 +1,4 @@
-// Keeps the layout of the picture. Cards get new places only when the user asks for them, or when most of the application is new.
+// Keeps the layout of the picture. Cards get new places only on request, when most of the application is new, or to stay in view.
 import type { Card, Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import { isAuthored, isFreshLayoutDue, layOut } from '../../lab-cluster/clients/drawing/layout/lay-out.ts';
 import type { Box, Layout, LayoutWish } from '../../lab-cluster/clients/drawing/layout-types.ts';
@@ -52,6 +52,10 @@ export class Arranger {
     const isKept = last !== undefined && hasSameChoices(last.wish, wish) && !isFreshLayoutDue(diagram, wish, last.layout);
     const layout = layOut(diagram, wish, isKept ? last.layout : undefined);
     if (isKept && hidesNewCard(last.layout, layout, diagram, wish)) return this.#after(undefined, diagram, wish);
+    if (isKept && wish.width < last.wish.width && cutCards(last.layout, last.wish) === 0 && cutCards(layout, wish) > 0) {
+      const fresh = layOut(diagram, wish, undefined);
+      if (cutCards(fresh, wish) < cutCards(layout, wish)) return { diagram, wish, layout: fresh, version: ++this.#version };
+    }
     return { diagram, wish, layout, version: isKept ? last.version : ++this.#version };
   }
 }
@@ -65,6 +69,11 @@ function hidesNewCard(before: Layout, layout: Layout, { cards }: Diagram, { widt
     !known.has(card.key) && (isApplied(card) || card.presence === 'planned' || ['Pod', 'Job'].includes(card.kind));
   const added = new Set(cards.filter(isAdded).map(({ key }) => key));
   return layout.cards.some((box) => added.has(box.key) && isOut(box, layout)) && !before.cards.some((box) => isOut(box, before));
+}
+
+/** How many cards reach beyond the right edge. */
+function cutCards({ cards, scale }: Layout, { width }: LayoutWish): number {
+  return cards.filter((box) => (box.x + box.width) * scale > width + 1).length;
 }
 
 function isApplied(card: Card): boolean {
