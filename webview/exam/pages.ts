@@ -39,7 +39,7 @@ function content(page: ExamPage, passedMs: number, send: Send): TemplateResult {
         <p class="muted">${page.graded} of ${page.total} tasks</p>`;
     case 'stopped':
       return html`${heading('The cluster is not running')}${notice(page.problem)}
-        ${button('Try again', () => send({ type: 'continue' }))}${button('Back to my editors', () => send({ type: 'leave' }), 'link')}`;
+        ${button('Try again', () => send({ type: 'continue' }))}${button('Back to my files', () => send({ type: 'leave' }), 'link')}`;
   }
 }
 

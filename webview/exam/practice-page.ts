@@ -20,6 +20,6 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
     ${footer(
       button('Start over', () => send({ type: 'practise', name, seed: page.seed }), 'link'),
       page.hasReview ? button('Review of my last exam', () => send({ type: 'review' }), 'link') : nothing,
-      button('Back to my editors', () => send({ type: 'leave' }), 'link'),
+      button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

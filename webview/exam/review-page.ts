@@ -21,7 +21,7 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     <p class="small">${VERSION_NOTE}</p>
     ${footer(
       button('Sit another exam', () => send({ type: 'intro', exam })),
-      button('Back to my editors', () => send({ type: 'leave' }), 'link'),
+      button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }
 

@@ -107,7 +107,7 @@ export function review(items: readonly string[]): Part {
 export function nextCard(next: CourseEntry | undefined, send: Send): TemplateResult {
   if (next === undefined) {
     return html`<section class="card" aria-label="Next"><h2>That was the last one</h2>
-      <p class="muted">Finished lessons stay in the Lessons view as a reference. Its drills are broken clusters for you to repair. The cluster also runs your own manifests.</p>
+      <p class="muted">Finished lessons stay in the list of lessons as a reference. Drills are broken clusters for you to repair. The cluster also runs your own manifests.</p>
       ${button('Use my own manifests', () => send({ type: 'ownManifests' }))}</section>`;
   }
   return html`<section class="card" aria-label="Next"><p class="small">Next, ${counted(next.minutes, 'minute')}</p>
@@ -116,7 +116,7 @@ export function nextCard(next: CourseEntry | undefined, send: Send): TemplateRes
 }
 
 export function leaveLink(send: Send): TemplateResult {
-  return button('Back to my editors', () => send({ type: 'leave' }), 'link');
+  return button('Back to my files', () => send({ type: 'leave' }), 'link');
 }
 
 export function footer(...links: readonly Part[]): TemplateResult {

@@ -197,7 +197,7 @@ export const firstLesson: readonly Step[] = [
       await typeInTerminal(page, drill.tasks[0]?.solution ?? '');
       await page.locator('.notification-toast').filter({ hasText: 'Drill 1 passed' }).getByText('Show Result').click();
       await untilText(await lessonPage(page), /Drill 1 passed: (\d+) of \1 points/);
-      await press(await lessonPage(page), 'Back to my editors');
+      await press(await lessonPage(page), 'Back to my files');
       await page.locator('.editor-group-container .xterm').waitFor({ state: 'detached' });
       await page.locator('.editor-group-container').nth(1).waitFor({ state: 'detached' });
       await page.locator('.part.sidebar').waitFor();
