@@ -33,6 +33,7 @@ export class Editors {
 
   constructor(services: EditorServices) {
     this.#services = services;
+    new ResizeObserver(() => this.#revealName()).observe(this.element);
     const { workspace } = services.documents;
     workspace.onDidCloseTextDocument((document) => document.isClosed && this.#remove(this.#tabsOf(document)));
     workspace.onDidChangeTextDocument(({ document }) => {
@@ -185,6 +186,16 @@ export class Editors {
     this.element.style.setProperty('--editor-lines', String(this.active?.document.lineCount ?? 0));
     const { tabs, activeTab } = this;
     render(activeTab && editorPane({ ...this.#services, tabs, activeTab, select, close: (tab) => this.close(tab) }), this.element);
+    requestAnimationFrame(() => this.#revealName());
+  }
+
+  /** The user must see which file Apply sends. `scrollIntoView` would also scroll an article that embeds the page. */
+  #revealName(): void {
+    const names = this.element.querySelector('.editor-names');
+    const name = names?.querySelector('[aria-current=true]');
+    if (!names || !name) return;
+    const [outer, inner] = [names.getBoundingClientRect(), name.getBoundingClientRect()];
+    names.scrollTop += Math.min(0, inner.top - outer.top) + Math.max(0, inner.bottom - outer.bottom);
   }
 
   async #listProblems(): Promise<void> {
