@@ -1,8 +1,10 @@
 // Chooses the files for a new link, and the folder for those of an opened one.
 import { host } from '#host';
+import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { utf8ByteText, utf8Text } from '../../lab-cluster/base/text/utf8.ts';
 import { isEqual } from '../../lab-cluster/clients/kubectl/values.ts';
+import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import type { App } from '../app.ts';
 import { globalStorage } from '../host/places.ts';
@@ -45,13 +47,18 @@ export async function filesToShare(
   const files = new Map<string, string>();
   const check = createNameCheck();
   for (const path of chosen) {
-    const bytes = all.get(path) ?? '';
+    const bytes = withoutUtf16(all.get(path) ?? '');
     const text = utf8Text(bytes);
     const isText = !bytes.includes('\0') && utf8ByteText(text) === bytes;
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined) files.set(path, text);
   }
   const open = visible.find((path) => files.has(path));
   return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut: chosen.filter((path) => !files.has(path)) };
+}
+
+/** A link holds UTF-8, but PowerShell writes manifests in UTF-16. */
+function withoutUtf16(bytes: string): string {
+  return /^(?:\xff\xfe|\xfe\xff)/.test(bytes) ? utf8ByteText(decodeText(toByteArray(bytes))) : bytes;
 }
 
 /** The name of a folder stands for its manifests, or for all files of its chart. A kustomization names further files. */

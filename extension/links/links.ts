@@ -1,5 +1,6 @@
 // Makes and opens links, for VS Code and for the page.
 import { host } from '#host';
+import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import { MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
 import type { App } from '../app.ts';
@@ -106,5 +107,5 @@ async function askForLink(): Promise<string | vscode.Uri | undefined> {
 async function addressIn(source: unknown): Promise<string | undefined> {
   if (!(source instanceof vscode.Uri)) return typeof source === 'string' ? source : undefined;
   if ((await vscode.workspace.fs.stat(source)).size > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
-  return new TextDecoder().decode(await vscode.workspace.fs.readFile(source));
+  return decodeText(await vscode.workspace.fs.readFile(source));
 }

@@ -1,5 +1,6 @@
 // The open documents of the page. Those of files are saved shortly after each edit, and follow changes of their file.
 import type * as api from 'vscode';
+import { decodeText } from '../../../lab-cluster/clients/manifests/file-text.ts';
 import { textOf } from '../../lab/errors.ts';
 import {
   Disposable,
@@ -148,7 +149,7 @@ export class Documents {
     if (provider !== undefined) return (await provider.provideTextDocumentContent(uri, NO_CANCELLATION)) ?? '';
     const bytes = await this.#files.fs.readFile(uri);
     try {
-      return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+      return decodeText(bytes, { fatal: true });
     } catch {
       throw new Error(`${nameOf(uri.path)} cannot be opened, because it is not text in UTF-8.`);
     }

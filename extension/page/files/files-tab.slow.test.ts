@@ -61,3 +61,23 @@ test('uploads and downloads files with their line ends, and replaces none withou
   await message(tab, 'latin.yaml cannot be opened, because it is not text in UTF-8.').waitFor();
   expect(await fileNames(tab)).toEqual(['first-app.yaml', 'latin.yaml', 'windows.yaml']);
 });
+
+test('opens, applies and shares a manifest that PowerShell has written in UTF-16', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  const text = '\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: words }\r\ndata: { a: Grüße }\r\n';
+  await upload(tab, { 'words.yaml': Buffer.from(text, 'utf16le') });
+  await tab.page.getByRole('textbox', { name: 'Text of words.yaml' }).waitFor();
+  expect(await tab.editorText()).toMatch(/^apiVersion: v1\n/);
+  await tab.apply();
+  await tab.type('kubectl get configmap words -o jsonpath={.data.a}');
+  await tab.untilTerminalShows('Grüße');
+  await button(tab, 'Share').click();
+  expect(await tab.page.locator('dialog details', { hasText: 'Files' }).textContent()).toContain('words.yaml');
+});
+
+test('keeps the name of the shown file in view among many open files', needsPage, async () => {
+  const tab = await ready(openPage('#playground'));
+  for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
+  const bottomOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+  await expect.poll(async () => (await bottomOf('[aria-current=true]')) - (await bottomOf('.editor-names'))).toBeLessThan(1);
+});
