@@ -302,7 +302,7 @@ function shape(): string {
 }
 
 /** Closes the saved files of earlier lessons, those that a reset has removed, and Get Started, whose tab has no type. */
-export async function closeOtherTabs(storage: string, folder: string | undefined): Promise<void> {
+async function closeOtherTabs(storage: string, folder: string | undefined): Promise<void> {
   const isOther = async ({ input, isDirty, label }: vscode.Tab): Promise<boolean> => {
     if (input === undefined) return folder !== undefined && /^Welcome$|Learning Lab for Kubernetes/.test(label);
     const file =

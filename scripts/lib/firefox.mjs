@@ -41,7 +41,7 @@ export function findFirefox() {
 }
 
 /** Like findFirefox, but installs Debian's package if there is none. Throws an error if that is not possible. */
-export async function ensureFirefox(say) {
+async function ensureFirefox(say) {
   const problem = findFirefox() ? '' : await installWithApt(['firefox-esr'], say);
   const found = findFirefox();
   if (!found) throw new Error(`Firefox was not found. Install it, or set FIREFOX to its path. ${problem}`);

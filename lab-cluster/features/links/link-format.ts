@@ -15,7 +15,7 @@ export const LINK_LIMITS = {
   workers: 50,
   pods: 2000,
 } as const;
-export const MAX_LINK_US = LINK_LIMITS.hours * 3_600_000_000;
+const MAX_LINK_US = LINK_LIMITS.hours * 3_600_000_000;
 
 export interface Link {
   /** The release that wrote the history. */
