@@ -73,10 +73,12 @@ test('the own lessons replace the course, in the order of their numbers, without
 });
 
 test('a second build removes the packs of the first one, and keeps other files', () => {
-  const { build, shipped, index, folder } = folderWith({ 'one/lesson.yaml': lesson('One'), 'site/packs/mine.bin': '' });
+  const { build, shipped, index, folder } = folderWith({ 'one/lesson.yaml': lesson('One'), 'site/packs/mine-2026122801.bin': '' });
   expect([build('one').code, build().code]).toEqual([0, 0]);
   expect(shipped()).toEqual({ 'licences.txt': 'Apache', [BUILT_IN]: 'built in' });
-  expect(readdirSync(path.join(folder, 'packs')).sort()).toEqual([...index().map(({ name }) => path.basename(name)), 'mine.bin'].sort());
+  expect(readdirSync(path.join(folder, 'packs')).sort()).toEqual(
+    [...index().map(({ name }) => path.basename(name)), 'mine-2026122801.bin'].sort(),
+  );
 });
 
 test.each(['index.html', 'kubelab.html', 'licences.txt'])('does not replace a %s of the user', (name) => {

@@ -18,8 +18,6 @@ export interface PageParts {
 export const SINGLE_FILE = 'kubelab.html';
 const INLINE_PACK = 'kubelab-pack';
 const NOTICES = 'licences.txt';
-/** Not `.gz`, which some web servers would unpack on the way. */
-const PACK_NAME = /^[\w.-]+-[\da-f]{10}\.bin$/;
 
 /** Files that share a pack. Each other file has its own, as the workers expect. */
 const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
@@ -75,17 +73,18 @@ export function tightlyPacked(content: Buffer | string, quality = 9): Buffer {
 /** Replaces an earlier page in the folder, and nothing else. */
 export function writeSite(folder: string, site: ReadonlyMap<string, Buffer>): void {
   for (const name of site.keys()) refuseLinks(folder, path.join(folder, name));
-  const isPage = (name: string): boolean =>
-    existsSync(path.join(folder, name)) && readFileSync(path.join(folder, name)).includes(PACK_INDEX_ID);
+  const textOf = (name: string): string => (existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '');
+  const isPage = (name: string): boolean => textOf(name).includes(PACK_INDEX_ID);
   const foreign = ['index.html', SINGLE_FILE, NOTICES].find(
     (name) => existsSync(path.join(folder, name)) && !isPage(name === NOTICES ? 'index.html' : name),
   );
   if (foreign !== undefined)
     throw new Error(`"${path.join(folder, foreign)}" is not part of an earlier page, so it is not replaced. Choose another --output`);
+  const earlier = textOf('index.html');
   mkdirSync(path.join(folder, 'packs'), { recursive: true });
   for (const [name, bytes] of site) writeFileSync(path.join(folder, name), bytes);
   for (const name of readdirSync(path.join(folder, 'packs')))
-    if (PACK_NAME.test(name) && !site.has(`packs/${name}`)) rmSync(path.join(folder, 'packs', name));
+    if (earlier.includes(JSON.stringify(`packs/${name}`)) && !site.has(`packs/${name}`)) rmSync(path.join(folder, 'packs', name));
 }
 
 /** The name of a pack depends on its content, so that no cache mixes two releases. */
@@ -99,6 +98,7 @@ function packsOf(texts: PageParts['files']): readonly (PackIndex[number] & { rea
   return [...groups].map(([group, files]) => {
     const bytes = gzipSync(Buffer.concat(files.map(([, content]) => content)), { level: 9 });
     return {
+      // Not `.gz`, which some web servers would unpack on the way.
       name: `packs/${group}-${createHash('sha256').update(bytes).digest('hex').slice(0, 10)}.bin`,
       isEarly: files.some(([file]) => EARLY_FILES.includes(file)),
       files: files.map(([file, content]) => [file, content.length] as const),
