@@ -13,7 +13,7 @@ import { parseArguments } from './arguments.ts';
 import { runCommand } from './run-command.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
-const REAL = /^kubelab (?:run|check|draw|serve|grade|lesson|envtest|etcd) /;
+const REAL = /^kubelab (?:run|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll(path.sep, '/')}`);
@@ -65,7 +65,11 @@ function enterFolder(files: Readonly<Record<string, string>>, { copies = {} }: P
   for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, folder);
   vi.stubEnv('KUBECONFIG', undefined);
   process.chdir(folder);
+  // `kubelab page` finds the built page beside the command.
+  const { argv } = process;
+  process.argv = [process.execPath, path.join(ROOT, 'dist/serve/kubelab.cjs')];
   onTestFinished(() => {
+    process.argv = argv;
     process.chdir(before);
     vi.unstubAllEnvs();
     rmSync(folder, { recursive: true, force: true });

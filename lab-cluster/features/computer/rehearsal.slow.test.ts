@@ -23,7 +23,7 @@ test('names what is wrong in its arguments', async () => {
     '': 'name at least one file',
     'none.yaml': 'the path "none.yaml" does not exist',
     'web.yaml --only rain': 'no scenario has the name "rain"',
-    'web.yaml --set a=b': 'are for one chart',
+    'web.yaml --set a=b': 'are for a Helm chart',
     'web.yaml --images .': './web.yaml: ',
   };
   for (const [words, error] of Object.entries(errors))
