@@ -1,23 +1,36 @@
 // Hover, Go to Definition and Rename, with the answers of the extension's providers.
-import type { Extension } from '@codemirror/state';
-import { type EditorView, hoverTooltip } from '@codemirror/view';
+import type { EditorState, Extension } from '@codemirror/state';
+import { activateHover, type EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
 import { NO_CANCELLATION, WorkspaceEdit } from '../values/api-values.ts';
 import { type EditorContext, offsetsIn, positionIn } from './editor-context.ts';
 import { markdownElement } from './markdown-view.ts';
 
-export function hover({ languages, document }: EditorContext): Extension {
-  return hoverTooltip(
-    async ({ state: { doc } }, offset) => {
-      const [found] = await languages.ask('hover', document, (provider, asked) =>
-        provider.provideHover(asked, positionIn(doc, offset), NO_CANCELLATION),
-      );
-      if (found === undefined) return null;
-      const dom = await markdownElement([found.contents].flat()[0] ?? '');
-      const { from, to } = found.range === undefined ? { from: offset, to: offset } : offsetsIn(doc, found.range);
-      return { pos: from, end: to, create: () => ({ dom: Object.assign(dom, { role: 'status', tabIndex: 0 }) }) };
+/** The tooltip for the mouse, and `explain`, which shows it at the cursor. */
+export function fieldHover(context: EditorContext): { readonly extension: Extension; explain(view: EditorView): Promise<void> } {
+  let prepared: Tooltip | null = null;
+  return {
+    extension: hoverTooltip(({ state }, offset) => prepared ?? tooltipAt(context, state, offset), { hideOnChange: true }),
+    // CodeMirror drops a pending tooltip at any update, such as new CodeLenses. So it gets one that is complete.
+    async explain(view) {
+      const { state } = view;
+      const { head } = state.selection.main;
+      const tooltip = await tooltipAt(context, state, head);
+      if (tooltip === null || view.state.doc !== state.doc || view.state.selection.main.head !== head) return;
+      prepared = tooltip;
+      activateHover(view, head, 1, { until: ({ selection }) => selection !== undefined });
+      prepared = null;
     },
-    { hideOnChange: true },
+  };
+}
+
+async function tooltipAt({ languages, document }: EditorContext, { doc }: EditorState, offset: number): Promise<Tooltip | null> {
+  const [found] = await languages.ask('hover', document, (provider, asked) =>
+    provider.provideHover(asked, positionIn(doc, offset), NO_CANCELLATION),
   );
+  if (found === undefined) return null;
+  const dom = await markdownElement([found.contents].flat()[0] ?? '');
+  const { from, to } = found.range === undefined ? { from: offset, to: offset } : offsetsIn(doc, found.range);
+  return { pos: from, end: to, create: () => ({ dom: Object.assign(dom, { role: 'status', tabIndex: 0 }) }) };
 }
 
 export async function goToDefinition({ state }: EditorView, { languages, document, showPlace }: EditorContext): Promise<void> {

@@ -1,7 +1,7 @@
 // VS Code's TextEditor on a view of CodeMirror. It keeps the view and the document equal, whichever of them changes.
 import { isolateHistory, toggleComment } from '@codemirror/commands';
 import { Annotation, Text } from '@codemirror/state';
-import { activateHover, closeHoverTooltips, Decoration, EditorView, keymap, type ViewUpdate } from '@codemirror/view';
+import { closeHoverTooltips, Decoration, EditorView, keymap, type ViewUpdate } from '@codemirror/view';
 import type * as api from 'vscode';
 import { throttle } from '../../lab/throttle.ts';
 import { nameOf } from '../files/paths.ts';
@@ -22,7 +22,7 @@ import { completion } from './completion.ts';
 import { decorationLayers, setLayer } from './decoration-layers.ts';
 import { showDifferences } from './differences.ts';
 import { type EditorContext, elementWith, linesOf, offsetIn, offsetsIn, positionIn, rangeBetween } from './editor-context.ts';
-import { goToDefinition, hover, renameLabel } from './field-help.ts';
+import { fieldHover, goToDefinition, renameLabel } from './field-help.ts';
 import { showLenses } from './lenses.ts';
 import { Problems } from './problems.ts';
 
@@ -57,7 +57,8 @@ export class TextEditor {
     const { document, documents, languages, host } = context;
     const isEditable = documents.isEditable(document);
     this.document = document;
-    this.actions = this.#createActions(context);
+    const hover = fieldHover(context);
+    this.actions = this.#createActions(context, () => hover.explain(this.#view));
     const view = new EditorView({
       doc: Text.of(linesOf(document)),
       extensions: [
@@ -65,7 +66,7 @@ export class TextEditor {
         keymap.of([{ key: 'Escape', run: (each) => (each.dispatch({ effects: closeHoverTooltips }), false) }]),
         basicEditing({ name: nameOf(document.uri.path), languageId: document.languageId, isEditable }),
         decorationLayers,
-        hover(context),
+        hover.extension,
         isEditable ? completion(context) : [],
         EditorView.updateListener.of((update) => this.#report(update)),
       ],
@@ -144,9 +145,7 @@ export class TextEditor {
     this.#view.destroy();
   }
 
-  #createActions(context: EditorContext): readonly EditorAction[] {
-    const explain = (): void =>
-      activateHover(this.#view, this.#view.state.selection.main.head, 1, { until: ({ selection }) => selection !== undefined });
+  #createActions(context: EditorContext, explain: () => unknown): readonly EditorAction[] {
     const reading = [
       { label: 'Explain the Field', key: 'Mod-i', run: explain },
       { label: 'Go to Definition', key: 'F12', run: () => goToDefinition(this.#view, context) },
