@@ -142,6 +142,8 @@ export type FromView =
   | { readonly type: 'savePicture'; readonly svg: string }
   /** The user selected an object in a picture. */
   | { readonly type: 'selected'; readonly object: string }
+  /** A replay has begun or ended. Its instants are none that the user has chosen. */
+  | { readonly type: 'replay'; readonly isPlaying: boolean }
   | { readonly type: 'startCluster' }
   | { readonly type: 'openSample' };
 

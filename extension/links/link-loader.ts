@@ -14,7 +14,6 @@ export function createLinkLoader(app: App): () => LinkSupport {
   extension.subscriptions.push(
     terminals.onLine(({ line }) => note(line)),
     sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
-    lab.onPicture(({ cursor }) => (work.pastUs = cursor.at === 'past' ? cursor.timeUs : undefined)),
     lab.onState((state) => {
       // A rewind takes the later commands back, and a new cluster has none.
       const nowUs = state?.timeUs ?? -1;

@@ -13,11 +13,12 @@ const MAX_ADDRESS_CHARACTERS = 500_000;
 
 export function describeLink(
   { fragment, instantUs, secrets, isExact }: WrittenLink,
-  { files, commands, leftOut }: Record<'files' | 'commands' | 'leftOut', readonly string[]>,
+  { files, commands, leftOut, isPast }: Record<'files' | 'commands' | 'leftOut', readonly string[]> & { readonly isPast: boolean },
 ): MadeLink {
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
+    isPast && 'The picture shows the past, so the link lacks all that happened later. Return to Live to share the present.',
     secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Found: ${named(secrets)}.`,
     !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
     leftOut.length > 0 && `Left out as hidden, binary, oddly named or too many: ${named(leftOut)}.`,

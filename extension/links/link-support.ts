@@ -37,6 +37,4 @@ export interface MadeLink {
 /** What the user has done with the running cluster. */
 export interface Work {
   commands: readonly { readonly line: string; readonly timeUs: number; readonly file?: vscode.Uri | undefined }[];
-  /** The instant that the picture showed last, unless that was the present. */
-  pastUs?: number | undefined;
 }

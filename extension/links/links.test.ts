@@ -42,6 +42,26 @@ test('a link takes only the files that its commands name, and opens from a file'
   });
 });
 
+test.each([
+  ['the present while a replay runs', true, '1 command.'],
+  ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past'],
+])('a link has %s', (_, isPlaying, expected) =>
+  withUser({ files }, async (user) => {
+    await user.waits(2);
+    const cursor = { at: 'past', timeUs: (user.app.lab.state?.timeUs ?? 0) - 1_000_000 };
+    await user.runs('applyFile', user.uri('paint.yaml'));
+    const messages = [
+      { type: 'ready' },
+      { type: 'replay', isPlaying },
+      { type: 'call', id: 1, method: 'follow', params: { on: true, cursor } },
+    ];
+    for (const message of messages) await user.does('looks back', () => user.window.panels.find('kubelab.cluster')?.fromPage.fire(message));
+    await user.waits(1);
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toMatch(new RegExp(expected, 's'));
+  }),
+);
+
 test('a link gets its own folder and no ports, also after a reload, and the user’s cluster comes back', () =>
   withUser({ files }, async (user) => {
     await user.has(files['paint.yaml'], 1);
@@ -107,7 +127,7 @@ test.each([
   [500_001, [expect.stringContaining('send it as a file')], true],
 ])('a link of %i characters gets the right advice', (length, warnings, isTooLong) => {
   const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true };
-  expect(describeLink(written, { files: [], commands: [], leftOut: [] })).toMatchObject({ warnings, isTooLong });
+  expect(describeLink(written, { files: [], commands: [], leftOut: [], isPast: false })).toMatchObject({ warnings, isTooLong });
 });
 
 test('an overlay of a link uses its own base, and none outside its folder', () =>

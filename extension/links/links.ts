@@ -34,7 +34,7 @@ export class Links implements LinkSupport {
   async make(): Promise<MadeLink | undefined> {
     const app = this.#app;
     if (!(await app.ensureCluster())) return undefined;
-    const timeUs = app.clusterView.showsPast ? this.#work.pastUs : undefined;
+    const timeUs = app.clusterView.heldUs;
     const used = this.#work.commands.filter((command) => timeUs === undefined || command.timeUs <= timeUs);
     const commands = used.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
     const { leftOut, ...files } = await filesToShare(app, used, this.screen);
@@ -44,7 +44,7 @@ export class Links implements LinkSupport {
         'Making the link',
         app.lab.call('makeLink', { ...files, commands, ...(timeUs !== undefined && { timeUs }) }),
       );
-      return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut });
+      return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined });
     } catch (error) {
       throw new Error(`The link cannot be made: ${textOf(error)}.`);
     }

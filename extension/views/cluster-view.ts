@@ -57,7 +57,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** Messages for a page that is not ready yet. Only the newest of each type is kept. */
   readonly #undelivered = new Map<ToView['type'], ToView>();
   readonly #pastChanges = new Emitter<boolean>();
-  #showsPast = false;
+  /** The instant in the picture, unless that shows the present. */
+  #pastUs: number | undefined;
+  #isReplaying = false;
   readonly #lessonAnswers = new Emitter<number>();
   #strip: LessonStrip | undefined;
   #isDrillStarting = false;
@@ -84,7 +86,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       vscode.Disposable.from(
         lab.onState((state) => {
           if (state === null) {
-            this.#setShowsPast(false);
+            this.#setPast(undefined);
             this.#relay.stop();
           }
           this.#post({ type: 'state', state });
@@ -92,7 +94,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       ),
       vscode.Disposable.from(
         lab.onPicture(({ delta, cursor }) => {
-          this.#setShowsPast(cursor.at === 'past');
+          this.#setPast(cursor.at === 'past' ? cursor.timeUs : undefined);
           this.#post({ type: 'picture', delta, cursor });
         }),
         lab.onPacket((walk) => this.#post({ type: 'packetSeen', walk })),
@@ -115,7 +117,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   }
 
   get showsPast(): boolean {
-    return this.#showsPast;
+    return this.#pastUs !== undefined;
+  }
+
+  /** The earlier instant at which the user holds the picture. A replay only passes its instants, so it has none. */
+  get heldUs(): number | undefined {
+    return this.#isReplaying ? undefined : this.#pastUs;
   }
 
   /** Fires with true when the view begins to show the past, and with false when it shows the present again or is closed. */
@@ -213,7 +220,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   /** Ends a replay, so that the learner sees the effect of the next action. It does not open the view. */
   showLive(): void {
-    if (this.#showsPast) this.#post({ type: 'showLive' });
+    if (this.showsPast) this.#post({ type: 'showLive' });
   }
 
   showApplication(): void {
@@ -314,6 +321,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
 
   #startListening(): void {
     this.#listening = true;
+    this.#isReplaying = false;
     // Without a cluster, the page offers to start one.
     if (this.#lab.state === null && this.#previewOwner === undefined) this.#lab.expectStart();
     this.#post({ type: 'state', state: this.#lab.state });
@@ -333,17 +341,17 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #stopListening(): void {
     if (!this.#listening) return;
     this.#listening = false;
-    this.#setShowsPast(false);
+    this.#setPast(undefined);
     this.#previewOwner?.setVisible(false);
     this.#lab.call('follow', { on: false }).catch(() => undefined);
     this.#relay.stop();
     this.#lab.call('followApplication', { on: false }).catch(() => undefined);
   }
 
-  #setShowsPast(showsPast: boolean): void {
-    if (showsPast === this.#showsPast) return;
-    this.#showsPast = showsPast;
-    this.#pastChanges.fire(showsPast);
+  #setPast(timeUs: number | undefined): void {
+    const { showsPast } = this;
+    this.#pastUs = timeUs;
+    if (showsPast !== this.showsPast) this.#pastChanges.fire(this.showsPast);
   }
 
   #deliver(message: ToView): void {
@@ -408,6 +416,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         return;
       case 'selected':
         this.#selections.fire(message.object);
+        return;
+      case 'replay':
+        this.#isReplaying = message.isPlaying;
         return;
       case 'copy':
         await vscode.env.clipboard.writeText(message.text);

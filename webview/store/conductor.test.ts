@@ -59,6 +59,12 @@ describe('steps', () => {
     expect(await after(view, () => view.conductor.lookAt(1), stepForward)).toEqual(['cluster-past', 'cluster-now']);
   });
 
+  test('tell the extension when their replay begins and ends', async () => {
+    const view = await open();
+    await after(view, view.conductor.replay, view.conductor.stepForward);
+    expect(view.sent().filter(({ type }) => type === 'replay')).toEqual([true, false].map((isPlaying) => ({ type: 'replay', isPlaying })));
+  });
+
   test('do not exist without a request', async () => {
     const view = await withoutRequest();
     expect(await after(view, view.conductor.stepBack, view.conductor.replay)).toEqual(['cluster-now', 'cluster-now']);

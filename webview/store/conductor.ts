@@ -39,6 +39,8 @@ export class Conductor implements UserActions {
   #phase = '';
   /** The extension follows files for a preview. */
   #hasPreview = false;
+  /** What the extension was told last. */
+  #isPlaying = false;
   /** Updates what the view knows about the writes of components. */
   readonly loadFlows: () => void;
 
@@ -59,6 +61,10 @@ export class Conductor implements UserActions {
       if (this.#hasPreview && store.state.preview === undefined) {
         this.#hasPreview = false;
         host.send({ type: 'closePreview' });
+      }
+      if (this.#isPlaying !== store.state.playing) {
+        this.#isPlaying = store.state.playing;
+        host.send({ type: 'replay', isPlaying: this.#isPlaying });
       }
     });
   }
