@@ -42,8 +42,21 @@ test('says that an unknown program may be a database', async () => {
   expect(ignored[0]?.because).toContain('only if copies can share their state');
 });
 
-test('an upgrade that renames a workload and its claim is not passed', async () => {
-  const text = withClaim('new').replace('name: api', 'name: next');
+test('an upgrade that swaps two claims loses the data of both', async () => {
+  const withBoth = (first: string, second: string): string => {
+    const volumes = `{ name: a, persistentVolumeClaim: { claimName: ${first} } }, { name: b, persistentVolumeClaim: { claimName: ${second} } }`;
+    const claims = ['one', 'two'].map((name) => withClaim(name).split('---').at(-1));
+    return [withVolumes('{ name: a, mountPath: /srv }, { name: b, mountPath: /opt }', volumes), ...claims].join('\n---');
+  };
+  const report = await reportOf(withBoth('two', 'one'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: withBoth('one', 'two') }] });
+  expect(report.findings).toMatchObject([{ cause: 'data-not-kept' }, { cause: 'data-not-kept' }]);
+});
+
+test.each([
+  ['another claim', withClaim('new')],
+  ['no claim', single],
+])('an upgrade that renames a workload and gives it %s is not passed', async (_, manifests) => {
+  const text = manifests.replace('name: api', 'name: next');
   const report = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
   expect(report.notJudged).toMatchObject([{ because: expect.stringContaining('has Deployment next instead') }]);
 });

@@ -1,5 +1,6 @@
 // Tests that an application does not pass for something that no request has tried.
 import { expect, test } from 'vitest';
+import { readImageText } from '../../index.ts';
 import { reportOf, weakApplication } from '../../testing/rehearsals/weak-applications.ts';
 
 const sound = weakApplication('single-replica').twin;
@@ -31,6 +32,9 @@ test.each([
   ['the command sleep in an unknown image', 'assumed-prestop', withHook('acme/api:1', 'sleep, "5"')],
   ['the command sleep in a hardened image', 'assumed-prestop', withHook('dhi.io/api:1-debian13', 'sleep, "5"')],
   ['a server whose port only sounds like monitoring', 'no-requests', sound + worker('{ name: healthcare, containerPort: 3000 }')],
+  ['a server with the port http-live', 'no-requests', sound + worker('{ name: http-live, containerPort: 3000 }')],
+  ['a known server that declares no port', 'no-requests', sound + worker('').replace('acme/worker', 'nginx:1.27')],
+  ['a hook that needs bash on Alpine', 'assumed-prestop', withHook('acme/api:1-alpine', '/usr/bin/env, bash, -c, sleep 5')],
   ['a second port that an unknown program does not declare', 'undeclared-port', withPort('9999')],
 ])('does not judge %s', async (_, cause, text) => {
   expect(await reportOf(text, { only })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause, scenarios: only }] });
@@ -56,6 +60,13 @@ test.each([
   ['an exporter without a hook', withSide(withPort('9000', 'metrics'))],
 ])('passes %s', async (_, text) => {
   expect(await reportOf(text, { only })).toMatchObject({ outcome: 'passed', findings: [], notJudged: [] });
+});
+
+test('an image file of the user does not vouch for the command sleep', async () => {
+  const read = readImageText('image: api\nports: [8080]');
+  const images = read.ok ? [read.image] : [];
+  expect(images).toHaveLength(1);
+  expect(await reportOf(withHook('api', 'sleep, "5"'), { only, images })).toMatchObject({ notJudged: [{ cause: 'assumed-prestop' }] });
 });
 
 test('a lone worker passes its start, and its rollout once the user says that it has no clients', async () => {

@@ -12,7 +12,7 @@ export const noRequests = defineCause({
       because:
         port === undefined
           ? 'the application had no Service for clients, so no request was sent'
-          : `it declares port ${port}, but has no Service for clients, so it got no requests`,
+          : `it has port ${port}, but no Service for clients, so it got no requests`,
       advice: `Add the file with its Service. If it has no clients, ignore no-requests:${object.metadata.name}`,
     };
   },

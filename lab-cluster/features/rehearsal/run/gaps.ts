@@ -1,6 +1,7 @@
 // Reports what the requests of a scenario could not show: workloads without requests, closed ports, and hooks that may not exist.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Service } from '../../../api/core/service/types.ts';
-import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
+import { fixedPortsOf, imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import { isShell } from '../../../components/node/runtime/entry-point.ts';
@@ -10,6 +11,7 @@ import { isForMonitoring, reachedPorts } from './service-ports.ts';
 import { clientServicesOf } from './traffic.ts';
 
 const DISTRIBUTION = /alpine|busybox|debian|ubuntu|bullseye|bookworm|trixie/;
+const WITHOUT_BASH = /alpine|busybox/;
 /** Such images name their distribution, but leave out its shell. */
 const STRIPPED = /chisel|hardened|\bdhi\b/;
 
@@ -48,11 +50,15 @@ function reportClosedPorts(run: Run, service: Service): void {
 function reportUnasked(run: Run, { object, containers }: Workload): void {
   // A Service that has failed has its own finding.
   if (run.failed.size > 0) return;
-  const port = containers
-    .flatMap(({ container, role }) => (role === 'main' ? (container.ports ?? []) : []))
-    .find(({ name }) => !isForMonitoring(name));
-  if (!run.hasSentRequests || port !== undefined)
-    run.report({ type: 'unasked', object, port: run.hasSentRequests ? port?.containerPort : undefined });
+  const [port] = containers.flatMap(({ container, role }) => (role === 'main' ? clientPortsOf(run, container) : []));
+  if (!run.hasSentRequests || port !== undefined) run.report({ type: 'unasked', object, port: run.hasSentRequests ? port : undefined });
+}
+
+/** A known server opens its ports, even if its container declares none. */
+function clientPortsOf(run: Run, container: Container): readonly number[] {
+  const { ports = [] } = container;
+  if (ports.length === 0) return fixedPortsOf(container, run.application.around) ?? [];
+  return ports.filter(({ name }) => !isForMonitoring(name)).map(({ containerPort }) => containerPort);
 }
 
 /** A server may need its neighbours to answer, so the hooks of all containers count. */
@@ -70,8 +76,12 @@ function hasAssumedSleep(run: Run, workload: Workload, placed: PlacedContainer):
   const { name, tag, traits, definition } = imageOf(placed.container, run.application.around);
   // A hook that is known to be missing has failed in the run.
   if (traits?.contents !== 'any' || possibleCommands(traits, [program]).length === 0) return false;
-  const isOfficial = definition !== undefined && !name.includes('/');
-  const isOrdinary = isOfficial || (DISTRIBUTION.test(tag) && !program.endsWith('bash'));
-  const hasShell = isShell(command[0] ?? '') || (isOrdinary && !STRIPPED.test(placed.container.image ?? ''));
+  const isOwn = run.setup.images.some(({ repository }) => repository === definition?.repository);
+  const isOfficial = definition !== undefined && !isOwn && !name.includes('/');
+  const needsBash = words.some((word) => /\bbash\b/.test(word));
+  const isOrdinary = needsBash ? isOfficial && !WITHOUT_BASH.test(tag) : isOfficial || DISTRIBUTION.test(tag);
+  const [start = ''] = command;
+  const hasShell =
+    (isShell(start) && (!needsBash || start.endsWith('bash'))) || (isOrdinary && !STRIPPED.test(placed.container.image ?? ''));
   return !hasShell && !traits.tools.includes(program) && mountAt(program, mountsOf(placed, workload)) === undefined;
 }

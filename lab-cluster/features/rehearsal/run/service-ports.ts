@@ -18,7 +18,7 @@ export interface ReachedPort {
 
 /** A port with such a name has no users whose requests count. */
 export function isForMonitoring(name = ''): boolean {
-  return /probe|pprof|monitor|telemetry|exporter|\b(?:(?:https?)?metrics?|health(?:z|check)?|prom(?:etheus)?|jmx|debug|live(?:z|ness)?|read(?:yz?|iness))\b/.test(
+  return /probe|pprof|monitor|telemetry|exporter|\b(?:(?:https?)?metrics?|health(?:z|check)?|prom(?:etheus)?|jmx|debug|live(?:z|ness)|read(?:yz?|iness))\b/.test(
     name,
   );
 }

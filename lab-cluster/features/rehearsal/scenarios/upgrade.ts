@@ -41,12 +41,12 @@ function lookForData(run: Run, previous: Workload, old: DataFolder, marker: stri
   if (run.failed.has(key)) return;
   const untried = (reason: string): void =>
     run.report({ type: 'untried', object: previous.object, because: `it had data in ${old.folder}, and ${reason}` });
-  const successors = successorsOf(run, previous);
-  if (successors.length > 0) {
+  // Apply deletes nothing, so a renamed workload still has its old pod. Its data is of no use there.
+  if (!isIn(run.setup.release, previous)) {
+    const successors = run.workloads.filter((workload) => !isIn(run.setup.previous, workload));
+    if (successors.some((each) => holdsMarker(run, each, marker))) return;
     const names = listed(successors.map(({ object }) => `${object.kind} ${object.metadata.name}`));
-    return successors.some((each) => holdsMarker(run, each, marker))
-      ? undefined
-      : untried(`this version has ${names} instead, where that data was not found`);
+    return untried(successors.length === 0 ? 'this version lacks it' : `this version has ${names} instead, where that data was not found`);
   }
   const workload = run.workloads.find(({ object }) => run.keyOf(object) === key);
   const pod = workload && firstPodOf(run, workload);
@@ -55,19 +55,17 @@ function lookForData(run: Run, previous: Workload, old: DataFolder, marker: stri
   const named = dataFoldersOf(run, workload);
   // A known program reads only its own folder. Another one may still read the old folder.
   const folders = placed && named.every(({ isGuessed }) => isGuessed) ? [...named, { ...old, placed }] : named;
-  if (folders.some((data) => hasMarker(run, pod, data, marker))) return;
+  // A program that still has a data folder at the old path looks for its data there.
+  const kept = named.filter((data) => data.folder === old.folder && data.placed === placed);
+  if ((kept.length > 0 ? kept : folders).some((data) => hasMarker(run, pod, data, marker))) return;
   const same = folders.filter(({ folder }) => folder === old.folder);
   const data = same.find((each) => each.placed === placed) ?? same[0] ?? folders[0];
   if (data === undefined || !hasShell(run, pod, data)) return untried('no shell in this version can look for it');
   run.report({ type: 'data-lost', object: workload.object, data });
 }
 
-/** The new workloads with data, if this version lacks the previous one. Apply deletes nothing, so a renamed workload still has its old pod. */
-function successorsOf(run: Run, previous: Workload): readonly Workload[] {
-  const isIn = (release: Release | undefined, { object }: Workload): boolean =>
-    release?.objects.some((manifest) => release.isManifestOf(manifest, identityOf(object))) === true;
-  if (isIn(run.setup.release, previous)) return [];
-  return run.workloads.filter((workload) => !isIn(run.setup.previous, workload) && dataFoldersOf(run, workload).length > 0);
+function isIn(release: Release | undefined, { object }: Workload): boolean {
+  return release?.objects.some((manifest) => release.isManifestOf(manifest, identityOf(object))) === true;
 }
 
 function holdsMarker(run: Run, workload: Workload, marker: string): boolean {
