@@ -9,7 +9,10 @@ test('a limit that does not fit into the heap names a size with which it does', 
   expect(problem).toContain('and Node allows 2048 MiB');
   const named = Number(/--max-old-space-size=(\d+)$/.exec(problem)?.[1]);
   expect(podLimitProblem('160000', named * MEBIBYTE)).toBeUndefined();
-  expect(podLimitProblem('160000', (named - 1) * MEBIBYTE)).toBeDefined();
+  const least = Number(/at least (\d+)/.exec(problem)?.[1]);
+  expect(named).toBeGreaterThan(least * 1.4);
+  expect(podLimitProblem('160000', least * MEBIBYTE)).toBeUndefined();
+  expect(podLimitProblem('160000', (least - 1) * MEBIBYTE)).toBeDefined();
 });
 
 test('the default and lower limits are accepted with any heap', () => {
