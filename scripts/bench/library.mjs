@@ -17,7 +17,7 @@ while (times.length <= ${FURTHER}) {
 console.log(JSON.stringify(times));`;
 
 export async function measureLibrary({ quick }) {
-  return [...(await measure(quick, 'the default of one node', {})), ...(await measure(quick, 'three nodes', { nodes: 3 }))];
+  return [...(await measure(quick, 'the default of three nodes', {})), ...(await measure(quick, 'one node', { nodes: 1 }))];
 }
 
 async function measure(quick, size, options) {

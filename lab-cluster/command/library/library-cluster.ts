@@ -30,7 +30,7 @@ const OPTIONS = {
 
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions('startCluster', options, OPTIONS);
-  const { nodes = 1, preset = DEFAULT_PRESET.name, seed = 1, onWarning = (message) => terminalOutput.err(`kubelab: ${message}`) } = options;
+  const { nodes = 3, preset = DEFAULT_PRESET.name, seed = 1, onWarning = (message) => terminalOutput.err(`kubelab: ${message}`) } = options;
   const images = options.images === undefined ? [] : readImageFolder(options.images, 'images:');
   const lab = createLabForTests({ serve: serveHeldDirectory });
   const dir = createKeyFolder();
