@@ -36,7 +36,7 @@ export interface LabExtras {
   readonly saver?: Saver;
   /** Opens the folder in which the editor keeps its cluster. Absent in an embedded page. */
   readonly openSaved?: OpenSaved;
-  /** Absent in browsers, and in the command, which reads its files itself. */
+  /** Absent in the command, which reads its files itself. */
   readonly userFiles?: () => Promise<UserFiles>;
   /** The files that the editor rehearses. `unsaved` gives the text of one that is open. */
   readonly diskFiles?: (unsaved: (path: string) => string | undefined) => SourceFiles;
