@@ -436,10 +436,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await vscode.commands.executeCommand('kubelab.start');
         return;
       case 'showBookmarks':
-        await vscode.commands.executeCommand('kubelab.showBookmarks');
-        return;
       case 'openSample':
-        await vscode.commands.executeCommand('kubelab.openSample');
+        await vscode.commands.executeCommand(`kubelab.${message.type}`);
         return;
       default:
         // The page is from another version of the extension, which has other messages.
