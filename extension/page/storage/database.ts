@@ -1,9 +1,8 @@
 // The page's one table in IndexedDB. Each function rejects with the browser's error.
+import { openIndexedDatabase } from '../../../lab-cluster/host/browser/indexed-database.ts';
 
 const NAME = 'kubelab-page';
 const TABLE = 'entries';
-/** Some browsers never answer if storage is switched off. */
-const OPEN_TIMEOUT_MS = 15_000;
 
 export interface Row {
   readonly key: string;
@@ -14,17 +13,7 @@ export interface Row {
 }
 
 export function openDatabase(): Promise<IDBDatabase> {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(NAME, 1);
-    request.onupgradeneeded = () => request.result.createObjectStore(TABLE, { keyPath: 'key' });
-    request.onsuccess = () => {
-      // An open tab must not block the upgrade by a later release.
-      request.result.onversionchange = () => request.result.close();
-      resolve(request.result);
-    };
-    request.onerror = () => reject(request.error);
-    setTimeout(() => reject(new Error('The storage does not answer.')), OPEN_TIMEOUT_MS);
-  });
+  return openIndexedDatabase(NAME, TABLE, { keyPath: 'key' });
 }
 
 export async function readAllRows(database: IDBDatabase): Promise<readonly Row[]> {

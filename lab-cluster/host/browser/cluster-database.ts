@@ -1,20 +1,11 @@
 // The browser's database of saved clusters. Each record belongs to a folder, which stands for the folder on disk that Node uses.
+import { openIndexedDatabase } from './indexed-database.ts';
 
 const DATABASE = 'kubelab-clusters';
 const STORE = 'records';
-/** Some browsers never answer if their storage is blocked. */
-const OPEN_LIMIT_MS = 20_000;
 
 export function openDatabase(): Promise<IDBDatabase> {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(DATABASE, 1);
-    setTimeout(() => reject(new Error('it does not answer')), OPEN_LIMIT_MS);
-    request.onupgradeneeded = () => request.result.createObjectStore(STORE);
-    resultOf(request).then((database) => {
-      database.onversionchange = () => database.close();
-      return resolve(database);
-    }, reject);
-  });
+  return openIndexedDatabase(DATABASE, STORE);
 }
 
 export function resultOf<T>(request: IDBRequest<T>): Promise<T> {
