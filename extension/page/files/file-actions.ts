@@ -1,17 +1,16 @@
 // What the user does in the tab Files: create, rename, delete, upload and download files, and add samples.
-import { isLeftOut, nameProblem } from '../../terminal/file-names.ts';
+import { nameProblem } from '../../terminal/file-names.ts';
 import type { Editors } from '../editor/editors.ts';
 import { FileType, Uri } from '../values/api-values.ts';
 import type { Documents } from './documents.ts';
 import type { FileSystem } from './file-system.ts';
 import { isWithin, languageOf, nameOf, parentOf } from './paths.ts';
 import { shippedFiles } from './shipped-files.ts';
-import { download, readUpload } from './transfers.ts';
+import { download, nameUploads, readUpload } from './transfers.ts';
 import type { WorkspaceHost } from './workspace-host.ts';
 
 const MAX_NAME_LENGTH = 200;
 const MAX_FILE_MIB = 4;
-const MAX_UPLOADED_FILES = 500;
 const SAMPLE_FOLDER = 'walkthroughs/samples';
 
 /** The file or folder of each sample, and in a folder the file that opens. */
@@ -68,15 +67,10 @@ export function downloadFile({ files, documents }: FileServices, path: string): 
   download(nameOf(path), files.saved.read(path));
 }
 
-/** Adds all files or none. As in the terminal, folders such as `.git` are left out. */
+/** Adds all files or none. */
 export async function uploadFiles({ host, files, editors }: FileServices, folder: string, chosen: readonly File[]): Promise<void> {
-  const named = chosen
-    .map((file) => ({ file, name: file.webkitRelativePath || file.name }))
-    .filter(({ name }) => !name.split('/').some(isLeftOut));
-  if (named.length > MAX_UPLOADED_FILES)
-    throw new Error(`You can upload at most ${MAX_UPLOADED_FILES} files at once, not ${named.length}.`);
   const read = new Map<string, Uint8Array>();
-  for (const { file, name } of named) {
+  for (const { file, name } of nameUploads(chosen)) {
     const problem = pathProblem(files, folder, name);
     if (problem !== undefined) throw new Error(`${name} cannot be uploaded. ${problem}`);
     read.set(`${folder}/${name}`, await readUpload(file, MAX_FILE_MIB));

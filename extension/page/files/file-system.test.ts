@@ -1,5 +1,5 @@
 // Tests the page's files and documents in memory, through the functions of VS Code's API.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Store } from '../storage/store.ts';
 import { EventEmitter, FileType, Range, Uri, WorkspaceEdit } from '../values/api-values.ts';
 import { Documents } from './documents.ts';
@@ -16,7 +16,7 @@ async function workspaceWith(texts: Readonly<Record<string, string>>) {
   const write = (name: string, text: string) => files.fs.writeFile(at(name), new TextEncoder().encode(text));
   const read = async (name: string) => new TextDecoder().decode(await files.fs.readFile(at(name)));
   for (const [name, text] of Object.entries(texts)) await write(name, text);
-  return { ...files.workspace, ...new Documents(files, warn).workspace, write, read, warnings };
+  return { ...files.workspace, ...files.window, ...new Documents(files, warn).workspace, write, read, warnings };
 }
 
 test('lists saved and shipped files, and finds only those of the workspace', async () => {
@@ -35,6 +35,18 @@ test('lists saved and shipped files, and finds only those of the workspace', asy
   expect(await read('../extension/media/a.txt')).toBe('hi');
   expect(await findFiles('**/*.{yaml,yml}', '**/node_modules/**')).toEqual([at('a.yaml'), at('b/c.yml')]);
   expect(await findFiles('**', null, 1)).toEqual([at('a.yaml')]);
+});
+
+test('the dialog for a folder uploads it with its files, and returns the folder', async () => {
+  const { fs, showOpenDialog } = await workspaceWith({});
+  const files = ['old/a.yaml', 'old/b/c.yaml', 'old/.git/d'].map((path) => Object.assign(new File([], 'x'), { webkitRelativePath: path }));
+  const input = { files, onchange: () => undefined, remove: () => undefined, click: () => input.onchange() };
+  vi.stubGlobal('document', { createElement: () => input, body: { append: () => undefined } });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const folder = Uri.file('/uploads/upload/old');
+  expect(await showOpenDialog({ canSelectFolders: true })).toEqual([folder]);
+  expect(input).toMatchObject({ webkitdirectory: true });
+  expect((await fs.readDirectory(folder)).map(([name]) => name)).toEqual(['a.yaml', 'b']);
 });
 
 test('rejects what a disk would reject, and changes nothing then', async () => {

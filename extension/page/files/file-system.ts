@@ -6,7 +6,7 @@ import { matchesGlob } from '../../host/glob.ts';
 import { type Entry, FileTree } from './file-tree.ts';
 import { DOWNLOADS, isEditedCopy, isWithin, nameOf, SHIPPED, UPLOADS, WORKSPACE, withSuffix } from './paths.ts';
 import type { ShippedFiles } from './shipped-files.ts';
-import { chooseFiles, download, readUpload } from './transfers.ts';
+import { chooseFiles, download, nameUploads, readUpload } from './transfers.ts';
 
 const folder: api.WorkspaceFolder = { uri: Uri.file(WORKSPACE), name: nameOf(WORKSPACE), index: 0 };
 
@@ -111,12 +111,19 @@ export class FileSystem {
     /** The browser decides where the file goes, or asks, when the extension writes it. */
     showSaveDialog: async ({ defaultUri, filters = {} }: api.SaveDialogOptions = {}): Promise<Uri | undefined> =>
       Uri.file(`${DOWNLOADS}/${nameOf(defaultUri?.path ?? `kubelab.${Object.values(filters)[0]?.[0] ?? 'txt'}`)}`),
-    showOpenDialog: async ({ canSelectMany = false, filters = {} }: api.OpenDialogOptions = {}): Promise<Uri[] | undefined> => {
+    showOpenDialog: async ({
+      canSelectMany = false,
+      canSelectFolders = false,
+      filters = {},
+    }: api.OpenDialogOptions = {}): Promise<Uri[] | undefined> => {
       const accept = Object.values(filters).flatMap((endings) => endings.map((ending) => `.${ending}`));
-      const files = await chooseFiles({ multiple: canSelectMany, accept: accept.join(',') });
+      const files = nameUploads(
+        await chooseFiles(canSelectFolders ? { webkitdirectory: true } : { multiple: canSelectMany, accept: accept.join(',') }),
+      );
       const place = this.#temporary.freePath(`${UPLOADS}/upload`);
-      for (const file of files) this.#temporary.write(`${place}/${file.name}`, await readUpload(file));
-      return files.length === 0 ? undefined : files.map(({ name }) => Uri.file(`${place}/${name}`));
+      for (const { file, name } of files) this.#temporary.write(`${place}/${name}`, await readUpload(file));
+      const chosen = new Set(files.flatMap(({ name }) => name.split('/', 1)));
+      return chosen.size === 0 ? undefined : [...chosen].map((name) => Uri.file(`${place}/${name}`));
     },
   };
 

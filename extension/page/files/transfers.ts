@@ -1,6 +1,8 @@
 // Moves files between the page and the user's computer.
+import { isLeftOut } from '../../terminal/file-names.ts';
 
 const MAX_UPLOAD_MIB = 64;
+const MAX_UPLOADED_FILES = 500;
 const DOWNLOAD_MS = 60_000;
 
 export function download(name: string, bytes: Uint8Array): void {
@@ -20,6 +22,16 @@ export function chooseFiles(options: Partial<Pick<HTMLInputElement, 'accept' | '
     };
     input.click();
   });
+}
+
+/** The names begin with that of a chosen folder. As in the terminal, folders such as `.git` are left out. */
+export function nameUploads(chosen: readonly File[]): readonly { readonly file: File; readonly name: string }[] {
+  const named = chosen
+    .map((file) => ({ file, name: file.webkitRelativePath || file.name }))
+    .filter(({ name }) => !name.split('/').some(isLeftOut));
+  if (named.length > MAX_UPLOADED_FILES)
+    throw new Error(`You can upload at most ${MAX_UPLOADED_FILES} files at once, not ${named.length}.`);
+  return named;
 }
 
 export async function readUpload(file: File, maxMib = MAX_UPLOAD_MIB): Promise<Uint8Array> {
