@@ -11,7 +11,7 @@ import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
 import type { Host, KeptFolder } from './host-types.ts';
 import { VirtualFolder } from './virtual-folder.ts';
-import { startWebWorker } from './web-worker.ts';
+import { startWebWorker, webWorkerSettings } from './web-worker.ts';
 import { createWorkerFiles } from './worker-files.ts';
 
 const files = new BrowserFiles();
@@ -39,7 +39,8 @@ export const host: Host = {
   folder: (root) => new VirtualFolder(uriOfPath(root), host.platform),
   diskFolder: () => undefined,
   keptFolder,
-  hasSavedCluster,
+  // Opening the database would create it, also in an embedded page.
+  hasSavedCluster: async (folder) => webWorkerSettings.keepsClusters && hasSavedCluster(folder),
   startWorker(file, { name, data, onMessage, onEnd }) {
     const service = createWorkerFiles((uri) =>
       roots().some(({ scheme, authority }) => uri.scheme === scheme && uri.authority === authority),

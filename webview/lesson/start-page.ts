@@ -16,7 +16,7 @@ export function startPage(page: StartPage, send: Send): TemplateResult {
         ${numbered(next.kind === 'lesson' ? next.taskTitles.slice(task, task + 3).map(inline) : [])}`;
   const lead =
     finished === 0
-      ? 'A whole cluster runs inside VS Code. There is nothing to install, and your own clusters are never touched.'
+      ? 'A whole cluster runs in this window. There is nothing to install, and your own clusters are never touched.'
       : `You have finished ${finished} of ${counted(total, 'lesson')}. They stay in the list of lessons as a reference.`;
   return html`<div class="start"><div class="hero">${heading('Learn Kubernetes by watching it work')}<p class="lead">${lead}</p>${begin}
       <p class="links">${button('Choose another lesson', () => send({ type: 'chooseLesson' }), 'link')}

@@ -39,5 +39,11 @@ export function languageOf({ path }: Uri): string {
 
 /** What the conditions of the extension's menus know about a file. */
 export function menuKeys(uri: Uri): Record<string, unknown> {
-  return { resourceLangId: languageOf(uri), resourceFilename: nameOf(uri.path), resourceScheme: uri.scheme, resourcePath: uri.path };
+  return {
+    resourceLangId: languageOf(uri),
+    resourceFilename: nameOf(uri.path),
+    resourceExtname: posix.extname(uri.path),
+    resourceScheme: uri.scheme,
+    resourcePath: uri.path,
+  };
 }
