@@ -14,8 +14,8 @@ export interface Running {
   readonly shelf: Shelf;
   /** What the course needs to continue its lesson. */
   readonly lesson?: unknown;
-  /** For the cluster of a link: the folder with its files, and what ran before it. */
-  readonly link?: { readonly folder: string; readonly before: Running | undefined };
+  /** During the visit of a link: the folder with its files, and what ran before it. */
+  readonly link?: { readonly folder: string; readonly before: Running | undefined; readonly isOpening?: true };
 }
 
 type KeepResult = LabMethods['keep']['result'];
@@ -41,6 +41,8 @@ export class ClusterKeeper implements vscode.Disposable {
     this.#storage = workspaceStorage(context);
     this.#log = log;
     this.#window = this.#memory.get(windowKey, 1);
+    // A link that a reload has interrupted has neither its files nor its cluster.
+    if (this.running?.link?.isOpening === true) this.running = this.running.link.before;
     this.#subscription = lab.onSaving(({ works, text }) => void this.#reportSaving(works, text));
   }
 
@@ -53,7 +55,7 @@ export class ClusterKeeper implements vscode.Disposable {
     if (JSON.stringify(running) !== JSON.stringify(this.running)) void this.#memory.update(runningKey, running);
   }
 
-  /** Undefined unless the cluster of a link runs. */
+  /** Undefined unless the cluster of a link runs, or waits while that of a rehearsal runs. */
   get linkFolder(): string | undefined {
     return this.running?.link?.folder;
   }
@@ -81,7 +83,8 @@ export class ClusterKeeper implements vscode.Disposable {
     const isExpected = !afresh && this.running?.shelf === shelf;
     const result = await this.#lock(shelf, afresh);
     this.#isKept = result.outcome === 'kept';
-    if ((afresh && shelf !== 'link-cluster') || this.running?.shelf !== shelf) this.running = { shelf };
+    const link = shelf === 'link-cluster' || shelf === 'rehearsal-cluster' ? this.running?.link : undefined;
+    if (afresh || this.running?.shelf !== shelf) this.running = { shelf, ...(link && { link }) };
     if (result.outcome === 'off') return undefined;
     if (result.outcome !== 'kept') {
       const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';

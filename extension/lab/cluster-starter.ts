@@ -4,7 +4,7 @@ import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
 import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
-import type { ClusterKeeper, Shelf } from './cluster-keeper.ts';
+import type { ClusterKeeper, Running, Shelf } from './cluster-keeper.ts';
 import { textOf } from './errors.ts';
 import type { LabClient } from './lab-client.ts';
 import { readUserImages } from './user-images.ts';
@@ -13,9 +13,14 @@ export interface ClusterStarter extends vscode.Disposable {
   /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
   ensure(): Promise<boolean>;
   /** Replaces the cluster on a shelf with an empty one. Default: the shelf of the running cluster. */
-  startAfresh(shelf?: Shelf): Promise<boolean>;
-  /** Saves and ends the cluster. The next start continues the user's own one. */
-  stop(): Promise<void>;
+  startAfresh(shelf?: Shelf, options?: StartOptions): Promise<boolean>;
+  /** Saves and ends the cluster. The next start continues `next`, or else the user's own one. */
+  stop(next?: Running): Promise<void>;
+}
+
+interface StartOptions {
+  /** For a stranger's objects: the cluster opens no port of this computer, and calls none. During a link this always holds. */
+  readonly isIsolated?: boolean;
 }
 
 interface StarterParts {
@@ -39,28 +44,29 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     lab.isRunning ||
     once(async () => {
       if (lab.state?.phase === 'failed') await lab.stop();
-      const { shelf = 'cluster', lesson } = keeper.running ?? {};
+      const { shelf, lesson, link } = keeper.running ?? {};
+      if (link !== undefined) return start('link-cluster', false);
       // The report that explains a rehearsal's cluster does not outlast a reload.
-      if (lesson === undefined) return start(shelf === 'rehearsal-cluster' ? 'cluster' : shelf, false);
+      if (lesson === undefined) return start(shelf === 'lesson-cluster' ? shelf : 'cluster', false);
       await continueLesson(lesson);
       return lab.isRunning || start('cluster', false);
     });
-  const startAfresh = async (shelf = keeper.running?.shelf ?? 'cluster'): Promise<boolean> => {
+  const startAfresh = async (shelf = keeper.running?.shelf ?? 'cluster', how: StartOptions = {}): Promise<boolean> => {
     while (starting !== undefined) await starting;
-    return once(() => lab.stop().then(() => start(shelf, true)));
+    return once(() => lab.stop().then(() => start(shelf, true, how)));
   };
-  const stop = (): Promise<void> => {
-    keeper.running = undefined;
+  const stop = (next?: Running): Promise<void> => {
+    keeper.running = next;
     return lab.stop();
   };
-  const start = async (shelf: Shelf, afresh: boolean): Promise<boolean> => {
+  const start = async (shelf: Shelf, afresh: boolean, { isIsolated = false }: StartOptions = {}): Promise<boolean> => {
     // The worker loads while VS Code reads the user's image files.
     lab.expectStart();
     // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
     const wanted = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? { workers: 1 } : options();
     const open = async (): Promise<void> => {
-      if (shelf === 'link-cluster') await lab.call('isolate', null);
       const kept = await keeper.open(shelf, { afresh });
+      if (isIsolated || shelf === 'link-cluster' || keeper.linkFolder !== undefined) await lab.call('isolate', null);
       if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted).then((isWanted) => isWanted && startAfresh());
     };
     try {
@@ -86,8 +92,8 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     log(reason);
     const isRepeated = Date.now() - crashedMs < calmMs;
     crashedMs = Date.now();
-    // A start that fails has a message of its own.
-    if (starting !== undefined) return;
+    // A start that fails has a message of its own. So has a link, which then returns to the earlier cluster.
+    if (starting !== undefined || keeper.running?.link?.isOpening === true) return;
     if (isRepeated) return offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
     if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
   };

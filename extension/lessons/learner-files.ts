@@ -4,6 +4,7 @@ import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
 import { contentProblem, nameProblem, portableName } from '../terminal/file-names.ts';
 import { PathCheck } from '../terminal/real-folder.ts';
+import { vscode } from '../vscode.ts';
 import { readFolder } from './folder-files.ts';
 import { isInside, lessonsFolder } from './folder-paths.ts';
 
@@ -21,6 +22,11 @@ export class LearnerFiles {
     // The prompt shows the folder, and the name of a drill can tell its cause. A folder of an earlier release keeps its name.
     const name = id.startsWith('drills/') && !(await host.files.exists(host.path.join(home, ownName))) ? 'drill' : ownName;
     return new LearnerFiles(home, name);
+  }
+
+  /** `folder`: that of an earlier `open`. */
+  static at(folder: string): LearnerFiles {
+    return new LearnerFiles(host.path.dirname(folder), host.path.basename(folder));
   }
 
   private constructor(home: string, name: string) {
@@ -56,6 +62,26 @@ export class LearnerFiles {
   /** Returns the names of the files that now have a copy. */
   write(files: LessonFolder): Promise<readonly string[]> {
     return this.#change(Object.entries(files));
+  }
+
+  /** Whether the folder has a file that `write` has not written like this. Hidden and binary files count too. */
+  async hasOwnWork(): Promise<boolean> {
+    const written = await this.#written();
+    const folders = (await host.files.exists(this.folder)) ? [''] : [];
+    for (const below of folders)
+      for (const { name, type } of await host.files.list(host.path.join(this.folder, below))) {
+        const text = type === 'file' ? written.get(below + name) : undefined;
+        if (type === 'folder') folders.push(`${below}${name}/`);
+        else if (text === undefined || text !== (await host.files.readText(host.path.join(this.folder, below, name)))) return true;
+      }
+    return false;
+  }
+
+  async remove(): Promise<void> {
+    if (await host.files.exists(this.folder)) await vscode.workspace.fs.delete(host.uriOf(this.folder), { recursive: true });
+    await host.files.remove(this.#writtenFile);
+    const home = host.path.dirname(this.folder);
+    if ((await host.files.exists(home)) && (await host.files.list(home)).length === 0) await vscode.workspace.fs.delete(host.uriOf(home));
   }
 
   async #change(changes: readonly (readonly [name: string, text: string | undefined])[]): Promise<readonly string[]> {

@@ -18,6 +18,6 @@ export async function reloadFiles(folder: string): Promise<void> {
   }
 }
 
-function documentsIn(folder: string): readonly vscode.TextDocument[] {
+export function documentsIn(folder: string): readonly vscode.TextDocument[] {
   return vscode.workspace.textDocuments.filter(({ uri }) => hasPath(uri) && isInside(folder, host.pathOf(uri)));
 }

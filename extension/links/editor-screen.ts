@@ -14,8 +14,11 @@ export function createEditorScreen(app: App): LinkScreen {
     isEmbedded: false,
     offer: (link) => offer(app, link),
     async show(folder, file) {
+      // If the view has the only column, the file opens there and then moves. The view must not cover it meanwhile.
+      const isViewOpen = app.clusterView.isOpen;
+      if (isViewOpen) app.clusterView.show(true);
       if (file !== undefined) await vscode.window.showTextDocument(file, { viewColumn: await app.columns.forFiles(), preview: false });
-      app.clusterView.show(true);
+      if (!isViewOpen) app.clusterView.show(true);
       await app.terminals.open({ folder, preserveFocus: true });
     },
     showEarlier: async () => app.keeper.running !== undefined && app.ensureCluster(),

@@ -1,25 +1,29 @@
-// Chooses the files for a new link, and the folder for those of an opened one.
+// Chooses the files for a new link, and checks the names of those in an opened one.
 import { host } from '#host';
 import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { utf8ByteText, utf8Text } from '../../lab-cluster/base/text/utf8.ts';
-import { isEqual } from '../../lab-cluster/clients/kubectl/values.ts';
 import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import type { App } from '../app.ts';
-import { globalStorage } from '../host/places.ts';
+import { globalStorage, hasPath } from '../host/places.ts';
 import { isInside, lessonsFolder } from '../lessons/folder-paths.ts';
-import { LearnerFiles } from '../lessons/learner-files.ts';
 import { EditorFolder } from '../terminal/editor-folder.ts';
 import { contentProblem, folded, nameProblem } from '../terminal/file-names.ts';
 import { FolderReader } from '../terminal/folder-reader.ts';
 import { vscode } from '../vscode.ts';
 import type { LinkScreen, Work } from './link-support.ts';
 
-/** In other commands, `.` does not mean the manifests of the folder. */
-const SENDS_FOLDER = /(?:\s-[fk]|--filename|kustomize(?: build)?|\b(?:helm|kubelab) [^|;&\n]*)[ =]\.\/?(?:[\s;|&]|$)/;
-
 type SharedFiles = Pick<Link, 'files' | 'open'> & { readonly leftOut: readonly string[] };
+
+/** A path in a command or a kustomization. `folders` says which kinds of folder it can stand for. */
+interface Name {
+  readonly path: string;
+  readonly folders: 'none' | 'sources' | 'all';
+}
+
+const MAX_FILE_BYTES = 1024 * 1024;
+const KUSTOMIZATION = /(?:^|\/)kustomization\.ya?ml$/;
 
 /** Of a real workspace it takes only the files that the commands name, and the visible manifests. */
 export async function filesToShare(
@@ -28,22 +32,28 @@ export async function filesToShare(
   { isPlayground }: LinkScreen,
 ): Promise<SharedFiles> {
   const folder = terminals.workingFolder;
-  if (folder === undefined) return { files: {}, leftOut: [] };
-  const { updates } = await new FolderReader(new EditorFolder(folder)).read();
-  const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
+  const manifests = vscode.window.visibleTextEditors.map(({ document }) => document).filter(isManifest);
   const pathOf = (uri: vscode.Uri | undefined): readonly string[] =>
-    uri?.scheme === folder.scheme ? [posix.relative(folder.path, uri.path)] : [];
-  const visible = vscode.window.visibleTextEditors.flatMap(({ document }) => pathOf(document.uri)).filter((path) => /\.ya?ml$/.test(path));
+    folder !== undefined && uri?.scheme === folder.scheme ? [posix.relative(folder.path, uri.path)].filter(isBelow) : [];
+  const outside = manifests.filter(({ uri }) => pathOf(uri).length === 0).map(({ uri }) => posix.basename(uri.path));
+  if (folder === undefined) return { files: {}, leftOut: outside };
+  const disk = new EditorFolder(folder);
+  const { updates, problems } = await new FolderReader(disk).read();
+  const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
+  const visible = manifests.flatMap(({ uri }) => pathOf(uri));
+  const names = [
+    ...[...visible, ...commands.flatMap(({ file }) => pathOf(file))].map((path): Name => ({ path, folders: 'all' })),
+    ...commands.flatMap(({ line }) => namesIn(line)),
+  ];
+  // The reader skips large files and symbolic links, and stops early in a large folder.
+  const skipped: string[] = [];
+  for (const path of new Set(problems.length === 0 ? [] : names.map((name) => posix.join('.', name.path)).filter(isBelow))) {
+    const facts = all.has(path) ? undefined : await disk.facts(path);
+    if (facts?.type === 'file' && facts.sizeBytes <= MAX_FILE_BYTES && visible.includes(path)) all.set(path, await disk.read(path));
+    else if (facts !== undefined && facts.type !== 'folder') skipped.push(path);
+  }
   const takesAll = isPlayground || isInside(lessonsFolder(globalStorage(extension)), host.pathOf(folder));
-  const chosen = takesAll
-    ? [...all.keys()]
-    : namedFiles(all, [
-        ...visible,
-        ...commands.flatMap(({ line, file }) => [
-          ...wordsOf(line).filter((word) => !/^[./]+$/.test(word) || SENDS_FOLDER.test(line)),
-          ...pathOf(file),
-        ]),
-      ]);
+  const chosen = takesAll ? [...all.keys()] : namedFiles(all, names);
   const files = new Map<string, string>();
   const check = createNameCheck();
   for (const path of chosen) {
@@ -53,7 +63,21 @@ export async function filesToShare(
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined) files.set(path, text);
   }
   const open = visible.find((path) => files.has(path));
-  return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut: chosen.filter((path) => !files.has(path)) };
+  const missing = new Set([...chosen, ...visible, ...skipped].filter((path) => !files.has(path)));
+  return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut: [...missing, ...outside] };
+}
+
+/** The documents that show objects of the cluster are no files. */
+function isManifest({ uri, languageId }: vscode.TextDocument): boolean {
+  return uri.scheme === 'untitled' ? languageId === 'yaml' : isUserFile(uri) && /\.ya?ml$/.test(uri.path);
+}
+
+function isUserFile(uri: vscode.Uri): boolean {
+  return hasPath(uri) || vscode.workspace.getWorkspaceFolder(uri) !== undefined;
+}
+
+function isBelow(path: string): boolean {
+  return path.split('/')[0] !== '..';
 }
 
 /** A link holds UTF-8, but PowerShell writes manifests in UTF-16. */
@@ -61,19 +85,41 @@ function withoutUtf16(bytes: string): string {
   return /^(?:\xff\xfe|\xfe\xff)/.test(bytes) ? utf8ByteText(decodeText(toByteArray(bytes))) : bytes;
 }
 
+/** The `secrets` of `kubectl get secrets` names neither a file nor a folder. */
+function namesIn(line: string): readonly Name[] {
+  const commands = line.replaceAll('\\\n', ' ').match(/(?:'[^'\n]*'|"[^"\n]*"|[^|;&\n])+/g) ?? [];
+  return commands.flatMap((command) => {
+    const words = wordsOf(command);
+    return words.flatMap((path, index): readonly Name[] => {
+      const before = words.slice(0, index);
+      const flag = before.at(-1) ?? '';
+      if (flag === '-n' || flag === '--namespace') return [];
+      const isSent = /^(?:-R?[fk]|--filename|-?-?kustomize)$/.test(flag) && !before.includes('logs');
+      if (isSent || before.includes('kubelab')) return [{ path, folders: 'all' }];
+      if (before.includes('helm') || before.includes('kustomize')) return [{ path, folders: 'sources' }];
+      const isResource =
+        /^(?:kubectl|k)$/.test(words[0] ?? '') && !flag.startsWith('-') && !/[./]/.test(path) && !/<|--from-/.test(command);
+      return isResource ? [] : [{ path, folders: 'none' }];
+    });
+  });
+}
+
 /** The name of a folder stands for its manifests, or for all files of its chart. A kustomization names further files. */
-function namedFiles(all: ReadonlyMap<string, string>, words: readonly string[]): readonly string[] {
-  const names = new Set(words.map((word) => posix.join('.', word)));
+function namedFiles(all: ReadonlyMap<string, string>, given: readonly Name[]): readonly string[] {
+  const names = [...given];
   const found = new Set<string>();
-  for (const name of names) {
-    const own = name.replace(/\/$/, '');
+  for (const { path: name, folders } of names) {
+    const own = posix.join('.', name).replace(/\/$/, '');
     const below = own === '.' ? '' : `${own}/`;
     const isChart = all.has(`${below}Chart.yaml`);
-    for (const [path, text] of all) {
+    const isSource = isChart || ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].some((file) => all.has(below + file));
+    const isFolder = folders === 'all' || (folders === 'sources' && isSource);
+    for (const path of isFolder ? all.keys() : all.has(own) ? [own] : []) {
       const isPart = path.startsWith(below) && (isChart || /^[^/]*\.ya?ml$/.test(path.slice(below.length)));
       if (found.has(path) || (path !== own && !isPart)) continue;
       found.add(path);
-      if (/(?:^|\/)kustomization\.ya?ml$/.test(path)) for (const word of wordsOf(text)) names.add(posix.join(path, '..', word));
+      const words = KUSTOMIZATION.test(path) ? wordsOf(all.get(path) ?? '') : [];
+      for (const word of words) names.push({ path: posix.join(path, '..', word), folders: 'sources' });
     }
   }
   return [...found].sort();
@@ -108,13 +154,4 @@ function createNameCheck(): (path: string, text: string) => string | undefined {
     }
     return contentProblem(path, text);
   };
-}
-
-/** A new folder, or one that has exactly these files. It lies beside those of lessons, whose terminals reach no other real folder. */
-export async function freeFolder({ extension }: App, files: Link['files']): Promise<LearnerFiles> {
-  const digest = host.sha256(JSON.stringify(files));
-  for (let number = 1; ; number++) {
-    const own = await LearnerFiles.open(globalStorage(extension), `links/${digest}/${number}/link`);
-    if (!(await host.files.exists(own.folder)) || isEqual(await own.read().catch(() => undefined), files)) return own;
-  }
 }

@@ -8,6 +8,8 @@ export interface LinkSupport {
   make(): Promise<MadeLink | undefined>;
   /** Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster runs. */
   open(source?: unknown): Promise<boolean>;
+  /** Asks what happens to changed files of the visited link. After true, the caller must end the visit. */
+  mayLeave(): Promise<boolean>;
   saveAsFile(address: string): Promise<void>;
 }
 
@@ -21,6 +23,8 @@ export interface LinkScreen {
   show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
   /** Shows what ran before the link. */
   showEarlier(): Promise<unknown>;
+  /** Another command, such as Stop Cluster, has ended the visit. */
+  showEnded?(): Promise<void>;
 }
 
 export interface MadeLink {

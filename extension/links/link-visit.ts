@@ -3,7 +3,9 @@ import { host } from '#host';
 import type { Link } from '../../lab-cluster/features/links/link-format.ts';
 import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
 import type { App } from '../app.ts';
+import { textOf } from '../lab/errors.ts';
 import { vscode } from '../vscode.ts';
+import { chooseFate, clearFolder, type FolderFate } from './link-folder.ts';
 import { contentText } from './link-sentences.ts';
 import type { LinkScreen } from './link-support.ts';
 
@@ -17,6 +19,9 @@ export class LinkVisit implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable;
   /** Defined while a link opens. */
   #cancel: (() => void) | undefined;
+  /** The answer of `mayLeave`, until the visit ends. */
+  #fate: FolderFate | undefined;
+  #isLeaving = false;
 
   constructor(app: App, screen: () => LinkScreen) {
     this.#app = app;
@@ -32,14 +37,19 @@ export class LinkVisit implements vscode.Disposable {
     const follow = (): void => {
       const { linkFolder } = app.keeper;
       if (linkFolder === visited) return;
-      if (visited !== undefined) app.terminals.close(host.uriOf(visited));
+      const ended = visited;
       visited = linkFolder;
+      if (ended !== undefined)
+        this.#end(ended).catch((error: unknown) => app.log(`The files of the link stay in ${ended}: ${textOf(error)}`));
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
       else item.show();
     };
     this.#subscriptions = vscode.Disposable.from(
       item,
-      vscode.commands.registerCommand(LEAVE, () => (this.#cancel === undefined ? this.#leave() : this.#cancel())),
+      vscode.commands.registerCommand(LEAVE, async () => {
+        if (this.#cancel !== undefined) this.#cancel();
+        else if (await this.mayLeave()) await this.#leave();
+      }),
       app.lab.onState(follow),
     );
     follow();
@@ -64,18 +74,28 @@ export class LinkVisit implements vscode.Disposable {
     const { keeper, starter, terminals } = this.#app;
     const { running } = keeper;
     const before = running?.link === undefined ? running : running.link.before;
+    // The cluster stops first, because a running exam task opens its terminal again, which starts a cluster.
+    const stopped = starter.stop({ shelf: 'link-cluster', link: { folder, before, isOpening: true } });
     // A terminal of the user's own folder must not work with a stranger's objects.
     terminals.close();
-    await starter.stop();
-    keeper.running = { shelf: 'link-cluster', link: { folder, before } };
+    await stopped;
     try {
       const outcome = await this.#run(address);
       await (outcome === undefined ? this.#leave() : writeFiles());
+      if (keeper.linkFolder === folder) keeper.running = { shelf: 'link-cluster', link: { folder, before } };
       return outcome;
     } catch (error) {
       await this.#leave();
       throw error;
     }
+  }
+
+  async mayLeave(): Promise<boolean> {
+    const { linkFolder } = this.#app.keeper;
+    if (linkFolder === undefined) return true;
+    const fate = await chooseFate(linkFolder, this.#screen());
+    if (this.#app.keeper.linkFolder === linkFolder) this.#fate = fate;
+    return fate !== undefined;
   }
 
   dispose(): void {
@@ -106,9 +126,19 @@ export class LinkVisit implements vscode.Disposable {
     const { starter, keeper, terminals } = this.#app;
     const link = keeper.running?.link;
     if (link === undefined) return;
+    this.#isLeaving = true;
     terminals.close();
-    await starter.stop();
-    keeper.running = link.before;
+    await starter.stop(link.before).finally(() => (this.#isLeaving = false));
     await this.#screen().showEarlier();
+  }
+
+  /** After a command that has not called `mayLeave`, the question about changed files comes now. */
+  async #end(folder: string): Promise<void> {
+    const screen = this.#screen();
+    const answer = this.#fate;
+    this.#fate = undefined;
+    this.#app.terminals.close(host.uriOf(folder));
+    if (!this.#isLeaving) await screen.showEnded?.();
+    await clearFolder(folder, answer ?? (await chooseFate(folder, screen)) ?? 'stay');
   }
 }

@@ -1,9 +1,11 @@
 // Tests links in VS Code: which files a link takes, and that a stranger's link leaves the user's cluster, files and ports alone.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { linksWithBadFiles, linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { configMapText } from '../test/manifests.ts';
+import { smallCourse } from '../test/small-course.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
@@ -23,22 +25,44 @@ test('a link takes only the files that its commands name, and opens from a file'
     'private.yaml': 'a: 1',
     '.env': 'A=1',
     'prod/kustomization.yaml': 'resources: [../base]',
+    'base/kustomization.yaml': 'resources: [a.yaml]\nnamespace: secrets',
     'base/a.yaml': '',
+    'more/b.yaml': '',
+    'secrets/db.yaml': '',
+    config: '',
     'chart/Chart.yaml': '',
     'chart/templates/a.tpl': '',
   };
   return withUser({ files: { ...files, ...others }, settings: { 'kubelab.pageUrl': 'https://example.com/lab/' } }, async (user) => {
     await user.runs('applyFile', user.uri('paint.yaml'));
     await user.runs('openKubelabTerminal');
-    await user.types('ls ./prod/ chart .env . .. ../private.yaml; kubectl create secret generic db');
+    await user.types('ls .env . .. ../private.yaml secrets; kubectl create secret generic db; kubectl get secrets; kubectl config view');
+    await user.types('kubectl kustomize ./prod/; helm template secrets chart; kubectl diff --filename=more; kubectl logs -f secrets');
     await user.waits(1);
     await user.answers('Copy Link').runs('shareLink');
-    expect(user.transcript).toContain('Files: base/a.yaml, chart/Chart.yaml, chart/templates/a.tpl, paint.yaml, prod/kustomization.yaml');
+    expect(user.transcript).toMatch(
+      /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
+    );
     expect(user.transcript).toMatch(/Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=1\./s);
     await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
     await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
     expect(user.transcript).toContain('exactly as it was shared');
     await expectColour(user, 'red');
+  });
+});
+
+test('a link takes a visible manifest of a large workspace, and names the manifests that it lacks', () => {
+  const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`${index}.txt`, '']));
+  return withUser({ files: { ...many, 'deep/shown.yaml': '', 'deep/applied.yaml': files['paint.yaml'] } }, async (user) => {
+    const { window, workspace } = user.window;
+    await user.runs('applyFile', user.uri('deep/applied.yaml'));
+    await user.closesTab('Cluster');
+    await user.opens('deep/shown.yaml', 1);
+    await user.does('begins a manifest', async () =>
+      window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content: 'a: 1' }), { viewColumn: 2 }),
+    );
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toMatch(/too many: deep\/applied.yaml, Untitled-1\..*Files: deep\/shown.yaml/s);
   });
 });
 
@@ -81,18 +105,42 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     expect(user.threads.flatMap(({ methods }) => methods)).not.toContain('serve');
     expect(user.window.dialogs.statusBar.join()).toContain('Leave the link’s cluster');
     user.window.changeSetting('kubelab.kubectl.serve', false);
+    const unchanged = user.app.keeper.linkFolder ?? '';
+    expect(readdirSync(unchanged)).toEqual([]);
     await user.runs('leaveLink');
     await expectColour(user, 'red');
+    expect(existsSync(path.dirname(unchanged))).toBe(false);
     expect([user.read('paint.yaml'), readFileSync(edited, 'utf8')]).toEqual([files['paint.yaml'], '# mine']);
   }));
 
 test('the terminal of a link closes when the user’s own cluster starts', () =>
   withUser({ hasCluster: false }, async (user) => {
     await user.answers('Open Link').runs('openLink', strangers);
+    const folder = user.app.keeper.linkFolder ?? '';
+    writeFileSync(path.join(folder, '.notes'), 'mine');
     await user.does('stops the cluster', () => user.app.starter.stop());
     await user.runs('start');
     expect(user.app.terminals.workingFolder?.fsPath).toBe(user.uri('').fsPath);
     expect(user.window.dialogs.statusBar.join()).not.toContain('Leave');
+    expect(existsSync(path.join(folder, '.notes'))).toBe(true);
+  }));
+
+test('an exam task continues after a link', () =>
+  withUser({ course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true }, async (user) => {
+    await user.runs('practiseExamTask', 'paint');
+    const before = user.app.keeper.running;
+    await user.answers('Open Link').runs('openLink', strangers);
+    expect(user.app.keeper.running).toMatchObject({ shelf: 'link-cluster', link: { before } });
+    await user.runs('leaveLink');
+    expect(user.app.course.load().exams.running).toBe('practice');
+  }));
+
+test('the user’s cluster starts if the window has noted a link’s cluster without its link', () =>
+  withUser({}, async (user) => {
+    await user.has(files['paint.yaml'], 1);
+    await user.reload(() => user.workspaceState.set('kubelab.running', { shelf: 'link-cluster' }));
+    await user.waits(2);
+    await expectColour(user, 'red');
   }));
 
 test('a declined link and links with forbidden files leave the cluster running', () =>
@@ -107,17 +155,26 @@ test('a declined link and links with forbidden files leave the cluster running',
     expect(thread.hasEnded).toBe(false);
   }));
 
-test.each(['Cancel', 'two minutes'])('the user’s cluster comes back after %s if a link does not end', (end) =>
+test.each(['Cancel', 'two minutes', 'a crash', 'a reload'])('the user’s cluster comes back after %s if a link does not end', (end) =>
   withUser({}, async (user) => {
     await user.has(files['paint.yaml'], 1);
     const blocking = user.app.lab.onNewCluster(() => user.thread('The cluster').hold());
     await user.answers('Open Link').begins('openLink', strangers);
     await user.waits(1);
     blocking.dispose();
-    await (end === 'Cancel' ? user.does('cancels', () => user.window.dialogs.cancelProgress()) : user.waits(120));
+    if (end === 'Cancel') await user.does('cancels', () => user.window.dialogs.cancelProgress());
+    else if (end === 'a crash') await user.does('crashes', () => user.thread('The cluster').crash('out of memory'));
+    else if (end === 'two minutes') await user.waits(120);
+    else {
+      // A tab that closes runs no more code, unlike this window.
+      const noted = user.app.keeper.running;
+      await user.does('cancels', () => user.window.dialogs.cancelProgress());
+      await user.waits(6);
+      await user.reload(() => user.workspaceState.set('kubelab.running', noted));
+    }
     await user.waits(6);
     await expectColour(user, 'red');
-    expect(user.transcript.includes('more than 2 minutes')).toBe(end !== 'Cancel');
+    expect(user.transcript.includes('more than 2 minutes')).toBe(end === 'two minutes');
   }),
 );
 
@@ -141,6 +198,7 @@ test('an overlay of a link uses its own base, and none outside its folder', () =
     await applies('../base');
     await expectColour(user, 'blue');
     await applies(path.relative(path.dirname(user.editor.document.uri.fsPath), user.uri('').fsPath).replaceAll(path.sep, '/'));
+    expect(user.window.tabs.all.filter(({ label }) => label === 'kustomization.yaml')).toHaveLength(1);
     expect(await user.get('/api/v1/namespaces/default/configmaps')).not.toMatchObject({
       items: expect.arrayContaining([expect.objectContaining({ data: { colour: 'red' } })]),
     });

@@ -9,7 +9,8 @@ import { showError, showInformation, showWarning } from '../notifications.ts';
 import { withReplay } from '../time/travel.ts';
 import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
-import { checkFileNames, filesToShare, freeFolder } from './link-files.ts';
+import { checkFileNames, filesToShare } from './link-files.ts';
+import { freeFolder } from './link-folder.ts';
 import { describeLink, openedText, printable } from './link-sentences.ts';
 import type { LinkScreen, LinkSupport, MadeLink, Work } from './link-support.ts';
 import { LinkVisit } from './link-visit.ts';
@@ -62,6 +63,10 @@ export class Links implements LinkSupport {
     } finally {
       this.#isOpening = false;
     }
+  }
+
+  mayLeave(): Promise<boolean> {
+    return this.#visit.mayLeave();
   }
 
   async saveAsFile(address: string): Promise<void> {

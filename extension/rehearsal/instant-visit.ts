@@ -31,12 +31,15 @@ export class InstantVisit implements vscode.Disposable {
     );
   }
 
-  async show({ instant: { scenario, ...timeline }, what, because }: Finding): Promise<void> {
+  /** `isSealed`: whether the rehearsal has read files of a link. */
+  async show({ instant: { scenario, ...timeline }, what, because }: Finding, { isSealed }: { readonly isSealed: boolean }): Promise<void> {
     if (this.#isBusy) return;
-    const { lab, clusterView } = this.#app;
+    const { lab, keeper, clusterView } = this.#app;
+    const isIsolated = isSealed || keeper.linkFolder !== undefined;
     this.#isBusy = true;
     try {
-      if (!(this.#isVisiting && lab.isRunning) && !(await this.#enter())) return;
+      const isReady = this.#isVisiting && lab.isRunning && (lab.state?.isIsolated ?? false) === isIsolated;
+      if (!isReady && !(await this.#enter({ isIsolated }))) return;
       const progress = { location: vscode.ProgressLocation.Window, title: `Running ${scenario} again` };
       const { lost } = await vscode.window.withProgress(progress, () => lab.call('openInstant', timeline));
       const sentence = `Paused in ${scenario}: ${what}, because ${because}.`;
@@ -50,10 +53,9 @@ export class InstantVisit implements vscode.Disposable {
   }
 
   async #leave(): Promise<void> {
-    const { starter, keeper } = this.#app;
+    const { starter } = this.#app;
     if (!this.#isVisiting || this.#isBusy) return;
-    await starter.stop();
-    keeper.running = this.#before;
+    await starter.stop(this.#before);
     if (this.#before !== undefined) await starter.ensure();
   }
 
@@ -65,7 +67,7 @@ export class InstantVisit implements vscode.Disposable {
     return this.#app.keeper.running?.shelf === 'rehearsal-cluster';
   }
 
-  async #enter(): Promise<boolean> {
+  async #enter(how: { readonly isIsolated: boolean }): Promise<boolean> {
     const { lab, keeper, starter } = this.#app;
     if (!this.#isVisiting) {
       const detail = keeper.switchText('the rehearsal’s cluster');
@@ -73,6 +75,6 @@ export class InstantVisit implements vscode.Disposable {
       if (lab.state !== null && !(await this.#app.confirm(question))) return false;
       this.#before = keeper.running;
     }
-    return starter.startAfresh('rehearsal-cluster');
+    return starter.startAfresh('rehearsal-cluster', how);
   }
 }

@@ -1,6 +1,7 @@
 // Tests rehearsals as the user meets them in the editor. The real engine runs, but only the scenarios that a test needs.
 import { expect, test } from 'vitest';
 import type * as api from 'vscode';
+import { linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import type { FromRehearsalPage, RehearsalPage, ReportPage } from '../../webview/rehearsal/protocol.ts';
 import { configMapText, deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
@@ -105,6 +106,27 @@ test('places the finding of a chart in its template, and visits its instant only
     expect(marksOf(user, 'web/templates/all.yaml')).toHaveLength(1);
     await user.closesTab('Rehearsal');
     expect(marksOf(user, 'web/templates/all.yaml')).toEqual([]);
+  }));
+
+test('isolates the instant of a link’s files, and returns to the link', () =>
+  withUser({ hasCluster: false }, async (user) => {
+    limitTo(user, 'rollout');
+    await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 }, files: { 'all.yaml': together(web, service) } }));
+    const { running } = user.app.keeper;
+    const { uri } = user.editor.document;
+    // A changed folder outlasts the link.
+    await user.does('edits', () => user.window.files.write(uri, `${together(web, service)}# mine`));
+    await user.runs('rehearse', uri);
+    const showInstant = async (): Promise<void> => {
+      await clicks(user.answers('Switch Cluster'), { type: 'showInstant', id: 0 });
+      expect([user.app.keeper.running?.shelf, user.app.lab.state?.isIsolated]).toEqual(['rehearsal-cluster', true]);
+    };
+    await showInstant();
+    await user.runs('leaveRehearsalCluster');
+    expect(user.app.keeper.running).toEqual(running);
+    await user.runs('leaveLink');
+    await user.runs('start');
+    await showInstant();
   }));
 
 test('rehearses the upgrade from a folder, and accepts the causes of the setting', () => {

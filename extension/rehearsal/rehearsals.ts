@@ -9,6 +9,7 @@ import { sittingKindOf } from '../exams/running-exam.ts';
 import { textOf } from '../lab/errors.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
+import { linkFolderOf } from '../lessons/folder-paths.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import { showError, showInformation } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
@@ -136,8 +137,10 @@ export class Rehearsals implements vscode.Disposable {
         return this.#open(await marks?.repair(marks.followed.repairable));
       case 'repair':
         return this.#open(finding && (await marks?.repair([finding])));
-      case 'showInstant':
-        return finding && this.#visit.show(finding);
+      case 'showInstant': {
+        const isSealed = [...this.#choice.uris, ...this.#choice.previous].some((uri) => linkFolderOf(keyOfUri(uri)) !== undefined);
+        return finding && this.#visit.show(finding, { isSealed });
+      }
       case 'openPlace': {
         const remark = marks?.followed.remarks[message.id];
         return this.#open(remark && marks?.followed.spotOf(remark));

@@ -20,8 +20,17 @@ test('a lesson and the playground keep their state, and the texts of users stay 
 
   await page.evaluate("location.hash = 'lesson=lessons/services'");
   await page.getByRole('dialog', { name: 'Open another lesson?' }).press('Escape');
-  await tab.type('echo "still" here');
-  await tab.untilTerminalShows(/still here.*what-a-cluster-is/);
+  await tab.type('kubectl create configmap kept');
+  await tab.untilTerminalShows(/kept created.*what-a-cluster-is/);
+  await chooseInCourse(tab, 'Lessons', /^2\. /);
+  await tab.lesson
+    .getByRole('button', { name: /^Start/ })
+    .first()
+    .waitFor();
+  await page.evaluate("location.hash = 'lesson=lessons/what-a-cluster-is'");
+  await tab.lesson.getByText('Task 2 of 3').waitFor();
+  await tab.type('kubectl get configmaps -o name');
+  await tab.untilTerminalShows('configmap/kept');
   await page.evaluate("location.hash = 'playground'");
   await page.getByRole('button', { name: 'Open It' }).click();
   await tab.untilTerminalShows('workspace $');

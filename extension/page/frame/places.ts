@@ -60,7 +60,7 @@ export class Places {
     }
     const { page } = course.load();
     if (saved === 'playground' || keeper.running !== undefined || page.kind !== 'start' || page.next === undefined)
-      return this.openPlayground();
+      return this.#showPlayground();
     await this.#startLesson(page.next.id);
   }
 
@@ -81,7 +81,7 @@ export class Places {
     if (id === null && !wishes.has('playground')) return false;
     history.replaceState(null, '', location.href.split('#')[0]);
     if (!(await this.#mayLeaveFor(id))) return false;
-    await (id === null ? this.openPlayground() : this.#startLesson(id));
+    await (id === null ? this.#showPlayground() : this.#startLesson(id));
     const { page } = this.#app().course.load();
     const isFound = id === null || (page.kind !== 'start' && page.entry.id === id);
     if (!isFound)
@@ -122,32 +122,35 @@ export class Places {
     frame.bringToFront(frame.side);
   }
 
-  /** Leaves a lesson, and shows the user's own cluster with the files that were open. The first visit gets a sample. */
+  /** Asks first if that ends a link with changed files, or a lesson that waits for the end of a link. */
   async openPlayground(): Promise<void> {
-    const { course, keeper, starter, clusterView, terminals } = this.#app();
-    const { frame } = this.#shell;
-    const { exams } = course.load();
-    if (exams.running === 'exam') throw new Error(EXAM_RUNS);
-    const folder = Uri.file(WORKSPACE);
-    const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
-    await exams.leavePractice();
-    frame.setPurpose('playground');
-    clusterView.show(true);
-    await this.#enter('playground', 'Playground', folder);
-    frame.side.show(this.#files, { preserveFocus: true });
-    // Another tab may have deleted a file.
-    for (const path of paths)
-      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
-    if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
-    await terminals.open({ folder, preserveFocus: true });
+    const { keeper, links, confirm } = this.#app();
+    const question = {
+      message: 'Open the playground?',
+      detail:
+        'The lesson from before the link ends too. Your finished tasks stay, but your work on the current one is lost. “Leave the link’s cluster” continues it.',
+      action: 'Open It',
+    };
+    if (keeper.running?.link?.before?.lesson !== undefined && !(await confirm(question))) return;
+    if (await links().mayLeave()) await this.#showPlayground();
+  }
+
+  /** For a link that Stop Cluster or a preset has ended. A lesson, an exam and another link show their own places. */
+  async leaveLink(): Promise<void> {
+    const { running } = this.#app().keeper;
+    if (this.#place !== 'link') return;
+    // A terminal would start the cluster that the user has just stopped.
+    if (running === undefined) await this.#enterPlayground();
+    else if (running.shelf === 'cluster') await this.#showPlayground();
   }
 
   /** If the user has closed the page of this place, the playground follows. */
   async leave(place: 'course' | 'exam'): Promise<void> {
     const isOpen = this.#shell.panels.get(place === 'exam' ? examPageType : lessonPageType) !== undefined;
-    if (place !== this.#place || isOpen) return;
+    // A link that opens has stopped the lesson, and shows its own place soon.
+    if (place !== this.#place || isOpen || this.#app().keeper.running?.link?.isOpening === true) return;
     this.#place = undefined;
-    await this.openPlayground();
+    await this.#showPlayground();
   }
 
   /** A lesson or an exam first gets its own terminal back. An exam has no second one. */
@@ -163,10 +166,15 @@ export class Places {
     this.#shell.frame.bringToFront(this.#shell.frame.picture);
   }
 
+  /** The lesson or exam that runs. */
+  get #noted(): { readonly id?: string } | undefined {
+    return this.#app().keeper.running?.lesson as { readonly id?: string } | undefined;
+  }
+
   /** An address may come from a stranger. `id`: the lesson that it names. The playground's cluster is kept, so it needs no question. */
   async #mayLeaveFor(id: string | null): Promise<boolean> {
     const { keeper, confirm } = this.#app();
-    const noted = keeper.running?.lesson as { readonly id?: string } | undefined;
+    const noted = this.#noted;
     if (sittingKindOf(noted) === 'exam') throw new Error(EXAM_RUNS);
     if (noted === undefined ? keeper.linkFolder === undefined : noted.id === id) return true;
     return confirm({
@@ -176,14 +184,41 @@ export class Places {
     });
   }
 
+  /** Leaves a lesson or a link, and shows the user's own cluster. */
+  async #showPlayground(): Promise<void> {
+    const { keeper, starter, terminals } = this.#app();
+    await this.#enterPlayground();
+    if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
+    await terminals.open({ folder: Uri.file(WORKSPACE), preserveFocus: true });
+  }
+
+  /** Shows the files that were open. The first visit gets a sample. */
+  async #enterPlayground(): Promise<void> {
+    const { course, clusterView } = this.#app();
+    const { frame } = this.#shell;
+    const { exams } = course.load();
+    if (exams.running === 'exam') throw new Error(EXAM_RUNS);
+    const folder = Uri.file(WORKSPACE);
+    const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
+    await exams.leavePractice();
+    frame.setPurpose('playground');
+    clusterView.show(true);
+    await this.#enter('playground', 'Playground', folder);
+    frame.side.show(this.#files, { preserveFocus: true });
+    // Another tab may have deleted a file.
+    for (const path of paths)
+      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
+  }
+
   async #startLesson(id: string): Promise<void> {
     const { course: loader, clusterView, lab } = this.#app();
     const course = loader.load();
-    const { page } = course;
+    // The lesson's page may show another lesson, which the user only reads.
+    const isRunning = lab.lesson !== undefined && this.#noted?.id === id;
     // The cluster's worker loads while another one reads the lesson.
     lab.expectStart();
     clusterView.show(true);
-    await (page.kind === 'running' && page.entry.id === id ? course.open(id) : course.start(id, course.progress.of(id).task));
+    await (isRunning ? course.open(id) : course.start(id, course.progress.of(id).task));
   }
 
   /** Closes what belongs to another place, or to another lesson. */

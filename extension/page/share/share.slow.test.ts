@@ -6,7 +6,7 @@ import { TypedLab } from '../../../lab-cluster/testing/sessions/typed-lab.ts';
 import { serveSite } from '../../../scripts/lib/local-site.mjs';
 import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/page/driver.ts';
-import { answer, button, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
+import { answer, button, chooseForFile, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { embedSnippet } from '../embed/embedded.ts';
 
@@ -44,7 +44,24 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await shoot(tab, 'opened');
   await button(tab, 'Open in VS Code').click();
   expect(await tab.page.getByRole('link', { name: 'Open VS Code' }).getAttribute('href')).toMatch(/^vscode:\/\/kubelab\.kubelab\/open/);
-  expect([await axeFindings(tab.page.mainFrame()), tab.errors]).toEqual([[], []]);
+  expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
+  await tab.page.keyboard.press('Escape');
+
+  await upload(tab, { 'small.kubelab-link': small });
+  await runCommand(tab, 'Stop Cluster');
+  await button(tab, 'Keep in Playground').click();
+  await button(tab, /^Playground/).waitFor();
+  await expect.poll(() => fileNames(tab)).toEqual(['first-app.yaml', 'link/first-app.yaml', 'link/small.kubelab-link']);
+  // This state remains if a link crashes the tab.
+  await tab.page.evaluate((link) => history.replaceState({ link }, ''), small);
+  await tab.page.reload();
+  await tab.page.getByRole('dialog', { name: 'Open the link again?' }).press('Escape');
+  await tab.untilTerminalShows('workspace $');
+  await chooseForFile(tab, 'small.kubelab-link', 'Open a Link');
+  await button(tab, 'Open Link').click();
+  await message(tab, 'The commands of the link have run').waitFor();
+  await expectObject(tab, 'configmap/theirs');
+  expect(tab.errors).toEqual([]);
 });
 
 test('a lesson outlasts bad links, and comes back after a link that has survived a reload', needsPage, async () => {
@@ -65,12 +82,20 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
   await message(tab, 'history does not run').waitFor();
   await expectObject(tab, 'configmap/mine');
   await follow(tab, small);
+  await button(tab, 'Open Link').waitFor();
+  await tab.page.reload();
   await button(tab, 'Open Link').click();
   await message(tab, 'The commands of the link have run').waitFor();
   await tab.page.reload();
   await expectObject(tab, 'configmap/theirs');
   expect(await fileNames(tab)).toEqual(['theirs.yaml']);
-  await button(tab, 'Leave the link’s cluster').click();
+  await runCommand(tab, 'Open the Playground');
+  await tab.page.getByRole('dialog', { name: 'Open the playground?' }).press('Escape');
+  await upload(tab, { 'mine.yaml': '' });
+  for (const choice of ['Cancel', 'Delete Them']) {
+    await button(tab, 'Leave the link’s cluster').click();
+    await button(tab, choice).click();
+  }
   await button(tab, /^Lesson 1/).waitFor();
   await expectObject(tab, 'configmap/mine');
   expect(tab.errors).toEqual([]);
@@ -91,6 +116,14 @@ test('an embedded link loads nothing before the click, and stores nothing', need
   await frame.getByText('The commands of the link have run').first().waitFor();
   await frame.locator('.xterm-rows').filter({ hasText: '$' }).waitFor();
   await shoot(tab, 'embed');
+  const run = async (...options: RegExp[]): Promise<void> => {
+    await frame.locator('body').press('F1');
+    for (const name of options) await frame.getByRole('option', { name }).first().click();
+  };
+  await run(/^Stop Cluster/);
+  await run(/^Choose a Preset/, /./);
+  await frame.getByRole('button', { name: 'New terminal' }).click();
+  await frame.locator('.xterm-rows').filter({ hasText: 'workspace $' }).waitFor();
   const stored = frame.locator('body').evaluate(async () => [await indexedDB.databases(), localStorage.length, sessionStorage.length]);
   expect([await stored, await frame.locator('.message').count(), tab.errors]).toEqual([[[], 0, 0], 1, []]);
 });
