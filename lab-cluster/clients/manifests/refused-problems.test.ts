@@ -42,6 +42,12 @@ test('underlines the name of the object for an error without causes', () => {
   expect(underlined(refusal([], message))).toEqual([`web | ${message}`]);
 });
 
+test('underlines a namespace that does not exist', () => {
+  const status: Status = { ...refusal([]), reason: 'NotFound', details: { kind: 'namespaces', name: 'shop' } };
+  const inShop = text.replace('  name: web', '$&\n  namespace: shop');
+  expect(refusedProblems(inShop, status).map(({ start, end }) => inShop.slice(start, end))).toEqual(['shop']);
+});
+
 test('underlines something also in a text that does not parse', () => {
   expect(refusedProblems('{', refusal([], 'no'))).toHaveLength(1);
 });

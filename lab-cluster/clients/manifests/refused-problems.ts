@@ -1,4 +1,4 @@
-// Finds the text to underline for the error of a write: the field of each cause, or without causes the name of the object. Pure.
+// Finds the text to underline for the error of a write: the field of each cause, or without causes the name or the namespace of the object. Pure.
 import { isAboutOtherErrors, type ManifestProblem, problemOfCause } from '../../api/check-manifest.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import { parseYaml, readDocument } from '../kubectl/yaml-documents.ts';
@@ -17,6 +17,7 @@ export function refusedProblems(text: string, status: Status): readonly Problem[
   return findingProblems(text, document, findings.length > 0 ? findings : [wholeRefusal(status)]);
 }
 
-function wholeRefusal({ message = 'refused', reason = 'Refused' }: Status): ManifestProblem {
-  return { path: ['metadata', 'name'], field: '', message, severity: 'error', reason };
+function wholeRefusal({ message = 'refused', reason = 'Refused', details }: Status): ManifestProblem {
+  const lacksNamespace = reason === 'NotFound' && details?.kind === 'namespaces';
+  return { path: ['metadata', lacksNamespace ? 'namespace' : 'name'], field: '', message, severity: 'error', reason };
 }
