@@ -13,9 +13,11 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
   if (task === undefined || drill?.end !== undefined) return { ...view, place: resultText(page), title: entry.title, hidesCauses: false };
   const { question } = task;
   const isAsking = question !== undefined && state.tasks[state.current]?.answer === undefined && !isPageVisible;
+  // The hidden page still shows that task, with its explanation.
+  const done = page.shown < index ? ` (task ${page.shown + 1} is done)` : '';
   const progress =
     drill === undefined
-      ? `task ${index + 1} of ${lesson.tasks.length}`
+      ? `task ${index + 1} of ${lesson.tasks.length}${done}`
       : `${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
   return {
     ...view,

@@ -20,8 +20,14 @@ const asked = { question: { ask: 'Who?', choices: ['etcd'] } };
 
 test.each<[string, number, number | undefined, boolean, object]>([
   ['the task of the visible page', 1, undefined, true, { place: 'Lesson 1, task 1 of 2', title: 'First', picture: 'cluster' }],
-  ['the current question while the page is hidden', 1, undefined, false, { place: 'Lesson 1, task 2 of 2', title: 'Second', ...asked }],
-  ['no question that has an answer', 1, 0, false, { place: 'Lesson 1, task 2 of 2', title: 'Second' }],
+  [
+    'the current question while the page is hidden',
+    1,
+    undefined,
+    false,
+    { place: 'Lesson 1, task 2 of 2 (task 1 is done)', title: 'Second', ...asked },
+  ],
+  ['no question that has an answer', 1, 0, false, { place: 'Lesson 1, task 2 of 2 (task 1 is done)', title: 'Second' }],
   ['the result, also while the page shows a task', 2, 0, true, { place: 'Lesson 1 passed', title: 'Paint' }],
 ])('the strip has %s', (_, current, answer, isPageVisible, expected) => {
   const page = { entry, lesson, shown: 0, skipped: 0, state: { current, tasks: [{}, { answer }] } } as unknown as RunningPage;
