@@ -68,8 +68,9 @@ export function editorPane(pane: Pane): TemplateResult {
     )}`;
 }
 
-function tabName({ activeTab, select, close }: Pane, tab: EditorTab): TemplateResult {
-  const { label } = tab;
+function tabName({ tabs, activeTab, select, close }: Pane, tab: EditorTab): TemplateResult {
+  const hasTwin = tabs.some((other) => other !== tab && other.label === tab.label);
+  const label = hasTwin ? `${tab.editor.document.uri.path.split('/').at(-2)}/${tab.label}` : tab.label;
   return html`<span class="editor-name">
     <button class="file-name" title=${label} aria-current=${tab === activeTab} @click=${() => select(tab)}>${icon('file')}<span>${label}</span></button>
     <button class="tool" aria-label="Close ${label}" @click=${() => close(tab)}>${icon('close')}</button>

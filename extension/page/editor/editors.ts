@@ -192,10 +192,10 @@ export class Editors {
   /** The user must see which file Apply sends. `scrollIntoView` would also scroll an article that embeds the page. */
   #revealName(): void {
     const names = this.element.querySelector('.editor-names');
-    const name = names?.querySelector('[aria-current=true]');
+    const name = names?.querySelector('[aria-current=true]')?.parentElement;
     if (!names || !name) return;
     const [outer, inner] = [names.getBoundingClientRect(), name.getBoundingClientRect()];
-    names.scrollTop += Math.min(0, inner.top - outer.top) + Math.max(0, inner.bottom - outer.bottom);
+    names.scrollLeft += Math.min(0, inner.left - outer.left) + Math.max(0, inner.right - outer.right);
   }
 
   async #listProblems(): Promise<void> {

@@ -78,6 +78,6 @@ test('opens, applies and shares a manifest that PowerShell has written in UTF-16
 test('keeps the name of the shown file in view among many open files', needsPage, async () => {
   const tab = await ready(openPage('#playground'));
   for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
-  const bottomOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
-  await expect.poll(async () => (await bottomOf('[aria-current=true]')) - (await bottomOf('.editor-names'))).toBeLessThan(1);
+  const endOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
+  await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
 });
