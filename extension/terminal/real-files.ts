@@ -195,7 +195,7 @@ function questionAbout(lost: readonly FileChange[], line: string, folder: string
   const paths = named(lost.map(({ path }) => path).sort());
   return {
     message: `${verb} ${counted(lost.length, 'real file')} in ${folder}?`,
-    detail: `In the Kubelab terminal, ${commandName(line)} would change files on your computer: ${paths}.\n\nYou can undo it afterwards with “kubelab undo-files”.`,
+    detail: `In the Kubelab terminal, ${commandName(line)} would change your own files, outside the simulation: ${paths}.\n\nYou can undo it afterwards with “kubelab undo-files”.`,
     action: removed === lost.length || removed === 0 ? `${verb} Files` : 'Change Files',
   };
 }

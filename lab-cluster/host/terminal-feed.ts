@@ -16,6 +16,9 @@ const FLOOD_MS = 10;
 const MAX_WAIT_MS = 60_000;
 /** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
+const AFTER_RESTART = `The cluster continues from its saved state: containers have started again, and emptyDir volumes are empty.
+This computer is new, so it lacks your earlier helm repositories and kubectl settings.
+`;
 
 /** A computer that its owner keeps, and on which it opens all terminals. */
 interface OnlyComputer {
@@ -49,9 +52,10 @@ export class TerminalFeed implements LabFeature {
     if ([...this.#computers.values()].some((computer) => computer.terminal(terminal) !== undefined))
       throw new Error(`terminal ${terminal} is open already`);
     if (this.#only !== undefined) return this.use(() => this.#only?.open(terminal, options));
+    const isRestarted = !this.#computers.has(key) && this.#lab.current() !== undefined && this.#lab.options.resume !== undefined;
     const own = this.#computers.get(key) ?? this.createComputer();
     this.#computers.set(key, own);
-    this.use((computer) => computer === own && computer.open(terminal, options));
+    this.use((computer) => computer === own && computer.open(terminal, options, isRestarted ? AFTER_RESTART : ''));
   }
 
   /** `note` sees each change of a terminal before the editor does. */

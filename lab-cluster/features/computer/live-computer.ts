@@ -68,7 +68,8 @@ export class LiveComputer {
     return this.#terminals.get(number);
   }
 
-  open(number: number, options: TerminalOptions): void {
+  /** `note`: lines below the greeting. */
+  open(number: number, options: TerminalOptions, note = ''): void {
     const { system } = this.#computer;
     if (this.#computer.readText(`${HOME}/.bashrc`) === undefined) this.#computer.writeText(`${HOME}/.bashrc`, BASHRC);
     const post = (change: TerminalChange): void => this.#host.post(number, change);
@@ -87,7 +88,7 @@ export class LiveComputer {
       },
       options,
     );
-    terminal.show(`${WELCOME}\n`);
+    terminal.show(`${WELCOME}\n${note}`);
     const folder = options.folder && this.#share(options.folder);
     const shell = system.launch({
       argv: ['bash'],
