@@ -129,8 +129,17 @@ test('an exam task continues after a link', () =>
   withUser({ course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true }, async (user) => {
     await user.runs('practiseExamTask', 'paint');
     const before = user.app.keeper.running;
+    // The page reports a closed terminal at once.
+    const { terminal } = user;
+    const dispose = terminal.dispose.bind(terminal);
+    terminal.dispose = () => {
+      dispose();
+      user.window.terminals.closed.fire(terminal);
+    };
     await user.answers('Open Link').runs('openLink', strangers);
     expect(user.app.keeper.running).toMatchObject({ shelf: 'link-cluster', link: { before } });
+    // Another terminal of the task would start the user's cluster.
+    expect([user.window.terminals.all.length, user.window.terminals.open.length]).toEqual([2, 1]);
     await user.runs('leaveLink');
     expect(user.app.course.load().exams.running).toBe('practice');
   }));
