@@ -173,7 +173,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/page': {
     ours: [
-      ...lab('base/text', 'index.ts', 'clients/manifests/file-text.ts', 'host/browser/web-lock.ts'),
+      ...lab('base/text', 'index.ts', 'clients/manifests/file-text.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts'),
       'extension',
       'package.json',
       'webview/theme',
