@@ -77,10 +77,10 @@ async function script(name, args, { show } = { show: true }) {
   return result.code === 0;
 }
 
-/** The names of the first failed tests. They are repeated at the end, because a long log is often cut. */
+/** The first failed tests with their errors. They are repeated at the end, because a long log is often cut. */
 function failureLines(output) {
-  const lines = stripVTControlCharacters(output).match(/^ ?FAIL .*$/gm) ?? [];
-  return lines.slice(0, 20).map((line) => line.trim().slice(0, 300));
+  const lines = stripVTControlCharacters(output).match(/^ ?FAIL .*(\n\w*Error.*)?/gm) ?? [];
+  return lines.slice(0, 20).map((line) => line.trim().slice(0, 600));
 }
 
 /** A phase that cannot run counts as one skipped test. In CI it is a failure. */

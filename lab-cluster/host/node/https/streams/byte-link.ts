@@ -29,8 +29,9 @@ export function socketLink(socket: Socket, head: Buffer): ByteLink {
     },
     pause: () => void socket.pause(),
     resume: () => void socket.resume(),
-    // A client that never closes its side must not keep the connection.
-    end: () => void socket.end(() => setTimeout(() => socket.destroy(), LIMITS.lingerMs).unref()),
+    // A closed socket answers kubectl's next ping with a reset, which discards all that kubectl has not read yet.
+    // So the socket stays open until the client closes it or is silent.
+    end: () => void socket.resume().end(() => socket.setTimeout(LIMITS.stallMs, () => socket.destroy())),
     destroy: () => void socket.destroy(),
     start: ({ data, close }) => {
       let isOpen = true;

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
-import { buffer } from 'node:stream/consumers';
+import { buffer, text } from 'node:stream/consumers';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { findKubectl, type Ran, runKubectl } from '../../../../testing/clients/kubectl.ts';
 import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
@@ -59,10 +59,12 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     async () => {
       const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
       const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
+      const errors = text(child.stderr);
       await once(child.stdout, 'readable');
       await lab.call('skip', { ms: 10_000 });
       expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 1 });
-      expect(hash(await buffer(child.stdout))).toBe(expected);
+      const output = await buffer(child.stdout);
+      expect(hash(output), `${output.length} bytes. ${await errors}`).toBe(expected);
       expect(await run('exec', 'web', '--', 'test', '-e', '/tmp/done')).toMatchObject({ code: 0 });
     },
   );
