@@ -6,6 +6,7 @@ import { parseDurationMs } from '../../base/text/duration.ts';
 import { HttpsServing } from '../../host/https-serving.ts';
 import { check, text, whole, wholeFrom } from '../../host/methods/checks.ts';
 import { fault as faultMethod, faultParams } from '../../host/methods/fault.ts';
+import { unsavedCertificates } from '../../host/node/disk/data-directory.ts';
 import { serveHeldDirectory } from '../../host/node/https/serve-directory.ts';
 import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-for-tests.ts';
 import { terminalOutput } from '../../host/node/terminal-output.ts';
@@ -32,7 +33,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   checkOptions('startCluster', options, OPTIONS);
   const { nodes = 3, preset = DEFAULT_PRESET.name, seed = 1, onWarning = (message) => terminalOutput.err(`kubelab: ${message}`) } = options;
   const images = options.images === undefined ? [] : readImageFolder(options.images, 'images:');
-  const lab = createLabForTests({ serve: serveHeldDirectory });
+  const certificates = unsavedCertificates(Date.now());
+  const lab = createLabForTests({ serve: (gateway, place) => serveHeldDirectory(gateway, { ...place, certificates }) });
   const dir = createKeyFolder();
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopping ??= closeLab(lab).finally(() => removeKeyFolder(dir)));

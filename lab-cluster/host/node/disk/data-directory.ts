@@ -15,7 +15,8 @@ const SERVER_NAMES = [
   'kubernetes.default.svc.cluster.local',
   '10.96.0.1',
 ];
-const ADMIN = 'kubernetes-admin';
+const SERVER = { subject: { commonName: 'kube-apiserver' }, use: 'server', altNames: SERVER_NAMES } as const;
+const ADMIN = { subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] }, use: 'client' } as const;
 /** The file with the saved cluster. */
 export const STATE_FILE = 'state.jsonl';
 const PAIRS = ['ca', 'apiserver', 'admin'] as const;
@@ -35,11 +36,13 @@ export function certificatesIn(dir: string, nowMs: number): Certificates {
   const authority = readPair(dir, 'ca', nowMs) ?? newAuthority(dir, nowMs);
   const signed = (name: PairName, profile: Parameters<typeof createSigned>[1]): KeyPair =>
     readPair(dir, name, nowMs, authority) ?? writePair(dir, name, createSigned(authority, profile, nowMs));
-  return {
-    authority,
-    server: signed('apiserver', { subject: { commonName: 'kube-apiserver' }, use: 'server', altNames: SERVER_NAMES }),
-    admin: signed('admin', { subject: { commonName: ADMIN, organizations: ['kubeadm:cluster-admins'] }, use: 'client' }),
-  };
+  return { authority, server: signed('apiserver', SERVER), admin: signed('admin', ADMIN) };
+}
+
+/** For a server that never starts again. Their keys need no files. */
+export function unsavedCertificates(nowMs: number): Certificates {
+  const authority = createAuthority(nowMs);
+  return { authority, server: createSigned(authority, SERVER, nowMs), admin: createSigned(authority, ADMIN, nowMs) };
 }
 
 /** Writes the certificates and their directory entries to the disk. */

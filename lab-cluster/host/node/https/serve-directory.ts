@@ -1,7 +1,7 @@
 // Serves a Gateway over HTTPS with the certificates of a directory, and writes the kubeconfig into that directory.
 import path from 'node:path';
 import type { Gateway, Serving } from '../../gateway.ts';
-import { certificatesIn, writePrivate } from '../disk/data-directory.ts';
+import { type Certificates, certificatesIn, writePrivate } from '../disk/data-directory.ts';
 import { holdDirectory } from '../disk/directory-lock.ts';
 import type { TimeLimits } from './connections.ts';
 import { startHttpsServer } from './https-server.ts';
@@ -18,6 +18,8 @@ interface ServeOptions {
   readonly holder?: string;
   /** Time limits for quiet connections. */
   readonly timeLimits?: TimeLimits;
+  /** Default: those in the directory. */
+  readonly certificates?: Certificates;
 }
 
 /** Locks the directory while the server runs. */
@@ -41,7 +43,7 @@ export async function serveDirectory(gateway: Gateway, options: ServeOptions): P
 /** For callers that have already locked the directory. */
 export async function serveHeldDirectory(gateway: Gateway, options: ServeOptions): Promise<Serving> {
   const { port = 0, dir, timeLimits = LIMITS } = options;
-  const { authority, server, admin } = certificatesIn(dir, Date.now());
+  const { authority, server, admin } = options.certificates ?? certificatesIn(dir, Date.now());
   const https = await startHttpsServer(gateway, { port, authority: authority.certificate, pair: server, timeLimits });
   const url = `https://127.0.0.1:${https.port}`;
   const file = path.resolve(dir, 'kubeconfig');
