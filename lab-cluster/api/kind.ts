@@ -126,8 +126,6 @@ export interface KindDefinition<T extends KubeObject> {
   readonly subresourceRules?: Readonly<Record<string, SubresourceRules<T>>>;
   /** Warnings about accepted objects (WarningsOnCreate; with `previous`, WarningsOnUpdate). */
   warnings?(object: T, previous?: T): readonly string[];
-  /** Warnings that the last validation of this object gave. Clients also get them if it found errors. */
-  validationWarnings?(object: T): readonly string[];
   /** Warnings about updates of the status subresource. */
   statusWarnings?(object: T): readonly string[];
   /** What the validation of this object has let pass. The client gets it even if another rule rejects the object. */
@@ -186,13 +184,68 @@ export interface Kind<T extends KubeObject = KubeObject> extends KindDefinition<
 /** Does not register the kind. Add the result to `registry.ts` in one line. */
 export function defineKind<T extends KubeObject>(definition: KindDefinition<T>): Kind<T> {
   const { group, version, plural } = definition;
-  return Object.freeze({
-    ...definition,
+  const derived = {
     apiVersion: group === '' ? version : `${group}/${version}`,
     basePath: group === '' ? `/api/${version}` : `/apis/${group}/${version}`,
     resource: group === '' ? plural : `${plural}.${group}`,
     collection: definition.custom === undefined && definition.isCustom !== true ? plural : `${plural}.${group}`,
-  });
+  };
+  return Object.freeze(Object.assign(emptyDefinition(), definition, derived));
+}
+
+/** Each request reads many fields of its kind. V8 does that faster if all kinds have the same fields in the same order. */
+function emptyDefinition(): object {
+  return {
+    group: undefined,
+    version: undefined,
+    kind: undefined,
+    plural: undefined,
+    singular: undefined,
+    shortNames: undefined,
+    categories: undefined,
+    namespaced: undefined,
+    simplified: undefined,
+    custom: undefined,
+    isCustom: undefined,
+    subresources: undefined,
+    verbs: undefined,
+    computed: undefined,
+    createOnUpdate: undefined,
+    unconditionalUpdate: undefined,
+    numericAnnotation: undefined,
+    setDefaults: undefined,
+    defaultsOnlySpec: undefined,
+    assignForCheck: undefined,
+    beginWrite: undefined,
+    prepareForCreate: undefined,
+    prepareForUpdate: undefined,
+    prepareForStatusUpdate: undefined,
+    validate: undefined,
+    validateUpdate: undefined,
+    validateStatusUpdate: undefined,
+    nameRule: undefined,
+    namesItself: undefined,
+    checksMetadata: undefined,
+    storedAs: undefined,
+    subresourceRules: undefined,
+    warnings: undefined,
+    statusWarnings: undefined,
+    validationWarnings: undefined,
+    arrivalWarnings: undefined,
+    deprecated: undefined,
+    columns: undefined,
+    rowConditions: undefined,
+    rowOrder: undefined,
+    selectableFields: undefined,
+    index: undefined,
+    ttlSeconds: undefined,
+    showsDeleted: undefined,
+    emptiedFirst: undefined,
+    markedFirst: undefined,
+    deletionGraceSeconds: undefined,
+    defaultPropagation: undefined,
+    propagationWarning: undefined,
+  } satisfies Record<keyof KindDefinition<KubeObject>, undefined>;
 }
 
 /** The URL path of a collection, an object or a subresource. */
