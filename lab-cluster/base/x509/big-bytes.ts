@@ -33,8 +33,12 @@ export function inverse(value: bigint, modulus: bigint): bigint {
   let [before, now] = [0n, 1n];
   while (current > 1n) {
     const quotient = previous / current;
-    [previous, current] = [current, previous - quotient * current];
-    [before, now] = [now, before - quotient * now];
+    const rest = previous - quotient * current;
+    const next = before - quotient * now;
+    previous = current;
+    current = rest;
+    before = now;
+    now = next;
   }
   return modulo(now, modulus);
 }

@@ -49,8 +49,20 @@ function combinedRules(tools: Tools, { metadata, aggregationRule }: ClusterRole)
   );
   const byText = new Map<string, PolicyRule>();
   for (const rule of rules) {
-    const text = JSON.stringify([rule.verbs, rule.apiGroups, rule.resources, rule.resourceNames, rule.nonResourceURLs]);
+    const text = textOf(rule);
     if (!byText.has(text)) byText.set(text, rule);
   }
   return [...byText.values()];
+}
+
+/** Most rules stay the same objects while other roles change. */
+const texts = new WeakMap<PolicyRule, string>();
+
+function textOf(rule: PolicyRule): string {
+  let text = texts.get(rule);
+  if (text === undefined) {
+    text = JSON.stringify([rule.verbs, rule.apiGroups, rule.resources, rule.resourceNames, rule.nonResourceURLs]);
+    texts.set(rule, text);
+  }
+  return text;
 }

@@ -1,5 +1,6 @@
 // Hashes of Go's standard library, and the letters with which Kubernetes writes them into names.
 // Models hash/fnv and apimachinery/pkg/util/rand.
+import { hashText } from '../../../base/sim/lane.ts';
 import { utf8ByteText } from '../../../base/text/utf8.ts';
 
 const FNV_OFFSET = 0x811c9dc5;
@@ -15,9 +16,7 @@ export function fnv32(bytes: Iterable<number>): number {
 
 /** fnv.New32a of a text in UTF-8, and then of `moreBytes`. */
 export function fnv32a(text: string, moreBytes: Iterable<number> = []): number {
-  let hash = FNV_OFFSET;
-  const bytes = utf8ByteText(text);
-  for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes.charCodeAt(at), FNV_PRIME);
+  let hash = hashText(utf8ByteText(text));
   for (const byte of moreBytes) hash = Math.imul(hash ^ byte, FNV_PRIME);
   return hash >>> 0;
 }

@@ -122,7 +122,9 @@ export function pathSegment(value: string): readonly string[] {
 
 /** For keys of labels and annotations, taints and conditions: `name` or `example.com/name`. */
 export function qualifiedName(value: string): readonly string[] {
-  if (value.length <= LABEL_MAX && QUALIFIED.test(value)) return NO_PROBLEMS;
+  const slash = value.indexOf('/');
+  const hasValidName = value.length - slash - 1 <= LABEL_MAX && QUALIFIED.test(value.slice(slash + 1));
+  if (hasValidName && (slash < 0 || dns1123Subdomain(value.slice(0, slash)).length === 0)) return NO_PROBLEMS;
   const parts = value.split('/');
   if (parts.length > 2)
     return [`a qualified name ${QUALIFIED_RULE} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];

@@ -31,8 +31,9 @@ const LIMITS: Readonly<Record<string, readonly [largest: number, name: string]>>
   '05': [59, 'second'],
 };
 const LENGTHS = { Time: 20, MicroTime: 27 };
-/** Nearly all times already have this form and need no conversion. */
-const PRINTED = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{6})?Z$/;
+/** Nearly all times already have this form and need no conversion. Only 29 February depends on the year. */
+const PRINTED =
+  /^\d{4}-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{6})?Z$/;
 
 export function readGoTime(text: string, type: GoTimeType): GoTime {
   if (text.length !== LENGTHS[type]) return parse(text, type);

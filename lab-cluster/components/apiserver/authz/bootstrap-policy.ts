@@ -10,7 +10,7 @@ import { CONTROLLER_ROLES } from './bootstrap-controller-roles.ts';
 import { AGGREGATION, BOOTSTRAP_BINDINGS, BOOTSTRAP_ROLES, NAMESPACED_BINDINGS, NAMESPACED_ROLES } from './bootstrap-roles.ts';
 
 /** An object to create, without the fields that the server adds. */
-export interface PolicyObject {
+interface PolicyObject {
   readonly kind: Kind;
   readonly object: Omit<KubeObject, 'metadata'> & { readonly metadata: PolicyMeta };
 }

@@ -8,8 +8,9 @@ import type { Result } from '../../../api/shared/errors/status.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { Server } from '../server-state.ts';
-import { bootstrapPolicy, type PolicyObject } from '../authz/bootstrap-policy.ts';
+import { bootstrapPolicy } from '../authz/bootstrap-policy.ts';
 import { uncovered } from '../authz/covers.ts';
+import { withIdentity } from './with-identity.ts';
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 /** Earlier versions created so many more objects. Their uids are still drawn, so that a seed keeps the pod names of saved sessions. */
@@ -26,7 +27,7 @@ export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefin
   for (const wanted of policy) {
     const { namespace, name } = wanted.object.metadata;
     const found: RbacObject | undefined = server.cache.get(wanted.kind, registryKey(wanted.kind, namespace, name));
-    if (found === undefined) missing.push(create(wanted, server));
+    if (found === undefined) missing.push(withIdentity(server.sim, wanted.object));
     else {
       const next = reconciled(found, wanted.object as unknown as RbacObject);
       if (next !== found) changed.push(next);
@@ -36,11 +37,6 @@ export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefin
   return missing.length === 0 && changed.length === 0
     ? { ok: true, value: undefined }
     : yield* server.storage.writeMany(ctx, missing, changed);
-}
-
-function create({ object }: PolicyObject, { sim }: Server): KubeObject {
-  const metadata = { ...object.metadata, uid: sim.rng.uuid(), resourceVersion: '', creationTimestamp: sim.clock.timestamp };
-  return { ...object, metadata };
 }
 
 /** Adds what is missing in an existing object, and keeps everything else. An annotation opts out of this. */

@@ -9,6 +9,7 @@ import { kindOf, kinds } from '../../../api/registry.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { newAuthenticationMap, storedAuthenticationMap } from './authentication-map.ts';
 import { fairnessObjects, type InitialObject } from './initial-fairness.ts';
+import { withIdentity } from './with-identity.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { Server } from '../server-state.ts';
 
@@ -47,8 +48,7 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   for (const object of [...apiServiceObjects(now), ...fairnessObjects(now), range, ...(isNew ? server.providerObjects : [])]) {
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined) continue;
-    const metadata = { ...object.metadata, uid: server.sim.rng.uuid(), resourceVersion: '', creationTimestamp: now };
-    missing.push({ ...object, metadata } as KubeObject);
+    missing.push(withIdentity(server.sim, object));
   }
   if (isNew && storedAuthenticationMap(server) === undefined) missing.push(newAuthenticationMap(server));
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;

@@ -25,8 +25,13 @@ export function isMember(set: FieldSet): boolean {
 /** Returns the node with these children, which may be in any order. */
 export function nodeOf(children: Readonly<Record<string, FieldSet>>): FieldSet {
   const keys = Object.keys(children);
-  const mayRecur = !keys.some((key) => children[key] !== LEAF && isNew(children[key]));
-  const known = mayRecur ? findShared(children, keys.length) : undefined;
+  let mayRecur = true;
+  let keysLength = 0;
+  for (const key in children) {
+    keysLength += key.length;
+    if (children[key] !== LEAF && isNew(children[key])) mayRecur = false;
+  }
+  const known = mayRecur ? findShared(children, keysLength, keys.length) : undefined;
   if (known !== undefined) {
     if (isNew(known)) newNodes[newNodes.indexOf(known)] = undefined;
     return known;
@@ -34,7 +39,7 @@ export function nodeOf(children: Readonly<Record<string, FieldSet>>): FieldSet {
   const node = isSorted(keys) ? children : inOrder(children, keys);
   newNodes[nextNew] = node;
   nextNew = (nextNew + 1) % newNodes.length;
-  if (mayRecur) share(node, keys.length);
+  if (mayRecur) share(node, keysLength, keys.length);
   return node;
 }
 
@@ -48,7 +53,7 @@ function inOrder(children: Readonly<Record<string, FieldSet>>, keys: string[]): 
  * The last nodes, by their number of keys, newest first. Thousands of objects have the same few shapes, so their nodes are found
  * here again. Nodes are compared by the identity of their children, which were shared before.
  */
-const sharedNodes: FieldSet[][] = [];
+const sharedNodes: { readonly node: FieldSet; readonly keysLength: number }[][] = [];
 const SHARED_LIMIT = 20;
 /** Nodes with more keys, or longer ones in total, are not shared. This limits the memory. */
 const SHARED_KEYS = 64;
@@ -65,25 +70,27 @@ export function isNew(set: FieldSet | undefined): boolean {
   return newNodes.includes(set);
 }
 
-function findShared(node: FieldSet, count: number): FieldSet | undefined {
+/** The total length of the keys rules out most candidates. Reading their properties is slow, because each has another layout. */
+function findShared(node: FieldSet, keysLength: number, count: number): FieldSet | undefined {
   const candidates = sharedNodes[count];
   if (candidates === undefined) return undefined;
   next: for (let place = 0; place < candidates.length; place++) {
-    const candidate = candidates[place] as FieldSet;
-    for (const key in node) if (candidate[key] !== node[key]) continue next;
+    const candidate = candidates[place];
+    if (candidate?.keysLength !== keysLength) continue;
+    for (const key in node) if (candidate.node[key] !== node[key]) continue next;
     if (place > 0) {
       candidates.splice(place, 1);
       candidates.unshift(candidate);
     }
-    return candidate;
+    return candidate.node;
   }
   return undefined;
 }
 
-function share(node: FieldSet, count: number): void {
+function share(node: FieldSet, keysLength: number, count: number): void {
   if (count > SHARED_KEYS || weightOf(node, SHARED_WEIGHT) > SHARED_WEIGHT) return;
   const candidates = (sharedNodes[count] ??= []);
-  if (candidates.unshift(node) > SHARED_LIMIT) candidates.pop();
+  if (candidates.unshift({ node, keysLength }) > SHARED_LIMIT) candidates.pop();
 }
 
 /** The length of all keys in a node. Stops counting beyond `most`. */

@@ -60,6 +60,7 @@ function describe(value: unknown, isInList: boolean): boolean {
 
 function isDescribed({ layout }: { readonly layout: Layout }): boolean {
   if (layout.length !== length) return false;
-  for (let index = 0; index < length; index++) if (layout[index] !== parts[index]) return false;
+  // Objects of one kind begin alike.
+  for (let index = length - 1; index >= 0; index--) if (layout[index] !== parts[index]) return false;
   return true;
 }

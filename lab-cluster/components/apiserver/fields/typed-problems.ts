@@ -110,7 +110,7 @@ function checkSchema(schema: ValueSchema, value: unknown, path: string, problems
       return;
     case 'list':
       if (!Array.isArray(value)) return report(problems, path, `expected list, got ${shown(value)}`);
-      for (const [index, item] of (value as unknown[]).entries()) checkSchema(schema.item, item, `${path}[${index}]`, problems);
+      for (let index = 0; index < value.length; index++) checkSchema(schema.item, value[index], `${path}[${index}]`, problems);
   }
 }
 
