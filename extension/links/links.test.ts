@@ -68,7 +68,7 @@ test('a link takes a visible manifest of a large workspace, and names the manife
 
 test.each([
   ['the present while a replay runs', true, '1 command.'],
-  ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past'],
+  ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past.*“Return to live”'],
 ])('a link has %s', (_, isPlaying, expected) =>
   withUser({ files }, async (user) => {
     await user.waits(2);
