@@ -1,6 +1,7 @@
 // Tests the terminals of the user's computer through the messages of a worker. The test plays the editor.
 import { beforeEach, expect, test } from 'vitest';
 import type { FileChange, FileUpdate, TerminalChange, TerminalQuestion } from '../index.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 
 let lab: HostedLab;
@@ -177,4 +178,15 @@ test('tells a cluster of the images that were only built, before the editor appl
   expect((await lab.ask('api', { method: 'GET', path: `${path}/own` })).body).toMatchObject({
     status: { containerStatuses: [{ state: { waiting: { reason: expect.stringMatching(/ImagePull/) } } }] },
   });
+});
+
+test('says only in the first terminal of a continued cluster that containers have started again', async () => {
+  lab = new HostedLab({ resume: bootedCluster({ workers: 1 }).save() ?? expect.unreachable() });
+  await lab.ask('start', { workers: 1 });
+  for (const terminal of [1, 2]) {
+    await lab.call('openTerminal', { terminal, columns: 200, rows: 24, history: [] });
+    expect((await pass(100)).includes('containers have started again')).toBe(terminal === 1);
+    await lab.call('closeTerminal', { terminal });
+    await pass(100);
+  }
 });

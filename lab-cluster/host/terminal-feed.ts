@@ -2,7 +2,7 @@
 // slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
 import type { LiveComputer, Needs } from '../features/computer/live-computer.ts';
 import { loadComputer } from '../features/computer/load-computer.ts';
-import type { Cluster, TerminalChange, TerminalOptions } from '../index.ts';
+import type { Cluster, SavedState, TerminalChange, TerminalOptions } from '../index.ts';
 import type { Pace } from './pace.ts';
 import { createTerminalLink } from './terminal-link.ts';
 import type { LabFeature } from './lab-feature.ts';
@@ -30,6 +30,8 @@ export class TerminalFeed implements LabFeature {
   readonly #lab: Lab;
   /** By the key of the lesson's folder. That of the user's own folders has none. */
   readonly #computers = new Map<string | undefined, LiveComputer>();
+  /** Containers restart once for each saved state, so only its first terminal says so. */
+  readonly #greetedStates = new WeakSet<SavedState>();
   #only: OnlyComputer | undefined;
   #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
@@ -52,7 +54,9 @@ export class TerminalFeed implements LabFeature {
     if ([...this.#computers.values()].some((computer) => computer.terminal(terminal) !== undefined))
       throw new Error(`terminal ${terminal} is open already`);
     if (this.#only !== undefined) return this.use(() => this.#only?.open(terminal, options));
-    const isRestarted = !this.#computers.has(key) && this.#lab.current() !== undefined && this.#lab.options.resume !== undefined;
+    const resume = this.#lab.current() && this.#lab.options.resume;
+    const isRestarted = resume !== undefined && !this.#greetedStates.has(resume) && !this.#computers.has(key);
+    if (resume !== undefined) this.#greetedStates.add(resume);
     const own = this.#computers.get(key) ?? this.createComputer();
     this.#computers.set(key, own);
     this.use((computer) => computer === own && computer.open(terminal, options, isRestarted ? AFTER_RESTART : ''));
