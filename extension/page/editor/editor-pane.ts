@@ -9,6 +9,7 @@ import { Range } from '../values/api-values.ts';
 import type { TextDocument } from '../values/text-document.ts';
 import type { EditorServices } from './editor-context.ts';
 import './editor.css';
+import { distinctLabel } from './tab-label.ts';
 import type { TextEditor } from './text-editor.ts';
 
 const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? 'Cmd+' : 'Ctrl+';
@@ -69,8 +70,8 @@ export function editorPane(pane: Pane): TemplateResult {
 }
 
 function tabName({ tabs, activeTab, select, close }: Pane, tab: EditorTab): TemplateResult {
-  const hasTwin = tabs.some((other) => other !== tab && other.label === tab.label);
-  const label = hasTwin ? `${tab.editor.document.uri.path.split('/').at(-2)}/${tab.label}` : tab.label;
+  const fileOf = (each: EditorTab) => ({ label: each.label, path: each.editor.document.uri.path });
+  const label = distinctLabel(fileOf(tab), tabs.map(fileOf));
   return html`<span class="editor-name">
     <button class="file-name" title=${label} aria-current=${tab === activeTab} @click=${() => select(tab)}>${icon('file')}<span>${label}</span></button>
     <button class="tool" aria-label="Close ${label}" @click=${() => close(tab)}>${icon('close')}</button>
