@@ -23,6 +23,7 @@ interface Name {
 }
 
 const MAX_FILE_BYTES = 1024 * 1024;
+const SOURCE_FILES = ['Chart.yaml', 'kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 const KUSTOMIZATION = /(?:^|\/)kustomization\.ya?ml$/;
 
 /** Of a real workspace it takes only the files that the commands name, and the visible manifests. */
@@ -38,7 +39,7 @@ export async function filesToShare(
   const outside = manifests.filter(({ uri }) => pathOf(uri).length === 0).map(({ uri }) => posix.basename(uri.path));
   if (folder === undefined) return { files: {}, leftOut: outside };
   const disk = new EditorFolder(folder);
-  const { updates, problems } = await new FolderReader(disk).read();
+  const { updates, problems, cutFolders } = await new FolderReader(disk).read();
   const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
   const visible = manifests.flatMap(({ uri }) => pathOf(uri));
   const names = [
@@ -54,6 +55,8 @@ export async function filesToShare(
   }
   const takesAll = isPlayground || isInside(lessonsFolder(globalStorage(extension)), host.pathOf(folder));
   const chosen = takesAll ? [...all.keys()] : namedFiles(all, names);
+  const bases = chosen.flatMap((path) => namesInKustomization(all, path));
+  const incomplete = takesAll ? cutFolders : await incompleteFolders(disk, [...names, ...bases], cutFolders);
   const files = new Map<string, string>();
   const check = createNameCheck();
   for (const path of chosen) {
@@ -64,7 +67,23 @@ export async function filesToShare(
   }
   const open = visible.find((path) => files.has(path));
   const missing = new Set([...chosen, ...visible, ...skipped].filter((path) => !files.has(path)));
-  return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut: [...missing, ...outside] };
+  const leftOut = [...incomplete.map((path) => `files in ${path || './'}`), ...missing, ...outside];
+  return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut };
+}
+
+/** The named folders whose files the reader has not all seen. Only a chart needs its subfolders. */
+async function incompleteFolders(disk: EditorFolder, names: readonly Name[], cutFolders: readonly string[]): Promise<readonly string[]> {
+  const found = new Set<string>();
+  for (const { path, folders } of cutFolders.length === 0 ? [] : names) {
+    const { own, below } = placeOf(path);
+    if (folders === 'none' || !isBelow(own) || found.has(below)) continue;
+    if (own !== '.' && (await disk.facts(own))?.type !== 'folder') continue;
+    const entries = await disk.list(below).catch((): readonly string[] => []);
+    if (folders === 'sources' && !SOURCE_FILES.some((file) => entries.includes(file))) continue;
+    const isChart = entries.includes('Chart.yaml');
+    if (cutFolders.some((cut) => below.startsWith(cut) || (isChart && cut.startsWith(below)))) found.add(below);
+  }
+  return [...found];
 }
 
 /** The documents that show objects of the cluster are no files. */
@@ -109,20 +128,29 @@ function namedFiles(all: ReadonlyMap<string, string>, given: readonly Name[]): r
   const names = [...given];
   const found = new Set<string>();
   for (const { path: name, folders } of names) {
-    const own = posix.join('.', name).replace(/\/$/, '');
-    const below = own === '.' ? '' : `${own}/`;
+    const { own, below } = placeOf(name);
     const isChart = all.has(`${below}Chart.yaml`);
-    const isSource = isChart || ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].some((file) => all.has(below + file));
+    const isSource = SOURCE_FILES.some((file) => all.has(below + file));
     const isFolder = folders === 'all' || (folders === 'sources' && isSource);
     for (const path of isFolder ? all.keys() : all.has(own) ? [own] : []) {
       const isPart = path.startsWith(below) && (isChart || /^[^/]*\.ya?ml$/.test(path.slice(below.length)));
       if (found.has(path) || (path !== own && !isPart)) continue;
       found.add(path);
-      const words = KUSTOMIZATION.test(path) ? wordsOf(all.get(path) ?? '') : [];
-      for (const word of words) names.push({ path: posix.join(path, '..', word), folders: 'sources' });
+      for (const further of namesInKustomization(all, path)) names.push(further);
     }
   }
   return [...found].sort();
+}
+
+function namesInKustomization(all: ReadonlyMap<string, string>, path: string): readonly Name[] {
+  const words = KUSTOMIZATION.test(path) ? wordsOf(all.get(path) ?? '') : [];
+  return words.map((word) => ({ path: posix.join(path, '..', word), folders: 'sources' }));
+}
+
+/** `below` begins each path inside a folder of that name. */
+function placeOf(name: string): { readonly own: string; readonly below: string } {
+  const own = posix.join('.', name).replace(/\/$/, '');
+  return { own, below: own === '.' ? '' : `${own}/` };
 }
 
 function wordsOf(text: string): readonly string[] {

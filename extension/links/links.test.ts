@@ -66,6 +66,18 @@ test('a link takes a visible manifest of a large workspace, and names the manife
   });
 });
 
+test('a link names the folders, charts and bases that lie beyond the first 2,000 entries', () => {
+  const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`many/${index}.txt`, '']));
+  const early = { 'app/kustomization.yaml': 'resources: [../shared]', 'app/notes/a.txt': '', 'chart/Chart.yaml': '' };
+  const late = { 'chart/templates/a.yaml': '', 'secrets/a.yaml': '', 'shared/kustomization.yaml': '', 'web/k8s/a.yaml': '' };
+  return withUser({ files: { ...early, ...many, ...late } }, async (user) => {
+    await user.runs('openKubelabTerminal');
+    await user.types('kubectl diff -f web/k8s; helm template secrets chart; kubectl kustomize app; ls many');
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toContain('too many: files in web/k8s/, files in chart/, files in shared/.');
+  });
+});
+
 test.each([
   ['the present while a replay runs', true, '1 command.'],
   ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past.*“Return to live”'],

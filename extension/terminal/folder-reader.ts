@@ -11,6 +11,8 @@ interface Listing {
   /** By path. A folder comes before its content. */
   readonly found: ReadonlyMap<string, RealFacts>;
   readonly problems: readonly string[];
+  /** The folders that a limit has left unread, or read in part. Each ends with a slash, except the empty path of the top. */
+  readonly cutFolders: readonly string[];
 }
 
 export class FolderReader {
@@ -31,8 +33,8 @@ export class FolderReader {
   }
 
   /** Each problem is returned once. */
-  async read(): Promise<{ readonly updates: readonly FileUpdate[]; readonly problems: readonly string[] }> {
-    const { found, problems } = await this.#list();
+  async read(): Promise<Omit<Listing, 'found'> & { readonly updates: readonly FileUpdate[] }> {
+    const { found, problems, cutFolders } = await this.#list();
     const sent = this.#sent;
     this.#sent = new Map([...found].map(([path, { type, version, mode }]) => [path, type === 'folder' ? `folder ${mode}` : version]));
     const removed = [...sent.keys()].filter((path) => !found.has(path)).sort((left, right) => (left < right ? 1 : -1));
@@ -44,7 +46,7 @@ export class FolderReader {
     }));
     const news = problems.filter((problem) => !this.#toldProblems.has(problem));
     for (const problem of news) this.#toldProblems.add(problem);
-    return { updates: [...removed.map((path) => ({ path, entry: false })), ...(await Promise.all(read))], problems: news };
+    return { updates: [...removed.map((path) => ({ path, entry: false })), ...(await Promise.all(read))], problems: news, cutFolders };
   }
 
   /** Lists one level after the other, so that a limit leaves out the deepest files. */
@@ -54,6 +56,7 @@ export class FolderReader {
     const links: string[] = [];
     const folders = [''];
     let totalBytes = 0;
+    let wholeFolders = 0;
     let cutAt: string | undefined;
     for (const folder of folders) {
       const names = await this.#folder.list(folder).catch(() => []);
@@ -72,6 +75,7 @@ export class FolderReader {
         else found.set(path, facts);
       }
       if (cutAt !== undefined) break;
+      wholeFolders++;
     }
     const limit = `${LIMITS.entries} files and folders, with ${LIMITS.totalBytes / MB} MB`;
     const problems = [
@@ -79,6 +83,6 @@ export class FolderReader {
       ...(links.length > 0 ? [`This terminal lacks symbolic links: ${named(links)}.`] : []),
       ...(cutAt === undefined ? [] : [`This terminal has only the first ${limit}. Right-click a smaller folder to open a terminal there.`]),
     ];
-    return { found, problems };
+    return { found, problems, cutFolders: folders.slice(wholeFolders) };
   }
 }
