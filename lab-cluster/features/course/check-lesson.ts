@@ -1,6 +1,7 @@
 // Tries a lesson for its author: the solutions pass, nothing passes by itself, each mistake gets its hint, and cheats fail.
 import type { Lesson } from './lesson.ts';
 import { type LessonRun, startHeadless } from './lesson-run.ts';
+import { fieldsWithImages } from './markdown-images.ts';
 import { needsAction, tryCheats } from './try-cheats.ts';
 
 export interface Trial {
@@ -10,7 +11,7 @@ export interface Trial {
   readonly claim: string;
   /** What happened instead. */
   readonly problem: string | undefined;
-  /** A cheat that a task accepts leaves the lesson usable for honest learners. */
+  /** An image, or a cheat that a task accepts, leaves the lesson usable for honest learners. */
   readonly isWarning?: true;
 }
 
@@ -18,9 +19,11 @@ export interface Trial {
 const READING_MS = 45_000;
 /** Enough for a container to crash, and for probes to fail. */
 const AFTER_MISTAKE_MS = 15_000;
+const HAS_IMAGE = 'has a Markdown image, but lessons show no images; link to it instead: [text](https://…)';
 
 /** Each trial takes up to a few seconds, so callers can print or wait between them. */
 export function* trialsOf(lesson: Lesson): Generator<Trial> {
+  for (const field of fieldsWithImages(lesson)) yield { field, claim: 'has no image', problem: HAS_IMAGE, isWarning: true };
   if (!(yield* solutionTrials(lesson))) return;
   yield* mistakeTrials(lesson);
   for (const { task, cheat, gain } of tryCheats(lesson)) {
