@@ -474,9 +474,10 @@ export class Conductor implements UserActions {
     }
     this.#poller.wake();
     if (state?.phase === 'running' && before?.idle === false && state.idle && this.#store.state.goal.at === 'live') {
-      this.#announce(
-        `Settled at revision ${state.revision}. ${overviewText(this.#store.state.picture)}${verdictCounts(this.#store.state)}`,
-      );
+      const view = this.#store.state;
+      // A new cluster can settle before its first picture arrives.
+      const counts = view.picture.nodes.length === 0 ? '' : ` ${overviewText(view.picture)}${verdictCounts(view)}`;
+      this.#announce(`Settled at revision ${state.revision}.${counts}`);
     }
   }
 

@@ -309,3 +309,10 @@ test('a hidden view renders without waiting for a frame, and a visible one waits
   await view.lab({ paused: false, phase: 'starting' });
   expect(texts('.live')).toEqual(['Starting']);
 });
+
+test('screen readers hear no counts before the first picture', async () => {
+  const view = await openView({ ...the.smallScene, live: undefined }, LOW);
+  await view.lab({ idle: false });
+  await view.lab({ idle: true });
+  expect(texts('[aria-live]')).toEqual(['Settled at revision 421.']);
+});
