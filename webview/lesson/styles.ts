@@ -129,5 +129,10 @@ figcaption{padding:10px 16px;border-top:1px solid var(--line);color:var(--mute)}
 .example .pending{fill:none;stroke:var(--warn);stroke-dasharray:3 2;stroke-width:1.3}
 .example .current .name{font-weight:600}
 .example .current .wire,.example .current .badge{stroke-width:2.2}
+/* Above the editor of a small screen, a denser text leaves room for the goal and for Next task. */
+@media (max-height:500px){
+  .page:has(>.segments){padding-top:6px;line-height:1.38}
+  .segments+h1{font-size:1.2em;margin:0 0 4px}
+}
 @media (max-width:480px){figure{display:none}}
 `);

@@ -53,3 +53,29 @@ test('the areas fill each screen, and follow the colours of the system or the sw
   expect((await page.locator('.pane.side').boundingBox())?.width).toBe(512);
   expect(tab.errors).toEqual([]);
 });
+
+test('a tablet shows the goal and then Next task without scrolling', needsPage, async () => {
+  const tab = await openPage('#lesson=lessons/services', { viewport: { width: 1024, height: 768 } });
+  const overhang = (text: string) =>
+    tab.lesson
+      .locator('main')
+      .getByText(text)
+      .evaluate((element) => element.getBoundingClientRect().top + 20 - innerHeight);
+  await tab.untilTerminalShows('services $');
+  expect(await overhang('The Service web leads')).toBeLessThan(0);
+  await tab.type('sed s/change-me/web/ service.yaml | kubectl apply -f -');
+  expect(await overhang('Next task')).toBeLessThan(0);
+});
+
+test('forced colours mark the buttons above a manifest, and the chosen completion', needsPage, async () => {
+  const tab = await openPage('#playground', { forcedColors: 'active' });
+  const styleOf = (selector: string, name: string) =>
+    tab.page
+      .locator(selector)
+      .first()
+      .evaluate((element, property) => getComputedStyle(element).getPropertyValue(property), name);
+  expect(await styleOf('.lenses button', 'text-decoration-line')).toBe('underline');
+  await tab.replaceText('apiVersion: v1\nkind: Pod\nspec:\n  ');
+  await tab.editor.press('Control+Space');
+  expect(await styleOf('.cm-tooltip-autocomplete [aria-selected]', 'outline-style')).toBe('solid');
+});
