@@ -88,3 +88,13 @@ spec:
   nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [mine] }] }] } }`;
   expect(await reportOf(text, { only: ['start'] })).toMatchObject({ outcome: 'not-judged', notJudged: [{ cause: 'outside-simulation' }] });
 });
+
+test.each([
+  ['no shell', 'acme/api:1-distroless', 'new', 1],
+  ['no shell', 'acme/api:1-distroless', 'old', 0],
+  ['a known data folder elsewhere', 'redis:7\n          args: [--port, "8080"]', 'new', 1],
+])('an upgrade of a container with %s is judged by its mounts: %j, claim %s', async (_, image, claim, count) => {
+  const version = (name: string): string => withClaim(name).replace(/image: .*/, `image: ${image}`);
+  const { notJudged } = await reportOf(version(claim), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('old') }] });
+  expect(notJudged.filter(({ because }) => because.includes('had the claim old in /srv'))).toHaveLength(count);
+});

@@ -1,8 +1,10 @@
 // Applies the application over its previous version. The data on its claims must still be there.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
+import { mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import type { Release } from '../release/release.ts';
+import { type ClaimMount, stillMounts, writableClaimsOf } from '../run/claim-mounts.ts';
 import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
 import { install } from '../run/install.ts';
@@ -30,11 +32,31 @@ export const upgrade = defineScenario({
         .filter((data) => isOnClaim(data, workload))
         .map((data) => ({ workload, data, marker: pod && writeMarker(run, workload, pod, data) }));
     });
+    const unmarked = run.workloads.flatMap((workload) => {
+      const pod = firstPodOf(run, workload);
+      const marked = written
+        .filter((each) => each.marker !== undefined && run.keyOf(each.workload.object) === run.keyOf(workload.object))
+        .map(({ data }) => mountAt(data.folder, mountsOf(data.placed, workload))?.mount.mountPath);
+      const mounts = pod === undefined ? [] : writableClaimsOf(pod);
+      return mounts.filter(({ mountPath }) => !marked.includes(mountPath)).map((mount) => ({ workload, mount }));
+    });
     await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
     inspect(run);
     for (const { workload, data, marker } of written) if (marker !== undefined) lookForData(run, workload, data, marker);
+    for (const { workload, mount } of unmarked) lookForClaim(run, workload, mount);
   },
 });
+
+/** For a container without a shell, and for the further claims of a known program. */
+function lookForClaim(run: Run, previous: Workload, old: ClaimMount): void {
+  const key = run.keyOf(previous.object);
+  if (run.failed.has(key)) return;
+  const isKept = isIn(run.setup.release, previous);
+  const successors = run.workloads.filter((each) => (isKept ? run.keyOf(each.object) === key : !isIn(run.setup.previous, each)));
+  if (successors.flatMap((each) => run.podsOf(each)).some((pod) => stillMounts(pod, old))) return;
+  const because = `it had the claim ${old.claim} in ${old.mountPath}, and this version does not mount the same data there`;
+  run.report({ type: 'untried', object: previous.object, because });
+}
 
 function lookForData(run: Run, previous: Workload, old: DataFolder, marker: string): void {
   const key = run.keyOf(previous.object);
