@@ -29,7 +29,7 @@ export class ClientSession {
   }
 
   data(stream: number, bytes: Buffer): void {
-    if (bytes.length === 0) return;
+    if (bytes.length === 0 || this.#isClosed) return;
     this.send({ type: 'data', stream, bytes: bytes.toString('latin1') });
     const unread = (this.#unread.get(stream) ?? 0) + bytes.length;
     this.#unread.set(stream, unread);
