@@ -98,3 +98,14 @@ test.each([
   const { notJudged } = await reportOf(version(claim), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('old') }] });
   expect(notJudged.filter(({ because }) => because.includes('had the claim old in /srv'))).toHaveLength(count);
 });
+
+test('names the hostPath of a PersistentVolume that no node is chosen for', async () => {
+  const text = `${withClaim('old').replace('accessModes', 'storageClassName: manual, $&')}
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: { name: disk }
+spec: { storageClassName: manual, accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /mnt/data } }`;
+  const { findings } = await reportOf(text, { only: ['restart'] });
+  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('hostPath of PersistentVolume disk') }]);
+});

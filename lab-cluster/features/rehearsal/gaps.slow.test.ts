@@ -79,3 +79,24 @@ test('names a second port that the settings mention, and at which nothing has an
   const known = text.replace('ghcr.io/acme/api:1.4', 'tomcat:10');
   expect((await reportOf(known, { only: ['start'] })).assumptions.join()).toContain('answer at its port 81');
 });
+
+test('does not send a port for TLS to a plain one', async () => {
+  const { findings } = await reportOf(withPort('https'), { only: ['start'] });
+  expect(findings).toMatchObject([{ cause: 'closed-port', repair: undefined, advice: expect.stringContaining('a port for TLS') }]);
+});
+
+test('an accepted rejection hides no other broken object', async () => {
+  const text = `${sound}
+---
+{ apiVersion: v1, kind: Service, metadata: { name: lost, namespace: other }, spec: { selector: { app: api }, ports: [{ port: 80 }] } }
+---
+{ apiVersion: v1, kind: Secret, metadata: { name: plain }, data: { user: admin } }`;
+  const { outcome, assumptions } = await reportOf(text, { only: ['start'], ignored: ['rejected:plain'] });
+  expect(outcome).not.toBe('passed');
+  expect(assumptions.join()).toContain('The namespace other exists already.');
+});
+
+test('a skew that allows all pods on one node is no spreading, also if it honours taints', async () => {
+  const text = sound.replace('maxSkew: 1', 'maxSkew: 2, nodeTaintsPolicy: Honor');
+  expect((await reportOf(text, { only: ['node-loss'], ignored: ['not-spread'] })).ignored).toMatchObject([{ cause: 'not-spread' }]);
+});

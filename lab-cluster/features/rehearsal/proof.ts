@@ -4,7 +4,8 @@ import { listed } from '../../base/text/phrases.ts';
 import { causes } from './causes/registry.ts';
 import type { ProvenRepair } from './rehearsal-types.ts';
 import { joined, type RepairPlan } from './repairs/repair.ts';
-import { isIgnored, type Merged, type Round, type Rounds } from './rounds.ts';
+import type { Merged, Round, Rounds } from './rounds.ts';
+import { isIgnored } from './run/observations.ts';
 import { scenarios } from './scenarios/registry.ts';
 
 /** One weakness can hide another. The repair then grows by that of the hidden one, and gets a further round. */
@@ -18,16 +19,11 @@ type Alone = 'proven' | 'refuted' | 'untried';
 interface Trial {
   readonly rounds: Rounds;
   readonly first: Round;
-  readonly ignored: readonly string[];
 }
 
 /** The proven repairs by the keys of their findings. Undefined if the caller has cancelled. */
-export async function proveRepairs(
-  rounds: Rounds,
-  first: Round,
-  ignored: readonly string[],
-): Promise<ReadonlyMap<string, ProvenRepair> | undefined> {
-  const trial = { rounds, first, ignored };
+export async function proveRepairs(rounds: Rounds, first: Round): Promise<ReadonlyMap<string, ProvenRepair> | undefined> {
+  const trial = { rounds, first };
   const plans = await proveTogether(trial);
   if (plans === undefined) return undefined;
   const proven = new Map<string, ProvenRepair>();
@@ -96,8 +92,8 @@ function contains(plan: RepairPlan, other: RepairPlan): boolean {
   return other.changes.every((change) => plan.changes.some((own) => deepEqual(own, change)));
 }
 
-function counts({ ignored }: Trial, seen: Merged): boolean {
-  return seen.verdict !== 'unavoidable' && !isIgnored(seen, ignored);
+function counts({ rounds }: Trial, seen: Merged): boolean {
+  return seen.verdict !== 'unavoidable' && !isIgnored(seen, rounds.setup.ignored);
 }
 
 /** The finding is still there, or its workload has a new problem. A repair of the start need not repair what comes after the start. */

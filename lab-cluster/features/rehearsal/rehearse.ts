@@ -6,7 +6,8 @@ import { proveRepairs } from './proof.ts';
 import type * as Types from './rehearsal-types.ts';
 import { Release } from './release/release.ts';
 import { sizeFor } from './release/sizing.ts';
-import { isIgnored, type Merged, type Round, Rounds } from './rounds.ts';
+import { type Merged, type Round, Rounds } from './rounds.ts';
+import { isIgnored } from './run/observations.ts';
 import type { Setup } from './run/run.ts';
 import { scenarios } from './scenarios/registry.ts';
 import { variationsFrom } from './variations.ts';
@@ -22,14 +23,14 @@ export async function rehearse(
   if (errors.length > 0) return { type: 'refused', errors };
   const size = sizeFor([release.objects, previous?.objects ?? []]);
   if (typeof size === 'string') return { type: 'refused', errors: [`error: ${size}`] };
-  const setup: Setup = { release, previous, size, images, changes: [] };
+  const setup: Setup = { release, previous, size, images, ignored, changes: [] };
   const variations = variationsFrom(seed);
   const rounds = new Rounds(setup, variations, beforeRun);
   const chosen = scenarios.filter(({ name, startsWithPrevious }) =>
     only.length > 0 ? only.includes(name) : !startsWithPrevious || previous,
   );
   const round = await rounds.play(chosen);
-  const repairs = round && (await proveRepairs(rounds, round, ignored));
+  const repairs = round && (await proveRepairs(rounds, round));
   if (round === undefined || repairs === undefined) return { type: 'cancelled' };
   const assumptions = [...assumptionsOf(size, variations), ...round.assumptions];
   return { type: 'report', report: { ...resultsOf(round, release, repairs, ignored), assumptions, variations } };

@@ -58,10 +58,6 @@ export class Rounds {
   }
 }
 
-export function isIgnored({ cause, object }: Observation, ignored: readonly string[]): boolean {
-  return ignored.includes(cause) || ignored.includes(`${cause}:${object?.name}`);
-}
-
 function merge(first: Merged, next: Merged): Merged {
   return { ...first, scenarios: [...new Set([...first.scenarios, ...next.scenarios])], seconds: Math.max(first.seconds, next.seconds) };
 }

@@ -209,12 +209,18 @@ function unnamedFault(need: Need, workload: Workload): Fault {
     outcome: 'fails',
     state: 'has no endpoints',
     because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
-    repair:
-      meant === undefined
-        ? { text: 'Correct targetPort in the Service, or name the port in spec.containers[].ports' }
-        : replacement(need, meant, `Set targetPort to ${meant}`),
+    repair: nameRepair(need, meant),
     note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
   };
+}
+
+function nameRepair(need: Need, meant: string | number | undefined): Fault['repair'] {
+  if (meant === undefined) return { text: 'Correct targetPort in the Service, or name the port in spec.containers[].ports' };
+  const seemsEncrypted = (port: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(port));
+  // A plain port would accept the connection, and then fail each handshake.
+  if (seemsEncrypted(need.part) && !seemsEncrypted(meant))
+    return { text: `Give the container a port for TLS with the name ${need.part}, or remove this port from the Service` };
+  return replacement(need, meant, `Set targetPort to ${meant}`);
 }
 
 /** A pod without the named port is no endpoint, but a pod without the numbered one gets its share of the requests. */

@@ -1,6 +1,8 @@
 // A file in a data folder was gone in the next pod.
-import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
-import { workloadOf } from '../../../clients/application/workload.ts';
+import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
+import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import type { Run } from '../run/run.ts';
 import { defineCause } from './cause.ts';
 import { mistakesOf, fromMistake } from './evidence.ts';
 
@@ -14,6 +16,13 @@ export const dataNotKept = defineCause({
     const mistake = mistakesOf(run, symptom.object).find(({ name }) => name === 'data-outside-volume');
     if (mistake !== undefined) return fromMistake(mistake);
     const mount = mountAt(folder, mountsOf(placed, workload));
+    const onNode = mount && unpinnedVolume(run, workload, mount);
+    if (mount !== undefined && onNode !== undefined)
+      return {
+        field: mount.volume === undefined ? mount.path : mount.volumePath,
+        because: `${folder} is on the hostPath of PersistentVolume ${onNode.metadata.name}, which stays on its node when the next pod runs on another one`,
+        advice: 'Let a StorageClass provide a disk, or give the PersistentVolume a nodeAffinity',
+      };
     if (mount !== undefined && isPersistent(mount))
       return {
         field: mount.volume === undefined || mount.hasSubPath ? mount.path : mount.volumePath,
@@ -33,3 +42,14 @@ export const dataNotKept = defineCause({
     };
   },
 });
+
+/** The PersistentVolume of a mount, if it is a folder that each node has for itself. */
+function unpinnedVolume(run: Run, workload: Workload, { mount }: Mount): PersistentVolume | undefined {
+  const claims = run
+    .podsOf(workload)
+    .map(({ spec }) => spec.volumes?.find(({ name }) => name === mount.name)?.persistentVolumeClaim?.claimName);
+  return run.store
+    .listAt<PersistentVolume>('persistentvolumes')
+    .filter(({ spec }) => spec.hostPath !== undefined && spec.nodeAffinity === undefined)
+    .find(({ spec: { claimRef } }) => claimRef?.namespace === workload.object.metadata.namespace && claims.includes(claimRef?.name));
+}

@@ -118,3 +118,7 @@ function effectOf(symptom: Symptom, { disturbance }: Run): string {
     untried: '',
   }[symptom.type];
 }
+
+export function isIgnored({ cause, object }: Observation, ignored: readonly string[]): boolean {
+  return ignored.includes(cause) || ignored.includes(`${cause}:${object?.name}`);
+}

@@ -47,9 +47,11 @@ export function nodesWithDisks(run: Run): readonly (string | undefined)[] {
   return run.variation.hasWorstPlacement ? sharing.flatMap((workload) => run.podsOf(workload).map(({ spec }) => spec.nodeName)) : [];
 }
 
-function prefersSpreading({ spec, labels }: Workload, domain: Domain): boolean {
+function prefersSpreading(workload: Workload, domain: Domain): boolean {
+  const { spec, labels } = workload;
+  // With Honor, the cordons would switch off a rule that holds on full nodes.
   const constraints = (spec.topologySpreadConstraints ?? []).filter(
-    (each) => each.whenUnsatisfiable === 'ScheduleAnyway' || each.nodeTaintsPolicy === 'Honor',
+    (each) => each.whenUnsatisfiable === 'ScheduleAnyway' || (each.nodeTaintsPolicy === 'Honor' && each.maxSkew < wantedPods(workload)),
   );
   const terms = (spec.affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
     ({ podAffinityTerm }) => podAffinityTerm,

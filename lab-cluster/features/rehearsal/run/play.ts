@@ -7,7 +7,7 @@ import type { Scenario } from '../scenarios/scenario.ts';
 import { reportGaps } from './gaps.ts';
 import { inspect } from './inspect.ts';
 import { install } from './install.ts';
-import { type Observation, Observations } from './observations.ts';
+import { isIgnored, type Observation, Observations } from './observations.ts';
 import { Run, type Setup } from './run.ts';
 import { installStandIns } from './stand-ins.ts';
 import { underTraffic } from './traffic.ts';
@@ -38,8 +38,8 @@ export async function play(setup: Setup, scenario: Scenario, variation: Variatio
   run.settle();
   // Without a readiness probe, a pod is ready before its program has started.
   run.waitForPrograms();
-  // Without all objects, a whole link would look broken.
-  if (!observations.all.some(({ cause }) => cause === 'rejected')) inspect(run);
+  // Without all objects, a whole link would look broken. If the user accepts the rejection, the rest must work without that object.
+  if (observations.all.every((each) => each.cause !== 'rejected' || isIgnored(each, setup.ignored))) inspect(run);
   await underTraffic(run, 'none', () => undefined);
   const [problem] = observations.all;
   // The files of the previous version get no findings.

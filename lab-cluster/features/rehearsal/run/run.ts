@@ -24,6 +24,8 @@ export interface Setup {
   readonly previous: Release | undefined;
   readonly size: Size;
   readonly images: readonly ImageDefinition[];
+  /** The findings that the user accepts. */
+  readonly ignored: readonly string[];
   /** The repairs to prove. */
   readonly changes: readonly ObjectChange[];
 }

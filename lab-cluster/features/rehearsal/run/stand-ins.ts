@@ -31,6 +31,7 @@ export async function installStandIns(run: Run): Promise<void> {
   const namespaces = [release.namespace, ...textsAt(objects, ['metadata', 'namespace'])].filter((name) =>
     isAbsent(run, ofCharts, 'namespaces', name),
   );
+  noteLateNamespaces(run, namespaces);
   const manifests = [
     ...namespaces.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
     ...definitions,
@@ -41,6 +42,16 @@ export async function installStandIns(run: Run): Promise<void> {
   if (manifests.length > 0)
     await applyManifests(run.api, new RestMapper(run.api), manifests, { source: 'stand-ins', namespace: release.namespace });
   await labelNodes(run, objects);
+}
+
+function noteLateNamespaces({ setup: { release }, assumptions }: Run, supplied: readonly string[]): void {
+  for (const name of supplied) {
+    const first = release.objects.find(({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace) === name);
+    if (first?.kind !== 'Namespace')
+      assumptions.add(
+        `The namespace ${name} exists already. The files do not create it before they use it, so a first apply fails without it.`,
+      );
+  }
 }
 
 function storageClasses(run: Run, objects: Objects): readonly unknown[] {
