@@ -190,3 +190,14 @@ test('says only in the first terminal of a continued cluster that containers hav
     await pass(100);
   }
 });
+
+test('mentions no restart in the exact link of a continued cluster', async () => {
+  lab = new HostedLab({ resume: bootedCluster({ workers: 1 }).save() ?? expect.unreachable() });
+  await lab.ask('start', { workers: 1 });
+  const { fragment } = await lab.ask('makeLink', { files: {}, commands: [] });
+  expect(await lab.ask('openLink', { address: `#${fragment}` })).toEqual({ type: 'exact' });
+  await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: [] });
+  const shown = await pass(100);
+  expect(shown).toContain('$');
+  expect(shown).not.toContain('containers have started again');
+});

@@ -5,7 +5,7 @@ import { loadComputer } from '../features/computer/load-computer.ts';
 import type { Cluster, SavedState, TerminalChange, TerminalOptions } from '../index.ts';
 import type { Pace } from './pace.ts';
 import { createTerminalLink } from './terminal-link.ts';
-import type { LabFeature } from './lab-feature.ts';
+import type { LabFeature, Start } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
 
@@ -30,8 +30,8 @@ export class TerminalFeed implements LabFeature {
   readonly #lab: Lab;
   /** By the key of the lesson's folder. That of the user's own folders has none. */
   readonly #computers = new Map<string | undefined, LiveComputer>();
-  /** Containers restart once for each saved state, so only its first terminal says so. */
-  readonly #greetedStates = new WeakSet<SavedState>();
+  /** The saved state that this start has continued, until a terminal says so. A link also has such a state, but restarts nothing. */
+  #unannouncedState: SavedState | undefined;
   #only: OnlyComputer | undefined;
   #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
@@ -41,7 +41,8 @@ export class TerminalFeed implements LabFeature {
     this.#lab = lab;
   }
 
-  beforeStart(): void {
+  beforeStart({ resume }: Start): void {
+    this.#unannouncedState = resume;
     if (this.#only === undefined) this.use((computer) => computer.resetKubeconfig());
   }
 
@@ -55,8 +56,8 @@ export class TerminalFeed implements LabFeature {
       throw new Error(`terminal ${terminal} is open already`);
     if (this.#only !== undefined) return this.use(() => this.#only?.open(terminal, options));
     const resume = this.#lab.current() && this.#lab.options.resume;
-    const isRestarted = resume !== undefined && !this.#greetedStates.has(resume) && !this.#computers.has(key);
-    if (resume !== undefined) this.#greetedStates.add(resume);
+    const isRestarted = resume !== undefined && resume === this.#unannouncedState && !this.#computers.has(key);
+    this.#unannouncedState = undefined;
     const own = this.#computers.get(key) ?? this.createComputer();
     this.#computers.set(key, own);
     this.use((computer) => computer === own && computer.open(terminal, options, isRestarted ? AFTER_RESTART : ''));
