@@ -25,6 +25,11 @@ export interface LoadedLesson {
   readonly folder: LessonFolder;
 }
 
+interface LessonFindings {
+  readonly problems: readonly string[];
+  readonly warnings?: readonly string[];
+}
+
 export const lessonFile = 'lesson.yaml';
 const maxWorkspaceLessons = 200;
 const rescanMs = 500;
@@ -36,7 +41,7 @@ export class Catalog implements vscode.Disposable {
   readonly #diagnostics = vscode.languages.createDiagnosticCollection('kubelab lessons');
   readonly #subscriptions: { dispose(): void }[];
   /** The result of each lesson's last check. It is valid until a file of the lesson changes. */
-  readonly #checked = new Map<string, readonly string[]>();
+  readonly #checked = new Map<string, LessonFindings>();
   #workspace: readonly CatalogEntry[] = [];
   #scanning = Promise.resolve();
   /** A start or reset reads its lesson again. By then the reader has often ended, and a new one would first have to load. */
@@ -96,9 +101,9 @@ export class Catalog implements vscode.Disposable {
     }
   }
 
-  /** Underlines the problems that the teacher's check has found. */
-  noteCheck(id: string, problems: readonly string[]): Promise<void> {
-    this.#checked.set(id, problems);
+  /** Underlines the problems and warnings that the teacher's check has found. */
+  noteCheck(id: string, findings: LessonFindings): Promise<void> {
+    this.#checked.set(id, findings);
     return this.scan();
   }
 
@@ -127,7 +132,7 @@ export class Catalog implements vscode.Disposable {
     const id = `workspace/${posix.dirname(vscode.workspace.asRelativePath(file, true))}`;
     const typed = typedText(folder);
     const loaded = await this.load(folder, typed);
-    const problems = 'problems' in loaded ? loaded.problems : (this.#checked.get(id) ?? []);
+    const findings: LessonFindings = 'problems' in loaded ? loaded : (this.#checked.get(id) ?? { problems: [] });
     const unread = {
       kind: 'lesson',
       title: host.path.basename(folder),
@@ -139,8 +144,8 @@ export class Catalog implements vscode.Disposable {
     } as const;
     const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
     const taskTitles = tasks.map((task) => task.title);
-    const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: problems.length };
-    return { file, entry, diagnostics: problems.length === 0 ? [] : await diagnosticsOf(file, problems, typed) };
+    const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: findings.problems.length };
+    return { file, entry, diagnostics: await diagnosticsOf(file, findings, typed) };
   }
 }
 
@@ -151,7 +156,12 @@ export function typedText(folder: string): string | undefined {
     ?.getText();
 }
 
-async function diagnosticsOf(file: vscode.Uri, problems: readonly string[], typed: string | undefined): Promise<vscode.Diagnostic[]> {
+async function diagnosticsOf(
+  file: vscode.Uri,
+  { problems, warnings = [] }: LessonFindings,
+  typed: string | undefined,
+): Promise<vscode.Diagnostic[]> {
+  if (problems.length + warnings.length === 0) return [];
   const text =
     typed ??
     (await vscode.workspace.fs.readFile(file).then(
@@ -159,10 +169,11 @@ async function diagnosticsOf(file: vscode.Uri, problems: readonly string[], type
       () => '',
     ));
   const lines = text.split('\n');
-  return problems.map((problem) => {
+  return [...problems, ...warnings].map((problem, index) => {
+    const severity = index < problems.length ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
     const before = text.slice(0, problemOffset(text, problem)).split('\n');
     const line = before.length - 1;
     const range = new vscode.Range(line, before[line]?.length ?? 0, line, lines[line]?.trimEnd().length ?? 0);
-    return Object.assign(new vscode.Diagnostic(range, problem.replace(/^lesson\.yaml: /, '')), { source: 'kubelab' });
+    return Object.assign(new vscode.Diagnostic(range, problem.replace(/^lesson\.yaml: /, ''), severity), { source: 'kubelab' });
   });
 }

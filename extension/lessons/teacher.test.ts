@@ -166,3 +166,13 @@ scenario(
     seesPage(user);
   },
 );
+
+test('a check only warns about a Markdown image', () => {
+  const lesson = brush.replace('roller', 'brush').replace('Use kubectl.', 'See ![a brush](brush.png).');
+  return withUser({ hasCluster: false, files: { 'brush/lesson.yaml': lesson } }, async (user) => {
+    await user.opens('brush/lesson.yaml');
+    await user.runs('checkLesson');
+    user.seesProblems();
+    expect(user.transcript).toMatch(/The lesson has 1 warning\..* · warning · .*no images/s);
+  });
+});

@@ -124,9 +124,14 @@ export class Teacher implements vscode.Disposable {
     const folder = await readFolder(entry.folder);
     const result = await this.#withProgress('Checking the lesson', () => this.#worker.call('checkLesson', { folder }));
     if (result === undefined) return;
-    await this.#catalog.noteCheck(entry.id, result.problems);
-    if (result.problems.length > 0) {
-      void showWarning(`The lesson has ${counted(result.problems.length, 'problem')}.`);
+    await this.#catalog.noteCheck(entry.id, result);
+    const { problems, warnings } = result;
+    const counts = [
+      problems.length > 0 && counted(problems.length, 'problem'),
+      warnings.length > 0 && counted(warnings.length, 'warning'),
+    ].filter((count) => count !== false);
+    if (counts.length > 0) {
+      void showWarning(`The lesson has ${counts.join(' and ')}.`);
       await vscode.commands.executeCommand('workbench.actions.view.problems');
     } else {
       void showInformation('The lesson is sound: the start fails, the solutions pass, and each mistake gets its hint.');

@@ -9,12 +9,13 @@ export const checkLesson = defineMethod({
   params: { folder: files },
   async run(lab, { folder }) {
     const read = readLesson(folder);
-    if ('problems' in read) return read;
+    const warnings: string[] = [];
+    if ('problems' in read) return { problems: read.problems, warnings };
     const problems: string[] = [];
-    for (const { field, problem } of trialsOf(read.lesson)) {
-      if (problem !== undefined) problems.push(`${LESSON_FILE}: ${field}: ${problem}`);
+    for (const { field, problem, isWarning } of trialsOf(read.lesson)) {
+      if (problem !== undefined) (isWarning === true ? warnings : problems).push(`${LESSON_FILE}: ${field}: ${problem}`);
       await lab.letOthersRun();
     }
-    return { problems };
+    return { problems, warnings };
   },
 });
