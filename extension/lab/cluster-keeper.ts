@@ -26,6 +26,8 @@ const windowKey = 'kubelab.window';
 export const waitForLock = { attempts: 10, everyMs: 200 };
 
 export class ClusterKeeper implements vscode.Disposable {
+  /** What waits while the cluster of a rehearsal runs. */
+  beforeRehearsal: Running | undefined;
   readonly #lab: LabClient;
   readonly #memory: vscode.Memento;
   readonly #storage: string;

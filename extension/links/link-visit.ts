@@ -73,7 +73,9 @@ export class LinkVisit implements vscode.Disposable {
   async enter(folder: string, address: string, writeFiles: () => Promise<unknown>): Promise<LinkOutcome | undefined> {
     const { keeper, starter, terminals } = this.#app;
     const { running } = keeper;
-    const before = running?.link === undefined ? running : running.link.before;
+    // The cluster of a rehearsal is not kept, so the way back leads to what waits behind it.
+    const own = running?.shelf === 'rehearsal-cluster' ? keeper.beforeRehearsal : running;
+    const before = running?.link === undefined ? own : running.link.before;
     // The cluster stops first, because a running exam task opens its terminal again, which starts a cluster.
     const stopped = starter.stop({ shelf: 'link-cluster', link: { folder, before, isOpening: true } });
     // A terminal of the user's own folder must not work with a stranger's objects.

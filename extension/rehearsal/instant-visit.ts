@@ -2,7 +2,6 @@
 import { vscode } from '../vscode.ts';
 import type { Finding } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
-import type { Running } from '../lab/cluster-keeper.ts';
 import { showInformation } from '../notifications.ts';
 
 const LEAVE = 'kubelab.leaveRehearsalCluster';
@@ -11,8 +10,6 @@ export class InstantVisit implements vscode.Disposable {
   readonly #app: App;
   readonly #item = vscode.window.createStatusBarItem('kubelab.rehearsalCluster', vscode.StatusBarAlignment.Left);
   readonly #subscriptions: vscode.Disposable;
-  /** What ran before the visit. */
-  #before: Running | undefined;
   #isBusy = false;
 
   constructor(app: App, showReport: () => void) {
@@ -53,10 +50,10 @@ export class InstantVisit implements vscode.Disposable {
   }
 
   async #leave(): Promise<void> {
-    const { starter } = this.#app;
+    const { keeper, starter } = this.#app;
     if (!this.#isVisiting || this.#isBusy) return;
-    await starter.stop(this.#before);
-    if (this.#before !== undefined) await starter.ensure();
+    await starter.stop(keeper.beforeRehearsal);
+    if (keeper.beforeRehearsal !== undefined) await starter.ensure();
   }
 
   dispose(): void {
@@ -73,7 +70,7 @@ export class InstantVisit implements vscode.Disposable {
       const detail = keeper.switchText('the rehearsal’s cluster');
       const question = { message: 'Switch to the cluster of the rehearsal?', detail, action: 'Switch Cluster' };
       if (lab.state !== null && !(await this.#app.confirm(question))) return false;
-      this.#before = keeper.running;
+      keeper.beforeRehearsal = keeper.running;
     }
     return starter.startAfresh('rehearsal-cluster', how);
   }

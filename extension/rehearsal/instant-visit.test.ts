@@ -1,0 +1,28 @@
+// Tests the way back from the cluster of a finding.
+import { expect, test } from 'vitest';
+import type { Finding } from '../../lab-cluster/index.ts';
+import { linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
+import { smallCourse } from '../test/small-course.ts';
+import { presses } from '../test/stand-in/lesson-page.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import { InstantVisit } from './instant-visit.ts';
+
+const options = { workers: 1 };
+const finding = { instant: { scenario: 'rollout', options, inputs: [], timeUs: 5_000_000 } } as unknown as Finding;
+
+test('a lesson continues after a link that has replaced the cluster of a rehearsal', () =>
+  withUser({ course: smallCourse, hasCluster: false, hasSamples: true }, async (user) => {
+    const { app } = user;
+    await user.runs('openLesson', 'lessons/paint');
+    await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
+    const before = app.keeper.running;
+    expect(before?.lesson).toBeDefined();
+    const visit = new InstantVisit(app, () => undefined);
+    app.extension.subscriptions.push(visit);
+    await user.answers('Switch Cluster').does('shows the instant', () => visit.show(finding, { isSealed: false }));
+    expect(app.keeper.running?.shelf).toBe('rehearsal-cluster');
+    await user.answers('Open Link').runs('openLink', linkWith({ options }));
+    expect(app.keeper.running?.shelf).toBe('link-cluster');
+    await user.runs('leaveLink');
+    expect(app.keeper.running).toEqual(before);
+  }));
