@@ -33,6 +33,8 @@ export interface FinishedLine {
   readonly line: string;
   readonly exitCode: number;
   readonly folder: vscode.Uri | undefined;
+  /** Where the line began. It differs from `folder` after a `cd`. */
+  readonly workingFolder: vscode.Uri | undefined;
 }
 
 export interface TerminalServices {
@@ -193,7 +195,8 @@ export class Terminals implements vscode.Disposable {
       (each, at, all) => each.trim() !== '' && each !== all[at - 1],
     );
     void this.#services.extension.workspaceState.update(open.history, lines.slice(-MAX_HISTORY));
-    this.#lines.fire({ line, exitCode, folder: open.folder });
+    const workingFolder = open.folder && vscode.Uri.joinPath(open.folder, change.workingFolder);
+    this.#lines.fire({ line, exitCode, folder: open.folder, workingFolder });
   }
 
   async #reply(number: number, question: TerminalQuestion, open: OpenTerminal | undefined): Promise<void> {

@@ -3,6 +3,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import { Promised, Signal } from '../../base/sim/task.ts';
 import { LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../base/text/alternate-screen.ts';
+import { posix } from '../../base/text/slash-paths.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Attempt, Bytes, ShellHelper } from '../../unix/open-file.ts';
 import type { Process } from '../../unix/program.ts';
@@ -47,8 +48,11 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #hasSaidPaused = false;
   /** Undefined between two commands. */
   #command: ShellCommand | undefined;
+  readonly #folderKey: string | undefined;
+  /** Where the last command began, relative to the terminal's folder. */
+  #workingFolder = '';
 
-  constructor(owner: TerminalOwner, { columns, rows, history }: TerminalOptions) {
+  constructor(owner: TerminalOwner, { columns, rows, history, folder }: TerminalOptions) {
     const screen = { unsent: '', last: '\n', kind: 'normal' as 'normal' | 'alternate', awaitsEcho: false };
     super({
       columns,
@@ -63,6 +67,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     });
     this.#screen = screen;
     this.#owner = owner;
+    this.#folderKey = folder?.key;
     this.history = history.map(toBytes);
   }
 
@@ -145,6 +150,8 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   }
 
   *beforeCommand(text: Bytes): Task<void> {
+    const top = [...this.#owner.folders()].find(({ key }) => key === this.#folderKey)?.path ?? '/';
+    this.#workingFolder = toText(posix.relative(top, this.#owner.system.current?.folder ?? top));
     this.#promptPid = undefined;
     this.#hasSaidPaused = false;
     this.#command = undefined;
@@ -158,7 +165,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     for (const path of [...this.#owner.folders()].flatMap((folder) => folder.scriptsWithCrlf(toText(text))))
       this.note(`${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`);
     this.flush();
-    this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode });
+    this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode, workingFolder: this.#workingFolder });
   }
 
   *syncFiles(when: 'always' | 'ifChanged'): Task<void> {

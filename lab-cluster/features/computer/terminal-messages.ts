@@ -72,8 +72,8 @@ export interface TerminalAnswer {
 
 export type TerminalChange =
   | { readonly type: 'output'; readonly text: string }
-  /** A typed command has ended. It may have several lines. */
-  | { readonly type: 'line'; readonly line: string; readonly exitCode: number }
+  /** A typed command has ended. It may have several lines. `workingFolder`: where it began, relative to the terminal's folder. */
+  | { readonly type: 'line'; readonly line: string; readonly exitCode: number; readonly workingFolder: string }
   | { readonly type: 'question'; readonly number: number; readonly question: TerminalQuestion }
   /** The shell has ended. It has no code if its terminal was closed, or if the code is 0. */
   | { readonly type: 'exit'; readonly exitCode?: number };
