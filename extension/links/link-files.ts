@@ -3,6 +3,7 @@ import { host } from '#host';
 import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { utf8ByteText, utf8Text } from '../../lab-cluster/base/text/utf8.ts';
+import { KUSTOMIZATIONS } from '../../lab-cluster/clients/manifests/file-role.ts';
 import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import type { App } from '../app.ts';
@@ -12,19 +13,14 @@ import { EditorFolder } from '../terminal/editor-folder.ts';
 import { contentProblem, folded, nameProblem } from '../terminal/file-names.ts';
 import { FolderReader } from '../terminal/folder-reader.ts';
 import { vscode } from '../vscode.ts';
+import { type NamedPath, pathsInLines } from './command-paths.ts';
 import type { LinkScreen, Work } from './link-support.ts';
+import { folderPrefix, namedFiles, namesInKustomization } from './named-files.ts';
 
 type SharedFiles = Pick<Link, 'files' | 'open'> & { readonly leftOut: readonly string[] };
 
-/** A path in a command or a kustomization. `folders` says which kinds of folder it can stand for. */
-interface Name {
-  readonly path: string;
-  readonly folders: 'none' | 'sources' | 'all';
-}
-
 const MAX_FILE_BYTES = 1024 * 1024;
-const SOURCE_FILES = ['Chart.yaml', 'kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-const KUSTOMIZATION = /(?:^|\/)kustomization\.ya?ml$/;
+const SOURCE_FILES = ['Chart.yaml', ...KUSTOMIZATIONS];
 
 /** Of a real workspace it takes only the files that the commands name, and the visible manifests. */
 export async function filesToShare(
@@ -42,19 +38,26 @@ export async function filesToShare(
   const { updates, problems, cutFolders } = await new FolderReader(disk).read();
   const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
   const visible = manifests.flatMap(({ uri }) => pathOf(uri));
+  const lines = commands.flatMap(({ line, file, workingFolder }) => {
+    if (file === undefined) return [{ line, folder: workingFolder && posix.relative(folder.path, workingFolder.path) }];
+    // The editor's line for kubectl has only the last part of the path. That for helm also names files with values.
+    return line.startsWith('helm ') ? [{ line, folder: '.' }] : [];
+  });
   const names = [
-    ...[...visible, ...commands.flatMap(({ file }) => pathOf(file))].map((path): Name => ({ path, folders: 'all' })),
-    ...commands.flatMap(({ line }) => namesIn(line)),
+    ...[...visible, ...commands.flatMap(({ file }) => pathOf(file))].map(
+      (path): NamedPath => ({ path: path || '.', folders: 'application' }),
+    ),
+    ...pathsInLines(lines),
   ];
   // The reader skips large files and symbolic links, and stops early in a large folder.
   const skipped: string[] = [];
-  for (const path of new Set(problems.length === 0 ? [] : names.map((name) => posix.join('.', name.path)).filter(isBelow))) {
+  for (const path of new Set(problems.length === 0 ? [] : names.map((name) => name.path).filter(isBelow))) {
     const facts = all.has(path) ? undefined : await disk.facts(path);
     if (facts?.type === 'file' && facts.sizeBytes <= MAX_FILE_BYTES && visible.includes(path)) all.set(path, await disk.read(path));
     else if (facts !== undefined && facts.type !== 'folder') skipped.push(path);
   }
   const takesAll = isPlayground || isInside(lessonsFolder(globalStorage(extension)), host.pathOf(folder));
-  const chosen = takesAll ? [...all.keys()] : namedFiles(all, names);
+  const { paths: chosen, unmatched } = takesAll ? { paths: [...all.keys()], unmatched: [] } : namedFiles(all, names);
   const bases = chosen.flatMap((path) => namesInKustomization(all, path));
   const incomplete = takesAll ? cutFolders : await incompleteFolders(disk, [...names, ...bases], cutFolders);
   const files = new Map<string, string>();
@@ -66,22 +69,27 @@ export async function filesToShare(
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined) files.set(path, text);
   }
   const open = visible.find((path) => files.has(path));
-  const missing = new Set([...chosen, ...visible, ...skipped].filter((path) => !files.has(path)));
+  const absent = unmatched.filter((path) => !incomplete.includes(folderPrefix(path)));
+  const missing = new Set([...chosen, ...visible, ...skipped, ...absent].filter((path) => !files.has(path)));
   const leftOut = [...incomplete.map((path) => `files in ${path || './'}`), ...missing, ...outside];
   return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut };
 }
 
-/** The named folders whose files the reader has not all seen. Only a chart needs its subfolders. */
-async function incompleteFolders(disk: EditorFolder, names: readonly Name[], cutFolders: readonly string[]): Promise<readonly string[]> {
+/** The named folders whose files the reader has not all seen. Only a chart and `-R` need subfolders. */
+async function incompleteFolders(
+  disk: EditorFolder,
+  names: readonly NamedPath[],
+  cutFolders: readonly string[],
+): Promise<readonly string[]> {
   const found = new Set<string>();
   for (const { path, folders } of cutFolders.length === 0 ? [] : names) {
-    const { own, below } = placeOf(path);
-    if (folders === 'none' || !isBelow(own) || found.has(below)) continue;
-    if (own !== '.' && (await disk.facts(own))?.type !== 'folder') continue;
+    const below = folderPrefix(path);
+    if (folders === 'none' || !isBelow(path) || found.has(below)) continue;
+    if (path !== '.' && (await disk.facts(path))?.type !== 'folder') continue;
     const entries = await disk.list(below).catch((): readonly string[] => []);
-    if (folders === 'sources' && !SOURCE_FILES.some((file) => entries.includes(file))) continue;
-    const isChart = entries.includes('Chart.yaml');
-    if (cutFolders.some((cut) => below.startsWith(cut) || (isChart && cut.startsWith(below)))) found.add(below);
+    if (folders === 'source' && !SOURCE_FILES.some((file) => entries.includes(file))) continue;
+    const isDeep = folders === 'recursive' || entries.includes('Chart.yaml');
+    if (cutFolders.some((cut) => below.startsWith(cut) || (isDeep && cut.startsWith(below)))) found.add(below);
   }
   return [...found];
 }
@@ -96,66 +104,12 @@ function isUserFile(uri: vscode.Uri): boolean {
 }
 
 function isBelow(path: string): boolean {
-  return path.split('/')[0] !== '..';
+  return !posix.isAbsolute(path) && path.split('/')[0] !== '..';
 }
 
 /** A link holds UTF-8, but PowerShell writes manifests in UTF-16. */
 function withoutUtf16(bytes: string): string {
   return /^(?:\xff\xfe|\xfe\xff)/.test(bytes) ? utf8ByteText(decodeText(toByteArray(bytes))) : bytes;
-}
-
-/** The `secrets` of `kubectl get secrets` names neither a file nor a folder. */
-function namesIn(line: string): readonly Name[] {
-  const commands = line.replaceAll('\\\n', ' ').match(/(?:'[^'\n]*'|"[^"\n]*"|[^|;&\n])+/g) ?? [];
-  return commands.flatMap((command) => {
-    const words = wordsOf(command);
-    return words.flatMap((path, index): readonly Name[] => {
-      const before = words.slice(0, index);
-      const flag = before.at(-1) ?? '';
-      if (flag === '-n' || flag === '--namespace') return [];
-      const isSent = /^(?:-R?[fk]|--filename|-?-?kustomize)$/.test(flag) && !before.includes('logs');
-      if (isSent || before.includes('kubelab')) return [{ path, folders: 'all' }];
-      if (before.includes('helm') || before.includes('kustomize')) return [{ path, folders: 'sources' }];
-      const isResource =
-        /^(?:kubectl|k)$/.test(words[0] ?? '') && !flag.startsWith('-') && !/[./]/.test(path) && !/<|--from-/.test(command);
-      return isResource ? [] : [{ path, folders: 'none' }];
-    });
-  });
-}
-
-/** The name of a folder stands for its manifests, or for all files of its chart. A kustomization names further files. */
-function namedFiles(all: ReadonlyMap<string, string>, given: readonly Name[]): readonly string[] {
-  const names = [...given];
-  const found = new Set<string>();
-  for (const { path: name, folders } of names) {
-    const { own, below } = placeOf(name);
-    const isChart = all.has(`${below}Chart.yaml`);
-    const isSource = SOURCE_FILES.some((file) => all.has(below + file));
-    const isFolder = folders === 'all' || (folders === 'sources' && isSource);
-    for (const path of isFolder ? all.keys() : all.has(own) ? [own] : []) {
-      const isPart = path.startsWith(below) && (isChart || /^[^/]*\.ya?ml$/.test(path.slice(below.length)));
-      if (found.has(path) || (path !== own && !isPart)) continue;
-      found.add(path);
-      for (const further of namesInKustomization(all, path)) names.push(further);
-    }
-  }
-  return [...found].sort();
-}
-
-function namesInKustomization(all: ReadonlyMap<string, string>, path: string): readonly Name[] {
-  const words = KUSTOMIZATION.test(path) ? wordsOf(all.get(path) ?? '') : [];
-  return words.map((word) => ({ path: posix.join(path, '..', word), folders: 'sources' }));
-}
-
-/** `below` begins each path inside a folder of that name. */
-function placeOf(name: string): { readonly own: string; readonly below: string } {
-  const own = posix.join('.', name).replace(/\/$/, '');
-  return { own, below: own === '.' ? '' : `${own}/` };
-}
-
-function wordsOf(text: string): readonly string[] {
-  const words = text.match(/'[^'\n]+'|"[^"\n]+"|[^\s=|;<>,[\]'"]+/g) ?? [];
-  return words.map((word) => word.replace(/^['"]|['"]$/g, '')).filter((word) => !word.startsWith('/'));
 }
 
 /** Throws an error for a file that some computer cannot or must not have, so that a link opens everywhere or nowhere. */

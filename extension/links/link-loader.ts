@@ -8,12 +8,12 @@ const MAX_COMMANDS = 500;
 export function createLinkLoader(app: App): () => LinkSupport {
   const { lab, terminals, sentManifests, extension, keeper } = app;
   const work: Work = { commands: [] };
-  const note = (line: string, file?: Work['commands'][number]['file']): void => {
-    if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
+  const note = (line: string, place: Pick<Work['commands'][number], 'file' | 'workingFolder'>): void => {
+    if (line.trim() !== '') work.commands = [...work.commands, { line, ...place, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
   };
   extension.subscriptions.push(
-    terminals.onLine(({ line }) => note(line)),
-    sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
+    terminals.onLine(({ line, workingFolder }) => note(line, { workingFolder })),
+    sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, { file: uri })),
     lab.onState((state) => {
       // A rewind takes the later commands back, and a new cluster has none.
       const nowUs = state?.timeUs ?? -1;

@@ -40,5 +40,12 @@ export interface MadeLink {
 
 /** What the user has done with the running cluster. */
 export interface Work {
-  commands: readonly { readonly line: string; readonly timeUs: number; readonly file?: vscode.Uri | undefined }[];
+  commands: readonly {
+    readonly line: string;
+    readonly timeUs: number;
+    /** What the editor has sent. */
+    readonly file?: vscode.Uri | undefined;
+    /** Where a typed line began. */
+    readonly workingFolder?: vscode.Uri | undefined;
+  }[];
 }

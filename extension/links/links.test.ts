@@ -51,6 +51,16 @@ test('a link takes only the files that its commands name, and opens from a file'
   });
 });
 
+test('a link follows the working folder of the shell, and names a file that it cannot find', () =>
+  withUser({ files: { ...files, 'a.yaml': '', 'k8s/a.yaml': '', 'web/paint.yaml': files['paint.yaml'] } }, async (user) => {
+    await user.runs('applyFile', user.uri('web/paint.yaml'));
+    await user.runs('openKubelabTerminal');
+    for (const line of ['cd ~/*/k8s', 'cd missing', 'kubectl apply -f . -f gone.yaml']) await user.types(line);
+    await user.waits(1);
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
+  }));
+
 test('a link takes a visible manifest of a large workspace, and names the manifests that it lacks', () => {
   const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`${index}.txt`, '']));
   return withUser({ files: { ...many, 'deep/shown.yaml': '', 'deep/applied.yaml': files['paint.yaml'] } }, async (user) => {
