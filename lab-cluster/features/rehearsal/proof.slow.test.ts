@@ -26,11 +26,11 @@ test('names the repair without which another one fails', async () => {
 
 test('says that a repair was not tried alone if the rehearsal has used up its work', async () => {
   const release = new Release([{ path: 'app.yaml', text: bare }], 'default');
-  const setup = { release, previous: undefined, size: sizeFor([release.objects]) as Size, images: [], changes: [] };
+  const setup = { release, previous: undefined, size: sizeFor([release.objects]) as Size, images: [], ignored: [], changes: [] };
   const rounds = new Rounds(setup, variationsFrom(1), () => 'continue');
   rounds.events = Number.POSITIVE_INFINITY;
   const first = await rounds.play([rollout]);
-  const [repair] = (first && (await proveRepairs(rounds, first, [])))?.values() ?? [];
+  const [repair] = (first && (await proveRepairs(rounds, first)))?.values() ?? [];
   expect(repair).toMatchObject({
     isProvenWithOthers: true,
     proof: 'Proven only together with the repair of ready-too-early:api. It was not tried alone.',
