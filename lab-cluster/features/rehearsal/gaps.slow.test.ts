@@ -81,7 +81,7 @@ test('names a second port that the settings mention, and at which nothing has an
 });
 
 test('does not send a port for TLS to a plain one', async () => {
-  const { findings } = await reportOf(withPort('https'), { only: ['start'] });
+  const { findings } = await reportOf(withPort('https', 'https'), { only: ['start'] });
   expect(findings).toMatchObject([{ cause: 'closed-port', repair: undefined, advice: expect.stringContaining('a port for TLS') }]);
 });
 

@@ -109,7 +109,7 @@ function mayServeUdp(workload: Workload, port: number, around: Surroundings): bo
 
 function faultOf(need: Need, port: ServicePort, { workload, number, answer }: Reply, around: Surroundings): Fault | undefined {
   const state = 'reaches no server';
-  if (answer.is === 'unnamed') return unnamedFault(need, workload);
+  if (answer.is === 'unnamed') return unnamedFault(need, port, workload);
   if (answer.is === 'otherProtocol') {
     const { protocol = 'TCP' } = port;
     const other = protocol === 'TCP' ? (declaredBy(workload).find((each) => each.protocol !== 'TCP')?.protocol ?? 'UDP') : 'TCP';
@@ -198,7 +198,7 @@ function hasUnseenConfiguration({ object, spec }: Workload, around: Surroundings
   );
 }
 
-function unnamedFault(need: Need, workload: Workload): Fault {
+function unnamedFault(need: Need, port: ServicePort, workload: Workload): Fault {
   const declared = declaredBy(workload);
   const names = declared.flatMap(({ name }) => name ?? []);
   const [only] = declared.length === 1 ? declared : [];
@@ -209,16 +209,16 @@ function unnamedFault(need: Need, workload: Workload): Fault {
     outcome: 'fails',
     state: 'has no endpoints',
     because: `its targetPort is ${need.part}, and no container of its pods has a port with that name${others}`,
-    repair: nameRepair(need, meant),
+    repair: nameRepair(need, port, meant),
     note: rows(['targetPort', need.part ?? ''], ['Pods have', declared.map(({ name, containerPort }) => name ?? containerPort)]),
   };
 }
 
-function nameRepair(need: Need, meant: string | number | undefined): Fault['repair'] {
+function nameRepair(need: Need, { name, port }: ServicePort, meant: string | number | undefined): Fault['repair'] {
   if (meant === undefined) return { text: 'Correct targetPort in the Service, or name the port in spec.containers[].ports' };
-  const seemsEncrypted = (port: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(port));
+  const seemsEncrypted = (word: string | number = ''): boolean => /https|tls|ssl|443$/.test(String(word));
   // A plain port would accept the connection, and then fail each handshake.
-  if (seemsEncrypted(need.part) && !seemsEncrypted(meant))
+  if ((seemsEncrypted(name) || seemsEncrypted(port)) && seemsEncrypted(need.part) && !seemsEncrypted(meant))
     return { text: `Give the container a port for TLS with the name ${need.part}, or remove this port from the Service` };
   return replacement(need, meant, `Set targetPort to ${meant}`);
 }
