@@ -4,8 +4,15 @@ import { host } from '#host';
 import { hasPath } from '../host/places.ts';
 import { isInside } from './folder-paths.ts';
 
+const SAVE_ATTEMPTS = 3;
+
 export async function saveFiles(folder: string): Promise<void> {
-  await Promise.all(documentsIn(folder).flatMap((document) => (document.isDirty ? [document.save()] : [])));
+  await Promise.all(documentsIn(folder).map(save));
+}
+
+/** A click on the lesson page also saves, because the editor loses the focus. One save can cancel the other before it has written. */
+async function save(document: vscode.TextDocument): Promise<void> {
+  for (let attempt = 0; attempt < SAVE_ATTEMPTS && document.isDirty; attempt++) await document.save();
 }
 
 /** Call this after the files have changed on disk. VS Code notices changes outside the workspace late, or only in visible editors. */
