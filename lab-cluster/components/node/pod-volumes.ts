@@ -2,6 +2,7 @@
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import type { Sim } from '../../base/sim/sim.ts';
 import { type Payload, type PayloadFile, writeAtomically } from '../../unix/files/atomic-writer.ts';
+import { LateVolume } from '../../unix/files/late-volume.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
 import { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
@@ -120,8 +121,8 @@ export class FilledVolume implements PodVolume {
   #sim: Sim | undefined;
   readonly #group: number | undefined;
   #payload: Payload;
-  #isWritten = false;
-  #volume: Volume | undefined;
+  #hasFailed = false;
+  #volume: LateVolume | undefined;
 
   /** `makeSim` is called when the files are first needed. Those of most pods never are. */
   constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group }: FilledVolumeOptions) {
@@ -132,12 +133,11 @@ export class FilledVolume implements PodVolume {
     this.type = isInMemory ? 'tmpfs' : 'ext4';
   }
 
+  /** Few containers read their token, and signing it is slow. So the files are written at their first use, with the present date. */
   get volume(): Volume {
-    if (this.#volume === undefined) {
-      this.#volume = withRoot(new Volume(), this.type === 'tmpfs' ? 0o1777 : 0o777, this.#group);
-      this.#write(this.#volume);
-    }
-    return this.#volume;
+    if (this.#volume !== undefined) return this.#volume;
+    const write = this.#planWrite();
+    return (this.#volume = new LateVolume((volume) => write(withRoot(volume, this.type === 'tmpfs' ? 0o1777 : 0o777, this.#group))));
   }
 
   fileAt(path: Bytes): PayloadFile | undefined {
@@ -146,18 +146,22 @@ export class FilledVolume implements PodVolume {
 
   /** Replaces the files, all at once. */
   fill(payload: Payload): void {
-    if (this.#isWritten && hasSameFiles(this.#payload, payload)) return;
+    if (this.#volume !== undefined && !this.#hasFailed && hasSameFiles(this.#payload, payload)) return;
     this.#payload = payload;
-    if (this.#volume !== undefined) this.#write(this.#volume);
+    if (this.#volume === undefined) return;
+    this.#volume.catchUp();
+    this.#planWrite()(this.#volume);
   }
 
-  #write(volume: Volume): void {
-    this.#sim ??= this.#makeSim();
-    const { clock, rng } = this.#sim;
+  #planWrite(): (volume: Volume) => void {
+    const { clock, rng } = (this.#sim ??= this.#makeSim());
     const nowS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
-    const written = writeAtomically(volume, this.#payload, { nowS, rng });
-    this.#isWritten = written.ok;
-    if (written.ok && written.value && this.#group !== undefined) giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
+    const payload = this.#payload;
+    return (volume) => {
+      const written = writeAtomically(volume, payload, { nowS, rng });
+      this.#hasFailed = !written.ok;
+      if (written.ok && written.value && this.#group !== undefined) giveToGroup(volume, '', this.#group, nowS, READ_ONLY);
+    };
   }
 }
 
