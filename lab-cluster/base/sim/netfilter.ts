@@ -128,7 +128,16 @@ export function commentOf(rule: Rule): string {
 
 /** One rule as `iptables-save` prints it: `-A KUBE-SERVICES -d 10.96.0.10/32 -p tcp … -j KUBE-SVC-…`. */
 export function ruleText(chain: string, rule: Rule): string {
-  const parts = [`-A ${chain}`];
+  let options = ruleOptions.get(rule);
+  if (options === undefined) ruleOptions.set(rule, (options = optionsText(rule)));
+  return `-A ${chain}${options}`;
+}
+
+/** Each packet notes the texts of the rules that it matches. */
+const ruleOptions = new WeakMap<Rule, string>();
+
+function optionsText(rule: Rule): string {
+  const parts = [''];
   if (rule.source !== undefined) parts.push(addressText('-s', rule.source));
   if (rule.destination !== undefined) parts.push(addressText('-d', rule.destination));
   if (rule.protocol !== undefined) parts.push(`-p ${rule.protocol}`);

@@ -35,6 +35,9 @@ const prefixes = kinds
   .map((kind) => ({ prefix: registryPrefix(kind), plural: kind.plural }))
   .sort((a, b) => b.prefix.length - a.prefix.length);
 
+/** Of two kinds with one plural, the first counts. */
+const kindsByPlural = new Map(kinds.toReversed().map((kind) => [kind.plural, kind]));
+
 /** Returns `pods/default/web` for `/registry/pods/default/web`, and undefined if the key does not belong to an object. */
 function objectOfKey(key: string): { readonly object: string; readonly plural: string } | undefined {
   if (!key.startsWith(REGISTRY)) return undefined;
@@ -58,7 +61,7 @@ export interface ObjectVersion {
 
 function keyOfObject(object: string): string | undefined {
   const [plural = '', second = '', third] = object.split('/');
-  const kind = kinds.find((candidate) => candidate.plural === plural);
+  const kind = kindsByPlural.get(plural);
   if (kind !== undefined) return third === undefined ? registryKey(kind, undefined, second) : registryKey(kind, second, third);
   const prefix = customPrefix(plural);
   return prefix && prefix + object.slice(plural.length + 1);
@@ -69,6 +72,7 @@ export class StoreObserver {
   readonly #store: () => StoreReader | undefined;
   readonly #archive: Archive | undefined;
   #catalog = builtInCatalog;
+  #present: (Pick<StoreReader, 'revision' | 'generation'> & { readonly store: unknown; readonly catalog: Catalog }) | undefined;
 
   constructor(store: () => StoreReader | undefined, archive?: Archive) {
     this.#store = store;
@@ -91,7 +95,12 @@ export class StoreObserver {
 
   /** The kinds that the cluster serves now. It stays the same value until a CustomResourceDefinition changes. */
   get catalog(): Catalog {
-    return this.catalogAt(undefined);
+    const store = this.#store();
+    const { revision, generation } = this;
+    const known = this.#present;
+    if (known !== undefined && known.store === store && known.revision === revision && known.generation === generation)
+      return known.catalog;
+    return (this.#present = { store, revision, generation, catalog: this.catalogAt(undefined) }).catalog;
   }
 
   catalogAt(timeUs: Micros | undefined): Catalog {
@@ -212,6 +221,6 @@ function objectIn(version: KeyValue | undefined): KubeObject | undefined {
 }
 
 function prefixOf(plural: string): string | undefined {
-  const kind = kinds.find((candidate) => candidate.plural === plural);
+  const kind = kindsByPlural.get(plural);
   return kind === undefined ? customPrefix(plural) : registryPrefix(kind);
 }

@@ -3,6 +3,7 @@
 import type { HostPort } from '../../api/core/pod/host-ports.ts';
 import { formatAddress, parseRange } from '../../base/sim/address.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
+import { remembered } from '../../base/text/remembered.ts';
 import { closeSockets } from '../../unix/sockets/machine-sockets.ts';
 import { mapPorts, unmapPorts } from './port-map.ts';
 
@@ -43,9 +44,14 @@ export function podNetworkVersion(machine: Machine): string {
 
 /** The node's address on the bridge: the first address of the pod range. Empty while the node has no range. */
 export function gatewayOf(machine: Machine): string {
-  const range = parseRange(podCidrOf(machine));
-  return range === undefined ? '' : formatAddress(range.first + 1);
+  return gatewayOfRange(podCidrOf(machine));
 }
+
+/** Each packet is compared with it several times. */
+const gatewayOfRange = remembered((cidr) => {
+  const range = parseRange(cidr);
+  return range === undefined ? '' : formatAddress(range.first + 1);
+});
 
 export function podCidrOf(machine: Machine): string {
   const cidr = machine.kernel.get(POD_CIDR_SLOT);

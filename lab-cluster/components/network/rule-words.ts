@@ -1,6 +1,7 @@
 // Describes in a sentence what a matching packet rule does, based on its chain, its target and its comment.
 import { commentOf, type Verdict } from '../../base/sim/netfilter.ts';
 import type { Packet, TriedRule } from '../../base/sim/netfilter-walk.ts';
+import { remembered } from '../../base/text/remembered.ts';
 
 export interface RuleWords {
   readonly text: string;
@@ -70,7 +71,7 @@ function markText(chain: string): string {
 }
 
 /** Describes rules of KUBE-SERVICES. Their comments have the form `default/web:http cluster IP`. */
-function portal(comment: string): RuleWords {
+const portal = remembered((comment): RuleWords => {
   const [service = '', ...rest] = comment.split(' ');
   const what = rest.join(' ');
   const by = what === 'loadbalancer IP' ? 'cloud-controller-manager' : what === 'external IP' ? 'the Service’s author' : 'kube-apiserver';
@@ -81,7 +82,7 @@ function portal(comment: string): RuleWords {
     named: { what: `${address} of Service ${service.split(':')[0]}`, by },
     isChoice: false,
   };
-}
+});
 
 function packetPort({ rule }: TriedRule): string {
   for (const match of rule.matches) if (match.kind === 'port' && match.destinationPort !== undefined) return String(match.destinationPort);

@@ -353,9 +353,8 @@ function senderOf(from: PacketSender): readonly [string, string] {
 }
 
 /** The packet with source and destination swapped, as the other side sends it. */
-function reversed(packet: Packet): Packet {
-  const { source, sourcePort, destination, destinationPort } = packet;
-  return { ...packet, source: destination, sourcePort: destinationPort, destination: source, destinationPort: sourcePort, mark: 0 };
+function reversed({ protocol, source, sourcePort, destination, destinationPort }: Packet): Packet {
+  return { protocol, source: destination, sourcePort: destinationPort, destination: source, destinationPort: sourcePort, mark: 0 };
 }
 
 function isSameFlow(a: Packet, b: Packet): boolean {

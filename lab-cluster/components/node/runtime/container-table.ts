@@ -66,7 +66,7 @@ export function imageStore(machine: Machine): Map<string, CriImage> {
 
 export function containersOf(table: ContainerTable, sandboxId: string): readonly ContainerRecord[] {
   const ids = table.bySandbox.get(sandboxId) ?? [];
-  return ids.flatMap((id) => table.containers.get(id) ?? []);
+  return ids.map((id) => table.containers.get(id)).filter((container) => container !== undefined);
 }
 
 export function isAlive({ containers }: ContainerTable, id: string): boolean {
