@@ -13,10 +13,12 @@ import { median } from './median.mjs';
 
 /** Wide enough for the side bar beside the columns of a lesson. */
 const viewport = { width: 1920, height: 1080 };
+/** Single rounds differ by up to a factor of 2. If the versions are equal, one of them wins ten rounds once in 500 tries. */
+const COMPARED_ROUNDS = 10;
 
 export async function measureWaits({ quick, say, other }) {
   const checkouts = [root, other].filter(Boolean);
-  const rounds = quick ? 1 : 3;
+  const rounds = quick ? 1 : other === undefined ? 3 : COMPARED_ROUNDS;
   await installCodeServer(say);
   for (const cwd of checkouts) await mustRun('npm', ['run', 'package', '--', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/waits.ts')).href);
@@ -24,7 +26,9 @@ export async function measureWaits({ quick, say, other }) {
   const samples = checkouts.map(() => []);
   try {
     for (let round = 1; round <= rounds; round++) {
-      for (const [index, checkout] of checkouts.entries()) {
+      // The browser's caches and a drift of the computer's speed would otherwise favour one version.
+      const turns = [...checkouts.entries()];
+      for (const [index, checkout] of round % 2 === 1 ? turns : turns.toReversed()) {
         const waits = await measureOnce(browser, drive, checkout);
         say(`round ${round} of ${rounds}, ${index === 0 ? 'this' : 'the other'} version: ${[...waits.values()].join(', ')} ms`);
         samples[index].push(waits);
@@ -33,12 +37,27 @@ export async function measureWaits({ quick, say, other }) {
   } finally {
     await browser.close();
   }
-  return [...samples[0][0].keys()].map((what) => {
-    const [own, before] = samples.map((each) => median(each.map((waits) => waits.get(what))));
+  const titles = [...samples[0][0].keys()];
+  const rows = titles.map((what) => {
     const aimMs = what.startsWith('Undo') ? 300 : 1000;
-    const beside = before && { against: `the other version: ${before} ms`, ratio: `${(own / before).toFixed(2)}×` };
-    return { what, measured: `${own} ms`, ...beside, aim: `≤ ${aimMs} ms`, met: own <= aimMs };
+    const times = samples.map((each) => each.map((waits) => waits.get(what)));
+    return { what, ...compared(times), aim: `≤ ${aimMs} ms`, met: median(times[0]) <= aimMs };
   });
+  const means = samples.map((each) => each.map((waits) => geometricMean([...waits.values()])));
+  return [...rows, { what: `the geometric mean of these ${titles.length} waits`, ...compared(means) }];
+}
+
+/** Each list has one time for each round. */
+function compared([own, before]) {
+  const measured = `${median(own)} ms`;
+  if (before === undefined) return { measured };
+  const lost = own.filter((ms, round) => ms > before[round]).length;
+  const against = `the other version: ${median(before)} ms, faster in ${lost} of ${own.length} rounds`;
+  return { measured, against, ratio: `${(median(own) / median(before)).toFixed(2)}×` };
+}
+
+function geometricMean(times) {
+  return Math.round(Math.exp(times.reduce((sum, ms) => sum + Math.log(ms), 0) / times.length));
 }
 
 function measureOnce(browser, drive, checkout) {
