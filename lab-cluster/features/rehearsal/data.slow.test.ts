@@ -99,13 +99,35 @@ test.each([
   expect(notJudged.filter(({ because }) => because.includes('had the claim old in /srv'))).toHaveLength(count);
 });
 
-test('names the hostPath of a PersistentVolume that no node is chosen for', async () => {
-  const text = `${withClaim('old').replace('accessModes', 'storageClassName: manual, $&')}
+const distroless = 'name: side, image: "acme/side:1-distroless", ports: [{ containerPort: 9 }]';
+
+test.each([
+  ['a second container at the same path', `        - { ${distroless}, volumeMounts: [{ name: more, mountPath: /srv }] }`],
+  ['a sidecar', `      initContainers: [{ ${distroless}, restartPolicy: Always, volumeMounts: [{ name: more, mountPath: /opt }] }]`],
+])('an upgrade that changes the claim of %s is not passed', async (_, side) => {
+  const version = (name: string): string => {
+    const text = withClaim('old').replace('      volumes: [', `${side}\n$&{ name: more, persistentVolumeClaim: { claimName: ${name} } }, `);
+    return `${text}\n---${withClaim(name).split('---').at(-1)}`;
+  };
+  const { notJudged } = await reportOf(version('two'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: version('one') }] });
+  expect(notJudged).toMatchObject([{ because: expect.stringContaining('had the claim one') }]);
+});
+
+function onHostPath(name: string): string {
+  return `${withClaim(name).replace('accessModes', 'storageClassName: manual, $&')}
 ---
 apiVersion: v1
 kind: PersistentVolume
-metadata: { name: disk }
-spec: { storageClassName: manual, accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /mnt/data } }`;
-  const { findings } = await reportOf(text, { only: ['restart'] });
-  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('hostPath of PersistentVolume disk') }]);
+metadata: { name: ${name}-disk }
+spec: { storageClassName: manual, accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /mnt/${name} } }`;
+}
+
+test('names the hostPath of a PersistentVolume that no node is chosen for', async () => {
+  const { findings } = await reportOf(onHostPath('old'), { only: ['restart'] });
+  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('hostPath of PersistentVolume old-disk') }]);
+});
+
+test('names the changed claim of an upgrade, even if its volume has a hostPath', async () => {
+  const { findings } = await reportOf(onHostPath('new'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: onHostPath('old') }] });
+  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('has another claim') }]);
 });

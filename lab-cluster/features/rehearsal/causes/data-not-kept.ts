@@ -1,6 +1,6 @@
 // A file in a data folder was gone in the next pod.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
-import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
+import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
 import { defineCause } from './cause.ts';
@@ -16,7 +16,7 @@ export const dataNotKept = defineCause({
     const mistake = mistakesOf(run, symptom.object).find(({ name }) => name === 'data-outside-volume');
     if (mistake !== undefined) return fromMistake(mistake);
     const mount = mountAt(folder, mountsOf(placed, workload));
-    const onNode = mount && unpinnedVolume(run, workload, mount);
+    const onNode = symptom.keptClaim === undefined ? undefined : unpinnedVolume(run, workload, symptom.keptClaim);
     if (mount !== undefined && onNode !== undefined)
       return {
         field: mount.volume === undefined ? mount.path : mount.volumePath,
@@ -43,13 +43,10 @@ export const dataNotKept = defineCause({
   },
 });
 
-/** The PersistentVolume of a mount, if it is a folder that each node has for itself. */
-function unpinnedVolume(run: Run, workload: Workload, { mount }: Mount): PersistentVolume | undefined {
-  const claims = run
-    .podsOf(workload)
-    .map(({ spec }) => spec.volumes?.find(({ name }) => name === mount.name)?.persistentVolumeClaim?.claimName);
+/** The PersistentVolume of a claim, if it is a folder that each node has for itself. */
+function unpinnedVolume(run: Run, { object }: Workload, claim: string): PersistentVolume | undefined {
   return run.store
     .listAt<PersistentVolume>('persistentvolumes')
     .filter(({ spec }) => spec.hostPath !== undefined && spec.nodeAffinity === undefined)
-    .find(({ spec: { claimRef } }) => claimRef?.namespace === workload.object.metadata.namespace && claims.includes(claimRef?.name));
+    .find(({ spec: { claimRef } }) => claimRef?.namespace === object.metadata.namespace && claimRef?.name === claim);
 }

@@ -16,7 +16,8 @@ export type Symptom =
   | { readonly type: 'stuck'; readonly object: KubeObject }
   | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
-  | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder }
+  /** `keptClaim`: the old and the new pod both had the data folder at the same place of this claim. */
+  | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder; readonly keptClaim: string | undefined }
   /** No pod listens at a further port of a Service. */
   | { readonly type: 'closed-port'; readonly object: KubeObject; readonly link: Exclude<Link, { readonly state: 'whole' }> }
   /** A workload got no requests at this port. Without a port, no part of the application got any. */

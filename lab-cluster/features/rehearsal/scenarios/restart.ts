@@ -1,4 +1,5 @@
 // Writes a file into each data folder, deletes the pod, and looks for the file in its replacement.
+import { commonClaim } from '../run/claim-mounts.ts';
 import { dataFoldersOf, noteScratchVolumes } from '../run/data-folders.ts';
 import { hasMarker, writeMarker } from '../run/marker-file.ts';
 import { onOtherNodes } from '../run/placement.ts';
@@ -32,12 +33,13 @@ export const restart = defineScenario({
     );
     for (const {
       workload: { object },
+      pod,
       data,
       marker,
     } of written) {
       const next = run.failed.has(run.keyOf(object)) ? undefined : run.podsOf({ object }).find(({ metadata }) => !old.has(metadata.uid));
       if (next !== undefined && marker !== undefined && !hasMarker(run, next, data, marker))
-        run.report({ type: 'data-lost', object, data });
+        run.report({ type: 'data-lost', object, data, keptClaim: commonClaim({ pod, data }, { pod: next, data }) });
     }
   },
 });

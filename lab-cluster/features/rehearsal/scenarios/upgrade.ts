@@ -1,17 +1,15 @@
 // Applies the application over its previous version. The data on its claims must still be there.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { listed } from '../../../base/text/phrases.ts';
-import { mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import type { Workload } from '../../../clients/application/workload.ts';
 import type { Release } from '../release/release.ts';
-import { type ClaimMount, stillMounts, writableClaimsOf } from '../run/claim-mounts.ts';
+import { type ClaimMount, commonClaim, type FolderInPod, stillMounts, unmarkedClaimsOf } from '../run/claim-mounts.ts';
 import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
 import { install } from '../run/install.ts';
 import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
-import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { identityOf } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
@@ -23,42 +21,47 @@ export const upgrade = defineScenario({
   // Only old pods end in an upgrade, so it cannot show that repaired pods end well.
   alsoProvenBy: 'rollout',
   async play(run) {
-    const written = run.workloads.flatMap((workload) => {
+    const before = run.workloads.flatMap((workload) => {
       const pod = firstPodOf(run, workload);
-      const folders = dataFoldersOf(run, workload);
-      if (folders.some((data) => !isOnClaim(data, workload)))
-        run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
-      return folders
-        .filter((data) => isOnClaim(data, workload))
-        .map((data) => ({ workload, data, marker: pod && writeMarker(run, workload, pod, data) }));
-    });
-    const unmarked = run.workloads.flatMap((workload) => {
-      const pod = firstPodOf(run, workload);
-      const marked = written
-        .filter((each) => each.marker !== undefined && run.keyOf(each.workload.object) === run.keyOf(workload.object))
-        .map(({ data }) => mountAt(data.folder, mountsOf(data.placed, workload))?.mount.mountPath);
-      const mounts = pod === undefined ? [] : writableClaimsOf(pod);
-      return mounts.filter(({ mountPath }) => !marked.includes(mountPath)).map((mount) => ({ workload, mount }));
+      return pod === undefined ? [] : [{ workload, pod, marked: markData(run, workload, pod) }];
     });
     await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
     inspect(run);
-    for (const { workload, data, marker } of written) if (marker !== undefined) lookForData(run, workload, data, marker);
-    for (const { workload, mount } of unmarked) lookForClaim(run, workload, mount);
+    for (const { workload, pod, marked } of before) {
+      for (const each of marked) lookForData(run, workload, each);
+      const folders = marked.map(({ data }) => data);
+      for (const mount of unmarkedClaimsOf(pod, folders)) lookForClaim(run, workload, pod, mount);
+    }
   },
 });
 
-/** For a container without a shell, and for the further claims of a known program. */
-function lookForClaim(run: Run, previous: Workload, old: ClaimMount): void {
+interface Marked extends FolderInPod {
+  readonly marker: string;
+}
+
+function markData(run: Run, workload: Workload, pod: Pod): readonly Marked[] {
+  const folders = dataFoldersOf(run, workload);
+  if (folders.some((data) => !isOnClaim(data, workload)))
+    run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
+  return folders.flatMap((data) => {
+    const marker = isOnClaim(data, workload) ? writeMarker(run, workload, pod, data) : undefined;
+    return marker === undefined ? [] : [{ pod, data, marker }];
+  });
+}
+
+/** For a sidecar, for a container without a shell, and for the further claims of a known program. */
+function lookForClaim(run: Run, previous: Workload, oldPod: Pod, old: ClaimMount): void {
   const key = run.keyOf(previous.object);
   if (run.failed.has(key)) return;
   const isKept = isIn(run.setup.release, previous);
   const successors = run.workloads.filter((each) => (isKept ? run.keyOf(each.object) === key : !isIn(run.setup.previous, each)));
-  if (successors.flatMap((each) => run.podsOf(each)).some((pod) => stillMounts(pod, old))) return;
-  const because = `it had the claim ${old.claim} in ${old.mountPath}, and this version does not mount the same data there`;
+  if (successors.flatMap((each) => run.podsOf(each)).some((pod) => stillMounts(pod, oldPod, old))) return;
+  const because = `it had the claim ${old.claim} in ${old.at}, and this version does not mount the same data there`;
   run.report({ type: 'untried', object: previous.object, because });
 }
 
-function lookForData(run: Run, previous: Workload, old: DataFolder, marker: string): void {
+function lookForData(run: Run, previous: Workload, marked: Marked): void {
+  const { data: old, marker } = marked;
   const key = run.keyOf(previous.object);
   if (run.failed.has(key)) return;
   const untried = (reason: string): void =>
@@ -83,7 +86,7 @@ function lookForData(run: Run, previous: Workload, old: DataFolder, marker: stri
   const same = folders.filter(({ folder }) => folder === old.folder);
   const data = same.find((each) => each.placed === placed) ?? same[0] ?? folders[0];
   if (data === undefined || !hasShell(run, pod, data)) return untried('no shell in this version can look for it');
-  run.report({ type: 'data-lost', object: workload.object, data });
+  run.report({ type: 'data-lost', object: workload.object, data, keptClaim: commonClaim(marked, { pod, data }) });
 }
 
 function isIn(release: Release | undefined, { object }: Workload): boolean {

@@ -56,8 +56,8 @@ export function mountsOf(placed: PlacedContainer, workload: Workload): readonly 
 }
 
 /** The innermost mount that contains the file. */
-export function mountAt(file: string, mounts: readonly Mount[]): Mount | undefined {
-  let best: Mount | undefined;
+export function mountAt<T extends Pick<Mount, 'at'>>(file: string, mounts: readonly T[]): T | undefined {
+  let best: T | undefined;
   for (const mount of mounts) if (isWithin(file, mount.at) && mount.at.length >= (best?.at.length ?? 0)) best = mount;
   return best;
 }
