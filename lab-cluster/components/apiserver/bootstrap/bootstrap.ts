@@ -16,7 +16,7 @@ import { handle } from '../handler.ts';
 import { ensureInitialObjects } from './initial-objects.ts';
 import type { Server } from '../server-state.ts';
 
-const SYSTEM_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
+export const SYSTEM_NAMESPACES = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 const SECURE_PORT = 6443;
 const RETRY_MS = 500;
 /** EndpointInterval of pkg/controlplane. */

@@ -13,6 +13,7 @@ import { failingPrestop } from './failing-prestop.ts';
 import { fullQuota } from './full-quota.ts';
 import { impatientProbe } from './impatient-probe.ts';
 import { keepsRestarting } from './keeps-restarting.ts';
+import { lateNamespace } from './late-namespace.ts';
 import { looseBudget } from './loose-budget.ts';
 import { lostDns } from './lost-dns.ts';
 import { noBudget } from './no-budget.ts';
@@ -45,6 +46,7 @@ export const causes: readonly Cause[] = [
   undeclaredPort,
   unknownKind,
   rejected,
+  lateNamespace,
   dataNotKept,
   barePod,
   overlappingBudgets,

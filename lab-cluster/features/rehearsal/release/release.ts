@@ -70,6 +70,10 @@ export function isNamed(manifest: unknown): manifest is KubeObject {
   return [['apiVersion'], ['kind'], ['metadata', 'name']].every((path) => typeof valueAt(manifest, path) === 'string');
 }
 
+export function isNamespace(manifest: unknown): boolean {
+  return isNamed(manifest) && manifest.apiVersion === 'v1' && manifest.kind === 'Namespace';
+}
+
 /** The items of a list in a manifest that the API server has not checked yet. */
 export function itemsAt(manifest: unknown, path: Path): readonly unknown[] {
   const value = valueAt(manifest, path);

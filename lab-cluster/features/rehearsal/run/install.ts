@@ -8,8 +8,8 @@ import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { applyEdit } from '../../../clients/manifests/warnings/field-edits.ts';
 import { releaseNameOf } from '../../../clients/sources/source-of.ts';
 import type { ChartSource } from '../../../clients/sources/source-types.ts';
-import type { BuiltSource } from '../rehearsal-types.ts';
-import { isNamed, type Release } from '../release/release.ts';
+import type { BuiltSource, RehearsalSource } from '../rehearsal-types.ts';
+import { isNamed, isNamespace, type Release } from '../release/release.ts';
 import type { Run } from './run.ts';
 
 /** These only observe an application, so it runs the same without their operator. */
@@ -24,12 +24,21 @@ export async function install(run: Run, release: Release): Promise<void> {
         if (edit.op !== 'remove' || valueAt(copy, edit.path) !== undefined) applyEdit(copy, edit);
     return copy;
   };
+  const apply = async (path: string, manifests: readonly unknown[]): Promise<void> => {
+    for (const manifest of manifests) await applyOne(run, repaired(manifest), path, release.namespace);
+  };
+  // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
+  for (const { source, path, manifests } of release.parts) if (!isChart(source)) await apply(path, manifests.filter(isNamespace));
   for (const { source, path, manifests } of release.parts) {
-    if ('rendered' in source && source.rendered.source.type === 'chart') await installChart(run, release, source, repaired);
-    else for (const manifest of manifests) await applyOne(run, repaired(manifest), path, release.namespace);
+    const others = manifests.filter((manifest) => !isNamespace(manifest));
+    await ('rendered' in source && isChart(source) ? installChart(run, release, source, repaired) : apply(path, others));
   }
   for (const { added, object } of changes)
     if (added !== undefined) await applyOne(run, added, 'the repair', object.namespace ?? release.namespace);
+}
+
+function isChart(source: RehearsalSource): boolean {
+  return 'rendered' in source && source.rendered.source.type === 'chart';
 }
 
 async function applyOne(run: Run, manifest: unknown, source: string, namespace: string): Promise<void> {
@@ -75,8 +84,22 @@ async function installChart(run: Run, release: Release, source: BuiltSource, rep
       release.objects.find((object) => object.metadata.name === outcome.ref?.name && isIt(object)),
     );
   }
-  if (!ok && outcomes.every((outcome) => outcome.ok))
-    run.report({ type: 'rejected', object: undefined, field: [], message: lines.slice(1).join(' ') || lines.join('') });
+  if (!ok && outcomes.every((outcome) => outcome.ok)) recordHelmError(run, release, lines.slice(1).join(' ') || lines.join(''));
+}
+
+/** helm lists all objects of missing kinds in one error, before it sends any object. */
+function recordHelmError(run: Run, { objects }: Release, error: string): void {
+  let rest = error;
+  for (const object of objects) {
+    const { apiVersion, kind, metadata } = object;
+    const message = `no matches for kind "${kind}" in version "${apiVersion}"`;
+    const whole = `resource mapping not found for name: "${metadata.name}" namespace: "${metadata.namespace ?? ''}" from "": ${message}`;
+    if (!rest.includes(whole)) continue;
+    rest = rest.replace(`${whole} ensure CRDs are installed first`, '');
+    run.report({ type: 'rejected', object, field: [], message });
+  }
+  if (rest === error || /error validating|unable to decode|no matches for kind/.test(rest))
+    run.report({ type: 'rejected', object: undefined, field: [], message: rest.replaceAll(/(?<=\[|, ), |(?:, )+(?=\])/g, '') });
 }
 
 function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown): void {

@@ -71,7 +71,7 @@ export class Observations {
     const [{ name: cause, verdict }, explanation] = explain(symptom, run);
     const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
     const detail = symptom.type === 'untried' || object === undefined ? because : isOpenEnded;
-    const key = [cause, object && run.keyOf(object), ...field, detail].join(' ');
+    const key = [cause, object?.kind, object && run.keyOf(object), ...field, detail].join(' ');
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
     const name = symptom.object === undefined ? 'The application' : `${symptom.object.kind} ${symptom.object.metadata.name}`;
@@ -110,6 +110,7 @@ function effectOf(symptom: Symptom, { disturbance }: Run): string {
   if (symptom.type === 'stuck') return STUCK[disturbance];
   return {
     rejected: 'cannot be applied',
+    'late-namespace': 'is created too late',
     'not-evicted': 'blocks the drain of its node',
     'data-lost': 'loses its data with its pod',
     'closed-port': 'refuses requests on one of its ports',

@@ -15,6 +15,8 @@ export type Symptom =
   /** A workload does not get all its pods ready, or another object is broken. */
   | { readonly type: 'stuck'; readonly object: KubeObject }
   | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
+  /** The Namespace comes after `first`, an object in it. */
+  | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
   /** `keptClaim`: the old and the new pod both had the data folder at the same place of this claim. */
   | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder; readonly keptClaim: string | undefined }

@@ -1,0 +1,47 @@
+// Tests what a rehearsal says about an application that cannot be installed as it is written.
+import { expect, test } from 'vitest';
+import { filesInMemory } from '../../clients/rendering/files-in-memory.ts';
+import { reportOf } from '../../testing/rehearsals/weak-applications.ts';
+import { readApplication } from './callers/read-application.ts';
+import type { Report } from './rehearsal-types.ts';
+
+const only = ['start'];
+const namespace = '{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }';
+const chart = { '/app/Chart.yaml': '{ apiVersion: v2, name: app, version: 1.0.0 }' };
+
+function pod(name: string, image = 'nginx:1.27', policy = 'IfNotPresent'): string {
+  const container = `{ name: main, image: "${image}", imagePullPolicy: ${policy} }`;
+  return `{ apiVersion: v1, kind: Pod, metadata: { name: ${name} }, spec: { containers: [${container}] } }`;
+}
+
+function reportOfFolder(files: Readonly<Record<string, string>>, ignored: readonly string[] = []): Promise<Report> {
+  return reportOf('', { only, ignored, sources: readApplication({ paths: ['/app'], from: [] }, filesInMemory(files)).sources });
+}
+
+test('fails for a folder whose Namespace comes after an object in it', async () => {
+  const { findings } = await reportOfFolder({ '/app/app.yaml': pod('web, namespace: shop'), '/app/namespace.yaml': namespace });
+  expect(findings).toMatchObject([
+    { cause: 'late-namespace', place: { path: '/app/namespace.yaml' }, because: expect.stringContaining('Pod web') },
+  ]);
+});
+
+test('an accepted late Namespace has its labels before its pods come', async () => {
+  const strict = namespace.replace('shop', 'shop, labels: { pod-security.kubernetes.io/enforce: restricted }');
+  const { findings } = await reportOf(`${pod('web')}\n---\n${strict}`, { only, namespace: 'shop', ignored: ['late-namespace'] });
+  expect(findings).toMatchObject([{ cause: 'rejected' }]);
+});
+
+test('names the template of each kind that the cluster of a chart lacks', async () => {
+  const object = (apiVersion: string, kind: string): string => `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: web }`;
+  const { findings, notJudged } = await reportOfFolder({
+    ...chart,
+    '/app/templates/a.yaml': object('acme.io/v1', 'Gadget'),
+    '/app/templates/b.yaml': object('acme.io/v1', 'Widget'),
+    '/app/templates/c.yaml': object('policy/v1beta1', 'PodDisruptionBudget'),
+  });
+  expect([...notJudged, ...findings].map(({ cause, place }) => `${cause} ${place?.path}:${place?.line}`)).toEqual([
+    'unknown-kind /app/templates/a.yaml:2',
+    'unknown-kind /app/templates/b.yaml:2',
+    'rejected /app/templates/c.yaml:2',
+  ]);
+});
