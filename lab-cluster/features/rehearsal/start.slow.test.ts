@@ -45,3 +45,19 @@ test('names the template of each kind that the cluster of a chart lacks', async 
     'rejected /app/templates/c.yaml:2',
   ]);
 });
+
+test('does not judge an image that only real nodes may have, and fails for one that no node can use', async () => {
+  const pods = [
+    pod('never', 'acme/api:1', 'Never'),
+    pod('loaded', 'my-api:1'),
+    pod('always', 'my-api:1', 'Always'),
+    pod('typo', 'ngnix:1'),
+  ];
+  const { ignored, notJudged } = await reportOf(pods.join('\n---\n'), { only, ignored: ['broken'] });
+  expect([...notJudged, ...ignored].map(({ cause, object }) => `${cause}:${object?.name}`)).toEqual([
+    'local-image:never',
+    'local-image:loaded',
+    'broken:always',
+    'broken:typo',
+  ]);
+});

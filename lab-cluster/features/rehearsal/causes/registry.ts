@@ -14,6 +14,7 @@ import { fullQuota } from './full-quota.ts';
 import { impatientProbe } from './impatient-probe.ts';
 import { keepsRestarting } from './keeps-restarting.ts';
 import { lateNamespace } from './late-namespace.ts';
+import { localImage } from './local-image.ts';
 import { looseBudget } from './loose-budget.ts';
 import { lostDns } from './lost-dns.ts';
 import { noBudget } from './no-budget.ts';
@@ -52,6 +53,7 @@ export const causes: readonly Cause[] = [
   overlappingBudgets,
   strictBudget,
   outsideObject,
+  localImage,
   impatientProbe,
   outsideSimulation,
   diskBlocksUpdate,
