@@ -61,3 +61,16 @@ test('does not judge an image that only real nodes may have, and fails for one t
     'broken:typo',
   ]);
 });
+
+test('tells apart the findings of one template in two namespaces', async () => {
+  const overlay = (name: string): string => `{ namespace: ${name}, resources: [../base] }`;
+  const files = {
+    '/app/kustomization.yaml': 'resources: [blue, green]',
+    '/app/blue/kustomization.yaml': overlay('blue'),
+    '/app/green/kustomization.yaml': overlay('green'),
+    '/app/base/kustomization.yaml': 'resources: [pod.yaml]',
+    '/app/base/pod.yaml': pod('web', 'ngnix:1'),
+  };
+  const { ignored } = await reportOfFolder(files, ['broken']);
+  expect(ignored.map(({ what }) => what)).toEqual(['Pod blue/web does not work', 'Pod green/web does not work']);
+});

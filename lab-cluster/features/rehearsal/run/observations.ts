@@ -1,4 +1,5 @@
 // Collects the symptoms of a run. Each is explained at once, while the cluster is still in the state that shows its cause.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cause, Explanation } from '../causes/cause.ts';
@@ -74,7 +75,7 @@ export class Observations {
     const key = [cause, object?.kind, object && run.keyOf(object), ...field, detail].join(' ');
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
-    const name = symptom.object === undefined ? 'The application' : `${symptom.object.kind} ${symptom.object.metadata.name}`;
+    const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const first = {
       key,
@@ -103,6 +104,13 @@ function explain(symptom: Symptom, run: Run): readonly [Cause, Explanation] {
     if (explanation !== undefined) return [cause, explanation];
   }
   invariant(false, () => `no cause explains the symptom ${symptom.type}`);
+}
+
+/** One template can make an object in several namespaces. Their findings would read the same. */
+function titleOf({ kind, metadata: { name, namespace } }: KubeObject, { setup: { release } }: Run): string {
+  const namesakes = release.objects.filter((object) => object.kind === kind && object.metadata.name === name);
+  const namespaces = new Set(namesakes.map(({ metadata }) => metadata.namespace || release.namespace));
+  return `${kind} ${namespaces.size > 1 ? `${namespace || release.namespace}/` : ''}${name}`;
 }
 
 function effectOf(symptom: Symptom, { disturbance }: Run): string {
