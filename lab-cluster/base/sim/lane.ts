@@ -1,4 +1,5 @@
 // Who acts in a span, and how. Thousands of spans have the same component, machine and verb, so they share one record of these.
+import { hashText } from '../text/hash-text.ts';
 import type { SpanEnd } from './sim.ts';
 
 /** One verb of one lane. */
@@ -37,11 +38,4 @@ export class Lane {
     this.#activities.set(verb, activity);
     return activity;
   }
-}
-
-/** FNV-1a. */
-export function hashText(text: string): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash;
 }

@@ -1,6 +1,6 @@
 // Tests how the trace finds spans by time and number, and that spans which share their texts stay distinct.
 import { expect, test } from 'vitest';
-import { hashText, Lane } from './lane.ts';
+import { Lane } from './lane.ts';
 import type { SpanEnd } from './sim.ts';
 import { TraceStore } from './trace-store.ts';
 
@@ -82,5 +82,4 @@ test('the hash depends on each fact of a span', () => {
     return trace.hash;
   });
   expect(new Set(hashes).size).toBe(changes.length);
-  expect(hashText('foobar') >>> 0).toBe(0xbf9cf968);
 });

@@ -1,7 +1,8 @@
 // The trace: it stores the newest spans, and computes a rolling hash over all spans of the history.
 import { invariant } from './invariant.ts';
 import type { Context, Micros, SpanEnd, SpanId, SpanKind, SpanStart } from './sim.ts';
-import { hashText, type Lane } from './lane.ts';
+import { hashText } from '../text/hash-text.ts';
+import type { Lane } from './lane.ts';
 import { SpanRing, type SpanRecord } from './span-ring.ts';
 
 const KINDS: readonly SpanKind[] = [

@@ -1,6 +1,6 @@
 // The list of members, which is replicated like the store. Raft knows only their numbers; this adds their IDs, names and URLs.
 import type { MemberId, MembershipChange } from './raft/types.ts';
-import { hashText } from '../../base/sim/lane.ts';
+import { hashText } from '../../base/text/hash-text.ts';
 import type { MemberInfo } from './cluster-api.ts';
 
 export interface Member extends MemberInfo {

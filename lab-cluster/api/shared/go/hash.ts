@@ -1,6 +1,6 @@
 // Hashes of Go's standard library, and the letters with which Kubernetes writes them into names.
 // Models hash/fnv and apimachinery/pkg/util/rand.
-import { hashText } from '../../../base/sim/lane.ts';
+import { hashText } from '../../../base/text/hash-text.ts';
 import { utf8ByteText } from '../../../base/text/utf8.ts';
 
 const FNV_OFFSET = 0x811c9dc5;
