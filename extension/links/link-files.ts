@@ -6,6 +6,7 @@ import { utf8ByteText, utf8Text } from '../../lab-cluster/base/text/utf8.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/clients/manifests/file-role.ts';
 import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
+import type { NamedPath } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
 import { globalStorage, hasPath } from '../host/places.ts';
 import { isInside, lessonsFolder } from '../lessons/folder-paths.ts';
@@ -13,19 +14,18 @@ import { EditorFolder } from '../terminal/editor-folder.ts';
 import { contentProblem, folded, nameProblem } from '../terminal/file-names.ts';
 import { FolderReader } from '../terminal/folder-reader.ts';
 import { vscode } from '../vscode.ts';
-import { type NamedPath, pathsInLines } from './command-paths.ts';
 import type { LinkScreen, Work } from './link-support.ts';
-import { folderPrefix, namedFiles, namesInKustomization } from './named-files.ts';
+import { folderPrefix, namedFiles, namesInKustomization, valueFilesIn } from './named-files.ts';
 
 type SharedFiles = Pick<Link, 'files' | 'open'> & { readonly leftOut: readonly string[] };
 
 const MAX_FILE_BYTES = 1024 * 1024;
 const SOURCE_FILES = ['Chart.yaml', ...KUSTOMIZATIONS];
 
-/** Of a real workspace it takes only the files that the commands name, and the visible manifests. */
+/** Of a real workspace it takes only the files that the commands have used, and the visible manifests. */
 export async function filesToShare(
   { terminals, extension }: App,
-  commands: Work['commands'],
+  { commands, paths }: Work,
   { isPlayground }: LinkScreen,
 ): Promise<SharedFiles> {
   const folder = terminals.workingFolder;
@@ -38,16 +38,14 @@ export async function filesToShare(
   const { updates, problems, cutFolders } = await new FolderReader(disk).read();
   const all = new Map(updates.flatMap(({ path, entry }) => (typeof entry === 'string' ? [[path, entry] as const] : [])));
   const visible = manifests.flatMap(({ uri }) => pathOf(uri));
-  const lines = commands.flatMap(({ line, file, workingFolder }) => {
-    if (file === undefined) return [{ line, folder: workingFolder && posix.relative(folder.path, workingFolder.path) }];
-    // The editor's line for kubectl has only the last part of the path. That for helm also names files with values.
-    return line.startsWith('helm ') ? [{ line, folder: '.' }] : [];
-  });
+  const used = pathsFrom(folder, paths);
   const names = [
     ...[...visible, ...commands.flatMap(({ file }) => pathOf(file))].map(
       (path): NamedPath => ({ path: path || '.', folders: 'application' }),
     ),
-    ...pathsInLines(lines),
+    // The editor's line for helm also names files with values.
+    ...commands.flatMap(({ line, file }) => (file !== undefined && line.startsWith('helm ') ? valueFilesIn(line) : [])),
+    ...used.filter(({ isUnsure }) => isUnsure !== true),
   ];
   // The reader skips large files and symbolic links, and stops early in a large folder.
   const skipped: string[] = [];
@@ -70,9 +68,19 @@ export async function filesToShare(
   }
   const open = visible.find((path) => files.has(path));
   const absent = unmatched.filter((path) => !incomplete.includes(folderPrefix(path)));
-  const missing = new Set([...chosen, ...visible, ...skipped, ...absent].filter((path) => !files.has(path)));
+  const unsure = used.flatMap(({ path, isUnsure }) => (isUnsure === true && all.has(path) ? [path] : []));
+  const missing = new Set([...chosen, ...visible, ...skipped, ...absent, ...unsure].filter((path) => !files.has(path)));
   const leftOut = [...incomplete.map((path) => `files in ${path || './'}`), ...missing, ...outside];
   return { files: Object.fromEntries(files), ...(open !== undefined && { open }), leftOut };
+}
+
+/** The paths of all terminals, relative to the shared folder. */
+function pathsFrom(shared: vscode.Uri, reports: Work['paths']): readonly NamedPath[] {
+  return reports.flatMap(({ folder, paths }) =>
+    paths.map((name) =>
+      posix.isAbsolute(name.path) ? name : { ...name, path: posix.relative(shared.path, posix.join(folder.path, name.path)) || '.' },
+    ),
+  );
 }
 
 /** The named folders whose files the reader has not all seen. Only a chart and `-R` need subfolders. */

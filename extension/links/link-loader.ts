@@ -4,20 +4,24 @@ import type { LinkSupport, Work } from './link-support.ts';
 import { loadLinks } from './load-links.ts';
 
 const MAX_COMMANDS = 500;
+/** A line with a loop reports its paths in several parts. */
+const MAX_PATH_REPORTS = 5000;
 
 export function createLinkLoader(app: App): () => LinkSupport {
   const { lab, terminals, sentManifests, extension, keeper } = app;
-  const work: Work = { commands: [] };
-  const note = (line: string, place: Pick<Work['commands'][number], 'file' | 'workingFolder'>): void => {
-    if (line.trim() !== '') work.commands = [...work.commands, { line, ...place, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
+  const work: Work = { commands: [], paths: [] };
+  const note = (line: string, file?: Work['commands'][number]['file']): void => {
+    if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
   };
   extension.subscriptions.push(
-    terminals.onLine(({ line, workingFolder }) => note(line, { workingFolder })),
-    sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, { file: uri })),
+    terminals.onLine(({ line }) => note(line)),
+    terminals.onPaths((used) => (work.paths = [...work.paths, { ...used, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_PATH_REPORTS))),
+    sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
     lab.onState((state) => {
       // A rewind takes the later commands back, and a new cluster has none.
       const nowUs = state?.timeUs ?? -1;
       if (nowUs < (work.commands.at(-1)?.timeUs ?? 0)) work.commands = work.commands.filter(({ timeUs }) => timeUs <= nowUs);
+      if (nowUs < (work.paths.at(-1)?.timeUs ?? 0)) work.paths = work.paths.filter(({ timeUs }) => timeUs <= nowUs);
     }),
   );
   let links: LinkSupport | undefined;

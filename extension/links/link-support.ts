@@ -1,5 +1,6 @@
 // What the extension offers for links, and what the page does differently.
 import type * as vscode from 'vscode';
+import type { UsedPaths } from '../terminal/terminals.ts';
 
 export interface LinkSupport {
   /** VS Code's own unless the page replaces it. */
@@ -45,7 +46,7 @@ export interface Work {
     readonly timeUs: number;
     /** What the editor has sent. */
     readonly file?: vscode.Uri | undefined;
-    /** Where a typed line began. */
-    readonly workingFolder?: vscode.Uri | undefined;
   }[];
+  /** What the programs in terminals have used, and the files of an opened link. */
+  paths: readonly (UsedPaths & { readonly timeUs: number })[];
 }

@@ -61,6 +61,18 @@ test('a link follows the working folder of the shell, and names a file that it c
     expect(user.transcript).toMatch(/too many: k8s.gone.yaml\..*Files: k8s.a.yaml, web.paint.yaml$/ms);
   }));
 
+test('a link takes the files that reach kubectl through a pipe, and no others that a pattern matches', () =>
+  withUser({ files: { 'k8s/a.yaml': files['paint.yaml'], 'k8s/b.yaml': '', 'private.yaml': '' } }, async (user) => {
+    await user.runs('openKubelabTerminal');
+    await user.types('wc -l *.yaml; cat k8s/*.yaml | kubectl apply -f -');
+    await user.waits(1);
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toMatch(/Files: k8s.a.yaml, k8s.b.yaml$/m);
+    await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript.match(/Files: k8s.a.yaml, k8s.b.yaml$/gm)).toHaveLength(2);
+  }));
+
 test('a link takes a visible manifest of a large workspace, and names the manifests that it lacks', () => {
   const many = Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`${index}.txt`, '']));
   return withUser({ files: { ...many, 'deep/shown.yaml': '', 'deep/applied.yaml': files['paint.yaml'] } }, async (user) => {

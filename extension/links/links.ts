@@ -36,8 +36,9 @@ export class Links implements LinkSupport {
     const app = this.#app;
     if (!(await app.ensureCluster())) return undefined;
     const timeUs = app.clusterView.heldUs;
-    const used = this.#work.commands.filter((command) => timeUs === undefined || command.timeUs <= timeUs);
-    const commands = used.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
+    const isShared = (action: { readonly timeUs: number }): boolean => timeUs === undefined || action.timeUs <= timeUs;
+    const used = { commands: this.#work.commands.filter(isShared), paths: this.#work.paths.filter(isShared) };
+    const commands = used.commands.map(({ line }) => line.slice(0, LINK_LIMITS.commandCharacters));
     const { leftOut, ...files } = await filesToShare(app, used, this.screen);
     try {
       const written = await withReplay(
@@ -84,6 +85,8 @@ export class Links implements LinkSupport {
     const outcome = await this.#visit.enter(files.folder, address, () => files.write(link.files));
     if (outcome === undefined) return false;
     this.#work.commands = link.commands.map((line) => ({ line, timeUs: 0 }));
+    const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
+    this.#work.paths = [{ folder: host.uriOf(files.folder), paths, timeUs: 0 }];
     const { text, isWarning } = openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);

@@ -1,8 +1,7 @@
 // Finds the files that the paths of commands stand for. Pure.
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
-import { compileGlob } from '../../lab-cluster/clients/helm/chart/glob.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/clients/manifests/file-role.ts';
-import { type NamedPath, wordsOf } from './command-paths.ts';
+import type { NamedPath } from '../../lab-cluster/index.ts';
 
 /** The contents of files by their path. */
 type Contents = ReadonlyMap<string, string>;
@@ -13,7 +12,7 @@ export function namedFiles(all: Contents, given: readonly NamedPath[]): Record<'
   const found = new Set<string>();
   const unmatched = new Set<string>();
   for (const name of names) {
-    const paths = matchesOf(all, name).flatMap((path) => filesAt(all, path, name.folders));
+    const paths = filesAt(all, name.path, name.folders);
     if (paths.length === 0 && name.isSent === true) unmatched.add(name.path);
     for (const path of paths.filter((each) => !found.has(each))) {
       found.add(path);
@@ -28,17 +27,24 @@ export function namesInKustomization(all: Contents, path: string): readonly Name
   return words.filter((word) => !posix.isAbsolute(word)).map((word) => ({ path: posix.join(path, '..', word), folders: 'source' }));
 }
 
+/** `line`: one that the editor has written for helm. */
+export function valueFilesIn(line: string): readonly NamedPath[] {
+  return [...line.matchAll(/ -f (?:'([^']*)'|(\S+))/g)].map(([, quoted, plain = '']) => ({
+    path: quoted ?? plain,
+    folders: 'none',
+    isSent: true,
+  }));
+}
+
 /** What begins each path inside the folder. */
 export function folderPrefix(folder: string): string {
   return folder === '.' ? '' : `${folder}/`;
 }
 
-/** A pattern matches files and folders. */
-function matchesOf(all: Contents, { path, folders, isSent }: NamedPath): readonly string[] {
-  const matches = (isSent === true || folders === 'application') && /[*?{]/.test(path) ? compileGlob(path, 'files') : undefined;
-  if (matches === undefined) return [path];
-  const depth = path.split('/').length;
-  return [...new Set([...all.keys()].map((file) => file.split('/', depth).join('/')))].filter(matches);
+/** The words of a kustomization, without comments and quotes. It also splits lists and `key=value`. */
+function wordsOf(text: string): readonly string[] {
+  const words = text.match(/#.*|'[^'\n]+'|"[^"\n]+"|[^\s=|;<>,[\]{}'"]+/g) ?? [];
+  return words.filter((word) => !word.startsWith('#')).map((word) => word.replace(/^['"]|['"]$/g, ''));
 }
 
 function filesAt(all: Contents, path: string, folders: NamedPath['folders']): readonly string[] {

@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { globalStorage, hasPath, workspaceStorage } from '../host/places.ts';
-import type { TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
+import type { NamedPath, TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -33,8 +33,12 @@ export interface FinishedLine {
   readonly line: string;
   readonly exitCode: number;
   readonly folder: vscode.Uri | undefined;
-  /** Where the line began. It differs from `folder` after a `cd`. */
-  readonly workingFolder: vscode.Uri | undefined;
+}
+
+export interface UsedPaths {
+  /** Where the relative paths begin. */
+  readonly folder: vscode.Uri;
+  readonly paths: readonly NamedPath[];
 }
 
 export interface TerminalServices {
@@ -65,6 +69,7 @@ export class Terminals implements vscode.Disposable {
   readonly #open = new Map<number, OpenTerminal>();
   readonly #files: RealFiles;
   readonly #lines = new Emitter<FinishedLine>();
+  readonly #paths = new Emitter<UsedPaths>();
   readonly #subscriptions: vscode.Disposable;
   #next = 1;
   /** Counts the workers, so that no answer reaches a later one. */
@@ -73,6 +78,8 @@ export class Terminals implements vscode.Disposable {
 
   /** Fires when a typed command has ended, and its changes are in the workspace. */
   readonly onLine = this.#lines.event;
+  /** Fires when a program in a terminal has used files or folders. */
+  readonly onPaths = this.#paths.event;
 
   constructor(services: TerminalServices) {
     const { lab, extension, confirm } = services;
@@ -188,6 +195,7 @@ export class Terminals implements vscode.Disposable {
   #take(number: number, change: TerminalChange): void {
     const open = this.#open.get(number);
     if (change.type === 'question') return void this.#reply(change.number, change.question, open);
+    if (change.type === 'paths') return open?.folder && this.#paths.fire({ folder: open.folder, paths: change.paths });
     if (change.type !== 'line') return open?.pty.show(change);
     const { line, exitCode } = change;
     if (open === undefined) return;
@@ -195,8 +203,7 @@ export class Terminals implements vscode.Disposable {
       (each, at, all) => each.trim() !== '' && each !== all[at - 1],
     );
     void this.#services.extension.workspaceState.update(open.history, lines.slice(-MAX_HISTORY));
-    const workingFolder = open.folder && vscode.Uri.joinPath(open.folder, change.workingFolder);
-    this.#lines.fire({ line, exitCode, folder: open.folder, workingFolder });
+    this.#lines.fire({ line, exitCode, folder: open.folder });
   }
 
   async #reply(number: number, question: TerminalQuestion, open: OpenTerminal | undefined): Promise<void> {

@@ -79,6 +79,10 @@ export interface OpenFile {
   readonly isTerminal: boolean;
   /** Only for terminals. */
   readonly terminal?: TerminalControl;
+  /** Only for regular files: the absolute path at which it was opened. */
+  readonly path?: Bytes;
+  /** Only for pipes: the reading end. */
+  readonly pipe?: OpenFile;
   /** Up to `maxBytes` bytes. Waits while none are there. `''`: the end. */
   read(maxBytes?: number): Task<Bytes>;
   /** Waits while a pipe is full. Fails with EPIPE if nothing reads, and the process gets SIGPIPE. */

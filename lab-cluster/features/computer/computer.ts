@@ -11,7 +11,7 @@ import type { Files } from '../../unix/files/files.ts';
 import { ProcessFiles } from '../../unix/files/process-files.ts';
 import { Volume } from '../../unix/files/volume.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
-import type { Bytes } from '../../unix/program.ts';
+import type { Bytes, Process } from '../../unix/program.ts';
 import { ContainerSystem } from '../../unix/system/container-system.ts';
 import { startInit } from '../../unix/system/init.ts';
 import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
@@ -30,6 +30,8 @@ export interface ComputerOptions {
   readonly tools?: readonly Tool[];
   /** Calls `act` when a process has had its CPU time. Without it, that takes virtual time. */
   readonly afterCpu?: (act: () => void) => Timer;
+  /** Called before each program runs. The builtins of the shell are no programs. */
+  readonly onProgram?: (process: Process) => void;
 }
 
 export const HOME = '/root';
@@ -97,7 +99,7 @@ export class Computer {
         reportingConnections(link, () => this.system),
       ),
       volume,
-      programs: programsOf([...usual, ...own].map((tool) => reportingAnswers(tool, link))),
+      programs: programsOf([...usual, ...own].map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram))),
       background: false,
       ...(cpuClock && { cpuClock }),
     });
@@ -134,6 +136,17 @@ export class Computer {
     const read = this.files.readFile(toBytes(path));
     return read.ok ? toText(read.value) : undefined;
   }
+}
+
+function announcingStart(tool: Tool, onProgram: ComputerOptions['onProgram']): Tool {
+  if (onProgram === undefined) return tool;
+  return {
+    ...tool,
+    run(process) {
+      onProgram(process);
+      return tool.run(process);
+    },
+  };
 }
 
 function startProcess(kernel: Kernel): Sim {

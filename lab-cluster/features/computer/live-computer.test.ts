@@ -55,7 +55,7 @@ class Editor {
         quiet = 0;
         if (change.type === 'output') shown += change.text;
         else if (change.type === 'question') this.#reply(change.number, change.question);
-        else this.events.push(change);
+        else if (change.type !== 'paths') this.events.push(change);
       }
     }
     return shown.replace(/\x1b\[[\d;?]*[a-zA-Z]|\r/g, '');

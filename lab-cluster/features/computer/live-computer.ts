@@ -4,9 +4,10 @@ import { initialKubeconfig } from '../../clients/kubectl/config/kubeconfig.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Micros, Task, Timer } from '../../base/sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
+import type { Process } from '../../unix/program.ts';
 import { Computer, ENVIRONMENT, HOME } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
-import { LiveTerminal } from './live-terminal.ts';
+import { LiveTerminal, terminalOf } from './live-terminal.ts';
 import { createEditor, EDITS_IN_TERMINAL } from './programs/editor.ts';
 import { type RealModes, SharedFolder } from './shared-folder.ts';
 import type { FolderName, TerminalAnswer, TerminalChange, TerminalOptions } from './terminal-messages.ts';
@@ -52,7 +53,8 @@ export class LiveComputer {
       this.#computing.add(act);
       return { cancel: () => void this.#computing.delete(act) };
     };
-    this.#computer = new Computer(host.link, { tools: [createEditor(() => this.#folders.values())], afterCpu });
+    const tools = [createEditor(() => this.#folders.values())];
+    this.#computer = new Computer(host.link, { tools, afterCpu, onProgram: (process) => this.#noteProgram(process) });
   }
 
   /** False when all terminals are closed, and the editor has all changes of files. */
@@ -167,6 +169,13 @@ export class LiveComputer {
   /** Ends the remaining processes, which closes their connections. */
   switchOff(): void {
     this.#computer.system.signalEntry('KILL');
+  }
+
+  /** A program in the middle of a pipeline may have no descriptor of its terminal, but its shell has one. */
+  #noteProgram(process: Process): void {
+    let above = this.#computer.system.pids.get(process.pid);
+    while (above !== undefined && terminalOf(above) === undefined) above = above.parent;
+    if (above !== undefined) terminalOf(above)?.noteProgram(process);
   }
 
   /** Sends the last changes of a closed terminal, and drops the folders that nothing uses any more. */

@@ -9,8 +9,9 @@ import type { Attempt, Bytes, ShellHelper } from '../../unix/open-file.ts';
 import type { Process } from '../../unix/program.ts';
 import type { ContainerSystem } from '../../unix/system/container-system.ts';
 import { Terminal } from '../../unix/system/terminal.ts';
+import { PathWatcher } from './named-paths/path-watcher.ts';
 import type { Ask, SharedFolder } from './shared-folder.ts';
-import type { ShellCommand, TerminalAnswer, TerminalChange, TerminalOptions, TerminalQuestion } from './terminal-messages.ts';
+import type { NamedPath, ShellCommand, TerminalAnswer, TerminalChange, TerminalOptions, TerminalQuestion } from './terminal-messages.ts';
 
 export interface TerminalOwner {
   readonly system: ContainerSystem;
@@ -49,8 +50,9 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   /** Undefined between two commands. */
   #command: ShellCommand | undefined;
   readonly #folderKey: string | undefined;
-  /** Where the last command began, relative to the terminal's folder. */
-  #workingFolder = '';
+  /** That of the last line. It also gets the programs of background jobs. */
+  #watcher: PathWatcher | undefined;
+  readonly #unsentPaths: NamedPath[] = [];
 
   constructor(owner: TerminalOwner, { columns, rows, history, folder }: TerminalOptions) {
     const screen = { unsent: '', last: '\n', kind: 'normal' as 'normal' | 'alternate', awaitsEcho: false };
@@ -117,8 +119,13 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.note('The cluster is paused. This command continues when you resume or step.');
   }
 
-  /** Sends the output to the editor, except the first bytes of a character whose rest is missing. */
+  noteProgram(process: Process): void {
+    this.#watcher?.noteProgram(process);
+  }
+
+  /** Sends the used paths and the output to the editor, except the first bytes of a character whose rest is missing. */
   flush(): void {
+    if (this.#unsentPaths.length > 0) this.#owner.post({ type: 'paths', paths: this.#unsentPaths.splice(0) });
     const { unsent } = this.#screen;
     const [rest = ''] = /(?:[\xc2-\xdf]|[\xe0-\xef][\x80-\xbf]?|[\xf0-\xf4][\x80-\xbf]{0,2})$/.exec(unsent.slice(-3)) ?? [];
     if (unsent.length === rest.length) return;
@@ -150,8 +157,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   }
 
   *beforeCommand(text: Bytes): Task<void> {
-    const top = [...this.#owner.folders()].find(({ key }) => key === this.#folderKey)?.path ?? '/';
-    this.#workingFolder = toText(posix.relative(top, this.#owner.system.current?.folder ?? top));
+    this.#watcher = new PathWatcher(toText(text), (name) => this.#notePath(name));
     this.#promptPid = undefined;
     this.#hasSaidPaused = false;
     this.#command = undefined;
@@ -164,13 +170,21 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.#command = undefined;
     for (const path of [...this.#owner.folders()].flatMap((folder) => folder.scriptsWithCrlf(toText(text))))
       this.note(`${path} has Windows line ends, so bash cannot run it correctly. Open it, click CRLF in the status bar, and choose LF.`);
+    this.#watcher?.finish();
     this.flush();
-    this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode, workingFolder: this.#workingFolder });
+    this.#owner.post({ type: 'line', line: toText(text).replace(/\n$/, ''), exitCode });
   }
 
   *syncFiles(when: 'always' | 'ifChanged'): Task<void> {
     yield* this.#exchange(when);
     for (const problem of this.#problems.splice(0)) this.note(problem);
+  }
+
+  #notePath(name: NamedPath): void {
+    const top = [...this.#owner.folders()].find(({ key }) => key === this.#folderKey)?.path;
+    if (top === undefined) return;
+    const relative = posix.relative(toText(top), name.path) || '.';
+    this.#unsentPaths.push(relative.split('/')[0] === '..' ? name : { ...name, path: relative });
   }
 
   *#exchange(when: 'always' | 'ifChanged'): Task<void> {

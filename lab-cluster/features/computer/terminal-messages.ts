@@ -34,6 +34,18 @@ export interface ShellCommand {
   readonly line: string;
 }
 
+/** A file or folder that a command has used, for a shared link. */
+export interface NamedPath {
+  /** Relative to the terminal's folder, or absolute if it lies outside. */
+  readonly path: string;
+  /** What a folder of this name stands for. `source`: a chart or an overlay. `application`: a source, or else its manifests. */
+  readonly folders: 'none' | 'source' | 'manifests' | 'recursive' | 'application';
+  /** Whether the command sends the content. Share warns if such a path matches no file. */
+  readonly isSent?: true;
+  /** The content may or may not have reached the cluster. Share leaves the file out, and names it. */
+  readonly isUnsure?: true;
+}
+
 export interface TerminalOptions {
   readonly folder?: FolderName;
   readonly columns: number;
@@ -72,8 +84,10 @@ export interface TerminalAnswer {
 
 export type TerminalChange =
   | { readonly type: 'output'; readonly text: string }
-  /** A typed command has ended. It may have several lines. `workingFolder`: where it began, relative to the terminal's folder. */
-  | { readonly type: 'line'; readonly line: string; readonly exitCode: number; readonly workingFolder: string }
+  /** A typed command has ended. It may have several lines. */
+  | { readonly type: 'line'; readonly line: string; readonly exitCode: number }
+  /** Programs have used these paths. A line may send several such messages, and a background job also after its line. */
+  | { readonly type: 'paths'; readonly paths: readonly NamedPath[] }
   | { readonly type: 'question'; readonly number: number; readonly question: TerminalQuestion }
   /** The shell has ended. It has no code if its terminal was closed, or if the code is 0. */
   | { readonly type: 'exit'; readonly exitCode?: number };

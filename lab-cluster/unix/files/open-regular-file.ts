@@ -15,13 +15,15 @@ interface Writer {
 
 export class OpenRegularFile implements OpenFile {
   readonly isTerminal = false;
+  readonly path: Bytes;
   readonly #writer: Writer;
   readonly #volume: Volume;
   readonly #isAppending: boolean;
   #inode: FileInode;
   #position = 0;
 
-  constructor(writer: Writer, volume: Volume, inode: FileInode, isAppending: boolean) {
+  constructor(writer: Writer, volume: Volume, inode: FileInode, path: Bytes, isAppending: boolean) {
+    this.path = path;
     this.#writer = writer;
     this.#volume = volume;
     this.#inode = inode;

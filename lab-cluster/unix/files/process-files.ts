@@ -71,7 +71,7 @@ export class ProcessFiles implements Files {
       const error = mount.volume.write(inode, '', this.#host.nowS, this.#host.fileMemory);
       if (error !== undefined) return failed(error);
     }
-    return { ok: true, value: new OpenRegularFile(this.#host, mount.volume, inode, options.append === true) };
+    return { ok: true, value: new OpenRegularFile(this.#host, mount.volume, inode, this.#absolute(path), options.append === true) };
   }
 
   readFile(path: Bytes): Attempt<Bytes> {
@@ -260,8 +260,11 @@ export class ProcessFiles implements Files {
 
   #walk(path: Bytes, follow: boolean): Found | Errno {
     if (path === '') return 'ENOENT';
-    const absolute = path.startsWith('/') ? path : `${this.#user.folder}/${path}`;
-    return walk(this.#root ?? this.#host.root, absolute, this.#user, follow);
+    return walk(this.#root ?? this.#host.root, this.#absolute(path), this.#user, follow);
+  }
+
+  #absolute(path: Bytes): Bytes {
+    return path.startsWith('/') ? path : `${this.#user.folder}/${path}`;
   }
 
   #place(path: Bytes, follow: boolean): (Place & { readonly isNew?: boolean }) | Errno {

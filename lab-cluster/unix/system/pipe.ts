@@ -76,6 +76,10 @@ class PipeReader extends PipeEnd implements OpenFile {
   /** Something waits for data. */
   isReading = false;
 
+  get pipe(): OpenFile {
+    return this;
+  }
+
   *read(maxBytes = CAPACITY): Task<Bytes> {
     while (this.buffer.size === 0) {
       if (this.writer === undefined || this.writer.isClosed) {
@@ -106,6 +110,10 @@ class PipeWriter extends PipeEnd implements OpenFile {
     super(buffer);
     this.#reader = reader;
     this.#onBroken = onBroken;
+  }
+
+  get pipe(): OpenFile {
+    return this.#reader;
   }
 
   *read(): Task<Bytes> {
