@@ -4,15 +4,38 @@ import { host } from '#host';
 import { hasPath } from '../host/places.ts';
 import { isInside } from './folder-paths.ts';
 
-const SAVE_ATTEMPTS = 3;
+/** A save that has failed looks like one that is still under way, so the wait needs a limit. */
+const OTHER_SAVE_TIMEOUT_MS = 2000;
+const lastSaves = new WeakMap<vscode.TextDocument, Promise<void>>();
 
+/**
+ * VS Code ignores a save while an earlier one waits for its participants, such as formatters. The earlier one would then write after the
+ * caller has replaced the file. A click on the lesson page causes two saves, because the editor also loses the focus.
+ */
 export async function saveFiles(folder: string): Promise<void> {
-  await Promise.all(documentsIn(folder).map(save));
+  await Promise.all(documentsIn(folder).map(saveInTurn));
 }
 
-/** A click on the lesson page also saves, because the editor loses the focus. One save can cancel the other before it has written. */
-async function save(document: vscode.TextDocument): Promise<void> {
-  for (let attempt = 0; attempt < SAVE_ATTEMPTS && document.isDirty; attempt++) await document.save();
+function saveInTurn(document: vscode.TextDocument): Promise<void> {
+  const save = async (): Promise<void> => {
+    if (document.isDirty && !(await document.save()) && document.isDirty) await untilSaved(document);
+  };
+  const saved = lastSaves.get(document)?.then(save, save) ?? save();
+  lastSaves.set(document, saved);
+  return saved;
+}
+
+/** Waits for a save that the user or Auto Save has begun. */
+function untilSaved(document: vscode.TextDocument): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      subscription.dispose();
+      clearTimeout(timer);
+      resolve();
+    };
+    const subscription = vscode.workspace.onDidSaveTextDocument((saved) => saved === document && end());
+    const timer = setTimeout(end, OTHER_SAVE_TIMEOUT_MS);
+  });
 }
 
 /** Call this after the files have changed on disk. VS Code notices changes outside the workspace late, or only in visible editors. */

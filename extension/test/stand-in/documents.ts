@@ -9,6 +9,8 @@ import { Disposable, EndOfLine, EventEmitter, NO_CANCELLATION, TextDocumentSaveR
 export class Documents {
   /** That of a text without a line break. On Windows it is CRLF. */
   defaultEol = EndOfLine.LF;
+  /** How long other extensions work before each save, for example to format the file. */
+  participantMs = 0;
   readonly opened = new EventEmitter<TextDocument>();
   readonly changed = new EventEmitter<DocumentChange>();
   readonly closed = new EventEmitter<TextDocument>();
@@ -19,6 +21,8 @@ export class Documents {
   readonly #open = new Map<string, TextDocument>();
   /** The time of each provided file when it was last read. */
   readonly #readMs = new Map<string, number>();
+  /** The documents whose save waits for its participants. */
+  readonly #preparing = new Set<TextDocument>();
   readonly #screen: Screen;
   readonly #files: Files;
   #untitled = 0;
@@ -52,7 +56,12 @@ export class Documents {
 
   async save(document: TextDocument, reason = TextDocumentSaveReason.Manual): Promise<boolean> {
     const { uri } = document;
+    // Like VS Code, which takes a second save for a recursive call of a participant.
+    if (this.#preparing.has(document)) return later(() => false);
+    this.#preparing.add(document);
     await later(() => this.willSave.fire({ document, reason }));
+    if (this.participantMs > 0) await new Promise((resolve) => setTimeout(resolve, this.participantMs));
+    this.#preparing.delete(document);
     const content = Buffer.from(document.getText());
     try {
       const provider = this.fileSystems.get(uri.scheme);
