@@ -79,6 +79,13 @@ test('skips a task with its solution, and keeps the results of earlier tasks', a
   expect(progressOf(lab)?.current).toBe(3);
 });
 
+test('sends the progress before it answers a skip', async () => {
+  const lab = await inLesson();
+  await lab.call('skipTask', null, 1);
+  lab.messages.length = lab.messages.findLastIndex((message) => 'id' in message);
+  expect(statusesOf(lab)).toEqual(['skipped', 'current', 'ahead']);
+});
+
 test('restores the starting state at a reset, and ends with the start of another cluster', async () => {
   const lab = await inLesson(2);
   expect(await exists(lab, `${DEPLOYMENTS}/web`)).toBe(true);

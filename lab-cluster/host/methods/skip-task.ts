@@ -11,6 +11,8 @@ export const skipTask = defineMethod({
     const options = { speed: lab.pace.speed, timeOfDay: lab.followsDate, images: lab.options.images ?? [] };
     const started = await startAtTask(lab, before.lesson, before.current + 1, options);
     lab.feature(LessonFeed).progress.keepResultsOf(before);
+    // The editor takes an answer without progress for a failed solution.
+    lab.feature(LessonFeed).update();
     return started;
   },
 });
