@@ -48,6 +48,17 @@ export async function reloadFiles(folder: string): Promise<void> {
   }
 }
 
+/** Scrolls the visible editors of the file to the text, unless the learner has removed it. The cursor stays. */
+export function revealText(file: string, text: string): void {
+  for (const editor of vscode.window.visibleTextEditors) {
+    const { document } = editor;
+    const offset = String(document.uri) === String(host.uriOf(file)) ? document.getText().indexOf(text) : -1;
+    if (offset < 0) continue;
+    const start = document.positionAt(offset);
+    editor.revealRange(new vscode.Range(start, start), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  }
+}
+
 export function documentsIn(folder: string): readonly vscode.TextDocument[] {
   return vscode.workspace.textDocuments.filter(({ uri }) => hasPath(uri) && isInside(folder, host.pathOf(uri)));
 }

@@ -10,7 +10,7 @@ import { DrillRun, type SavedDrill } from './drill-run.ts';
 import { isInside } from './folder-paths.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import type { Layout } from './lesson-layout.ts';
-import { reloadFiles, saveFiles } from './open-files.ts';
+import { reloadFiles, revealText, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
 
 /** A report of a broken lesson has at most this many of the learner's commands. */
@@ -65,6 +65,7 @@ export class RunningLesson implements vscode.Disposable {
     };
     this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, onTimeUp, parts.drill) : undefined;
     if (parts.drill?.end !== undefined) this.#revealCauses();
+    this.#revealLine();
     this.#subscriptions = vscode.Disposable.from(
       services.terminals.onLine(({ line, exitCode, folder }) => {
         this.hasOwnObjects ||= String(folder) !== String(host.uriOf(files.folder));
@@ -182,7 +183,7 @@ export class RunningLesson implements vscode.Disposable {
         await saveFiles(files.folder);
         return (this.#whatIf = await lab.call('whatIf', { script: action.script, files: await files.read() }));
       case 'openFile':
-        return layout.openFile(files.pathOf(action.file), { preserveFocus: false });
+        return this.#openFile(action.file, { preserveFocus: false });
       case 'applyFile':
         await saveFiles(files.folder);
         return vscode.commands.executeCommand('kubelab.applyFile', host.uriOf(files.pathOf(action.file)));
@@ -226,8 +227,17 @@ export class RunningLesson implements vscode.Disposable {
     this.#whatIf = undefined;
     if (!this.#isBusy) this.#replaced = [];
     const open = this.lesson.tasks[task]?.open;
-    if (open !== undefined && task === this.#state.current)
-      void this.#parts.layout.openFile(this.files.pathOf(open), { preserveFocus: true });
+    if (open !== undefined && task === this.#state.current) void this.#openFile(open, { preserveFocus: true });
+  }
+
+  async #openFile(name: string, options: { readonly preserveFocus: boolean }): Promise<void> {
+    await this.#parts.layout.openFile(this.files.pathOf(name), options);
+    if (name === this.lesson.tasks[this.shown]?.open) this.#revealLine();
+  }
+
+  #revealLine(): void {
+    const { open, reveal } = this.lesson.tasks[this.shown] ?? {};
+    if (open !== undefined && reveal !== undefined) revealText(this.files.pathOf(open), reveal);
   }
 
   #noteCommand(line: string): void {

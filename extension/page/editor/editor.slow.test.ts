@@ -108,3 +108,23 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   await tab.page.locator('dialog table').first().waitFor();
   expect(tab.errors).toEqual([]);
 });
+
+test('shows the line that a task is about in a small window, also after a reload', needsPage, async () => {
+  const tab = await openPage('#lesson=lessons/services', { viewport: { width: 1024, height: 768 } });
+  for (const task of [1, 2, 3, 4]) {
+    await tab.lesson.locator('main[aria-busy=false]').getByText(`Task ${task} of`).waitFor();
+    await runCommand(tab, 'Skip Task');
+    await tab.press('Next task');
+  }
+  const isInView = async (): Promise<boolean> => {
+    // The CodeLenses and the count of problems come later, and take room from the text.
+    await tab.pane.getByText('Show 1 problem').waitFor();
+    await tab.editor.getByText('Apply this one').first().waitFor({ state: 'attached' });
+    const line = await tab.editor.locator('.cm-line', { hasText: 'targetPort' }).boundingBox();
+    const view = await tab.pane.locator('.cm-scroller:visible').boundingBox();
+    return line !== null && view !== null && line.y >= view.y && line.y + line.height <= view.y + view.height;
+  };
+  await expect.poll(isInView).toBe(true);
+  await tab.page.reload();
+  await expect.poll(isInView).toBe(true);
+});

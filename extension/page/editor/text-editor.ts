@@ -51,6 +51,8 @@ export class TextEditor {
   readonly #subscriptions: Disposable;
   readonly #selectionChanges = new EventEmitter<number>();
   #isTyping = false;
+  /** CodeLenses and problems arrive later and move the text. So the revealed line stays in view until the user acts. */
+  #revealed: Range | undefined;
 
   /** With `original`, the editor shows the differences from that document instead of CodeLenses. */
   constructor(context: EditorContext, original?: TextDocument) {
@@ -74,6 +76,8 @@ export class TextEditor {
     this.#view = view;
     this.#problems = new Problems(view, context);
     this.element.append(view.dom, this.#problems.element);
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      this.element.addEventListener(type, () => (this.#revealed = undefined), { capture: true, passive: true });
     const decorate = throttle(LENS_DELAY_MS, () =>
       attempt(host, () => (original === undefined ? showLenses(view, context) : showDifferences(view, linesOf(original)))),
     );
@@ -112,9 +116,10 @@ export class TextEditor {
     return [rangeBetween(view.state.doc, view.lineBlockAtHeight(scrollTop).from, view.lineBlockAtHeight(scrollTop + clientHeight).to)];
   }
 
-  revealRange({ start }: Range, type?: number): void {
+  revealRange(range: Range, type?: number): void {
     const y = type === TextEditorRevealType.AtTop ? 'start' : 'nearest';
-    this.#view.dispatch({ effects: EditorView.scrollIntoView(offsetIn(this.#view.state.doc, start), { y, yMargin: 48 }) });
+    this.#revealed = y === 'nearest' ? range : undefined;
+    this.#view.dispatch({ effects: EditorView.scrollIntoView(offsetIn(this.#view.state.doc, range.start), { y, yMargin: 48 }) });
   }
 
   /** The extension decorates only whole lines. */
@@ -159,7 +164,9 @@ export class TextEditor {
     return context.documents.isEditable(this.document) ? [...reading, ...writing] : reading;
   }
 
-  #report({ docChanged, selectionSet, changes, startState, transactions }: ViewUpdate): void {
+  #report({ docChanged, selectionSet, geometryChanged, changes, startState, transactions }: ViewUpdate): void {
+    if (docChanged || selectionSet) this.#revealed = undefined;
+    else if (geometryChanged && this.#revealed !== undefined) this.revealRange(this.#revealed);
     if (docChanged && !transactions.some((each) => each.annotation(fromDocument))) {
       const edits: Edit[] = [];
       changes.iterChanges((from, to, _newFrom, _newTo, text) =>

@@ -51,6 +51,8 @@ export interface LessonTask {
   readonly text: string;
   /** A file of the learner that opens beside the text. */
   readonly open: string | undefined;
+  /** The editor scrolls to the first place in `open` that has this text. */
+  readonly reveal?: string;
   /** The picture that teaches the task: its own, or else that of the lesson. Without one, the view stays as it is. */
   readonly picture?: LessonPicture;
   /** A component or kind whose analogy the page shows, as in `cluster/view/roles.ts`. */

@@ -51,6 +51,7 @@ test.each([
   ['title: T\ntasks: [{ title: A }]', 'tasks[0].goals: a task needs at least one goal, or a question'],
   ['title: T\ntasks: [{ title: A, question: { ask: Q, choices: [{ text: a, why: b }] } }]', 'exactly one with `right: true`'],
   [`${withGoal('running: etcd')}    open: web.yaml`, 'tasks[0].open: the folder files/ has no web.yaml'],
+  [`${withGoal('running: etcd')}    reveal: replicas`, 'tasks[0].reveal: must be a text in the file that `open` names'],
   [`${withGoal('running: etcd')}cluster: { preset: kubeadm, maxWorkers: 5 }`, 'cluster.maxWorkers: needs a cloud provider'],
 ])('rejects the file %j', (text, problem) => {
   expect(problemsOf(text).join('\n')).toContain(problem);

@@ -98,10 +98,12 @@ export function clusterOf(cluster: FieldReader): LessonCluster {
 
 function taskOf(reader: FieldReader, files: Lesson['files'], lessonPicture: LessonPicture | undefined): LessonTask {
   const picture = reader.choice('picture', PICTURES) ?? lessonPicture;
+  const reveal = reader.text('reveal');
   const task: LessonTask = {
     title: reader.requiredText('title') ?? '',
     text: reader.text('text') ?? '',
     open: reader.text('open'),
+    ...(reveal !== undefined && { reveal }),
     ...(picture !== undefined && { picture }),
     analogy: reader.text('analogy'),
     question: reader.group('question', questionOf),
@@ -113,6 +115,8 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonPicture: Less
   };
   if (task.goals.length === 0 && task.question === undefined) reader.addProblem('goals', 'a task needs at least one goal, or a question');
   if (task.open !== undefined && !Object.hasOwn(files, task.open)) reader.addProblem('open', `the folder files/ has no ${task.open}`);
+  else if (reveal !== undefined && (task.open === undefined || files[task.open]?.includes(reveal) !== true))
+    reader.addProblem('reveal', 'must be a text in the file that `open` names');
   if (task.analogy !== undefined && roleOf(task.analogy) === undefined)
     reader.addProblem('analogy', 'must name a component or kind, such as kube-scheduler or Deployment');
   return task;

@@ -73,6 +73,7 @@ tasks:
   - title: Change what you want
     picture: application
     open: web.yaml
+    reveal: "replicas:"
     text: |
       To get another result, change the desired state. Edit `web.yaml` so that it asks for five pods. Then click **Apply**.
     goals:

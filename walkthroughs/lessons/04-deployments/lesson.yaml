@@ -10,6 +10,7 @@ start: |
 tasks:
   - title: Roll out a new version
     open: web.yaml
+    reveal: "image:"
     text: |
       Four pods run nginx 1.27. The part of an image's name after the colon is its **tag**, usually the version.
 
@@ -141,6 +142,7 @@ tasks:
 
   - title: Update without losing a pod
     open: web.yaml
+    reveal: maxUnavailable
     text: |
       The broken rollout cost you one of four pods. Change the `strategy` in `web.yaml` so that no pod may be unavailable during an update.
 

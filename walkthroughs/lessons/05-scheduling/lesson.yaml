@@ -54,6 +54,7 @@ tasks:
 
   - title: Ask for too much
     open: report.yaml
+    reveal: "cpu:"
     text: |
       The report needs more power. Change its request to `cpu: "3"`, and click **Apply**.
 

@@ -137,6 +137,7 @@ tasks:
 
   - title: Repair a Service
     open: shop.yaml
+    reveal: targetPort
     text: |
       A colleague wrote `shop.yaml`. It has two manifests. Apply both, and call the Service when the pod runs:
 

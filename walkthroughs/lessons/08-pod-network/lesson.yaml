@@ -127,6 +127,7 @@ tasks:
   - title: Talk inside a pod
     picture: application
     open: pair.yaml
+    reveal: "value:"
     text: |
       This pod has two containers. `caller` fetches a page from `TARGET` every five seconds. It should call `whoami`, the web server in its own pod.
 

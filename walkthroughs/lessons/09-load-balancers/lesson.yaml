@@ -8,6 +8,7 @@ tasks:
   - title: Open a port on the nodes
     picture: application
     open: service.yaml
+    reveal: nodePort
     text: |
       The Service `web` has the type `ClusterIP`, the default. Your terminal is outside the cluster, like your users.
 
@@ -75,6 +76,7 @@ tasks:
 
   - title: Order a load balancer
     open: service.yaml
+    reveal: "type:"
     text: |
       A **load balancer** stands outside the cluster. It has one public address, and spreads connections over the healthy nodes. This cluster runs in a cloud, which rents them out.
 
@@ -120,6 +122,7 @@ tasks:
 
   - title: Keep the client's address
     open: service.yaml
+    reveal: "type:"
     text: |
       Your computer has the address 203.0.113.7, but the pod saw that of a node. That is bad for logs.
 

@@ -73,6 +73,7 @@ tasks:
   - title: Give it addresses
     picture: application
     open: pool.yaml
+    reveal: "addresses:"
     text: |
       Your network's administrator has set aside the addresses from 10.0.250.1 to 10.0.250.20. They are in the same network as the nodes.
 

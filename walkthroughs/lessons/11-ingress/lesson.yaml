@@ -98,6 +98,7 @@ tasks:
 
   - title: Route by path
     open: ingress.yaml
+    reveal: "number:"
     text: |
       Requests for `shop.example/cart` should go to the Service `cart`.
 

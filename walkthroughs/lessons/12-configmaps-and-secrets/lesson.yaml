@@ -130,6 +130,7 @@ tasks:
 
   - title: Add a password
     open: app.yaml
+    reveal: envFrom
     text: |
       Passwords belong in a **Secret**, which pods use like a ConfigMap. Create one:
 

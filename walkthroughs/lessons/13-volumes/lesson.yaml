@@ -93,6 +93,7 @@ tasks:
 
   - title: Use the claim
     open: counter.yaml
+    reveal: emptyDir
     text: |
       Replace the line `emptyDir: {}` with these two. The first begins where `emptyDir` began, and the second two spaces further right:
 

@@ -45,6 +45,7 @@ tasks:
 
   - title: Add a readiness probe
     open: web.yaml
+    reveal: readinessProbe
     text: |
       A **probe** is a test that the kubelet repeats. A **readiness probe** asks whether the container can serve requests now. This one fetches `/` every three seconds.
 
@@ -103,6 +104,7 @@ tasks:
 
   - title: Let it heal itself
     open: web.yaml
+    reveal: periodSeconds
     text: |
       When a **liveness probe** fails, the kubelet restarts the container. Copy the five lines of your probe, paste them below, and rename the copy to `livenessProbe`. Click **Apply**.
 
@@ -148,6 +150,7 @@ tasks:
 
   - title: Protect a slow starter
     open: search.yaml
+    reveal: periodSeconds
     text: |
       The program `search` needs 15 seconds to start. Click **Apply**, and watch it for a while.
 

@@ -92,6 +92,7 @@ tasks:
 
   - title: Repeat it by the clock
     open: backup.yaml
+    reveal: "schedule:"
     analogy: CronJob
     text: |
       A **CronJob** creates a Job at the times of its `schedule`. This one runs at 3:00 each night. A `*` means "every".

@@ -35,6 +35,7 @@ tasks:
 
   - title: Cover the control plane
     open: agent.yaml
+    reveal: tolerations
     text: |
       A **taint** on a node keeps away all pods that have no matching **toleration**.
 

@@ -53,6 +53,7 @@ tasks:
 
   - title: 50 % of what?
     open: shop.yaml
+    reveal: "resources:"
     text: |
       The percentage is a share of the pod's CPU **request**: the amount that it asks the scheduler for. The shop requests nothing, so the autoscaler cannot compute it.
 

@@ -35,6 +35,7 @@ tasks:
 
   - title: Give it enough
     open: cache.yaml
+    reveal: "limits:"
     text: Raise the memory limit to `200Mi`, and apply the file.
     goals:
       - title: The cache runs with a limit that is high enough
@@ -68,6 +69,7 @@ tasks:
 
   - title: Make it Guaranteed
     open: cache.yaml
+    reveal: "requests:"
     text: |
       Each pod gets a **quality of service** class:
 

@@ -53,6 +53,7 @@ tasks:
 
   - title: Get a pod past the rule
     open: debug.yaml
+    reveal: privileged
     text: |
       Apply `debug.yaml`, and read why the API server rejects it, although you are the administrator.
 
@@ -81,6 +82,7 @@ tasks:
 
   - title: Write your own rule
     open: policy.yaml
+    reveal: validationActions
     analogy: ValidatingAdmissionPolicy
     text: |
       A **ValidatingAdmissionPolicy** holds a rule in the language CEL. Its **binding** switches it on, and says what happens to a violation.

@@ -46,6 +46,7 @@ tasks:
 
   - title: Let the API in
     open: allow.yaml
+    reveal: change-me
     text: |
       Now `api` is locked out, too. Put its label in place of `change-me`, and apply the file.
 
@@ -108,6 +109,7 @@ tasks:
 
   - title: Allow DNS
     open: egress.yaml
+    reveal: "port: 53"
     text: |
       The last three lines allow port 53, which DNS uses, and nothing else. Select them, press Ctrl+/ (Cmd+/ on a Mac) to uncomment them, and apply the file. Then try again:
 

@@ -81,6 +81,7 @@ tasks:
 
   - title: Add a field
     open: crd.yaml
+    reveal: "domain:"
     text: |
       A Website should say how many pods it wants. Add this field below `domain`, in the same column, and click **Apply**:
 
@@ -128,6 +129,7 @@ tasks:
 
   - title: Forbid a change
     open: crd.yaml
+    reveal: "domain:"
     text: |
       A website must keep its domain. A **validation rule** can compare the new value, `self`, with the old one. Add it to `domain`, below `type: string`, and click **Apply**:
 
@@ -170,6 +172,7 @@ tasks:
 
   - title: Add a column
     open: crd.yaml
+    reveal: jsonPath
     text: |
       `kubectl get websites` prints the columns in `additionalPrinterColumns`. Add one with the name `Replicas`, which shows the number. Click **Apply**, and list the websites again.
     goals:

@@ -49,6 +49,7 @@ tasks:
 
   - title: Follow the spec
     open: reconcile.sh
+    reveal: "replicas:"
     text: |
       `shop` asks for 3 replicas and `blog` for 2, but the script always writes 1. It has read the right number into the variable `$replicas` already.
 
@@ -82,6 +83,7 @@ tasks:
 
   - title: Name the owner
     open: reconcile.sh
+    reveal: "labels:"
     text: |
       Nothing in a Deployment says which Website it belongs to. An **owner reference** does. Add it to the Deployment's own `metadata`, below `name: $name`:
 
@@ -165,6 +167,7 @@ tasks:
 
   - title: Report the status
     open: reconcile.sh
+    reveal: report=
     text: |
       Users write `spec`, and controllers answer in `status`. This CRD gives the status its own address, a **subresource**. Add this as the script's last lines:
 

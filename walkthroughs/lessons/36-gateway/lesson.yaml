@@ -93,6 +93,7 @@ tasks:
 
   - title: Try a new version
     open: route.yaml
+    reveal: backendRefs
     text: |
       One request in five should go to `shop-v2`. Add it as a second item of `backendRefs`. Give the two items `weight: 4` and `weight: 1`. Click **Apply**, and count:
 
@@ -133,6 +134,7 @@ tasks:
 
   - title: Route by header
     open: route.yaml
+    reveal: backendRefs
     text: |
       Testers want to get version 2 every time. Add this as the last item of `rules`, and click **Apply**:
 
@@ -188,6 +190,7 @@ tasks:
 
   - title: Let another team in
     open: gateway.yaml
+    reveal: "from:"
     text: |
       The blog's team has its own namespace. Apply its route, and ask why it does not work:
 

@@ -56,6 +56,7 @@ tasks:
 
   - title: Hand over a file
     open: web.yaml
+    reveal: "name: render"
     text: |
       nginx runs, but it is not ready, because it has no page. Each container has its own files, so the page ended with `render`.
 
@@ -111,6 +112,7 @@ tasks:
 
   - title: Make it a sidecar
     open: job.yaml
+    reveal: "name: proxy"
     text: |
       A **sidecar** is an init container with `restartPolicy: Always`. The next container does not wait for its end. The kubelet stops it after the main containers.
 

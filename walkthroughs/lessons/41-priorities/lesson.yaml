@@ -57,6 +57,7 @@ tasks:
 
   - title: Make room
     open: shop.yaml
+    reveal: "containers:"
     text: Give the pods of the shop this class, with the field `priorityClassName` in the pod's `spec`. Apply the file, and watch the nodes.
     goals:
       - title: The shop runs with the priority 1000

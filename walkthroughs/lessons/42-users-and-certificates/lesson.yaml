@@ -8,6 +8,7 @@ start: kubectl create deployment web --image=nginx:1.27
 tasks:
   - title: Ask for a certificate
     open: csr.yaml
+    reveal: "request:"
     text: |
       Kubernetes stores no users. It believes a **certificate** that the cluster's authority has signed. In its subject, `CN` is the user and each `O` is a group.
 

@@ -35,6 +35,7 @@ tasks:
 
   - title: Use a value
     open: greeter/templates/deployment.yaml
+    reveal: "replicas:"
     text: |
       `values.yaml` has the value `replicas`, but no template reads it. Helm does not mind, so `--set replicas=3` changes nothing.
 
@@ -79,6 +80,7 @@ tasks:
 
   - title: Quote it
     open: greeter/templates/deployment.yaml
+    reveal: .Values.greeting
     text: |
       `|` passes a value to a function, as in `{{ .Values.greeting | upper }}`. The function `quote` puts quotation marks around it.
 

@@ -23,6 +23,7 @@ tasks:
 
   - title: Rehearse and repair it
     open: web.yaml
+    reveal: "image:"
     text: |
       A **rehearsal** installs your files in clusters of its own, sends steady requests, and runs a scenario. Your cluster stays as it is.
 
@@ -70,6 +71,7 @@ tasks:
 
   - title: Survive a drain
     open: web.yaml
+    reveal: "ports:"
     text: |
       An upgrade of the cluster drains one node after the other. A drain ignores the strategy of the Deployment.
 
@@ -102,6 +104,7 @@ tasks:
 
   - title: Use a proven repair
     open: web.yaml
+    reveal: "containers:"
     text: |
       Click **Rehearse** above the Deployment. It runs all scenarios, and then runs them again with the repairs that it suggests.
 
