@@ -25,6 +25,12 @@ test('fails for a folder whose Namespace comes after an object in it', async () 
   ]);
 });
 
+test('finds a late Namespace also without a pod that keeps running', async () => {
+  const settings = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: web, namespace: shop } }';
+  const { findings } = await reportOf(`${settings}\n---\n${namespace}`, { only });
+  expect(findings).toMatchObject([{ cause: 'late-namespace' }]);
+});
+
 test('an accepted late Namespace has its labels before its pods come', async () => {
   const strict = namespace.replace('shop', 'shop, labels: { pod-security.kubernetes.io/enforce: restricted }');
   const { findings } = await reportOf(`${pod('web')}\n---\n${strict}`, { only, namespace: 'shop', ignored: ['late-namespace'] });

@@ -9,7 +9,8 @@ export const lateNamespace = defineCause({
     const { kind, metadata } = symptom.first;
     return {
       because: `the first kubectl apply rejects ${kind} ${metadata.name}, which is in this namespace and comes earlier in the files`,
-      advice: 'Put it first, in a folder with a name such as 00-namespace.yaml. If you or your tool create it first, ignore late-namespace',
+      advice:
+        'Put the Namespace first: in its file, in the resources of a kustomization, or by a file name such as 00-namespace.yaml. If your tool creates it first, ignore late-namespace',
     };
   },
 });

@@ -9,7 +9,10 @@ function podWith(name: string, ...containers: readonly object[]): Pod {
 }
 
 function container(name: string, claim: string, mountPath: string, more: object = {}): object {
-  const env = [{ name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
+  const env = [
+    { name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    { name: 'FOLDER', value: 'data-$(POD)' },
+  ];
   return { name, env, volumeMounts: [{ name: claim, mountPath, ...more }] };
 }
 
@@ -28,7 +31,7 @@ test.each([
   expect(keeps(podWith('a', container('main', 'old', '/srv'), backup), podWith('b', next, backup))).toEqual([isKept]);
 });
 
-test('a subPathExpr with the name of the pod is the same folder only for the same name', () => {
-  const named = (name: string): Pod => podWith(name, container('main', 'old', '/srv', { subPathExpr: '$(POD)' }));
+test.each(['$(POD)', '$(FOLDER)'])('the subPathExpr %s is the same folder only for a pod of the same name', (subPathExpr) => {
+  const named = (name: string): Pod => podWith(name, container('main', 'old', '/srv', { subPathExpr }));
   expect(['a', 'b'].flatMap((name) => keeps(named('a'), named(name)))).toEqual([true, false]);
 });

@@ -76,10 +76,13 @@ function mountsOfPod(pod: Pod): readonly ClaimMount[] {
 
 /** Simplified: a variable from a ConfigMap or a Secret counts as unchanged if it has the same source. */
 function subPathOf(pod: Pod, { env = [] }: Container, { subPath = '', subPathExpr }: VolumeMount): string {
-  const get = (name: string): string | undefined => {
-    const { value, valueFrom } = env.findLast((variable) => variable.name === name) ?? {};
+  if (subPathExpr === undefined) return subPath;
+  const values = new Map<string, string>();
+  const expand = referenceExpander(values);
+  for (const { name, value = '', valueFrom } of env) {
     const field = valueFrom?.fieldRef?.fieldPath;
-    return field === undefined ? (value ?? JSON.stringify(valueFrom)) : String(valueAt(pod, parsePath(field.replaceAll("'", ''))));
-  };
-  return subPathExpr === undefined ? subPath : referenceExpander({ get })(subPathExpr);
+    if (field !== undefined) values.set(name, String(valueAt(pod, parsePath(field.replaceAll("'", '')))));
+    else values.set(name, valueFrom === undefined ? expand(value) : JSON.stringify(valueFrom));
+  }
+  return expand(subPathExpr);
 }

@@ -7,6 +7,7 @@ import type { Scenario } from '../scenarios/scenario.ts';
 import { reportGaps } from './gaps.ts';
 import { inspect } from './inspect.ts';
 import { install } from './install.ts';
+import { reportLateNamespaces } from './late-namespaces.ts';
 import { isIgnored, type Observation, Observations } from './observations.ts';
 import { Run, type Setup } from './run.ts';
 import { installStandIns } from './stand-ins.ts';
@@ -50,6 +51,7 @@ export async function play(setup: Setup, scenario: Scenario, variation: Variatio
   else if (problem !== undefined && scenario.startsWithPrevious) untried(`in the previous version, ${problem.what}: ${problem.because}`);
   else if (problem !== undefined && scenario.name !== 'start')
     untried('these scenarios leave out the parts that do not start or cannot be judged');
+  if (scenario.name === 'start') reportLateNamespaces(run);
   const isSkipped = run.workloads.length === 0 || (await scenario.play(run)) === 'skipped';
   if (!isSkipped) reportGaps(run);
   const timeline = { options: run.options, inputs: run.cluster.inputs.map(inputEntry) };

@@ -1,6 +1,5 @@
 // Every run starts the application. This scenario then watches whether it keeps running.
 import type { Workload } from '../../../clients/application/workload.ts';
-import { reportLateNamespaces } from '../run/late-namespaces.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { lastingStatuses } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
@@ -12,7 +11,6 @@ export const start = defineScenario({
   name: 'start',
   summary: 'the application is applied, and keeps running',
   async play(run) {
-    reportLateNamespaces(run);
     const restartsOf = (workload: Workload): number =>
       run
         .podsOf(workload)
