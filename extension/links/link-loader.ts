@@ -10,12 +10,22 @@ const MAX_PATH_REPORTS = 5000;
 export function createLinkLoader(app: App): () => LinkSupport {
   const { lab, terminals, sentManifests, extension, keeper } = app;
   const work: Work = { commands: [], paths: [] };
+  let reportsOfLine = 0;
   const note = (line: string, file?: Work['commands'][number]['file']): void => {
     if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
   };
   extension.subscriptions.push(
-    terminals.onLine(({ line }) => note(line)),
-    terminals.onPaths((used) => (work.paths = [...work.paths, { ...used, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_PATH_REPORTS))),
+    terminals.onLine(({ line }) => {
+      note(line);
+      // A program reports its paths before it writes. A rewind that takes the line back must take them back, too.
+      const firstOfLine = work.paths.length - reportsOfLine;
+      work.paths = work.paths.map((used, at) => (at < firstOfLine ? used : { ...used, timeUs: lab.state?.timeUs ?? 0 }));
+      reportsOfLine = 0;
+    }),
+    terminals.onPaths((used) => {
+      work.paths = [...work.paths, { ...used, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_PATH_REPORTS);
+      reportsOfLine++;
+    }),
     sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
     lab.onState((state) => {
       // A rewind takes the later commands back, and a new cluster has none.

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import type { KubeObject } from '../../lab-cluster/index.ts';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { linksWithBadFiles, linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -71,6 +72,19 @@ test('a link takes the files that reach kubectl through a pipe, and no others th
     await user.answers('Open Link').runs('openLink', /clipboard: (\S+)/.exec(user.transcript)?.[1]);
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript.match(/Files: k8s.a.yaml, k8s.b.yaml$/gm)).toHaveLength(2);
+  }));
+
+test('a link leaves out the file of a command that a rewind has taken back', () =>
+  withUser({ files: { ...files, 'private.yaml': configMapText('private', 'red') } }, async (user) => {
+    await user.runs('openKubelabTerminal');
+    await user.types('kubectl apply -f paint.yaml');
+    await user.waits(1);
+    await user.types('kubectl apply -f private.yaml');
+    await user.waits(1);
+    const { metadata } = (await user.get('/api/v1/namespaces/default/configmaps/private')) as KubeObject;
+    await user.runs('rewind', { revision: Number(metadata.resourceVersion) - 1 });
+    await user.answers('Copy Link').runs('shareLink');
+    expect(user.transcript).toMatch(/Files: paint.yaml$/m);
   }));
 
 test('a link takes a visible manifest of a large workspace, and names the manifests that it lacks', () => {

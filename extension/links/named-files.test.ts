@@ -69,6 +69,10 @@ test.each<[string, string[]]>([
   ['cat *.yaml | sort; echo | kubectl apply -f -; cat * | kubectl get pods', []],
   ['kubectl -n a logs -f secrets; kubectl exec web -- tail -f secrets *.yaml', []],
   ['kubectl --kubeconfig private.yaml config view', []],
+  ['K=private.yaml; helm install a b --kubeconfig $K; helm status a --kubeconfig=private.yaml', []],
+  ['for f in *.yaml; do grep -q x $f && cat $f; done | kubectl apply -f -', []],
+  ['grep -l x *.yaml | while read f; do cat $f; done | kubectl apply -f -', []],
+  ['sed --file=k8s/notes.txt a.yaml | kubectl apply -f -', ['a.yaml', 'k8s/notes.txt']],
   ['kubectl apply -f - <<EOF\nname: private.yaml\nEOF', []],
   ['kubectl apply -f https://example.com/a.yaml', []],
 ])('%j names %j', (line, paths) => expect(run(line)).toEqual({ paths, unmatched: [], unsure: [] }));

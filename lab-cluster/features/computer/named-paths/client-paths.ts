@@ -3,11 +3,20 @@ import type { NamedPath } from '../terminal-messages.ts';
 
 /** Their values are names in the cluster, which a folder may also have. */
 const NAME_FLAG = /^(?:-n|--namespace|--context|--kube-context)$/;
+const CREDENTIAL_FLAG = /^--(?:kubeconfig|client-key|client-certificate|key-file|cert-file|keyring|passphrase-file|registry-config)$/;
 const FILE_FLAG = /^--(?:from-file|from-env-file|patch-file|cert|key|values|set-file)$/;
+
+/** The arguments of a program, with each value of a flag as a word of its own. It leaves out the files with credentials. */
+export function argumentsOf(words: readonly string[]): readonly string[] {
+  return withoutFlag(
+    words.flatMap((word) => /^(--[\w-]+)=(.*)$/s.exec(word)?.slice(1) ?? word),
+    CREDENTIAL_FLAG,
+  );
+}
 
 /** Undefined for a program that is no client. The path `-` stands for standard input. */
 export function pathsOfClient(program: string, words: readonly string[]): readonly NamedPath[] | undefined {
-  const args = words.flatMap(splitFlag).filter((word, at, all) => !NAME_FLAG.test(word) && !NAME_FLAG.test(all[at - 1] ?? ''));
+  const args = withoutFlag(words.flatMap(splitShortFlag), NAME_FLAG);
   if (program === 'kubectl') return pathsOfKubectl(args);
   if (program === 'kubelab') return args[0] === 'test' ? args.slice(1).map((path) => ({ path, folders: 'application' })) : [];
   if (program === 'kustomize') return args[0] === 'build' ? overlayIn(args.slice(1)) : [];
@@ -19,10 +28,13 @@ export function pathsOfClient(program: string, words: readonly string[]): readon
   });
 }
 
-/** `--flag=value`, `-f=value` and `-fvalue` become two words. */
-function splitFlag(word: string): readonly string[] {
-  const parts = /^(--[\w-]+)=(.*)$/s.exec(word) ?? /^(-R?f|-[kn])=?(.+)$/s.exec(word);
-  return parts?.slice(1) ?? [word];
+function withoutFlag(words: readonly string[], flag: RegExp): readonly string[] {
+  return words.filter((word, at) => !flag.test(word) && !flag.test(words[at - 1] ?? ''));
+}
+
+/** `-f=value` and `-fvalue` become two words. */
+function splitShortFlag(word: string): readonly string[] {
+  return /^(-R?f|-[kn])=?(.+)$/s.exec(word)?.slice(1) ?? [word];
 }
 
 function pathsOfKubectl(words: readonly string[]): readonly NamedPath[] {

@@ -1,10 +1,10 @@
 // Finds the paths that a shared link needs for a line of the shell. It looks at the programs that start, so it parses no shell syntax.
 // A path counts if the user has typed it, if a client of the cluster gets it, or if its content flows into a client.
 import { posix } from '../../../base/text/slash-paths.ts';
-import { toText } from '../../../unix/bytes.ts';
-import type { Bytes, OpenFile, Process } from '../../../unix/program.ts';
+import { toBytes, toText } from '../../../unix/bytes.ts';
+import type { OpenFile, Process } from '../../../unix/program.ts';
 import type { NamedPath } from '../terminal-messages.ts';
-import { pathsOfClient } from './client-paths.ts';
+import { argumentsOf, pathsOfClient } from './client-paths.ts';
 
 /** The absolute path of a file, or the reading end of a pipe. */
 type Channel = string | OpenFile;
@@ -16,9 +16,10 @@ interface StartedProgram {
 
 /** A loop can start any number of programs. The oldest ones have ended, so the watcher forgets them. */
 const MAX_PROGRAMS = 1000;
-/** These print names of files, or pass them on. */
-const PRINTS_NAMES = /^(?:ls|find|xargs)$/;
-const CREDENTIAL_FLAG = /^--(?:kubeconfig|client-key|client-certificate)$/;
+/** These print names, counts or digests of files, and none of their content. */
+const PRINTS_NO_CONTENT = /^(?:ls|find|xargs|wc|cmp|stat|du|test|\[|basename|dirname|realpath|\w+sum)$/;
+/** With one of these flags, so does grep. */
+const GREP_WITHOUT_CONTENT = /^(?:-[a-zA-Z]*[qlLc]|--(?:quiet|silent|count|files-with))/;
 /** The shell's file for `<(…)`. */
 const SUBSTITUTION = /^\/tmp\/sh-np\./;
 const BEFORE_WORD = /(?:^|[\s;&|<>()`=,])(?:\.\/)?$/;
@@ -46,24 +47,24 @@ export class PathWatcher {
 
   /** Call this before the program runs. */
   noteProgram({ argv, folder, descriptors, files }: Process): void {
-    const [name = '', ...words] = argv.map(toText);
-    const program = posix.basename(name);
+    const program = posix.basename(toText(argv[0] ?? ''));
+    const words = argumentsOf(argv.slice(1).map(toText));
     const resolve = (path: string): string => absolute(toText(folder), path);
     const [input, output] = [channelOf(descriptors.get(0)), channelOf(descriptors.get(1))];
     if (typeof input === 'object') this.#read.add(input);
     const given = pathsOfClient(program, words);
     // The `secrets` of `kubectl get secrets` names no file.
-    const mayBePath = (word: string, at: number): boolean => /[./]/.test(word) && !CREDENTIAL_FLAG.test(words[at - 1] ?? '');
+    const mayBePath = (word: string): boolean => /[./]/.test(word);
     const candidates = given === undefined ? words : words.includes('--') ? [] : words.filter(mayBePath);
     const redirected = typeof input === 'string' ? [posix.relative(toText(folder), input)] : [];
     for (const word of [...candidates, ...redirected]) if (this.#isTyped(word)) this.#add({ path: resolve(word), folders: 'none' });
     if (given !== undefined) return this.#noteClient(given, resolve, input);
-    if (output === undefined || PRINTS_NAMES.test(program)) return;
-    const isFile = (word: Bytes): boolean => {
-      const facts = files.facts(word);
+    if (output === undefined || !printsContent(program, words)) return;
+    const isFile = (word: string): boolean => {
+      const facts = files.facts(toBytes(word));
       return facts.ok && facts.value.type === 'file';
     };
-    const sources = [...argv.slice(1).filter(isFile).map(toText).map(resolve), ...(input === undefined ? [] : [input])];
+    const sources = [...words.filter(isFile).map(resolve), ...(input === undefined ? [] : [input])];
     if (this.#isSent(output)) for (const source of sources) this.#send(source);
     else this.#programs = [...this.#programs.slice(1 - MAX_PROGRAMS), { sources, output }];
   }
@@ -122,6 +123,10 @@ export class PathWatcher {
     this.#reported.add(key);
     this.#report(name);
   }
+}
+
+function printsContent(program: string, words: readonly string[]): boolean {
+  return /^[ef]?grep$/.test(program) ? !words.some((word) => GREP_WITHOUT_CONTENT.test(word)) : !PRINTS_NO_CONTENT.test(program);
 }
 
 function channelOf(file: OpenFile | undefined): Channel | undefined {
