@@ -133,7 +133,7 @@ export class FilledVolume implements PodVolume {
     this.type = isInMemory ? 'tmpfs' : 'ext4';
   }
 
-  /** Few containers read their token, and signing it is slow. So the files are written at their first use, with the present date. */
+  /** Few containers read their token, and signing it is slow. So the files are written at their first use, with the date of the first mount. */
   get volume(): Volume {
     if (this.#volume !== undefined) return this.#volume;
     const write = this.#planWrite();

@@ -7,7 +7,7 @@ const TASK = 'title: A\ntasks:\n  - title: B\n';
 
 test.each([
   ['title: A\nsummary: B\nta¦\n', 'field', 'chapter cluster exams kind minutes picture review start tasks'],
-  [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints open picture question solution text trace'],
+  [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints open picture question reveal solution text trace'],
   [`${TASK}    hints:\n      - sa¦y: C\n`, 'field', 'mistake say when'],
   [`${TASK}    question: { ask: C, ¦ }\n`, 'field', 'choices outcome pause'],
   [`${TASK}    picture: c¦\n`, 'value', 'application cluster'],
