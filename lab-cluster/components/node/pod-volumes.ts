@@ -7,6 +7,7 @@ import { filesOf } from '../../unix/files/volume-files.ts';
 import { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
+import { makeFolders } from './make-folders.ts';
 import type { AttachedDisk } from './storage-driver.ts';
 import { openHostFiles, SAVED_SLOT } from './saved-host-files.ts';
 
@@ -109,6 +110,8 @@ export interface FilledVolumeOptions {
   /** The kubelet writes ConfigMaps to the disk, everything else to memory. */
   readonly isInMemory: boolean;
   readonly group: number | undefined;
+  /** Empty folders for the volumes that are mounted inside this one. They hide files of the same name. */
+  readonly mountPoints?: readonly Bytes[];
 }
 
 /** The files of a ConfigMap, a Secret, a projected or a downwardAPI volume. */
@@ -120,15 +123,18 @@ export class FilledVolume implements PodVolume {
   readonly #makeSim: () => Sim;
   #sim: Sim | undefined;
   readonly #group: number | undefined;
+  readonly #mountPoints: readonly Bytes[] | undefined;
   #payload: Payload;
   #hasFailed = false;
   #volume: LateVolume | undefined;
 
   /** `makeSim` is called when the files are first needed. Those of most pods never are. */
-  constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group }: FilledVolumeOptions) {
+  constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group, mountPoints }: FilledVolumeOptions) {
     this.#makeSim = makeSim;
     this.#payload = payload;
     this.#group = group;
+    // Most volumes have none, and an empty list for each would take memory.
+    this.#mountPoints = mountPoints?.length ? mountPoints : undefined;
     this.source = isInMemory ? 'tmpfs' : '/dev/vda1';
     this.type = isInMemory ? 'tmpfs' : 'ext4';
   }
@@ -137,7 +143,11 @@ export class FilledVolume implements PodVolume {
   get volume(): Volume {
     if (this.#volume !== undefined) return this.#volume;
     const write = this.#planWrite();
-    return (this.#volume = new LateVolume((volume) => write(withRoot(volume, this.type === 'tmpfs' ? 0o1777 : 0o777, this.#group))));
+    return (this.#volume = new LateVolume((volume) => {
+      withRoot(volume, this.type === 'tmpfs' ? 0o1777 : 0o777, this.#group);
+      for (const point of this.#mountPoints ?? []) makeFolders(filesOf(volume, { nowS: 0 }), `/${point}`);
+      write(volume);
+    }));
   }
 
   fileAt(path: Bytes): PayloadFile | undefined {

@@ -16,6 +16,7 @@ import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts
 import { preparePath } from './host-path.ts';
 import { findVolume, mountClaim } from './volume-claims.ts';
 import { growFileSystem } from './volume-growth.ts';
+import { nestedMountPoints } from './nested-mounts.ts';
 import { type TokenHolder, volumePayload } from './volume-payload.ts';
 import type { MountFailure, VolumeReaders } from './volume-readers.ts';
 import { awaitedVolumes } from './volumes-in-use.ts';
@@ -89,7 +90,10 @@ function* mountVolume(
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
   } else if (known instanceof FilledVolume) known.fill(payload);
-  else volumes.set(key, new FilledVolume(simOfVolume(sim, key), payload, { isInMemory: volume.configMap === undefined, group }));
+  else {
+    const options = { isInMemory: volume.configMap === undefined, group, mountPoints: nestedMountPoints(pod, volume.name).map(toBytes) };
+    volumes.set(key, new FilledVolume(simOfVolume(sim, key), payload, options));
+  }
   return undefined;
 }
 

@@ -11,6 +11,18 @@ const TASK = { name: 'task', image: 'busybox', command: ['true'] };
 const pod = (container: object, spec: object = {}): object => ({ containers: [{ name: 'c', image: SHOP, ...container }], ...spec });
 const mounting = (mount: object, container: object = {}): object =>
   pod({ volumeMounts: [{ name: 'v', ...mount }], ...container }, { volumes: [{ name: 'v', secret: { secretName: 'files' } }] });
+const nesting = (inner: object, container: object = {}): object =>
+  pod(
+    {
+      volumeMounts: [
+        { name: 'outer', mountPath: '/etc/app/' },
+        { name: 'inner', ...inner },
+      ],
+      ...container,
+    },
+    { volumes: ['outer', 'inner'].map((name) => ({ name, secret: { secretName: 'files' } })) },
+  );
+const SHELL = { image: 'busybox', command: ['sleep', '999'] };
 const pullingWith = (name: string, image: string): object => pod({ image }, { imagePullSecrets: [{ name }] });
 const limited = (name: string, memory: string): object => ({ name, image: SHOP, args: [name], resources: { limits: { memory } } });
 const ending = (...containers: readonly object[]): object => ({ restartPolicy: 'Never', containers });
@@ -30,6 +42,9 @@ const PODS: Readonly<Record<string, object>> = {
   'run-secrets-below': mounting({ mountPath: '/run/secrets/shop' }),
   'file-over-folder': mounting({ mountPath: '/etc', subPath: 'key' }),
   'file-in-folder': mounting({ mountPath: '/etc/key', subPath: 'key' }),
+  'nested-folder': nesting({ mountPath: '/etc/app/tls/own' }, SHELL),
+  'nested-file': nesting({ mountPath: '/etc/app/key', subPath: 'key' }, SHELL),
+  'nested-file-of-server': nesting({ mountPath: '/etc/app/other', subPath: 'key' }),
   'named-user': pod({ image: 'prom/statsd-exporter', securityContext: { runAsNonRoot: true } }),
   'numbered-user': pod({ image: 'prom/statsd-exporter', securityContext: { runAsNonRoot: true, runAsUser: 65_534 } }),
   twins: ending(...['a', 'b'].map((name) => ({ name, image: SHOP, ports: [{ containerPort: 8080 }] }))),
@@ -61,6 +76,8 @@ test.each([
   ['only-flag', /^0\/1 StartError$/, 'exec: "--cpu": executable file not found in $PATH'],
   ['run-secrets', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'mkdirat /run/secrets/kubernetes.io: read-only file system'],
   ['file-over-folder', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc": not a directory'],
+  ['nested-file', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc/app/key": not a directory'],
+  ['nested-file-of-server', /^0\/1 (?:RunContainerError|CrashLoopBackOff)$/, 'to rootfs at "/etc/app/other": not a directory'],
   ['named-user', /^0\/1 CreateContainerConfigError$/, 'image has non-numeric user (nobody), cannot verify user is non-root'],
   ['loopback', /^0\/1 Running$/, ':5000: connect: connection refused'],
 ])('the pod %s is %s, and its events say why', (name, state, text) => {
@@ -85,4 +102,8 @@ test.each([
 test('a server on the loopback address answers only its own pod', () => {
   const ask = (host: string): string => runner.run(`kubectl exec loopback -- sh -c 'curl -so /dev/null ${host}:5000; echo $?'`).output;
   expect([ask('127.0.0.1'), ask('$(hostname -i)')]).toEqual(['0\n', '7\n']);
+});
+
+test('a volume can be mounted inside that of a Secret', () => {
+  expect(runner.run('kubectl exec nested-folder -- cat /etc/app/key /etc/app/tls/own/key').output).toBe('11');
 });

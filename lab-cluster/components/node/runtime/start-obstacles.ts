@@ -1,7 +1,9 @@
 // What keeps runc from starting any program: too little memory, and mounts that it cannot make.
+import { posix } from '../../../base/text/slash-paths.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
-import { podVolumes } from '../pod-volumes.ts';
+import type { Volume } from '../../../unix/files/volume.ts';
+import { FilledVolume, type PodVolume, podVolumes } from '../pod-volumes.ts';
 import type { ContainerRecord } from './container-table.ts';
 import type { CriMount } from './cri.ts';
 import type { Daemon } from './daemon.ts';
@@ -50,15 +52,21 @@ function blockedFolder({ sim }: Daemon, { config, definition, podUid }: Containe
   return undefined;
 }
 
-/** Whether the mount puts a file over a folder of the image, or a whole volume over a file. */
-function hasOtherType({ sim }: Daemon, { definition, podUid }: ContainerRecord, { volume, path, subPath }: CriMount): boolean {
+/** Whether the mount puts a file over a folder, or a whole volume over a file. */
+function hasOtherType({ sim }: Daemon, { config, definition, podUid }: ContainerRecord, { volume, path, subPath }: CriMount): boolean {
   // The files of an image are built only for the few mounts that can have this mistake.
   if (subPath === undefined && !/\.\w{2,}$/.test(path)) return false;
-  const source = podVolumes(sim.machine).get(`${podUid}/${volume}`);
+  const volumeOf = (name: string): PodVolume | undefined => podVolumes(sim.machine).get(`${podUid}/${name}`);
+  const typeAt = (files: Volume, at: string): string | undefined => {
+    const facts = filesOf(files, { nowS: 0 }).facts(toBytes(at));
+    return facts.ok ? facts.value.type : undefined;
+  };
+  const source = volumeOf(volume);
   if (source === undefined || source.path !== '') return false;
-  const target = filesOf(imageFiles(definition), { nowS: 0 }).facts(toBytes(path));
-  if (!target.ok) return false;
-  if (subPath === undefined) return target.value.type === 'file';
-  const inside = filesOf(source.volume, { nowS: 0 }).facts(toBytes(`/${subPath}`));
-  return target.value.type === 'folder' && inside.ok && inside.value.type === 'file';
+  const above = config.mounts.filter((other) => path.startsWith(`${posix.join(other.path, '.')}/`));
+  const outer = above.toSorted((a, b) => a.path.length - b.path.length).at(-1);
+  // In such a volume, the kubelet has made a folder for each mount.
+  const isInFilled = outer !== undefined && outer.subPath === undefined && volumeOf(outer.volume) instanceof FilledVolume;
+  const target = isInFilled ? 'folder' : typeAt(imageFiles(definition), path);
+  return subPath === undefined ? target === 'file' : target === 'folder' && typeAt(source.volume, `/${subPath}`) === 'file';
 }
