@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import type { KubeObject } from '../../lab-cluster/index.ts';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { linksWithBadFiles, linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -79,10 +78,9 @@ test('a link leaves out the file of a command that a rewind has taken back', () 
     await user.runs('openKubelabTerminal');
     await user.types('kubectl apply -f paint.yaml');
     await user.waits(1);
-    await user.types('kubectl apply -f private.yaml');
-    await user.waits(1);
-    const { metadata } = (await user.get('/api/v1/namespaces/default/configmaps/private')) as KubeObject;
-    await user.runs('rewind', { revision: Number(metadata.resourceVersion) - 1 });
+    await user.types('kubectl create --dry-run=client -f private.yaml; sleep 10');
+    await user.waits(20);
+    await user.runs('rewind', { timeUs: Number(user.app.lab.state?.timeUs) - 15_000_000 });
     await user.answers('Copy Link').runs('shareLink');
     expect(user.transcript).toMatch(/Files: paint.yaml$/m);
   }));

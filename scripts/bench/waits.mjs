@@ -48,7 +48,8 @@ export async function measureWaits({ quick, say, other }) {
 }
 
 /** Each list has one time for each round. */
-function compared([own, before]) {
+function compared(times) {
+  const [own, before] = times;
   const measured = `${median(own)} ms`;
   if (before === undefined) return { measured };
   const lost = own.filter((ms, round) => ms > before[round]).length;
