@@ -14,11 +14,11 @@ tasks:
     goals:
       - title: The Deployment web has 3 ready pods
         object: deployment/web
-        has: { status: { readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
     hints:
       - when: { object: deployment/web, where: object.spec.replicas != 3 }
         say: "This task needs `replicas: 3`. Set it back, and apply the file again."
-        mistake: "sed 's/replicas: 3/replicas: 1/' web.yaml | kubectl apply -f -"
+        mistake: "sed 's/replicas: 3/replicas: 5/' web.yaml | kubectl apply -f -"
       - say: Click **Apply** above the manifest, or run `kubectl apply -f web.yaml`.
     solution: kubectl apply -f web.yaml
     explanation: A **controller** is a loop that compares the desired with the actual state, and corrects the difference. The Deployment controller created a **ReplicaSet**, an object that holds a number of pods. The ReplicaSet controller created the pods.

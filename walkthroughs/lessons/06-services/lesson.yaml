@@ -149,7 +149,7 @@ tasks:
       kubectl exec client -- curl -sS shop
       ```
 
-      The call fails. Find the mistake in the file, and click **Apply this one** above the manifest that you changed.
+      The call fails. Find the mistake in the file, and apply the file again.
     goals:
       - title: The Service shop answers on port 80
         reach: service/shop

@@ -45,7 +45,7 @@ tasks:
 
   - title: Add a readiness probe
     open: web.yaml
-    reveal: readinessProbe
+    reveal: periodSeconds
     text: |
       A **probe** is a test that the kubelet repeats. A **readiness probe** asks whether the container can serve requests now. This one fetches `/` every three seconds.
 

@@ -17,7 +17,7 @@ tasks:
         has: { spec: { clusterIP: None } }
       - title: The StatefulSet db has 3 ready pods
         object: statefulset/db
-        has: { status: { readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
     hints:
       - when: { all: [{ object: statefulset/db }, { not: { object: service/db } }] }
         say: The file has two manifests. Apply the Service at the top, too. It gives the pods their DNS names.
