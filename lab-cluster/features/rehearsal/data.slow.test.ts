@@ -19,11 +19,30 @@ function withClaim(name: string, mount = 'mountPath: /srv'): string {
 test.each([
   ['another claim', 'failed', withClaim('new'), ['volumes']],
   ['another subPath', 'failed', withClaim('old', 'mountPath: /srv, subPath: v2'), ['volumeMounts']],
-  ['the same claim at another path', 'passed', withClaim('old', 'mountPath: /opt'), []],
+  ['the same claim at another path', 'not-judged', withClaim('old', 'mountPath: /opt'), []],
 ])('an upgrade to %s has %s', async (_, outcome, text, lists) => {
   const report = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
   expect(report.findings.map(({ cause, field }) => [cause, field.at(-2)])).toEqual(lists.map((list) => ['data-not-kept', list]));
   expect(report.outcome).toBe(outcome);
+});
+
+test('a claim that only a new container mounts is lost to the old one', async () => {
+  const backup = '- { name: backup, image: busybox, command: [sleep, "9999"], volumeMounts: [{ name: home, mountPath: /srv }] }';
+  const text = withClaim('old').replace(/ {2}volumeMounts: .*/, backup);
+  const { findings } = await reportOf(text, { only: ['upgrade'], from: [{ path: 'old.yaml', text: withClaim('old') }] });
+  expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('has no volume at its data folder /srv') }]);
+});
+
+test('a changed subPathExpr from envFrom is reported without a shell, and the user can ignore it', async () => {
+  const version = (tag: string): string => {
+    const image = `image: acme/api:${tag}-distroless\n          envFrom: [{ configMapRef: { name: settings } }]`;
+    return `${withClaim('old', 'mountPath: /srv, subPathExpr: $(DIR)').replace(/image: .*/, image)}
+---
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { DIR: ${tag} } }`;
+  };
+  const from = [{ path: 'old.yaml', text: version('v1') }];
+  const report = await reportOf(version('v2'), { only: ['upgrade'], from, ignored: ['data-not-kept:api'] });
+  expect(report).toMatchObject({ outcome: 'passed', ignored: [{ because: expect.stringContaining('had the claim old in /srv') }] });
 });
 
 test('a pod with data gets no second replica, and the report lists the volumes that were not tried', async () => {

@@ -1,4 +1,4 @@
-// A file in a data folder was gone in the next pod.
+// A file in a data folder was gone in the next pod, or an upgrade has changed the mount of a claim.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
@@ -10,6 +10,11 @@ export const dataNotKept = defineCause({
   name: 'data-not-kept',
   verdict: 'finding',
   explain(symptom, run) {
+    if (symptom.type === 'mount-changed')
+      return {
+        because: symptom.because,
+        advice: `Keep the claim, its subPath and its mountPath the same. If the change is intended, ignore data-not-kept:${symptom.object.metadata.name}`,
+      };
     const workload = symptom.object && workloadOf(symptom.object);
     if (symptom.type !== 'data-lost' || workload === undefined) return undefined;
     const { folder, placed, isGuessed } = symptom.data;
@@ -30,7 +35,8 @@ export const dataNotKept = defineCause({
         advice: 'Keep the claim, its subPath and the data folder the same, or copy the data first',
       };
     const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? folder}`;
-    if (mount?.volume === undefined) return { field: placed.path, because: `no volume of the pod holds its data folder ${folder}`, advice };
+    if (mount?.volume === undefined)
+      return { field: placed.path, because: `container ${placed.container.name} has no volume at its data folder ${folder}`, advice };
     const place =
       (mount.volume.emptyDir ?? mount.volume.ephemeral)
         ? 'is deleted with the pod'

@@ -1,37 +1,34 @@
-// Tests when a new pod counts as mounting the same data as an old one.
+// Tests when a path of a new container leads to the same data as a path of an old one.
 import { expect, test } from 'vitest';
-import type { Pod } from '../../../api/core/pod/types.ts';
-import { stillMounts, unmarkedClaimsOf } from './claim-mounts.ts';
+import { keepsData, type RunningMount } from './claim-mounts.ts';
 
-function podWith(name: string, ...containers: readonly object[]): Pod {
-  const volumes = ['old', 'new'].map((claimName) => ({ name: claimName, persistentVolumeClaim: { claimName } }));
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, volumes } } as unknown as Pod;
+function mount(at: string, more: Partial<RunningMount> = {}): RunningMount {
+  return { at, claim: 'old', namespace: 'default', subPath: '', isReadOnly: false, ...more };
 }
 
-function container(name: string, claim: string, mountPath: string, more: object = {}): object {
-  const env = [
-    { name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-    { name: 'FOLDER', value: 'data-$(POD)' },
-  ];
-  return { name, env, volumeMounts: [{ name: claim, mountPath, ...more }] };
-}
-
-function keeps(old: Pod, next: Pod): readonly boolean[] {
-  return unmarkedClaimsOf(old, []).map((mount) => stillMounts(next, old, mount));
-}
-
-const backup = container('backup', 'old', '/backup', { readOnly: true });
+const scratch = mount('/data/tmp', { claim: undefined });
+const before = { mounts: [mount('/data'), scratch], path: '/data' };
 
 test.each([
-  ['moves its claim', true, container('main', 'old', '/opt')],
-  ['is renamed', true, container('next', 'old', '/srv')],
-  ['gets another claim at another path', false, container('main', 'new', '/opt')],
-  ['is renamed and gets another claim', false, container('next', 'new', '/srv')],
-])('a container that %s beside one with the old claim keeps its data: %s', (_, isKept, next) => {
-  expect(keeps(podWith('a', container('main', 'old', '/srv'), backup), podWith('b', next, backup))).toEqual([isKept]);
+  ['the same mounts', true, [mount('/data'), scratch]],
+  ['a further mount elsewhere', true, [mount('/data'), mount('/database', { claim: 'new' })]],
+  ['a part of the claim mounted again in its place', true, [mount('/data'), mount('/data/a', { subPath: 'a' })]],
+  ['no mount', false, []],
+  ['another claim, and the old one elsewhere', false, [mount('/data', { claim: 'new' }), mount('/old')]],
+  ['a claim of the same name in another namespace', false, [mount('/data', { namespace: 'other' })]],
+  ['another sub-path', false, [mount('/data', { subPath: 'v2' })]],
+  ['a read-only mount', false, [mount('/data', { isReadOnly: true })]],
+  ['a new volume that hides a part of the claim', false, [mount('/data'), mount('/data/a', { claim: undefined })]],
+])('a container with %s keeps its data: %s', (_, isKept, mounts) => {
+  expect(keepsData(before, { mounts, path: '/data' })).toBe(isKept);
 });
 
-test.each(['$(POD)', '$(FOLDER)'])('the subPathExpr %s is the same folder only for a pod of the same name', (subPathExpr) => {
-  const named = (name: string): Pod => podWith(name, container('main', 'old', '/srv', { subPathExpr }));
-  expect(['a', 'b'].flatMap((name) => keeps(named('a'), named(name)))).toEqual([true, false]);
+test('a data folder that moves keeps its data only at the same folder of the claim', () => {
+  const after = (subPath: string) => ({ mounts: [mount('/db', { subPath })], path: '/db' });
+  expect(['a', ''].map((subPath) => keepsData({ ...before, path: '/data/a' }, after(subPath)))).toEqual([true, false]);
+});
+
+test('an unknown sub-path equals no other', () => {
+  const unknown = { mounts: [mount('/data', { subPath: undefined })], path: '/data' };
+  expect(keepsData(unknown, unknown)).toBe(false);
 });

@@ -1,88 +1,70 @@
-// Compares the claims that two pods mount.
-import { referenceExpander } from '../../../api/core/pod/expansion.ts';
-import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
-import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
+// Finds the folder of a claim that a path in a running container leads to.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { parsePath, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { absolutePath, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
-import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
-import type { DataFolder } from './symptom.ts';
+import { absolutePath, mountAt } from '../../../clients/application/hazards/reading/mounts.ts';
+import { isWithin } from '../../../components/node/images/configured-by.ts';
+import { containerTable } from '../../../components/node/runtime/container-table.ts';
+import type { Run } from './run.ts';
 
-export interface ClaimMount {
-  readonly container: string;
+export interface RunningMount {
   readonly at: string;
+  /** Undefined for another kind of volume. */
   readonly claim: string | undefined;
-  /** The folder of the claim that is mounted, from `/`. */
-  readonly subPath: string;
+  readonly namespace: string | undefined;
+  /** As the kubelet has resolved it. Undefined if the container was never created. */
+  readonly subPath: string | undefined;
   readonly isReadOnly: boolean;
 }
 
-export interface FolderInPod {
-  readonly pod: Pod;
-  readonly data: DataFolder;
+/** A path, with all mounts of its container. */
+export interface MountedPath {
+  readonly mounts: readonly RunningMount[];
+  readonly path: string;
 }
 
-/** Those that hold one of the `marked` folders are left out. */
-export function unmarkedClaimsOf(pod: Pod, marked: readonly DataFolder[]): readonly ClaimMount[] {
-  const followed = marked.map((data) => mountOfData({ pod, data }));
-  return mountsOfPod(pod)
-    .filter(({ claim, isReadOnly }) => claim !== undefined && !isReadOnly)
-    .filter(({ container, at }) => !followed.some((mount) => mount?.container === container && mount.at === at));
+/** A block device counts as a mount. Only a pod has the names of the claims that a StatefulSet makes from its templates. */
+export function runningMounts({ cluster }: Run, { metadata, spec, status }: Pod, name: string): readonly RunningMount[] {
+  const isIt = (container: { readonly name: string }): boolean => container.name === name;
+  const { volumeMounts = [], volumeDevices = [] } = spec.containers.find(isIt) ?? spec.initContainers?.find(isIt) ?? {};
+  const id = (status?.containerStatuses?.find(isIt) ?? status?.initContainerStatuses?.find(isIt))?.containerID?.split('://')[1];
+  const machine = cluster.parts.machines.workers.find((each) => each.name === spec.nodeName);
+  const resolved = machine && containerTable(machine).containers.get(id ?? '')?.config.mounts;
+  const mountOf = (volume: string, path: string, subPath: string | undefined): RunningMount => {
+    const source = spec.volumes?.find((each) => each.name === volume)?.persistentVolumeClaim;
+    const isReadOnly = source?.readOnly === true || volumeMounts.some((each) => each.mountPath === path && each.readOnly === true);
+    return { at: absolutePath(path), claim: source?.claimName, namespace: metadata.namespace, subPath, isReadOnly };
+  };
+  return [
+    ...volumeMounts.map((mount, index) => mountOf(mount.name, mount.mountPath, resolved && (resolved[index]?.subPath ?? ''))),
+    ...volumeDevices.map((device) => mountOf(device.name, device.devicePath, '')),
+  ];
 }
 
-/** The claim may move to another path, unless another volume takes its place. It may change its container only if that one is gone. */
-export function stillMounts(pod: Pod, oldPod: Pod, old: ClaimMount): boolean {
-  const [names, oldNames] = [containerNames(pod), containerNames(oldPod)];
-  const added = names.filter((name) => !oldNames.includes(name));
-  const heirs = names.includes(old.container) ? [old.container] : added.length > 0 ? added : names;
-  const mounts = mountsOfPod(pod).filter(({ container }) => heirs.includes(container));
-  const inPlace = mounts.filter(({ at }) => at === old.at);
-  return (inPlace.length > 0 ? inPlace : mounts).some(({ claim, subPath }) => claim === old.claim && subPath === old.subPath);
+/** The claim, if both paths lead to the same folder of it. */
+export function commonClaim(before: MountedPath, after: MountedPath): string | undefined {
+  const place = placeOf(before);
+  return place !== undefined && place === placeOf(after) ? mountAt(before.path, before.mounts)?.claim : undefined;
 }
 
-/** The claim, if both data folders are the same folder of it. */
-export function commonClaim(before: FolderInPod, after: FolderInPod): string | undefined {
-  const [first, second] = [before, after].map((each) => {
-    const mount = mountOfData(each);
-    return mount && { claim: mount.claim, folder: absolutePath(`${mount.subPath}/${each.data.folder.slice(mount.at.length)}`) };
+/** Both paths lead to the same folder of a claim, which is still writable, and no new mount hides a part of it. */
+export function keepsData(before: MountedPath, after: MountedPath): boolean {
+  const inner = after.mounts.filter(({ at }) => isWithin(at, after.path)).map(({ at }) => at.slice(after.path.length));
+  return ['', ...inner].every((rest) => {
+    const [old, next] = [below(before, rest), below(after, rest)];
+    return isOnWritableClaim(old) ? isOnWritableClaim(next) && commonClaim(old, next) !== undefined : rest !== '';
   });
-  return first?.claim === second?.claim && first?.folder === second?.folder ? first?.claim : undefined;
 }
 
-function mountOfData({ pod, data }: FolderInPod): ClaimMount | undefined {
-  return mountAt(
-    data.folder,
-    mountsOfPod(pod).filter(({ container }) => container === data.placed.container.name),
-  );
+export function isOnWritableClaim({ mounts, path }: MountedPath): boolean {
+  const mount = mountAt(path, mounts);
+  return mount?.claim !== undefined && !mount.isReadOnly;
 }
 
-function containerNames(pod: Pod): readonly string[] {
-  return lastingContainers(pod).map(({ name }) => name);
+function below({ mounts, path }: MountedPath, rest: string): MountedPath {
+  return { mounts, path: absolutePath(`${path}/${rest}`) };
 }
 
-/** Only a pod has the names of the claims that a StatefulSet makes from its templates. */
-function mountsOfPod(pod: Pod): readonly ClaimMount[] {
-  const workload = workloadOf(pod) as Workload;
-  return workload.containers.flatMap((placed) =>
-    (placed.role === 'init' ? [] : mountsOf(placed, workload)).map(({ mount, at, volume }) => ({
-      container: placed.container.name,
-      at,
-      claim: volume?.persistentVolumeClaim?.claimName,
-      subPath: absolutePath(subPathOf(pod, placed.container, mount)),
-      isReadOnly: mount.readOnly === true,
-    })),
-  );
-}
-
-/** Simplified: a variable from a ConfigMap or a Secret counts as unchanged if it has the same source. */
-function subPathOf(pod: Pod, { env = [] }: Container, { subPath = '', subPathExpr }: VolumeMount): string {
-  if (subPathExpr === undefined) return subPath;
-  const values = new Map<string, string>();
-  const expand = referenceExpander(values);
-  for (const { name, value = '', valueFrom } of env) {
-    const field = valueFrom?.fieldRef?.fieldPath;
-    if (field !== undefined) values.set(name, String(valueAt(pod, parsePath(field.replaceAll("'", '')))));
-    else values.set(name, valueFrom === undefined ? expand(value) : JSON.stringify(valueFrom));
-  }
-  return expand(subPathExpr);
+function placeOf({ mounts, path }: MountedPath): string | undefined {
+  const mount = mountAt(path, mounts);
+  if (mount?.claim === undefined || mount.subPath === undefined) return undefined;
+  return absolutePath(`${mount.namespace}/${mount.claim}/${mount.subPath}/${path.slice(mount.at.length)}`);
 }

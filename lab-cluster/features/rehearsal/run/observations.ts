@@ -69,9 +69,11 @@ export class Observations {
   }
 
   #entryFor(symptom: Symptom, run: Run): Entry {
-    const [{ name: cause, verdict }, explanation] = explain(symptom, run);
+    const [{ name: cause, verdict: usual }, explanation] = explain(symptom, run);
+    // A finding needs a loss that a run has shown.
+    const verdict = symptom.type === 'mount-changed' ? 'not-judged' : usual;
     const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
-    const detail = symptom.type === 'untried' || object === undefined ? because : isOpenEnded;
+    const detail = 'because' in symptom || object === undefined ? because : isOpenEnded;
     const key = [cause, object?.kind, object && run.keyOf(object), ...field, detail].join(' ');
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
@@ -124,6 +126,7 @@ function effectOf(symptom: Symptom, { disturbance }: Run): string {
     'closed-port': 'refuses requests on one of its ports',
     unasked: '',
     'assumed-hook': '',
+    'mount-changed': '',
     untried: '',
   }[symptom.type];
 }

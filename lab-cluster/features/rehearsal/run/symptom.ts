@@ -20,6 +20,8 @@ export type Symptom =
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
   /** `keptClaim`: the old and the new pod both had the data folder at the same place of this claim. */
   | { readonly type: 'data-lost'; readonly object: KubeObject; readonly data: DataFolder; readonly keptClaim: string | undefined }
+  /** After an upgrade, a path no longer leads to the same folder of a writable claim. No marker has shown a loss. */
+  | { readonly type: 'mount-changed'; readonly object: KubeObject; readonly because: string }
   /** No pod listens at a further port of a Service. */
   | { readonly type: 'closed-port'; readonly object: KubeObject; readonly link: Exclude<Link, { readonly state: 'whole' }> }
   /** A workload got no requests at this port. Without a port, no part of the application got any. */

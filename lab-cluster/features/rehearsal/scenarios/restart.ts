@@ -1,8 +1,11 @@
 // Writes a file into each data folder, deletes the pod, and looks for the file in its replacement.
-import { commonClaim } from '../run/claim-mounts.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import { commonClaim, type MountedPath, runningMounts } from '../run/claim-mounts.ts';
 import { dataFoldersOf, noteScratchVolumes } from '../run/data-folders.ts';
 import { hasMarker, writeMarker } from '../run/marker-file.ts';
 import { onOtherNodes } from '../run/placement.ts';
+import type { Run } from '../run/run.ts';
+import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
@@ -19,7 +22,13 @@ export const restart = defineScenario({
         .map((pod) => ({ workload, pod })),
     );
     const written = chosen.flatMap(({ workload, pod }) =>
-      dataFoldersOf(run, workload).map((data) => ({ workload, pod, data, marker: writeMarker(run, workload, pod, data) })),
+      dataFoldersOf(run, workload).map((data) => ({
+        workload,
+        pod,
+        data,
+        before: pathIn(run, pod, data),
+        marker: writeMarker(run, workload, pod, data),
+      })),
     );
     const old = new Set(run.store.listAt('pods').map(({ metadata }) => metadata.uid));
     const avoided = run.variation.hasWorstPlacement ? written.map(({ pod }) => pod.spec.nodeName) : [];
@@ -33,13 +42,17 @@ export const restart = defineScenario({
     );
     for (const {
       workload: { object },
-      pod,
+      before,
       data,
       marker,
     } of written) {
       const next = run.failed.has(run.keyOf(object)) ? undefined : run.podsOf({ object }).find(({ metadata }) => !old.has(metadata.uid));
       if (next !== undefined && marker !== undefined && !hasMarker(run, next, data, marker))
-        run.report({ type: 'data-lost', object, data, keptClaim: commonClaim({ pod, data }, { pod: next, data }) });
+        run.report({ type: 'data-lost', object, data, keptClaim: commonClaim(before, pathIn(run, next, data)) });
     }
   },
 });
+
+function pathIn(run: Run, pod: Pod, { placed, folder }: DataFolder): MountedPath {
+  return { mounts: runningMounts(run, pod, placed.container.name), path: folder };
+}

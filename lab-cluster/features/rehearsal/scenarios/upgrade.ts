@@ -1,15 +1,18 @@
-// Applies the application over its previous version. The data on its claims must still be there.
+// Applies the application over its previous version. Each container must find the data of its writable claims where it was.
+// Only equal mounts give a pass. A marker can only show a loss.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import type { Workload } from '../../../clients/application/workload.ts';
+import { mountAt } from '../../../clients/application/hazards/reading/mounts.ts';
+import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import type { Release } from '../release/release.ts';
-import { type ClaimMount, commonClaim, type FolderInPod, stillMounts, unmarkedClaimsOf } from '../run/claim-mounts.ts';
+import { commonClaim, isOnWritableClaim, keepsData, type RunningMount, runningMounts } from '../run/claim-mounts.ts';
 import { dataFoldersOf, isOnClaim } from '../run/data-folders.ts';
 import { inspect } from '../run/inspect.ts';
 import { install } from '../run/install.ts';
 import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
 import type { Run } from '../run/run.ts';
+import { containerSuccessors, lastingOf, workloadSuccessors } from '../run/successors.ts';
+import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { identityOf } from '../run/workloads.ts';
 import { defineScenario } from './scenario.ts';
@@ -21,84 +24,97 @@ export const upgrade = defineScenario({
   // Only old pods end in an upgrade, so it cannot show that repaired pods end well.
   alsoProvenBy: 'rollout',
   async play(run) {
-    const before = run.workloads.flatMap((workload) => {
-      const pod = firstPodOf(run, workload);
-      return pod === undefined ? [] : [{ workload, pod, marked: markData(run, workload, pod) }];
-    });
+    const previous = run.workloads;
+    const before = previous.flatMap((workload) => lastingOf(workload).flatMap((placed) => markData(run, workload, placed) ?? []));
     await underTraffic(run, 'update', () => onOtherNodes(run, nodesWithDisks(run), () => install(run, run.setup.release)));
     inspect(run);
-    for (const { workload, pod, marked } of before) {
-      for (const each of marked) lookForData(run, workload, each);
-      const folders = marked.map(({ data }) => data);
-      for (const mount of unmarkedClaimsOf(pod, folders)) lookForClaim(run, workload, pod, mount);
+    // Apply deletes nothing, so a renamed workload still has its old pod. Its data is of no use there.
+    const current = run.workloads.filter((each) => isIn(run.setup.release, each) || !isIn(run.setup.previous, each));
+    const working = previous.filter(({ object }) => !run.failed.has(run.keyOf(object)));
+    const successors = workloadSuccessors(working, current);
+    for (const old of before) {
+      const workload = successors.get(old.workload);
+      const placed = workload && containerSuccessors(old.workload, workload).get(old.placed);
+      if (working.includes(old.workload)) compare(run, old, placed && runningContainer(run, workload, placed));
     }
   },
 });
 
-interface Marked extends FolderInPod {
-  readonly marker: string;
+interface RunningContainer {
+  readonly workload: Workload;
+  readonly placed: PlacedContainer;
+  readonly pod: Pod;
+  readonly mounts: readonly RunningMount[];
+  readonly folders: readonly DataFolder[];
 }
 
-function markData(run: Run, workload: Workload, pod: Pod): readonly Marked[] {
-  const folders = dataFoldersOf(run, workload);
-  if (folders.some((data) => !isOnClaim(data, workload)))
+interface MarkedContainer extends RunningContainer {
+  /** By data folder on a claim. Undefined if the file could not be written. */
+  readonly markers: ReadonlyMap<string, string | undefined>;
+}
+
+function markData(run: Run, workload: Workload, placed: PlacedContainer): MarkedContainer | undefined {
+  const old = runningContainer(run, workload, placed);
+  if (old === undefined) return undefined;
+  const onClaims = old.folders.filter((data) => isOnClaim(data, workload));
+  if (onClaims.length < old.folders.length)
     run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
-  return folders.flatMap((data) => {
-    const marker = isOnClaim(data, workload) ? writeMarker(run, workload, pod, data) : undefined;
-    return marker === undefined ? [] : [{ pod, data, marker }];
-  });
+  return { ...old, markers: new Map(onClaims.map((data) => [data.folder, writeMarker(run, workload, old.pod, data)])) };
 }
 
-/** For a sidecar, for a container without a shell, and for the further claims of a known program. */
-function lookForClaim(run: Run, previous: Workload, oldPod: Pod, old: ClaimMount): void {
-  const key = run.keyOf(previous.object);
-  if (run.failed.has(key)) return;
-  const isKept = isIn(run.setup.release, previous);
-  const successors = run.workloads.filter((each) => (isKept ? run.keyOf(each.object) === key : !isIn(run.setup.previous, each)));
-  if (successors.flatMap((each) => run.podsOf(each)).some((pod) => stillMounts(pod, oldPod, old))) return;
-  const because = `it had the claim ${old.claim} in ${old.at}, and this version does not mount the same data there`;
-  run.report({ type: 'untried', object: previous.object, because });
-}
-
-function lookForData(run: Run, previous: Workload, marked: Marked): void {
-  const { data: old, marker } = marked;
-  const key = run.keyOf(previous.object);
-  if (run.failed.has(key)) return;
-  const untried = (reason: string): void =>
-    run.report({ type: 'untried', object: previous.object, because: `it had data in ${old.folder}, and ${reason}` });
-  // Apply deletes nothing, so a renamed workload still has its old pod. Its data is of no use there.
-  if (!isIn(run.setup.release, previous)) {
-    const successors = run.workloads.filter((workload) => !isIn(run.setup.previous, workload));
-    if (successors.some((each) => holdsMarker(run, each, marker))) return;
-    const names = listed(successors.map(({ object }) => `${object.kind} ${object.metadata.name}`));
-    return untried(successors.length === 0 ? 'this version lacks it' : `this version has ${names} instead, where that data was not found`);
+function compare(run: Run, old: MarkedContainer, next: RunningContainer | undefined): void {
+  const paths = new Set([...old.markers.keys(), ...old.mounts.map(({ at }) => at)]);
+  // A data folder stands for its whole mount once it has moved or has been reported.
+  const settled = new Set<string | undefined>();
+  for (const path of paths) {
+    const before = { mounts: old.mounts, path };
+    if (!isOnWritableClaim(before) || settled.has(path)) continue;
+    const data = next && expectedFolder(old, next, path);
+    const isKept = data !== undefined && next !== undefined && keepsData(before, { mounts: next.mounts, path: data.folder });
+    if (!isKept || data.folder !== path) settled.add(mountAt(path, old.mounts)?.at);
+    if (data !== undefined && next !== undefined && hasLostMarker(run, old, next, path, data)) {
+      const keptClaim = commonClaim(before, { mounts: next.mounts, path: data.folder });
+      // The old claim shows that the folder holds data, whatever its name is.
+      run.report({ type: 'data-lost', object: next.workload.object, data: { ...data, isGuessed: false }, keptClaim });
+    } else if (!isKept) reportChange(run, old, next, path);
   }
-  const workload = run.workloads.find(({ object }) => run.keyOf(object) === key);
-  const pod = workload && firstPodOf(run, workload);
-  if (workload === undefined || pod === undefined) return untried('has no pod in this version');
-  const placed = workload.containers.find(({ container }) => container.name === old.placed.container.name);
-  const named = dataFoldersOf(run, workload);
-  // A known program reads only its own folder. Another one may still read the old folder.
-  const folders = placed && named.every(({ isGuessed }) => isGuessed) ? [...named, { ...old, placed }] : named;
-  // A program that still has a data folder at the old path looks for its data there.
-  const kept = named.filter((data) => data.folder === old.folder && data.placed === placed);
-  if ((kept.length > 0 ? kept : folders).some((data) => hasMarker(run, pod, data, marker))) return;
-  const same = folders.filter(({ folder }) => folder === old.folder);
-  const data = same.find((each) => each.placed === placed) ?? same[0] ?? folders[0];
-  if (data === undefined || !hasShell(run, pod, data)) return untried('no shell in this version can look for it');
-  run.report({ type: 'data-lost', object: workload.object, data, keptClaim: commonClaim(marked, { pod, data }) });
+}
+
+/** A known program reads the data folder that its new settings name. Any other program may still read the old path. */
+function expectedFolder(old: MarkedContainer, { placed, folders, mounts }: RunningContainer, path: string): DataFolder {
+  const known = old.markers.has(path) ? folders.filter(({ isGuessed }) => !isGuessed) : [];
+  const moved = known.find(({ folder }) => keepsData({ mounts: old.mounts, path }, { mounts, path: folder }));
+  return known.find(({ folder }) => folder === path) ?? moved ?? known[0] ?? { placed, folder: path, isGuessed: true };
+}
+
+/** False if the loss is in doubt: another workload may have another task, and an unknown program may follow a mount that has moved. */
+function hasLostMarker(run: Run, old: MarkedContainer, next: RunningContainer, path: string, data: DataFolder): boolean {
+  const marker = old.markers.get(path);
+  if (marker === undefined || isReplaced(run, old, next)) return false;
+  const places = data.isGuessed && mountAt(path, next.mounts) === undefined ? [data, ...next.folders] : [data];
+  return !places.some((each) => hasMarker(run, next.pod, each, marker)) && hasShell(run, next.pod, data);
+}
+
+function reportChange(run: Run, old: RunningContainer, next: RunningContainer | undefined, path: string): void {
+  const had = `its container ${old.placed.container.name} had the claim ${mountAt(path, old.mounts)?.claim} in ${path}`;
+  const { kind, metadata } = (next ?? old).workload.object;
+  const version = next && isReplaced(run, old, next) ? `has ${kind} ${metadata.name} instead, which ` : '';
+  const now = next ? `${version}does not mount the same data there for writing` : 'has no running container that clearly replaces it';
+  run.report({ type: 'mount-changed', object: old.workload.object, because: `${had}, and this version ${now}` });
+}
+
+function isReplaced(run: Run, old: RunningContainer, next: RunningContainer): boolean {
+  return run.keyOf(old.workload.object) !== run.keyOf(next.workload.object);
 }
 
 function isIn(release: Release | undefined, { object }: Workload): boolean {
   return release?.objects.some((manifest) => release.isManifestOf(manifest, identityOf(object))) === true;
 }
 
-function holdsMarker(run: Run, workload: Workload, marker: string): boolean {
-  const pod = firstPodOf(run, workload);
-  return pod !== undefined && dataFoldersOf(run, workload).some((data) => hasMarker(run, pod, data, marker));
-}
-
-/** In a StatefulSet, that is the same member before and after. */
-function firstPodOf(run: Run, workload: Workload): Pod | undefined {
-  return run.podsOf(workload).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
+/** It is in the first pod. In a StatefulSet, that is the same member before and after. */
+function runningContainer(run: Run, workload: Workload, placed: PlacedContainer): RunningContainer | undefined {
+  const pods = run.podsOf(workload).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const [pod] = pods.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+  const folders = dataFoldersOf(run, workload).filter((data) => data.placed === placed);
+  return pod && { workload, placed, pod, folders, mounts: runningMounts(run, pod, placed.container.name) };
 }
