@@ -41,7 +41,7 @@ test('a changed subPathExpr from envFrom is reported without a shell, and the us
 { apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { DIR: ${tag} } }`;
   };
   const from = [{ path: 'old.yaml', text: version('v1') }];
-  const report = await reportOf(version('v2'), { only: ['upgrade'], from, ignored: ['data-not-kept:api'] });
+  const report = await reportOf(version('v2'), { only: ['upgrade'], from, ignored: ['changed-mount:api'] });
   expect(report).toMatchObject({ outcome: 'passed', ignored: [{ because: expect.stringContaining('had the claim old in /srv') }] });
 });
 

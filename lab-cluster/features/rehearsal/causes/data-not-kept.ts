@@ -1,4 +1,4 @@
-// A file in a data folder was gone in the next pod, or an upgrade has changed the mount of a claim.
+// A file in a data folder was gone in the next pod.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
@@ -10,11 +10,6 @@ export const dataNotKept = defineCause({
   name: 'data-not-kept',
   verdict: 'finding',
   explain(symptom, run) {
-    if (symptom.type === 'mount-changed')
-      return {
-        because: symptom.because,
-        advice: `Keep the claim, its subPath and its mountPath the same. If the change is intended, ignore data-not-kept:${symptom.object.metadata.name}`,
-      };
     const workload = symptom.object && workloadOf(symptom.object);
     if (symptom.type !== 'data-lost' || workload === undefined) return undefined;
     const { folder, placed, isGuessed } = symptom.data;

@@ -3,6 +3,7 @@ import { allPodsReplaced } from './all-pods-replaced.ts';
 import { assumedPrestop } from './assumed-prestop.ts';
 import { barePod } from './bare-pod.ts';
 import { broken } from './broken.ts';
+import { changedMount } from './changed-mount.ts';
 import { changedService } from './changed-service.ts';
 import { closedPort } from './closed-port.ts';
 import { dataNotKept } from './data-not-kept.ts';
@@ -49,6 +50,7 @@ export const causes: readonly Cause[] = [
   rejected,
   lateNamespace,
   dataNotKept,
+  changedMount,
   barePod,
   overlappingBudgets,
   strictBudget,

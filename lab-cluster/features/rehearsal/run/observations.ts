@@ -69,9 +69,7 @@ export class Observations {
   }
 
   #entryFor(symptom: Symptom, run: Run): Entry {
-    const [{ name: cause, verdict: usual }, explanation] = explain(symptom, run);
-    // A finding needs a loss that a run has shown.
-    const verdict = symptom.type === 'mount-changed' ? 'not-judged' : usual;
+    const [{ name: cause, verdict }, explanation] = explain(symptom, run);
     const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
     const detail = 'because' in symptom || object === undefined ? because : isOpenEnded;
     const key = [cause, object?.kind, object && run.keyOf(object), ...field, detail].join(' ');
