@@ -1,3 +1,4 @@
+// Tests the volumes that the kubelet fills, whose files are written at their first use.
 import { expect, test } from 'vitest';
 import { createKernel } from '../../base/sim/kernel.ts';
 import type { Payload } from '../../unix/files/atomic-writer.ts';
