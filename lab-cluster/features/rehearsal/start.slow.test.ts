@@ -80,3 +80,15 @@ test('tells apart the findings of one template in two namespaces', async () => {
   const { ignored } = await reportOfFolder(files, ['broken']);
   expect(ignored.map(({ what }) => what)).toEqual(['Pod blue/web does not work', 'Pod green/web does not work']);
 });
+
+test('explains a crash at the start by its reason, and not by a risk of later updates', async () => {
+  const server =
+    '{ name: db, image: "postgres:15", env: [{ name: POSTGRES_PASSWORD, value: a }], volumeMounts: [{ name: data, mountPath: /var/lib/postgresql/data }] }';
+  const template = `{ metadata: { labels: { app: db } }, spec: { containers: [${server}], volumes: [{ name: data, persistentVolumeClaim: { claimName: db } }] } }`;
+  const text = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: db }, spec: { selector: { matchLabels: { app: db } }, template: ${template} } }
+---
+{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: db }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`;
+  expect((await reportOf(text, { only })).findings).toMatchObject([
+    { cause: 'broken', because: expect.stringContaining('lost+found'), field: expect.arrayContaining(['mountPath']) },
+  ]);
+});

@@ -1,4 +1,6 @@
 // Explains all other symptoms by the answer of `why`, and by the mistake that this answer names.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../clients/application/workload.ts';
 import { defineCause } from './cause.ts';
 import { shownMistake, fromMistake } from './evidence.ts';
@@ -19,9 +21,17 @@ export const broken = defineCause({
         .podsOf({ object })
         .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]);
       const failing = statuses.find(({ ready, restartCount }) => !ready || restartCount > 0);
-      const path = workloadOf(object)?.containers.find(({ container }) => container.name === failing?.name)?.path;
-      return { object, field: path && probe ? [...path, `${probe}Probe`] : path, because: why.because || why.text, advice: why.next };
+      const placed = workloadOf(object)?.containers.find(({ container }) => container.name === failing?.name);
+      const field = placed && [...placed.path, ...(probe ? [`${probe}Probe`] : namedMount(placed.container, why.because))];
+      return { object, field, because: why.because || why.text, advice: why.next };
     }
     return undefined;
   },
 });
+
+/** Empty if the reason names the folder of no mount. */
+function namedMount({ volumeMounts = [] }: Container, because: string): Path {
+  const words = because.split(/[\s,;]+/);
+  const index = volumeMounts.findIndex(({ mountPath }) => words.includes(mountPath.replace(/(?<=.)\/$/, '')));
+  return index < 0 ? [] : ['volumeMounts', index, 'mountPath'];
+}

@@ -7,7 +7,10 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Mistake } from '../../../clients/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
 import type { Run } from '../run/run.ts';
+import { lastingStatuses } from '../run/workloads.ts';
 import type { Explanation } from './cause.ts';
+
+const NEEDS_UPDATE: readonly Mistake['name'][] = ['disk-blocks-update', 'no-room-for-update', 'release-label-is-immutable'];
 
 /** Undefined if the container has no preStop hook that sleeps. */
 export function preStopSeconds({ lifecycle }: Container): number | undefined {
@@ -50,11 +53,20 @@ export function mistakesOf({ application }: Run, object: KubeObject): readonly M
 export function shownMistake(run: Run, object: KubeObject): Mistake | undefined {
   const why = run.cluster.why(run.keyOf(object));
   const words = [why?.text, why?.next, ...(why?.steps ?? [])].join(' ');
-  const mistakes = mistakesOf(run, object);
+  const mistakes = mistakesOf(run, object).filter((mistake) => fitsState(run, object, mistake));
   return (
     mistakes.find(({ because, repair }) => words.includes(because) || words.includes(repair.text)) ??
     mistakes.find(({ outcome }) => outcome === 'fails')
   );
+}
+
+/** `why` also remarks on risks for later. They explain neither a crash nor a failure outside the event that they need. */
+function fitsState(run: Run, object: KubeObject, { name, outcome }: Mistake): boolean {
+  if (name === 'data-outside-volume') return outcome === 'fails';
+  if (outcome !== 'can-hang') return true;
+  if (NEEDS_UPDATE.includes(name) && run.disturbance !== 'update') return false;
+  const pods = run.podsOf({ object });
+  return pods.length === 0 || !pods.every((pod) => lastingStatuses(pod).some(({ restartCount }) => restartCount > 0));
 }
 
 export function fromMistake(mistake: Mistake): Explanation {
