@@ -92,3 +92,12 @@ test('explains a crash at the start by its reason, and not by a risk of later up
     { cause: 'broken', because: expect.stringContaining('lost+found'), field: expect.arrayContaining(['mountPath']) },
   ]);
 });
+
+test('does not judge a Service whose only port an unknown program does not declare', async () => {
+  const server = pod('web, labels: { app: web }', 'acme/api:1').replace('name: main', '$&, ports: [{ containerPort: 3000 }]');
+  const service = '{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: web }, ports: [{ port: 80 }] } }';
+  expect(await reportOf(`${server}\n---\n${service}`, { only })).toMatchObject({
+    findings: [],
+    notJudged: [{ cause: 'undeclared-port', because: expect.stringMatching(/^Service web sends to port 80/) }],
+  });
+});

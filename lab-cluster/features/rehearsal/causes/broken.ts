@@ -12,6 +12,8 @@ export const broken = defineCause({
     const suspects = [...(symptom.type === 'loss' ? [symptom.service] : []), ...(symptom.object === undefined ? [] : [symptom.object])];
     for (const object of suspects) {
       const mistake = shownMistake(run, object);
+      // The simulated program opens only the declared ports, so a run can neither show this mistake nor prove its repair.
+      if (mistake?.name === 'port-not-declared') return undefined;
       if (mistake !== undefined) return fromMistake(mistake);
       const why = run.cluster.why(run.keyOf(object));
       // In the middle of a scenario, `why` would blame any pod that is starting.

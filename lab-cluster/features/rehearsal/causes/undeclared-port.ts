@@ -1,16 +1,34 @@
-// A further port of a Service leads to a port that no container declares. The real program may still listen there.
+// A port of a Service leads to a port that no container declares. The real program may still listen there.
+import type { Mistake } from '../../../clients/application/model-types.ts';
+import type { Run } from '../run/run.ts';
+import type { Symptom } from '../run/symptom.ts';
 import { defineCause } from './cause.ts';
 
 export const undeclaredPort = defineCause({
   name: 'undeclared-port',
   verdict: 'not-judged',
   canBeIgnored: true,
-  explain(symptom) {
+  explain(symptom, run) {
+    const advice = 'Correct targetPort, or declare it as a containerPort';
+    const mistake = undeclaredTarget(symptom, run);
+    if (mistake !== undefined) {
+      const because = `${mistake.because}, and kubelab does not know where the real program listens`;
+      return { object: mistake.object, field: mistake.path, because, advice };
+    }
     if (symptom.type !== 'closed-port' || symptom.link.state !== 'unknown') return undefined;
     return {
       field: symptom.link.path,
       because: `${symptom.link.why}, and kubelab does not know whether they listen there`,
-      advice: 'Correct targetPort, or declare it as a containerPort',
+      advice,
     };
   },
 });
+
+/** Only losses at rest count. Otherwise `--ignore` would also accept the requests that a scenario loses. */
+function undeclaredTarget(symptom: Symptom, run: Run): Mistake | undefined {
+  const isAtRest = symptom.type === 'loss' && symptom.fate !== 'no-pods' && run.disturbance === 'none';
+  const used = isAtRest ? run.application.linksOf(symptom.service).filter(({ part }) => part === String(symptom.port)) : [];
+  return (symptom.type === 'closed-port' ? [symptom.link] : used)
+    .flatMap((link) => (link.state === 'broken' ? [link.mistake] : []))
+    .find(({ name }) => name === 'port-not-declared');
+}

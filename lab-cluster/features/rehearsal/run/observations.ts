@@ -76,6 +76,9 @@ export class Observations {
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
+    // After the name of the symptom's object, "it" would mean that object.
+    const isOther = object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);
+    const reason = isOther ? because.replace(/^it(?= )/, () => titleOf(object, run)) : because;
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const first = {
       key,
@@ -88,7 +91,7 @@ export class Observations {
       subject: symptom.object && run.keyOf(symptom.object),
       object: object && identityOf(object),
       what: `${name} ${verdict === 'not-judged' ? 'is not judged' : effectOf(symptom, run)}`,
-      because: because.replace(/\.$/, ''),
+      because: reason.replace(/\.$/, ''),
       advice: advice?.replace(/\.$/, '') || undefined,
       plan: repairs.find((repair) => repair.causes.includes(cause))?.plan({ symptom, explanation, run }),
     };
