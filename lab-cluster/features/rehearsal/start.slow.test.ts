@@ -101,3 +101,17 @@ test('does not judge a Service whose only port an unknown program does not decla
     notJudged: [{ cause: 'undeclared-port', because: expect.stringMatching(/^Service web sends to port 80/) }],
   });
 });
+
+test.each([
+  ['templates', 'v1', 'crds/'],
+  ['crds', 'v2', 'Use a version'],
+])('fails for a chart with a definition in %s/ and an object of %s', async (folder, version, advice) => {
+  const versions = '[{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]';
+  const spec = `{ group: acme.io, scope: Namespaced, names: { kind: Boat, plural: boats }, versions: ${versions} }`;
+  const { findings } = await reportOfFolder({
+    ...chart,
+    [`/app/${folder}/kind.yaml`]: `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: { name: boats.acme.io }\nspec: ${spec}`,
+    '/app/templates/boat.yaml': `apiVersion: acme.io/${version}\nkind: Boat\nmetadata: { name: one }`,
+  });
+  expect(findings).toMatchObject([{ cause: 'rejected', object: { kind: 'Boat' }, advice: expect.stringContaining(advice) }]);
+});
