@@ -115,3 +115,19 @@ test.each([
   });
   expect(findings).toMatchObject([{ cause: 'rejected', object: { kind: 'Boat' }, advice: expect.stringContaining(advice) }]);
 });
+
+test.each([
+  ['an outside Secret', 'outside-object', 'envFrom: [{ secretRef: { name: outside } }]', 'hook-failed'],
+  ['a local image', 'local-image', 'imagePullPolicy: Never', 'hook-succeeded'],
+  ['a Secret that its chart creates later', 'rejected', 'envFrom: [{ secretRef: { name: own } }]', 'hook-succeeded'],
+])('reports a hook with %s as %s', async (_, cause, setting, policy) => {
+  const { findings, notJudged } = await reportOfFolder({
+    ...chart,
+    '/app/templates/secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: { name: own }',
+    '/app/templates/job.yaml': `apiVersion: batch/v1
+kind: Job
+metadata: { name: migrate, annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: ${policy} } }
+spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, image: "acme/migrate:1", ${setting} }] } } }`,
+  });
+  expect([...findings, ...notJudged]).toMatchObject([{ cause, place: { path: '/app/templates/job.yaml' } }]);
+});

@@ -6,6 +6,7 @@ export const barePod = defineCause({
   verdict: 'finding',
   explain(symptom, run) {
     if (symptom.object?.kind !== 'Pod' || run.disturbance === 'none' || symptom.type === 'not-evicted') return undefined;
+    if (symptom.type === 'stuck' && symptom.isHook) return undefined;
     return { because: 'no controller replaces a Pod that is deleted, evicted or lost with its node', advice: 'Use a Deployment' };
   },
 });

@@ -3,12 +3,21 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { itemsAt } from '../release/release.ts';
 import { missingKind } from '../run/custom-kinds.ts';
 import type { Run } from '../run/run.ts';
+import { broken } from './broken.ts';
 import { defineCause } from './cause.ts';
+import { localImage } from './local-image.ts';
+import { outsideObject } from './outside-object.ts';
+import { outsideSimulation } from './outside-simulation.ts';
 
 export const rejected = defineCause({
   name: 'rejected',
   verdict: 'finding',
   explain(symptom, run) {
+    if (symptom.type === 'stuck' && symptom.isHook) {
+      if ([outsideObject, localImage, outsideSimulation].some((cause) => cause.explain(symptom, run))) return undefined;
+      const { because = 'it does not end in time', ...rest } = broken.explain(symptom, run) ?? {};
+      return { ...rest, because: `helm fails, since this hook does not succeed: ${because}` };
+    }
     if (symptom.type !== 'rejected') return undefined;
     return { field: symptom.field, because: `it is rejected: ${symptom.message}`, advice: adviceOnKind(run, symptom.message) };
   },

@@ -10,6 +10,7 @@ import { releaseNameOf } from '../../../clients/sources/source-of.ts';
 import type { ChartSource } from '../../../clients/sources/source-types.ts';
 import type { BuiltSource, RehearsalSource } from '../rehearsal-types.ts';
 import { isNamed, isNamespace, type Release } from '../release/release.ts';
+import { watchHooks } from './helm-hooks.ts';
 import type { Run } from './run.ts';
 
 /** These only observe an application, so it runs the same without their operator. */
@@ -56,14 +57,18 @@ async function applyOne(run: Run, manifest: unknown, source: string, namespace: 
 
 async function installChart(run: Run, release: Release, source: BuiltSource, repaired: (manifest: unknown) => unknown): Promise<void> {
   const chart = source.rendered.source as ChartSource;
+  const reportHooks = watchHooks(run);
   const api = {
-    // Repairs change rendered objects, so they take effect on the way to the API server.
-    request: (request: ApiRequest) =>
-      run.api.request(
+    request: (request: ApiRequest) => {
+      // The policy hook-failed deletes the evidence.
+      if (request.method === 'DELETE') reportHooks(request.path);
+      // Repairs change rendered objects, so they take effect on the way to the API server.
+      return run.api.request(
         typeof request.body === 'string' && run.setup.changes.length > 0
           ? { ...request, body: JSON.stringify(repaired(JSON.parse(request.body))) }
           : request,
-      ),
+      );
+    },
     dateMs: () => run.cluster.dateMs,
     pause: (ms: number) => Promise.resolve(run.cluster.runUntil(run.cluster.nowUs + ms * 1000)),
   };
@@ -84,7 +89,9 @@ async function installChart(run: Run, release: Release, source: BuiltSource, rep
       release.objects.find((object) => object.metadata.name === outcome.ref?.name && isIt(object)),
     );
   }
-  if (!ok && outcomes.every((outcome) => outcome.ok)) recordHelmError(run, release, lines.slice(1).join(' ') || lines.join(''));
+  if (ok || outcomes.some((outcome) => !outcome.ok) || reportHooks()) return;
+  // Warnings come before the error.
+  recordHelmError(run, release, lines.slice(lines.findIndex((line) => line.startsWith('Error: '))).join(' '));
 }
 
 /** helm lists all objects of missing kinds in one error, before it sends any object. */

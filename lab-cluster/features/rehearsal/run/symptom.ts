@@ -12,8 +12,8 @@ export type Disturbance = 'none' | 'update' | 'eviction' | 'power-loss' | 'scali
 
 export type Symptom =
   | Loss
-  /** A workload does not get all its pods ready, or another object is broken. */
-  | { readonly type: 'stuck'; readonly object: KubeObject }
+  /** A workload does not get all its pods ready, or another object is broken. `isHook`: helm has waited for it in vain. */
+  | { readonly type: 'stuck'; readonly object: KubeObject; readonly isHook?: true }
   | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
   /** The Namespace comes after `first`, an object in it. */
   | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }
