@@ -63,8 +63,8 @@ function resultsOf(
   repairs: ReadonlyMap<string, Types.ProvenRepair>,
   ignored: readonly string[],
 ): Omit<Types.Report, 'assumptions' | 'variations'> {
-  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field }: Merged): Types.Remark => {
-    return { cause, scenarios: names, what, because, advice, object, field, place: object && release.placeOf(object, field) };
+  const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place }: Merged): Types.Remark => {
+    return { cause, scenarios: names, what, because, advice, object, field, place: object ? release.placeOf(object, field) : place };
   };
   const findingOf = (seen: Merged): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
   const having = (wanted: Merged['verdict']): readonly Merged[] => round.seen.filter(({ verdict }) => verdict === wanted);

@@ -131,3 +131,16 @@ spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, ima
   });
   expect([...findings, ...notJudged]).toMatchObject([{ cause, place: { path: '/app/templates/job.yaml' } }]);
 });
+
+test('gives the line of a manifest without a name, and does not blame the routes to a local image beside it', async () => {
+  const manifests = [
+    pod('web, labels: { app: web }', 'acme/api:1', 'Never'),
+    '{ apiVersion: v1, kind: Service, metadata: {} }',
+    '{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: web }, ports: [{ port: 80 }] } }',
+    '{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: web }, spec: { ingressClassName: nginx, defaultBackend: { service: { name: web, port: { number: 80 } } } } }',
+  ];
+  expect(await reportOf(manifests.join('\n---\n'), { only })).toMatchObject({
+    findings: [{ cause: 'rejected', place: { line: 3 } }],
+    notJudged: [{ cause: 'local-image' }],
+  });
+});

@@ -1,4 +1,5 @@
 // One version of an application: its objects, and where the user wrote them.
+import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type Path, valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { ObjectName } from '../../../clients/application/model-types.ts';
@@ -47,14 +48,22 @@ export class Release {
   /** Of several manifests of one object, the last one counts. */
   placeOf(object: ObjectName, field: Path): FilePlace | undefined {
     const { source } = this.parts.findLast(({ manifests }) => manifests.some((each) => this.isManifestOf(each, object))) ?? {};
-    return source && ('text' in source ? this.#placeInText(source, object, field) : placeInRendering(source, object, field));
+    const isWanted = (item: unknown): boolean => this.isManifestOf(item, object);
+    return source && ('text' in source ? this.#placeInText(source, object.name, isWanted, field) : placeInRendering(source, object, field));
   }
 
-  #placeInText({ path, text }: ManifestSource, object: ObjectName, field: Path): FilePlace | undefined {
+  /** For a manifest without a name. Simplified: only in plain files. */
+  placeOfUnnamed(path: string, manifest: unknown): FilePlace | undefined {
+    const source = this.parts.find((part) => part.path === path)?.source;
+    return source && 'text' in source ? this.#placeInText(source, '', (item) => deepEqual(item, manifest), []) : undefined;
+  }
+
+  /** Only the documents that contain `word` are parsed. */
+  #placeInText({ path, text }: ManifestSource, word: string, isWanted: (item: unknown) => boolean, field: Path): FilePlace | undefined {
     for (const { start, text: own } of splitDocuments(text).toReversed()) {
-      const [value] = own.includes(object.name) ? readObjects(own).objects : [];
+      const [value] = own.includes(word) ? readObjects(own).objects : [];
       const items = flattenLists([value]);
-      const index = items.findLastIndex((item) => this.isManifestOf(item, object));
+      const index = items.findLastIndex(isWanted);
       if (index < 0) continue;
       const isItem = items[index] !== value;
       const steps = [...(isItem ? ['items', index] : []), ...(field.length === 0 ? ['kind'] : field)];

@@ -28,10 +28,15 @@ export function inspect(run: Run): void {
   }
   const keys = new Set(found.map((object) => run.keyOf(object)));
   for (const object of found) if (!followsFromFailure(run, object, keys)) run.fail(object);
-  for (const object of run.objects) if (followsFromFailure(run, object)) run.failed.add(run.keyOf(object));
+  leaveOutFollowers(run);
   for (const { object } of run.workloads.filter((workload) => wantedPods(workload) === 0))
     run.report({ type: 'untried', object, because: 'no simulated node fits its pods' });
   noteAssumptions(run);
+}
+
+/** Leaves out the objects that would only repeat the finding of a failed one. */
+export function leaveOutFollowers(run: Run): void {
+  for (const object of run.objects) if (followsFromFailure(run, object)) run.failed.add(run.keyOf(object));
 }
 
 /** The scenarios `drain` and `restart` judge budgets and data. */

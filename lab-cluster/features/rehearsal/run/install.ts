@@ -8,7 +8,7 @@ import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { applyEdit } from '../../../clients/manifests/warnings/field-edits.ts';
 import { releaseNameOf } from '../../../clients/sources/source-of.ts';
 import type { ChartSource } from '../../../clients/sources/source-types.ts';
-import type { BuiltSource, RehearsalSource } from '../rehearsal-types.ts';
+import type { BuiltSource, FilePlace, RehearsalSource } from '../rehearsal-types.ts';
 import { isNamed, isNamespace, type Release } from '../release/release.ts';
 import { watchHooks } from './helm-hooks.ts';
 import type { Run } from './run.ts';
@@ -26,7 +26,7 @@ export async function install(run: Run, release: Release): Promise<void> {
     return copy;
   };
   const apply = async (path: string, manifests: readonly unknown[]): Promise<void> => {
-    for (const manifest of manifests) await applyOne(run, repaired(manifest), path, release.namespace);
+    for (const manifest of manifests) await applyOne(run, release, repaired(manifest), path);
   };
   // A late Namespace has its own finding. Its labels, such as those of Pod Security, must still count for all its pods.
   for (const { source, path, manifests } of release.parts) if (!isChart(source)) await apply(path, manifests.filter(isNamespace));
@@ -34,15 +34,14 @@ export async function install(run: Run, release: Release): Promise<void> {
     const others = manifests.filter((manifest) => !isNamespace(manifest));
     await ('rendered' in source && isChart(source) ? installChart(run, release, source, repaired) : apply(path, others));
   }
-  for (const { added, object } of changes)
-    if (added !== undefined) await applyOne(run, added, 'the repair', object.namespace ?? release.namespace);
+  for (const { added, object } of changes) if (added !== undefined) await applyOne(run, release, added, 'the repair', object.namespace);
 }
 
 function isChart(source: RehearsalSource): boolean {
   return 'rendered' in source && source.rendered.source.type === 'chart';
 }
 
-async function applyOne(run: Run, manifest: unknown, source: string, namespace: string): Promise<void> {
+async function applyOne(run: Run, release: Release, manifest: unknown, source: string, namespace = release.namespace): Promise<void> {
   if (
     isNamed(manifest) &&
     OBSERVERS.test(manifest.apiVersion) &&
@@ -52,7 +51,7 @@ async function applyOne(run: Run, manifest: unknown, source: string, namespace: 
     return;
   }
   for (const outcome of await applyManifests(run.api, new RestMapper(run.api), [manifest], { source, namespace }))
-    record(run, outcome, manifest);
+    record(run, outcome, manifest, isNamed(manifest) || outcome.ok ? undefined : release.placeOfUnnamed(source, manifest));
 }
 
 async function installChart(run: Run, release: Release, source: BuiltSource, repaired: (manifest: unknown) => unknown): Promise<void> {
@@ -109,12 +108,12 @@ function recordHelmError(run: Run, { objects }: Release, error: string): void {
     run.report({ type: 'rejected', object: undefined, field: [], message: rest.replaceAll(/(?<=\[|, ), |(?:, )+(?=\])/g, '') });
 }
 
-function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown): void {
+function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown, place?: FilePlace): void {
   const stored = after ?? before;
   if (ok && stored !== undefined) run.applied.add(run.keyOf(stored));
   if (ok) return;
   const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
   const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
   const field = parsePath(named ?? '');
-  run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message });
+  run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message, place });
 }

@@ -12,6 +12,8 @@ import type { Disturbance, Symptom } from './symptom.ts';
 import { identityOf } from './workloads.ts';
 
 export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
+  /** Only for a manifest without a name. Other places follow from the object and the field. */
+  readonly place: Remark['place'];
   /** Equal for the same cause in the same object, in all runs. */
   readonly key: string;
   readonly verdict: Cause['verdict'];
@@ -72,7 +74,8 @@ export class Observations {
     const [{ name: cause, verdict }, explanation] = explain(symptom, run);
     const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
     const detail = 'because' in symptom || object === undefined ? because : isOpenEnded;
-    const key = [cause, object?.kind, object && run.keyOf(object), ...field, detail].join(' ');
+    const place = symptom.type === 'rejected' ? symptom.place : undefined;
+    const key = [cause, object?.kind, object ? run.keyOf(object) : place?.line, ...field, detail].join(' ');
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
@@ -85,6 +88,7 @@ export class Observations {
       cause,
       verdict,
       field,
+      place,
       timeUs,
       isOpenEnded,
       scenario: this.scenario,

@@ -5,7 +5,7 @@ import { inputEntry } from '../../../cluster/time/session-format.ts';
 import type { FailingInstant, Variation } from '../rehearsal-types.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { reportGaps } from './gaps.ts';
-import { inspect } from './inspect.ts';
+import { inspect, leaveOutFollowers } from './inspect.ts';
 import { install } from './install.ts';
 import { reportLateNamespaces } from './late-namespaces.ts';
 import { isIgnored, type Observation, Observations } from './observations.ts';
@@ -41,6 +41,7 @@ export async function play(setup: Setup, scenario: Scenario, variation: Variatio
   run.waitForPrograms();
   // Without all objects, a whole link would look broken. If the user accepts the rejection, the rest must work without that object.
   if (observations.all.every((each) => each.cause !== 'rejected' || isIgnored(each, setup.ignored))) inspect(run);
+  else leaveOutFollowers(run);
   await underTraffic(run, 'none', () => undefined);
   const [problem] = observations.all;
   // The files of the previous version get no findings.

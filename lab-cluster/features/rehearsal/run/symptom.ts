@@ -6,6 +6,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Link } from '../../../clients/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
+import type { FilePlace } from '../rehearsal-types.ts';
 
 /** What a scenario does to pods. */
 export type Disturbance = 'none' | 'update' | 'eviction' | 'power-loss' | 'scaling' | 'deletion';
@@ -14,7 +15,14 @@ export type Symptom =
   | Loss
   /** A workload does not get all its pods ready, or another object is broken. `isHook`: helm has waited for it in vain. */
   | { readonly type: 'stuck'; readonly object: KubeObject; readonly isHook?: true }
-  | { readonly type: 'rejected'; readonly object: KubeObject | undefined; readonly field: Path; readonly message: string }
+  /** `place` is for a manifest without a name. */
+  | {
+      readonly type: 'rejected';
+      readonly object: KubeObject | undefined;
+      readonly field: Path;
+      readonly message: string;
+      readonly place?: FilePlace | undefined;
+    }
   /** The Namespace comes after `first`, an object in it. */
   | { readonly type: 'late-namespace'; readonly object: KubeObject; readonly first: KubeObject }
   | { readonly type: 'not-evicted'; readonly object: KubeObject; readonly pod: Pod }
