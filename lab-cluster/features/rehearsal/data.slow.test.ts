@@ -150,3 +150,12 @@ test('names the changed claim of an upgrade, even if its volume has a hostPath',
   const { findings } = await reportOf(onHostPath('new'), { only: ['upgrade'], from: [{ path: 'old.yaml', text: onHostPath('old') }] });
   expect(findings).toMatchObject([{ cause: 'data-not-kept', because: expect.stringContaining('has another claim') }]);
 });
+
+test('names the data folder of the version that an image has', async () => {
+  const server = '{ name: db, image: "postgres:18", env: [{ name: POSTGRES_PASSWORD, value: a }] }';
+  const template = `{ metadata: { labels: { app: db } }, spec: { containers: [${server}] } }`;
+  const text = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: db }, spec: { selector: { matchLabels: { app: db } }, template: ${template} } }`;
+  expect((await reportOf(text, { only: ['restart'] })).findings).toMatchObject([
+    { because: expect.stringContaining('/var/lib/postgresql/18/docker'), advice: 'Mount a PersistentVolumeClaim at /var/lib/postgresql' },
+  ]);
+});

@@ -1,7 +1,9 @@
 // A file in a data folder was gone in the next pod.
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
+import { imageOf } from '../../../clients/application/hazards/reading/image-facts.ts';
 import { isPersistent, mountAt, mountsOf } from '../../../clients/application/hazards/reading/mounts.ts';
 import { type Workload, workloadOf } from '../../../clients/application/workload.ts';
+import { isWithin } from '../../../components/node/images/configured-by.ts';
 import type { Run } from '../run/run.ts';
 import { defineCause } from './cause.ts';
 import { mistakesOf, fromMistake } from './evidence.ts';
@@ -29,7 +31,9 @@ export const dataNotKept = defineCause({
         because: `the next pod has another claim, or another folder of its claim, at ${folder}`,
         advice: 'Keep the claim, its subPath and the data folder the same, or copy the data first',
       };
-    const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? folder}`;
+    // A volume that the image declares is the place that its authors have meant.
+    const declared = imageOf(placed.container, run.application.around).definition?.volumes?.find((volume) => isWithin(folder, volume));
+    const advice = `Mount a PersistentVolumeClaim at ${mount?.at ?? declared ?? folder}`;
     if (mount?.volume === undefined)
       return { field: placed.path, because: `container ${placed.container.name} has no volume at its data folder ${folder}`, advice };
     const place =

@@ -7,6 +7,7 @@ import { isPersistent, type Mount, mountAt, mountsOf } from '../../../clients/ap
 import { usualDataFolder } from '../../../clients/application/hazards/storage/database-folder.ts';
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
 import { resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
+import { imageVariable } from '../../../components/node/images/versions.ts';
 import type { Run } from './run.ts';
 import type { DataFolder } from './symptom.ts';
 
@@ -83,7 +84,8 @@ function knownFolders(run: Run, workload: Workload, placed: PlacedContainer): re
   if (named.length > 0) return named.map(({ at }) => at);
   if (placed.container.command !== undefined && definition?.executables.some((program) => line.includes(program)) !== true)
     return undefined;
-  const variable = (key: string): string => variables.get(key)?.text ?? definition?.env[key] ?? '';
+  const variable = (key: string): string =>
+    variables.get(key)?.text ?? (definition && imageVariable(definition, placed.container.image ?? '', key)) ?? '';
   const workingDir = placed.container.workingDir ?? definition?.workingDir ?? '/';
   const folder = definition?.data === undefined ? usual : resolvePath('{data}', definition, { options, variable, workingDir });
   return folder === undefined ? undefined : [folder];
