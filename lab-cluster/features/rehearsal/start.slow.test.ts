@@ -144,3 +144,13 @@ test('gives the line of a manifest without a name, and does not blame the routes
     notJudged: [{ cause: 'local-image' }],
   });
 });
+
+test('rehearses a chart with a ServiceMonitor, and assumes that the cluster knows the kind', async () => {
+  const { outcome, assumptions } = await reportOfFolder({
+    ...chart,
+    '/app/templates/pod.yaml': pod('web'),
+    '/app/templates/monitor.yaml': 'apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: { name: web }\nspec: {}',
+  });
+  expect(outcome).toBe('passed');
+  expect(assumptions.join()).toContain('The cluster knows the kind ServiceMonitor');
+});

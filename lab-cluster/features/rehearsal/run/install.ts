@@ -10,6 +10,7 @@ import { releaseNameOf } from '../../../clients/sources/source-of.ts';
 import type { ChartSource } from '../../../clients/sources/source-types.ts';
 import type { BuiltSource, FilePlace, RehearsalSource } from '../rehearsal-types.ts';
 import { isNamed, isNamespace, type Release } from '../release/release.ts';
+import { defineObservers, isOutsideObserver } from './custom-kinds.ts';
 import { watchHooks } from './helm-hooks.ts';
 import type { Run } from './run.ts';
 
@@ -54,7 +55,13 @@ async function applyOne(run: Run, release: Release, manifest: unknown, source: s
     record(run, outcome, manifest, isNamed(manifest) || outcome.ok ? undefined : release.placeOfUnnamed(source, manifest));
 }
 
-async function installChart(run: Run, release: Release, source: BuiltSource, repaired: (manifest: unknown) => unknown): Promise<void> {
+async function installChart(
+  run: Run,
+  release: Release,
+  source: BuiltSource,
+  repaired: (manifest: unknown) => unknown,
+  { isRetry = false } = {},
+): Promise<void> {
   const chart = source.rendered.source as ChartSource;
   const reportHooks = watchHooks(run);
   const api = {
@@ -90,7 +97,9 @@ async function installChart(run: Run, release: Release, source: BuiltSource, rep
   }
   if (ok || outcomes.some((outcome) => !outcome.ok) || reportHooks()) return;
   // Warnings come before the error.
-  recordHelmError(run, release, lines.slice(lines.findIndex((line) => line.startsWith('Error: '))).join(' '));
+  const error = lines.slice(lines.findIndex((line) => line.startsWith('Error: '))).join(' ');
+  if (!isRetry && (await defineObservers(run, error))) return installChart(run, release, source, repaired, { isRetry: true });
+  recordHelmError(run, release, error);
 }
 
 /** helm lists all objects of missing kinds in one error, before it sends any object. */
@@ -110,7 +119,7 @@ function recordHelmError(run: Run, { objects }: Release, error: string): void {
 
 function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown, place?: FilePlace): void {
   const stored = after ?? before;
-  if (ok && stored !== undefined) run.applied.add(run.keyOf(stored));
+  if (ok && stored !== undefined && !isOutsideObserver(run, stored)) run.applied.add(run.keyOf(stored));
   if (ok) return;
   const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
   const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
