@@ -28,6 +28,19 @@ test('a reset restores the files, and keeps a copy of each edit and each new fil
   ]);
 });
 
+test('a later window finds the newest copy of each file', async () => {
+  const files = await LearnerFiles.open(storage, 'lessons/later');
+  const original = { 'base/db.yaml': 'db' };
+  await files.replace(original);
+  writeFileSync(files.pathOf('mine.yaml'), 'keep');
+  for (let edit = 1; edit <= 11; edit++) {
+    writeFileSync(files.pathOf('base/db.yaml'), `edit ${edit}`);
+    await files.replace(original);
+  }
+  const later = await LearnerFiles.open(storage, 'lessons/later');
+  expect(later.copiedNames.map((name) => `${name}: ${copyText(later, name)}`)).toEqual(['base/db.yaml: edit 11', 'mine.yaml: keep']);
+});
+
 test('what a solution wrote needs no copy, also in a later window', async () => {
   await (await LearnerFiles.open(storage, 'lessons/skip')).write({ 'web.yaml': 'solved' });
   expect(await (await LearnerFiles.open(storage, 'lessons/skip')).replace({ 'web.yaml': 'original' })).toEqual([]);

@@ -21,7 +21,9 @@ export class LearnerFiles {
     const home = host.path.join(lessonsFolder(storage), host.sha256(id).slice(0, 8));
     // The prompt shows the folder, and the name of a drill can tell its cause. A folder of an earlier release keeps its name.
     const name = id.startsWith('drills/') && !(await host.files.exists(host.path.join(home, ownName))) ? 'drill' : ownName;
-    return new LearnerFiles(home, name);
+    const files = new LearnerFiles(home, name);
+    await files.#findCopies();
+    return files;
   }
 
   /** `folder`: that of an earlier `open`. */
@@ -41,6 +43,11 @@ export class LearnerFiles {
     const problem = name.split('/').flatMap((each) => (each === '.' ? [] : (nameProblem(each, host.platform) ?? [])))[0];
     if (problem !== undefined) throw new Error(`The lesson cannot use ${name}: ${problem}.`);
     return file;
+  }
+
+  /** The files that have a copy, also from an earlier window. */
+  get copiedNames(): readonly string[] {
+    return [...this.#newestCopies.keys()].sort();
   }
 
   /** The newest copy of a file that `replace` or `write` has kept. */
@@ -123,6 +130,20 @@ export class LearnerFiles {
     } catch {
       // Then every file counts as the learner's work.
       return new Map();
+    }
+  }
+
+  /** Each replacement has a numbered folder, and a higher number is newer. */
+  async #findCopies(): Promise<void> {
+    if (!(await host.files.exists(this.#copies))) return;
+    const numbered = (await host.files.list(this.#copies)).filter(({ name, type }) => type === 'folder' && /^\d+$/.test(name));
+    for (const { name: number } of numbered.sort((a, b) => Number(a.name) - Number(b.name))) {
+      const folders = [''];
+      for (const below of folders)
+        for (const { name, type } of await host.files.list(host.path.join(this.#copies, number, below))) {
+          if (type === 'folder') folders.push(`${below}${name}/`);
+          else if (type === 'file') this.#newestCopies.set(below + name, host.path.join(this.#copies, number, below, name));
+        }
     }
   }
 

@@ -125,6 +125,7 @@ export class RunningLesson implements vscode.Disposable {
       roleTitle: actorTitle(analogy ?? ''),
       notice: this.#notice,
       replaced: this.#replaced,
+      copies: this.files.copiedNames,
       whatIf: this.#whatIf,
       isBusy: this.#isBusy,
     };

@@ -5,7 +5,7 @@ import { banner, button, code, fold, footer, goalList, heading, inline, leaveLin
 import type { Send } from './parts.ts';
 import { counted, type DrillState, entryName, resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
-import { fileLink, notices } from './task-page.ts';
+import { earlierFiles, fileLink, notices } from './task-page.ts';
 
 /** `ageMs`: the time since the extension sent the page. */
 export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, send: Send): TemplateResult {
@@ -24,7 +24,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: true })}
     ${drill.hints.map((hint) => html`<div class="note">${text(task.hints[hint]?.say ?? '')}</div>`)}
     ${hasMoreHints ? button(`${drill.hints.length === 0 ? 'Hint' : 'Another hint'}, costs 1 point`, () => send({ type: 'buyHint' }), 'second') : nothing}
-    ${footer(
+    ${earlierFiles(page, send)}${footer(
       button('Reset drill', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       button('Undo', () => send({ type: 'undo' }), 'link'),
       button('End and see why', () => send({ type: 'giveUp' }), 'link'),
@@ -61,7 +61,7 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
     ${isSolved || task.explanation === '' ? nothing : html`<p class="muted">After this repair:</p>`}${text(task.explanation)}
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}
-    ${footer(
+    ${earlierFiles(page, send)}${footer(
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),
     )}`;

@@ -129,6 +129,7 @@ describe('a running lesson', () => {
       'a plain task, with a notice': one(task({ open: 'notes.txt', text: 'Apply it.' }), progress('current'), {
         notice: 'Undone.',
         replaced: ['web.yaml'],
+        copies: ['mine.yaml', 'web.yaml'],
       }),
       'a file that is only to read': one(task({ open: 'web.yml' }), progress('current')),
     });

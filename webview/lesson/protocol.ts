@@ -95,6 +95,8 @@ export interface RunningPage {
   readonly notice: string;
   /** The learner's files that a reset or a solution has replaced. Each has a copy. */
   readonly replaced: readonly string[];
+  /** All files that have a copy, also from earlier attempts. */
+  readonly copies: readonly string[];
   readonly whatIf: WhatIf | undefined;
   readonly isBusy: boolean;
 }

@@ -37,7 +37,7 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
   const isCurrent = progress.status === 'current';
   return html`<p class="small split"><span>${placeOf(entry)}</span><span>Task ${shown + 1} of ${lesson.tasks.length}</span></p>
     ${segments(page, send)}${heading(task.title)}${notices(page, send)}${keyed(progress.status, body(page, task, progress, send))}
-    ${footer(
+    ${earlierFiles(page, send)}${footer(
       button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
       isCurrent ? button('Skip task', () => send({ type: 'skip' }), 'link') : nothing,
@@ -53,9 +53,19 @@ function segments({ lesson, state, shown }: RunningPage, send: Send): TemplateRe
 }
 
 export function notices({ notice, replaced }: RunningPage, send: Send): TemplateResult {
-  const copies = replaced.map((file) => button(`Compare your ${file}`, () => send({ type: 'openReplaced', file }), 'link'));
+  const copies = compareLinks(replaced, send);
   return html`${notice === '' ? nothing : html`<p class="note">${notice}</p>`}
     ${copies.length === 0 ? nothing : html`<p class="note copies">The lesson replaced your edits, and kept a copy.${copies}</p>`}`;
+}
+
+/** The copies that the notice at the top does not offer. */
+export function earlierFiles({ copies, replaced }: RunningPage, send: Send): Part {
+  const earlier = copies.filter((file) => !replaced.includes(file));
+  return earlier.length === 0 ? nothing : fold('Your earlier files', html`<p class="copies">${compareLinks(earlier, send)}</p>`);
+}
+
+function compareLinks(files: readonly string[], send: Send): readonly TemplateResult[] {
+  return files.map((file) => button(`Compare your ${file}`, () => send({ type: 'openReplaced', file }), 'link'));
 }
 
 function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
@@ -159,7 +169,7 @@ function passPage(page: RunningPage, send: Send): TemplateResult {
           html`<li><button class="link" @click=${() => send({ type: 'showTask', task: index })}>${inline(title)}</button></li>`,
       )}</ol>`,
     )}
-    ${footer(
+    ${earlierFiles(page, send)}${footer(
       button('Do it again', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),

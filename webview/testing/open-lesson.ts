@@ -93,6 +93,7 @@ export function running(tasks: readonly (readonly [LessonTask, TaskState])[], pa
     analogy: 'plain',
     notice: '',
     replaced: [],
+    copies: [],
     whatIf: undefined,
     isBusy: false,
     ...part,

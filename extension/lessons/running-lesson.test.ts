@@ -1,0 +1,29 @@
+// Tests that a running lesson keeps the learner's work, and explains what it cannot do.
+import { expect, test } from 'vitest';
+import { smallCourse } from '../test/small-course.ts';
+import { presses } from '../test/stand-in/lesson-page.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { User } from '../test/stand-in/user.ts';
+
+const id = 'lessons/paint';
+const pageOf = (user: User) => user.app.course.load().page;
+
+function inLesson(task: number, act: (user: User) => Promise<void>): Promise<void> {
+  return withUser({ course: smallCourse, hasCluster: false }, async (user) => {
+    await user.runs('openLesson', id);
+    await presses(user, { type: 'start', id, task }, 1);
+    await act(user);
+  });
+}
+
+test('the copy of a removed file opens after a second reset and a reload', () =>
+  inLesson(0, async (user) => {
+    await user.types('echo keep > mine.yaml');
+    await user.runs('resetLesson');
+    await user.runs('resetLesson');
+    await user.reload();
+    await user.runs('openLesson');
+    expect(pageOf(user)).toMatchObject({ replaced: [], copies: ['mine.yaml'] });
+    await presses(user, { type: 'openReplaced', file: 'mine.yaml' });
+    expect(user.editor.document.getText()).toBe('keep\n');
+  }));
