@@ -298,6 +298,7 @@ export class Course implements vscode.Disposable {
     running.dispose();
     this.#running = undefined;
     if (this.#place.at === 'lesson') this.#place = { at: 'reading', entry: running.entry, lesson: running.lesson };
+    this.progress.noteOnLeaving(running.entry.id, running.record);
     void vscode.commands.executeCommand('setContext', 'kubelab.lesson', undefined);
     this.#update();
     this.#restoreAfterLesson();

@@ -47,6 +47,11 @@ export class ProgressStore {
     if (JSON.stringify(joined) !== JSON.stringify(known)) this.#save(new Map(this.records).set(id, joined));
   }
 
+  /** Another window may have reset the lesson meanwhile, or got further. The lesson continues at the later task. */
+  noteOnLeaving(id: string, record: LessonRecord): void {
+    this.note(id, { ...record, task: Math.max(record.task, this.of(id).task) });
+  }
+
   /** Without `target`, asks the user for the file. */
   async exportFile(target?: vscode.Uri): Promise<void> {
     const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');

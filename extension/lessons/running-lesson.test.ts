@@ -4,6 +4,7 @@ import { smallCourse } from '../test/small-course.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
+import { noRecord, progressData } from './saved-progress.ts';
 
 const id = 'lessons/paint';
 const pageOf = (user: User) => user.app.course.load().page;
@@ -27,3 +28,14 @@ test('the copy of a removed file opens after a second reset and a reload', () =>
     await presses(user, { type: 'openReplaced', file: 'mine.yaml' });
     expect(user.editor.document.getText()).toBe('keep\n');
   }));
+
+test.each([
+  [0, 1],
+  [2, 2],
+])('if another window saves task %i, a lesson that is left at task 1 continues at task %i', (saved, task) =>
+  inLesson(1, async (user) => {
+    user.globalState.set('kubelab.course.progress.v1', progressData(new Map([[id, { ...noRecord, task: saved }]])));
+    await user.runs('stop');
+    expect(pageOf(user)).toMatchObject({ kind: 'reading', record: { task } });
+  }),
+);
