@@ -1,5 +1,6 @@
 // The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved progress up to date.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import { globalStorage, shippedPath } from '../host/places.ts';
 import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
@@ -247,9 +248,10 @@ export class Course implements vscode.Disposable {
     const replaced = isContinued ? [] : await files.replace({ ...lesson.files, ...changed });
     await reloadFiles(files.folder);
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
+    // The learner may have removed the file before a reload.
+    const file = open !== undefined && (await host.files.exists(files.pathOf(open))) ? files.pathOf(open) : undefined;
     // A lesson that continues does not open a page that the learner has closed.
-    if (!isContinued || this.#panel.isOpen)
-      await this.#layout.arrange(files.folder, open === undefined ? undefined : files.pathOf(open), lesson.kind);
+    if (!isContinued || this.#panel.isOpen) await this.#layout.arrange(files.folder, file, lesson.kind);
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
     this.#running = new RunningLesson({

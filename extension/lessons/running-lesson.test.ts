@@ -39,3 +39,19 @@ test.each([
     expect(pageOf(user)).toMatchObject({ kind: 'reading', record: { task } });
   }),
 );
+
+test('says that a removed file is gone until it is back, and continues without it after a reload', () =>
+  inLesson(0, async (user) => {
+    await user.types('mv paint.yaml away.yaml');
+    await user.reload();
+    await user.runs('openLesson');
+    for (const type of ['openFile', 'applyFile'] as const) {
+      await presses(user, { type, file: 'paint.yaml' });
+      expect(pageOf(user)).toMatchObject({ notice: expect.stringMatching(/^The file paint.yaml is gone.*Reset lesson/) });
+    }
+    await presses(user, { type: 'run', script: 'sleep 2; mv away.yaml paint.yaml' });
+    await presses(user, { type: 'openFile', file: 'paint.yaml' });
+    expect(pageOf(user)).not.toMatchObject({ notice: '' });
+    await user.waits(5);
+    expect(pageOf(user)).toMatchObject({ notice: '' });
+  }));

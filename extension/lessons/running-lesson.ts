@@ -45,6 +45,8 @@ export class RunningLesson implements vscode.Disposable {
   #state: LessonState;
   #shown: number;
   #notice = '';
+  /** A file that the page names and the folder lacks. */
+  #missingFile: string | undefined;
   #replaced: readonly string[];
   #whatIf: WhatIf | undefined;
   #isBusy = false;
@@ -71,6 +73,7 @@ export class RunningLesson implements vscode.Disposable {
         this.hasOwnObjects ||= String(folder) !== String(host.uriOf(files.folder));
         this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
         services.clusterView.showLive();
+        void this.#noticeReturnedFile();
       }),
       services.sentManifests.event(({ verb, source, uri, isAccepted, command = `kubectl ${verb} -f ${source}` }) => {
         this.hasOwnObjects ||=
@@ -79,6 +82,8 @@ export class RunningLesson implements vscode.Disposable {
       }),
       // The terminal reads the saved files, and beginners expect it to see what the editor shows.
       vscode.window.onDidChangeActiveTextEditor(() => void saveFiles(files.folder)),
+      vscode.window.onDidChangeActiveTextEditor(() => void this.#noticeReturnedFile()),
+      vscode.workspace.onDidSaveTextDocument(() => void this.#noticeReturnedFile()),
     );
   }
 
@@ -123,7 +128,7 @@ export class RunningLesson implements vscode.Disposable {
       drill: this.drill?.state,
       role: analogy === undefined ? undefined : roleOf(analogy),
       roleTitle: actorTitle(analogy ?? ''),
-      notice: this.#notice,
+      notice: this.#notice || (this.#missingFile === undefined ? '' : missingFileText(lesson, this.#missingFile)),
       replaced: this.#replaced,
       copies: this.files.copiedNames,
       whatIf: this.#whatIf,
@@ -149,6 +154,7 @@ export class RunningLesson implements vscode.Disposable {
     const isSlow = ['answer', 'skip', 'undo', 'whatIf'].includes(action.type);
     this.#isBusy = isSlow;
     this.#notice = '';
+    this.#missingFile = undefined;
     if (isSlow) this.#parts.onChange();
     try {
       await this.#act(action);
@@ -187,6 +193,7 @@ export class RunningLesson implements vscode.Disposable {
         return this.#openFile(action.file, { preserveFocus: false });
       case 'applyFile':
         await saveFiles(files.folder);
+        if (await this.#reportIfMissing(action.file)) return;
         return vscode.commands.executeCommand('kubelab.applyFile', host.uriOf(files.pathOf(action.file)));
       case 'openReplaced':
         return layout.compare(files.copyOf(action.file), files.pathOf(action.file));
@@ -226,14 +233,30 @@ export class RunningLesson implements vscode.Disposable {
   #show(task: number): void {
     this.#shown = task;
     this.#whatIf = undefined;
+    this.#missingFile = undefined;
     if (!this.#isBusy) this.#replaced = [];
     const open = this.lesson.tasks[task]?.open;
     if (open !== undefined && task === this.#state.current) void this.#openFile(open, { preserveFocus: true });
   }
 
   async #openFile(name: string, options: { readonly preserveFocus: boolean }): Promise<void> {
+    if (await this.#reportIfMissing(name)) return;
     await this.#parts.layout.openFile(this.files.pathOf(name), options);
     if (name === this.lesson.tasks[this.shown]?.open) this.#revealLine();
+  }
+
+  async #reportIfMissing(name: string): Promise<boolean> {
+    if (await host.files.exists(this.files.pathOf(name))) return false;
+    this.#missingFile = name;
+    this.#parts.onChange();
+    return true;
+  }
+
+  async #noticeReturnedFile(): Promise<void> {
+    const name = this.#missingFile;
+    if (name === undefined || !(await host.files.exists(this.files.pathOf(name))) || name !== this.#missingFile) return;
+    this.#missingFile = undefined;
+    this.#parts.onChange();
   }
 
   #revealLine(): void {
@@ -245,4 +268,10 @@ export class RunningLesson implements vscode.Disposable {
     this.commands.push(line);
     if (this.commands.length > maxCommands) this.commands.shift();
   }
+}
+
+function missingFileText({ files, kind }: Lesson, name: string): string {
+  return Object.hasOwn(files, name)
+    ? `The file ${name} is gone. Create it again, or click “Reset ${kind}” to start over with the original files.`
+    : `The file ${name} does not exist. Create it first.`;
 }
