@@ -90,7 +90,7 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
     return { outcomes, ...(isUnderlined && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
-    void showError(textOf(error));
+    void showError(`${verb === 'apply' ? 'Apply' : 'Delete'} ${source}: ${textOf(error)}`);
     return undefined;
   }
 }

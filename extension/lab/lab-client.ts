@@ -232,7 +232,7 @@ export class LabClient {
     running.catch(() => undefined);
     try {
       const check = (): void => {
-        if (this.#channel !== channel) throw new Error('It was stopped.');
+        if (this.#channel !== channel) throw new Error('The cluster was stopped while it started.');
       };
       await this.#stopping.then(check);
       if (!this.#isTrusted()) await this.call('callComputer', { on: false }).then(check);

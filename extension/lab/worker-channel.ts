@@ -19,6 +19,7 @@ class WorkerGone extends Error {}
 
 export class WorkerChannel<Event> {
   readonly #worker: HostWorker;
+  readonly #name: string;
   /** Ends the wait for each call of `dispose`. */
   readonly #lastCalls = new Map<number, () => void>();
   readonly #pending = new Map<number, Pending>();
@@ -29,6 +30,7 @@ export class WorkerChannel<Event> {
 
   /** `name`: the name of the worker in messages. With `warmsUp`, the worker of a cluster compiles its code until the first request. */
   constructor(file: string, name: string, workerData?: { readonly warmsUp: true }) {
+    this.#name = name;
     this.#worker = host.startWorker(file, {
       name,
       data: workerData,
@@ -54,7 +56,7 @@ export class WorkerChannel<Event> {
   async dispose(...lastMethods: readonly string[]): Promise<void> {
     if (this.#ended) return;
     this.#ended = true;
-    this.#rejectAll('It was stopped.');
+    this.#rejectAll(`${this.#name} was stopped before it answered.`);
     await Promise.all(lastMethods.map((method) => this.#callLast(method)));
     await this.#worker.terminate();
   }
