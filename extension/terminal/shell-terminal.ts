@@ -92,7 +92,7 @@ export class ShellTerminal implements Pseudoterminal {
     if (this.#state !== 'connected') return;
     this.#state = 'stopped';
     if (this.hasEditor) this.#write(LEAVE_ALTERNATE_SCREEN);
-    this.#writes.fire(`\r\n${noticeLines('The cluster has stopped. If no new one is starting, press Enter.')}`);
+    this.#writes.fire(`\r\n${noticeLines('The terminal continues in the next cluster. Enter starts one if needed.')}`);
   }
 
   /** Call this when a cluster has started. */
