@@ -7,6 +7,7 @@ import type { TextDocument } from '../values/text-document.ts';
 import { type EditorServices, elementWith } from './editor-context.ts';
 import { type EditorTab, editorPane } from './editor-pane.ts';
 import { showManualPage } from './markdown-view.ts';
+import { revealName } from './reveal-name.ts';
 import { type DecorationType, TextEditor } from './text-editor.ts';
 
 interface ShowOptions {
@@ -33,7 +34,7 @@ export class Editors {
 
   constructor(services: EditorServices) {
     this.#services = services;
-    new ResizeObserver(() => this.#revealName()).observe(this.element);
+    new ResizeObserver(() => revealName(this.element)).observe(this.element);
     const { workspace } = services.documents;
     workspace.onDidCloseTextDocument((document) => document.isClosed && this.#remove(this.#tabsOf(document)));
     workspace.onDidChangeTextDocument(({ document }) => {
@@ -186,16 +187,7 @@ export class Editors {
     this.element.style.setProperty('--editor-lines', String(this.active?.document.lineCount ?? 0));
     const { tabs, activeTab } = this;
     render(activeTab && editorPane({ ...this.#services, tabs, activeTab, select, close: (tab) => this.close(tab) }), this.element);
-    requestAnimationFrame(() => this.#revealName());
-  }
-
-  /** The user must see which file Apply sends. `scrollIntoView` would also scroll an article that embeds the page. */
-  #revealName(): void {
-    const names = this.element.querySelector('.editor-names');
-    const name = names?.querySelector('[aria-current=true]')?.parentElement;
-    if (!names || !name) return;
-    const [outer, inner] = [names.getBoundingClientRect(), name.getBoundingClientRect()];
-    names.scrollLeft += Math.min(0, inner.left - outer.left) + Math.max(0, inner.right - outer.right);
+    requestAnimationFrame(() => revealName(this.element));
   }
 
   async #listProblems(): Promise<void> {

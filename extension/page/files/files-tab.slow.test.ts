@@ -75,9 +75,20 @@ test('opens, applies and shares a manifest that PowerShell has written in UTF-16
   expect(await tab.page.locator('dialog details', { hasText: 'Files' }).textContent()).toContain('words.yaml');
 });
 
-test('keeps the name of the shown file in view among many open files', needsPage, async () => {
+test('keeps the name of the shown file in view among many open files, and starts their row with a whole name', needsPage, async () => {
   const tab = await ready(openPage('#playground'));
   for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
   const endOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
   await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
+  for (const name of ['service.yml', 'web.yaml']) await openText(tab, name, '');
+  const cutPx = () =>
+    tab.pane.locator('.editor-names').evaluate((row) => {
+      const { left } = row.getBoundingClientRect();
+      return Math.min(...[...row.children].map((name) => Math.abs(name.getBoundingClientRect().left - left)));
+    });
+  for (const width of [1366, 1024]) {
+    await tab.page.setViewportSize({ width, height: 768 });
+    await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);
+    await expect.poll(cutPx).toBeLessThan(1);
+  }
 });
