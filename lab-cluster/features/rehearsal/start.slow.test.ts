@@ -154,3 +154,17 @@ test('rehearses a chart with a ServiceMonitor, and assumes that the cluster know
   expect(outcome).toBe('passed');
   expect(assumptions.join()).toContain('The cluster knows the kind ServiceMonitor');
 });
+
+test('an upgrade may bring a definition after its object, and the report names that assumption', async () => {
+  const version = '{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }';
+  const spec = `{ group: acme.io, scope: Namespaced, names: { kind: Boat, plural: boats }, versions: [${version}] }`;
+  const manifests = [
+    pod('web'),
+    '{ apiVersion: acme.io/v1, kind: Boat, metadata: { name: ada } }',
+    `{ apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: { name: boats.acme.io }, spec: ${spec} }`,
+  ];
+  const from = [{ path: 'old.yaml', text: pod('web') }];
+  const { findings, assumptions } = await reportOf(manifests.join('\n---\n'), { only: ['upgrade'], from });
+  expect(findings).toEqual([]);
+  expect(assumptions).toContainEqual(expect.stringContaining('installed before their objects'));
+});

@@ -9,6 +9,7 @@ import type { Run } from './run.ts';
 const OBSERVERS = [
   { group: 'monitoring.coreos.com', kind: 'ServiceMonitor', plural: 'servicemonitors' },
   { group: 'monitoring.coreos.com', kind: 'PodMonitor', plural: 'podmonitors' },
+  { group: 'monitoring.coreos.com', kind: 'Probe', plural: 'probes' },
   { group: 'monitoring.coreos.com', kind: 'PrometheusRule', plural: 'prometheusrules' },
   { group: 'monitoring.googleapis.com', kind: 'PodMonitoring', plural: 'podmonitorings' },
 ] as const;

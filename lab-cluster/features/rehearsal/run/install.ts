@@ -14,8 +14,8 @@ import { defineObservers, isOutsideObserver } from './custom-kinds.ts';
 import { watchHooks } from './helm-hooks.ts';
 import type { Run } from './run.ts';
 
-/** These only observe an application, so it runs the same without their operator. */
-const OBSERVERS = /^monitoring\.(?:coreos|googleapis)\.com\//;
+/** kubectl can leave out any kind of these groups. helm needs a definition, which `custom-kinds.ts` has for the usual ones. */
+const OBSERVING_GROUPS = /^monitoring\.(?:coreos|googleapis)\.com\//;
 
 export async function install(run: Run, release: Release): Promise<void> {
   const changes = release === run.setup.release ? run.setup.changes : [];
@@ -45,7 +45,7 @@ function isChart(source: RehearsalSource): boolean {
 async function applyOne(run: Run, release: Release, manifest: unknown, source: string, namespace = release.namespace): Promise<void> {
   if (
     isNamed(manifest) &&
-    OBSERVERS.test(manifest.apiVersion) &&
+    OBSERVING_GROUPS.test(manifest.apiVersion) &&
     run.store.catalog.kindOf(manifest.apiVersion, manifest.kind) === undefined
   ) {
     run.assumptions.add(`The kind ${manifest.kind} only observes the application, so it was left out.`);

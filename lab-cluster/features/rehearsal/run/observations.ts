@@ -75,7 +75,7 @@ export class Observations {
     const { object = symptom.object, field = [], because, advice, isOpenEnded = false } = explanation;
     const detail = 'because' in symptom || object === undefined ? because : isOpenEnded;
     const place = symptom.type === 'rejected' ? symptom.place : undefined;
-    const key = [cause, object?.kind, object ? run.keyOf(object) : place?.line, ...field, detail].join(' ');
+    const key = [cause, object?.kind, object ? run.keyOf(object) : `${place?.path}:${place?.line}`, ...field, detail].join(' ');
     const known = this.#entries.get(`${this.scenario} ${key}`);
     if (known !== undefined) return known;
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);

@@ -9,18 +9,18 @@ import { applyManifests } from '../../../clients/kubectl/apply.ts';
 import { readObjects } from '../../../clients/kubectl/read-objects.ts';
 import { RestMapper } from '../../../clients/kubectl/resources.ts';
 import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
-import { itemsAt } from '../release/release.ts';
+import { isNamed, itemsAt, type Release } from '../release/release.ts';
 import { podSpecIn } from '../release/sizing.ts';
 import type { Run } from './run.ts';
 
 type Objects = readonly KubeObject[];
 
+const DEFINITION = 'CustomResourceDefinition';
+
 export async function installStandIns(run: Run): Promise<void> {
   const { release, previous } = run.setup;
   const objects = [...release.objects, ...(previous?.objects ?? [])];
-  // The order of files does not matter for definitions. helm installs those of a chart itself.
-  const plain = (previous ?? release).parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay');
-  const definitions = plain.flatMap(({ manifests }) => manifests.filter((each) => valueAt(each, ['kind']) === 'CustomResourceDefinition'));
+  const definitions = plainDefinitions(run, objects);
   const ofCharts = ofKind(objects, 'Namespace').filter((one) =>
     [release, previous].some((each) =>
       each?.parts.some(
@@ -42,6 +42,19 @@ export async function installStandIns(run: Run): Promise<void> {
   if (manifests.length > 0)
     await applyManifests(run.api, new RestMapper(run.api), manifests, { source: 'stand-ins', namespace: release.namespace });
   await labelNodes(run, objects);
+}
+
+/** Those of the previous version come first, and those that only the new one has. helm installs the definitions of a chart itself. */
+function plainDefinitions({ setup: { release, previous }, assumptions }: Run, objects: Objects): Objects {
+  const definitionsOf = (version: Release | undefined): Objects => {
+    const plain = version?.parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay') ?? [];
+    return ofKind(plain.flatMap(({ manifests }) => manifests).filter(isNamed), DEFINITION);
+  };
+  const earlier = textsAt(ofKind(previous?.objects ?? [], DEFINITION), ['metadata', 'name']);
+  const definitions = [...definitionsOf(previous), ...definitionsOf(release).filter(({ metadata }) => !earlier.includes(metadata.name))];
+  if (definitions.some((each) => objects.some(({ kind }) => kind === valueAt(each, ['spec', 'names', 'kind']))))
+    assumptions.add('The CustomResourceDefinitions are installed before their objects. One kubectl apply for both can fail at first.');
+  return definitions;
 }
 
 function noteLateNamespaces({ setup: { release }, assumptions }: Run, supplied: readonly string[]): void {

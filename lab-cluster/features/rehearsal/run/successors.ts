@@ -1,5 +1,6 @@
 // Pairs the workloads and containers of two versions. It never looks at mounts: a backup can mount the same claim as its application.
 import type { PlacedContainer, Workload } from '../../../clients/application/workload.ts';
+import { parseImageReference } from '../../../components/node/images/image-reference.ts';
 
 export function workloadSuccessors(old: readonly Workload[], next: readonly Workload[]): ReadonlyMap<Workload, Workload> {
   return pair(old, next, [
@@ -34,5 +35,5 @@ function pair<T>(old: readonly T[], next: readonly T[], keys: readonly ((item: T
 }
 
 function repositoryOf({ container: { image = '' } }: PlacedContainer): string {
-  return image.replace(/@.*/, '').replace(/:[^/]*$/, '');
+  return parseImageReference(image)?.repository ?? image;
 }
