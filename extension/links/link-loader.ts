@@ -10,7 +10,7 @@ const MAX_PATH_REPORTS = 5000;
 export function createLinkLoader(app: App): () => LinkSupport {
   const { lab, terminals, sentManifests, extension, keeper } = app;
   const work: Work = { commands: [], paths: [] };
-  let reportsOfLine = 0;
+  const ofRunningLines = new WeakSet<Work['paths'][number]>();
   const note = (line: string, file?: Work['commands'][number]['file']): void => {
     if (line.trim() !== '') work.commands = [...work.commands, { line, file, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_COMMANDS);
   };
@@ -18,13 +18,12 @@ export function createLinkLoader(app: App): () => LinkSupport {
     terminals.onLine(({ line }) => {
       note(line);
       // A program reports its paths before it writes. A rewind that takes the line back must take them back, too.
-      const firstOfLine = work.paths.length - reportsOfLine;
-      work.paths = work.paths.map((used, at) => (at < firstOfLine ? used : { ...used, timeUs: lab.state?.timeUs ?? 0 }));
-      reportsOfLine = 0;
+      work.paths = work.paths.map((used) => (ofRunningLines.has(used) ? { ...used, timeUs: lab.state?.timeUs ?? 0 } : used));
     }),
     terminals.onPaths((used) => {
-      work.paths = [...work.paths, { ...used, timeUs: lab.state?.timeUs ?? 0 }].slice(-MAX_PATH_REPORTS);
-      reportsOfLine++;
+      const report = { ...used, timeUs: lab.state?.timeUs ?? 0 };
+      ofRunningLines.add(report);
+      work.paths = [...work.paths, report].slice(-MAX_PATH_REPORTS);
     }),
     sentManifests.event(({ verb, source, uri, command }) => note(command ?? `kubectl ${verb} -f ${source}`, uri)),
     lab.onState((state) => {

@@ -22,7 +22,7 @@ export function describeLink(
     secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Found: ${named(secrets)}.`,
     !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
     leftOut.length > 0 &&
-      `Left out as not found, read only by the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
+      `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
     fragment.length > LONG_CHARACTERS &&
       `${length} ${isTooLong ? 'That is too long for an address, so send it as a file.' : 'A chat or a mail may cut it, so a file is safer.'}`,
   ].filter((warning) => warning !== false);
