@@ -67,6 +67,9 @@ if (hash.has('all')) {
 }
 const step = Number(hash.get('step') ?? (state === 'past' ? '3' : state === 'follow' ? '99' : '0'));
 if (step > 0) {
+  // On a busy computer, the trace of the last action can arrive late.
+  const hasTrace = ({ lab, trace } = view.store.state): boolean => live === undefined || trace?.root === lab?.newest;
+  for (let polls = 0; polls < 300 && !hasTrace(); polls++) await new Promise((resolve) => setTimeout(resolve, 100));
   conductor.goToStep(Math.min(step, shownSteps(view.store.state).length));
 }
 if (hash.has('open')) {

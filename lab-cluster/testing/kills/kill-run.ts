@@ -1,5 +1,6 @@
 // Kills one target again and again while clients write. After each start, compares its objects with the answers that the clients got.
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -46,7 +47,8 @@ export class KillRun {
     } catch (error) {
       this.#fault(String(error));
     } finally {
-      rmSync(this.#dir, { recursive: true, force: true });
+      // A write of a killed thread can still arrive. Only the asynchronous form lists the folder again.
+      await rm(this.#dir, { recursive: true, force: true, maxRetries: 5 });
     }
   }
 
