@@ -5,6 +5,7 @@ import { openDatabase, readAllRows, readRows, type Row, swapRows } from './datab
 const ADVICE = 'You can go on, but download your files and export your progress before you close this tab.';
 const BLOCKED = `This browser does not let the page save anything. ${ADVICE}`;
 const FULL = `The browser's storage is full, so new changes are not saved. ${ADVICE}`;
+const RETRY_MS = 5000;
 
 export interface StoreChange {
   readonly key: string;
@@ -23,6 +24,7 @@ export class Store {
   #database: IDBDatabase | undefined;
   #otherTabs: BroadcastChannel | undefined;
   #problem: string | undefined;
+  #retry: ReturnType<typeof setTimeout> | undefined;
 
   readonly onDidChange = this.#changes.event;
   /** This tab has replaced a value that another tab wrote at the same time. `before` is that value. */
@@ -91,8 +93,10 @@ export class Store {
   async #write(database: IDBDatabase, rows: readonly Row[]): Promise<void> {
     const replaced = await swapRows(database, rows).catch(problemOf);
     if (typeof replaced === 'string') {
-      // The next change tries these again. It may be a deletion that makes room.
+      // The next change tries these again, and so does a timer: the deletion that makes room may already have happened.
       for (const { key } of rows) this.#unsaved.add(key);
+      clearTimeout(this.#retry);
+      this.#retry = setTimeout(() => this.#startWrite(), RETRY_MS);
       return this.#report(replaced);
     }
     if (this.#unsaved.size === 0) this.#report(undefined);
