@@ -99,3 +99,25 @@ test('says that the storage is full, and saves all changes when there is room ag
   expect(await (await ready(tab)).editorText()).toBe('# while full');
   expect(await fileNames(tab)).toEqual(['first-app.yaml']);
 });
+
+test('a deletion makes room for a change that did not fit', needsPage, async () => {
+  const { url } = await site();
+  const context = await profile();
+  const tab = new PageTab(await context.newPage());
+  const browser = await context.newCDPSession(tab.page);
+  const { origin } = new URL(url);
+  await browser.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 5_000_000 });
+  await tab.page.goto(`${url}#playground`);
+  await upload(await ready(tab), { 'large.bin': randomBytes(4_000_000) });
+  await expect
+    .poll(async () => (await browser.send('Storage.getUsageAndQuota', { origin })).usage, { timeout: 60_000 })
+    .toBeGreaterThan(4_000_000);
+  await upload(tab, { 'more.bin': randomBytes(2_000_000) });
+  const problem = tab.page.locator('.top-problem').filter({ hasText: "The browser's storage is full" });
+  await problem.waitFor();
+  await chooseForFile(tab, 'large.bin', 'Delete…');
+  await tab.page.locator('dialog').locator(button(tab, 'Delete')).click();
+  await problem.waitFor({ state: 'hidden' });
+  await tab.page.reload();
+  expect(await fileNames(await ready(tab))).toEqual(['first-app.yaml', 'more.bin']);
+});

@@ -17,6 +17,8 @@ export class Store {
   /** Those of the rows that this tab has read or written last. */
   readonly #stamps = new Map<string, number>();
   readonly #unsaved = new Set<string>();
+  /** Those of the unsaved keys that have changed since the last write began. */
+  readonly #changed = new Set<string>();
   readonly #writes = new Map<Promise<void>, readonly Row[]>();
   readonly #changes = new EventEmitter<StoreChange>();
   readonly #conflicts = new EventEmitter<StoreChange>();
@@ -59,8 +61,11 @@ export class Store {
 
   /** Undefined deletes the key. Changes in one synchronous run are saved together or not at all. */
   set(key: string, value: unknown): void {
-    if (this.#database !== undefined) this.#unsaved.add(key);
-    queueMicrotask(() => this.#startWrite());
+    if (this.#database !== undefined) {
+      this.#unsaved.add(key);
+      this.#changed.add(key);
+    }
+    queueMicrotask(() => this.#changed.size > 0 && this.#startWrite());
     this.#put(key, value);
   }
 
@@ -84,8 +89,12 @@ export class Store {
 
   #startWrite(): void {
     if (this.#database === undefined || this.#unsaved.size === 0) return;
-    const rows = [...this.#unsaved].map((key) => ({ key, stamp: Math.random(), value: this.#values.get(key) }));
-    this.#unsaved.clear();
+    // A full storage rejects each transaction that adds something. So a deletion must not wait for the changes that have failed.
+    const isDeletion = this.#changed.size > 0 && [...this.#changed].every((key) => !this.#values.has(key));
+    const keys = [...(isDeletion ? this.#changed : this.#unsaved)];
+    const rows = keys.map((key) => ({ key, stamp: Math.random(), value: this.#values.get(key) }));
+    for (const key of keys) this.#unsaved.delete(key);
+    this.#changed.clear();
     const write = this.#write(this.#database, rows).finally(() => this.#writes.delete(write));
     this.#writes.set(write, rows);
   }
