@@ -109,6 +109,8 @@ tasks:
       kubectl delete deployment web
       sleep 2
       kubelab fault apply restore-backup before
+      # The API server needs a moment to start again.
+      sleep 10
     explanation: Only the keys in etcd went back, and the clock did not. Every process started with empty memory, and found its work in etcd. A real cluster can do this, with a backup.
 
   - title: Fork and share
