@@ -47,8 +47,10 @@ export class KillRun {
     } catch (error) {
       this.#fault(String(error));
     } finally {
-      // A write of a killed thread can still arrive. Only the asynchronous form lists the folder again.
-      await rm(this.#dir, { recursive: true, force: true, maxRetries: 5 });
+      // A killed thread may leave a file open, and Windows then keeps its folder. The checks have ended, so that is no fault.
+      await rm(this.#dir, { recursive: true, force: true }).catch((error: NodeJS.ErrnoException) => {
+        if (process.platform !== 'win32' || error.code !== 'ENOTEMPTY') throw error;
+      });
     }
   }
 
