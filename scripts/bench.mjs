@@ -69,7 +69,7 @@ Measures this version of kubelab, and prints a table.
                   page        the page: its bytes, and the time to the first running pod, beside the extension
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, data, sizes and waits.
-                  FILE is dist/serve/kubelab.cjs in its checkout, after npm run build`;
+                  FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
   console.log(usage);
@@ -124,7 +124,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-await mustRun(process.execPath, ['scripts/build.mjs']);
+await mustRun(process.execPath, ['scripts/build.mjs', '--sizes']);
 const rows = [];
 for (const [name, measure] of Object.entries(parts)) {
   if (only.length > 0 ? !only.includes(name) : name === 'largest') continue;

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { codeServerEntry, codeServerNode, isCodeServerInstalled } from './code-server-install.mjs';
 import { installVsix, makeProfile, removeProfile } from './code-server.mjs';
 import { cleanEnv, duration, mustRun } from './exec.mjs';
+import { packCommand } from './npm-package.mjs';
 import { root, samples, vsixFile } from './paths.mjs';
 import { packageProgram } from './programs.mjs';
 
@@ -51,10 +52,7 @@ export async function checkInstallations(report) {
 }
 
 async function checkPackage(folder, env) {
-  // Skip the scripts, because the build exists.
-  const { output } = await mustRun('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], { env });
-  const answer = JSON.parse(output.slice(output.search(/^[[{]/m)));
-  const [{ filename, size }] = Object.values(answer);
+  const { filename, size } = await packCommand(folder);
   if (size > MAX_BYTES) throw new Error(`${filename} has ${size} bytes, more than ${MAX_BYTES}`);
   const installed = await installAndRun(path.join(folder, 'packed'), path.join(folder, filename), env);
   if (installed !== 1) throw new Error(`it installed ${installed - 1} other packages`);
@@ -79,14 +77,14 @@ async function installAndRun(folder, source, env) {
     throw new Error('kubelab run loaded the programs of containers, which the sample does not need');
   const manifest = path.join(folder, 'shell.yaml');
   writeFileSync(manifest, POD_WITH_SHELL);
-  const { output: steps } = await mustRun('npx', ['--no', 'kubelab', 'run', manifest, '--until', '30s'], { cwd: folder, env });
+  const { output: steps } = await mustRun(installedCommand(folder), ['run', manifest, '--until', '30s'], { cwd: folder, env });
   if (!steps.includes('exit code 42')) throw new Error(`the container of a pod did not run its shell:\n${steps}`);
   const submission = path.join(folder, 'submission');
   mkdirSync(submission);
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
-  await mustRun('npx', ['--no', '--', 'kubelab', 'grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
-  await mustRun('npx', ['--no', '--', 'kubelab', 'test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
-  await mustRun('npx', ['--no', '--', 'kubelab', 'page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
+  await mustRun(installedCommand(folder), ['grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
+  await mustRun(installedCommand(folder), ['test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
+  await mustRun(installedCommand(folder), ['page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
     cwd: folder,
     env,
   });
@@ -95,6 +93,11 @@ async function installAndRun(folder, source, env) {
   await useLibrary(folder, env);
   await useEnvtest(folder, env);
   return list.trim().split('\n').length - 1;
+}
+
+/** What `npx kubelab` starts, without the time that npm takes. */
+function installedCommand(folder) {
+  return path.join(folder, 'node_modules/.bin', process.platform === 'win32' ? 'kubelab.cmd' : 'kubelab');
 }
 
 /** The project borrows vitest and the compiler from the checkout. */
@@ -114,7 +117,7 @@ async function useLibrary(folder, env) {
 }
 
 async function useEnvtest(folder, env) {
-  await mustRun('npx', ['--no', 'kubelab', 'envtest', 'assets'], { cwd: folder, env });
+  await mustRun(installedCommand(folder), ['envtest', 'assets'], { cwd: folder, env });
   const script = path.join(folder, 'assets', process.platform === 'win32' ? 'kube-apiserver.cmd' : 'kube-apiserver');
   const { output } = await mustRun(script, ['--version'], { env });
   if (!output.startsWith('Kubernetes v1.')) throw new Error(`the script of kubelab envtest printed no version:\n${output}`);

@@ -34,7 +34,6 @@ export const lazyBundles = [
     file: 'helm/helm.cjs',
     loaders: [{ source: 'lab-cluster/clients/helm/load-helm.ts', load: 'loadHelm', exported: 'helm' }],
     // It shares no module, so that a program that may load it does not grow.
-    ownModules: /./,
   }),
   lazyBundle({
     what: 'The checks of charts and overlays',
@@ -141,7 +140,6 @@ export const lazyBundles = [
     entry: 'lab-cluster/host/node/grpc/ports.ts',
     file: 'serve/grpc.cjs',
     loaders: [{ source: 'lab-cluster/host/node/grpc/load-ports.ts', load: 'loadEtcdPorts', exported: 'EtcdPorts' }],
-    ownModules: /./,
     // gRPC loads it only for its own statistics, which are switched off.
     external: ['@grpc/proto-loader'],
     isOnlyForCommand: true,
@@ -160,7 +158,6 @@ export const lazyBundles = [
     entry: 'lab-cluster/components/node/images/image-file.ts',
     file: 'extension/image-reader.cjs',
     loaders: [{ source: 'extension/lab/load-image-reader.ts', load: 'loadImageReader', exported: 'readImageText' }],
-    ownModules: /./,
   }),
   lazyBundle({
     what: 'The support for charts and overlays',
@@ -195,11 +192,13 @@ export const lazyBundles = [
     entry: 'lab-cluster/clients/kubectl/describe/describe.ts',
     file: 'extension/describer.cjs',
     loaders: [{ source: 'extension/kube/load-describer.ts', load: 'loadDescriber', exported: 'describeObject' }],
-    ownModules: /./,
   }),
 ];
 
-/** `options` build the file, which exports a function that gets the shared modules. `loader` is a plugin for the programs that load it. */
+/**
+ * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares none.
+ * `loader` is a plugin for the programs that load it.
+ */
 function lazyBundle(part) {
   const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false } = part;
   // Without its loader, a part would silently be built into every program.
@@ -209,6 +208,7 @@ function lazyBundle(part) {
   const sharedModules = {
     name: 'shared-modules',
     setup(build) {
+      build.onStart(() => shared.clear());
       build.onResolve({ filter: /./ }, ({ path: name, resolveDir, kind }) => {
         const module = name.startsWith('.') ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/') : name;
         if (kind === 'entry-point' || ownModules.test(module) || module.includes('node_modules/')) return undefined;
@@ -226,17 +226,27 @@ function lazyBundle(part) {
       build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
       build.onLoad({ filter: /[\\/]load-[\w-]+\.ts$/ }, ({ path: name }) => {
         const names = loaders.find(({ source }) => path.join(root, source) === name);
-        return names && { contents: loaderCode(part, names, [...shared]), resolveDir: path.dirname(name) };
+        return (
+          names && {
+            contents: loaderCode(
+              part,
+              names,
+              [...shared].sort((a, b) => (a < b ? -1 : 1)),
+            ),
+            resolveDir: path.dirname(name),
+          }
+        );
       });
     },
   };
   const options = {
     banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
     footer: { js: 'return module.exports; };' },
-    plugins: [sharedModules],
+    // The plugin costs a call into Node for each import.
+    plugins: ownModules === undefined ? [] : [sharedModules],
     external,
   };
-  return { entry, file, options, loader, shipped: !isOnlyForCommand };
+  return { entry, file, options, loader, shared, shipped: !isOnlyForCommand };
 }
 
 function fromRoot(module) {

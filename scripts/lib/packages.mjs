@@ -9,8 +9,7 @@ export async function ensurePackages(say) {
   const lock = path.join(root, 'package-lock.json');
   if (existsSync(marker) && statSync(marker).mtimeMs >= statSync(lock).mtimeMs - 1000) return;
   say('installing npm packages …');
-  const env = cleanEnv({ PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1' });
-  // The network may fail temporarily.
-  const { ms } = await mustRun('npm', ['ci', '--no-audit', '--no-fund'], { env, attempts: 3 });
+  // No package needs its install script, and our own would build the CLI. The network may fail temporarily.
+  const { ms } = await mustRun('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { env: cleanEnv(), attempts: 3 });
   say(`npm packages: ${duration(ms)}`);
 }

@@ -1,14 +1,17 @@
 // Says what the page consists of. It writes dist/page/, and the kit from which an installed `kubelab page` makes the same.
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { bundleForNode } from './bundle.mjs';
 import { dist, root } from './paths.mjs';
 
 export const pageFolder = path.join(dist, 'page');
+/** This quality of Brotli saves seconds, for files that stay on this computer. */
+export const QUICK_QUALITY = 3;
 
 /** @type {import('esbuild').BuildOptions} */
 const browser = { platform: 'browser', target: 'es2022', format: 'iife' };
+/** @type {import('esbuild').BuildOptions} */
+const forThisScript = { platform: 'node', target: 'node20', format: 'esm', packages: 'external', plugins: [] };
 
 /** @type {{ entry: string, file: string, shipped: boolean, options: import('esbuild').BuildOptions }[]} */
 export const pageBundles = [
@@ -21,6 +24,8 @@ export const pageBundles = [
   { entry: 'extension/page/loader/served.ts', file: 'page-code/served.js', shipped: true, options: browser },
   { entry: 'extension/page/loader/single-file.ts', file: 'page-code/single-file.js', shipped: true, options: browser },
   { entry: 'webview/lesson/markdown.ts', file: 'page-code/markdown.js', shipped: true, options: { ...browser, format: 'esm' } },
+  { entry: 'lab-cluster/command/page/site.ts', file: 'page-code/site.mjs', shipped: false, options: forThisScript },
+  { entry: 'extension/page/frame/outline.ts', file: 'page-code/outline.mjs', shipped: false, options: forThisScript },
 ];
 
 const FOLDERS = ['lessons', 'drills', 'exam-tasks', 'samples'].map((name) => `walkthroughs/${name}`);
@@ -35,21 +40,24 @@ const FILES = [
   'media/cluster-light.svg',
 ];
 
-/** A low `quality` of Brotli saves seconds, and makes the single file larger. */
+/** `quality` is that of Brotli, by default a high one. */
 export async function writePage(quality) {
-  const { siteFiles, writeSite } = await importSource('lab-cluster/command/page/site.ts');
+  const { siteFiles, writeSite } = await importBuilt('site.mjs');
   writeSite(pageFolder, siteFiles(await pageParts(), quality));
 }
 
 /** The kit only names the files that the npm package has anyway. */
-export async function writePageKit() {
+export async function writePageKit(quality) {
   const { files, ...parts } = await pageParts();
   const packed = read('.npmignore').split(/\r?\n/);
   const isInstalled = (file) => packed.includes(`!/${file}`) || packed.includes(`!/${file.split('/', 2).join('/')}/**`);
   const own = Object.fromEntries(Object.entries(files).filter(([file]) => !isInstalled(file)));
   const kit = JSON.stringify({ ...parts, files: own, installed: Object.keys(files).filter(isInstalled) });
-  const { tightlyPacked } = await importSource('lab-cluster/command/page/site.ts');
-  writeFileSync(path.join(dist, 'serve/page-kit.json.br'), tightlyPacked(kit));
+  const { tightlyPacked } = await importBuilt('site.mjs');
+  // A test may read the kit while it is packed again for the npm package.
+  const file = path.join(dist, 'serve/page-kit.json.br');
+  writeFileSync(`${file}.new`, tightlyPacked(kit, quality));
+  renameSync(`${file}.new`, file);
 }
 
 /** The `PageParts` of lab-cluster/command/page/site.ts. */
@@ -60,7 +68,7 @@ async function pageParts() {
     ...['main.js', 'main.css', 'markdown.js'].map((name) => [`page/${name}`, read(`dist/page-code/${name}`)]),
     ['licences.txt', ['NOTICE', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].map(read).join('\n\n')],
   ]);
-  const { outlineHtml } = await importSource('extension/page/frame/outline.ts');
+  const { outlineHtml } = await importBuilt('outline.mjs');
   return {
     loaders: { served: read('dist/page-code/served.js'), singleFile: read('dist/page-code/single-file.js') },
     outline: outlineHtml,
@@ -78,6 +86,6 @@ function read(file) {
   return readFileSync(path.join(root, file), 'utf8');
 }
 
-async function importSource(entry) {
-  return import(pathToFileURL(await bundleForNode(entry)).href);
+function importBuilt(name) {
+  return import(pathToFileURL(path.join(dist, 'page-code', name)).href);
 }

@@ -1,0 +1,96 @@
+// Lists the bundles, and says which of them each part of the product needs.
+import { lazyBundles } from '../lib/lazy-bundles.mjs';
+import { pageBundles } from '../lib/page-build.mjs';
+import { root } from '../lib/paths.mjs';
+
+const node = { platform: 'node', target: 'node20' };
+const browser = { platform: 'browser', target: 'es2022' };
+
+/** One file serves Node's worker and both web workers, because they share almost all code. A browser never runs the modules for Node. */
+const WORKER_ENTRY = `'use strict';
+const kind = globalThis.kubelabWorker?.kind;
+if (kind === undefined) require('./lab-cluster/host/node/worker.ts');
+if (kind === 'cluster') require('./lab-cluster/host/web.ts');
+if (kind === 'manifests') require('./extension/editor/manifest-web-worker.ts');
+`;
+
+/**
+ * Users get the `shipped` bundles in the extension or the web app. `shared` has the modules that a lazy bundle takes from its program.
+ * @type {{ entry: string, file: string, shipped: boolean, shared?: Set<string>, options: object }[]}
+ */
+const bundles = [
+  // First, because the others provide the modules that they share.
+  ...lazyBundles.map(({ entry, file, options, shipped, shared }) => ({
+    entry,
+    file,
+    shipped,
+    shared,
+    options: { ...node, format: 'cjs', ...options },
+  })),
+  { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
+  // VS Code's web extension host loads one file, and no others.
+  {
+    entry: 'extension/web-main.ts',
+    file: 'extension/web.cjs',
+    shipped: true,
+    options: { ...browser, format: 'cjs', external: ['vscode'] },
+  },
+  {
+    entry: 'extension/lessons/course.ts',
+    file: 'extension/course.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
+  {
+    entry: 'extension/editor/manifest-worker.ts',
+    file: 'extension/manifest-worker.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs' },
+  },
+  { entry: 'lab-cluster/host/node/worker-launcher.ts', file: 'host/node.cjs', shipped: true, options: { ...node, format: 'cjs' } },
+  {
+    entry: 'lab-cluster/host/node/worker.ts',
+    file: 'host/worker.cjs',
+    shipped: true,
+    options: { ...node, format: 'cjs', entryPoints: [], stdin: { contents: WORKER_ENTRY, resolveDir: root } },
+  },
+  { entry: 'lab-cluster/host/browser/loader.ts', file: 'web/loader.js', shipped: true, options: { ...browser, format: 'iife' } },
+  {
+    entry: 'lab-cluster/command/kubelab.ts',
+    file: 'serve/kubelab.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs', banner: { js: '#!/usr/bin/env node' } },
+  },
+  { entry: 'lab-cluster/command/program.ts', file: 'serve/program.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  { entry: 'lab-cluster/command/library/entry.ts', file: 'serve/library.cjs', shipped: false, options: { ...node, format: 'cjs' } },
+  { entry: 'webview/main.ts', file: 'webview/main.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
+  ...pageBundles,
+  {
+    entry: 'extension/test/suite/index.ts',
+    file: 'test/suite.cjs',
+    shipped: false,
+    options: { ...node, format: 'cjs', external: ['vscode'] },
+  },
+];
+
+const isOfWorker = ({ file, shipped, shared }) => shipped && (shared !== undefined || /^(host|web)\//.test(file));
+const isPageCode = ({ file }) => file.startsWith('page-code/');
+const isOfPage = (bundle) => isOfWorker(bundle) || isPageCode(bundle) || bundle.file.startsWith('webview/');
+
+/** Each name is a flag of the build. */
+export const PARTS = {
+  extension: (bundle) => bundle.shipped && !isPageCode(bundle),
+  // `kubelab page` writes the web app.
+  command: (bundle) => bundle.file.startsWith('serve/') || isOfPage(bundle),
+  page: isOfPage,
+  'page-code': isPageCode,
+  workers: isOfWorker,
+};
+
+/** Without names, it returns all bundles. */
+export function bundlesOf(parts) {
+  return bundles.filter((bundle) => parts.length === 0 || parts.some((part) => PARTS[part](bundle)));
+}

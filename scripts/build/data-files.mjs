@@ -1,0 +1,38 @@
+// The files in dist/ that are not bundles.
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { courseIndex, examIndex, walkthroughSizes } from '../lib/course-index.mjs';
+import { writeGenerated } from '../lib/generated-file.mjs';
+import { dist, root } from '../lib/paths.mjs';
+import { descriptions } from './esbuild-options.mjs';
+
+const copyOf = (source) => ({ source, text: () => readFileSync(path.join(root, source), 'utf8') });
+const indexOf = (source, list) => ({ source, text: () => JSON.stringify(list()) });
+
+/** `source` is the file or folder from which each is made. */
+export const dataFiles = [
+  { file: descriptions.file, ...copyOf(descriptions.data) },
+  { file: 'serve/library.d.cts', ...copyOf('lab-cluster/command/library/public-types.ts') },
+  { file: 'extension/course.json', ...indexOf('walkthroughs', courseIndex) },
+  { file: 'extension/exam-tasks.json', ...indexOf('walkthroughs/exam-tasks', examIndex) },
+  { file: 'extension/walkthroughs.json', ...indexOf('walkthroughs', walkthroughSizes) },
+].map(({ file, source, text }) => ({ file, source, write: () => writeGenerated(path.join(dist, file), text()) }));
+
+/** Renews what depends on a bundle that esbuild has just written. */
+export function finishBundle(file, metafile) {
+  if (file === 'serve/kubelab.cjs') chmodSync(path.join(dist, file), 0o755);
+  if (file === 'host/worker.cjs') writeWorkerParts(metafile.outputs[`dist/${file}`].imports);
+  if (/^(serve|unix)\//.test(file)) removeCodeCaches();
+}
+
+/** A browser cannot list a folder, so this file names what the worker may load. */
+function writeWorkerParts(imports) {
+  const parts = imports.flatMap(({ path: name }) => (name.startsWith('../') ? [name.replace('..', 'dist')] : []));
+  writeGenerated(path.join(dist, 'web/parts.json'), JSON.stringify([...new Set(parts)].sort()));
+}
+
+function removeCodeCaches() {
+  const folder = path.join(dist, 'serve');
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (name.endsWith('.v8')) rmSync(path.join(folder, name), { force: true });
+}

@@ -1,0 +1,69 @@
+// Gives esbuild's options for a bundle, with the plugins that the bundles share.
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { lazyBundles } from '../lib/lazy-bundles.mjs';
+import { dist, root } from '../lib/paths.mjs';
+import { narrowIndex } from './narrow-index.mjs';
+
+/** These contain nearly all of the lab. */
+export const LARGE_PROGRAMS = ['serve/program.cjs', 'host/worker.cjs'];
+
+/** Upstream's description of each field. It would be a quarter of each bundle, and most runs do not need it. */
+export const descriptions = { data: 'lab-cluster/api/generated/descriptions.json', file: 'api/descriptions.json' };
+
+/** Bundles for Node share the descriptions in a separate file, which is read on first use. Browser bundles contain them. */
+const sharedDescriptions = {
+  name: 'shared-descriptions',
+  setup(build) {
+    const fromBundle = `../${descriptions.file}`;
+    build.onLoad({ filter: /[\\/]api[\\/]generated[\\/]descriptions\.ts$/ }, () => ({
+      contents: `export const descriptions = () => require('${fromBundle}');`,
+    }));
+    build.onResolve({ filter: /descriptions\.json$/ }, () => ({ path: fromBundle, external: true }));
+  },
+};
+
+/** The engine for Go's regular expressions is large, and few clusters use it. In this form, V8 compiles it at its first use. */
+const lateRegexEngine = {
+  name: 'late-regex-engine',
+  setup(build) {
+    build.onResolve({ filter: /^re2js$/ }, ({ namespace }) => (namespace === 'late' ? undefined : { path: 're2js', namespace: 'late' }));
+    build.onLoad({ filter: /./, namespace: 'late' }, () => ({
+      contents: `module.exports = { get RE2JS() { return require('re2js').RE2JS; }, get RE2JSException() { return require('re2js').RE2JSException; } };`,
+      resolveDir: root,
+    }));
+  },
+};
+
+/** @returns {import('esbuild').BuildOptions & { metafile: true }} */
+export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
+  const usual = options.platform === 'node' ? [sharedDescriptions, lateRegexEngine, ...lazyBundles.map(({ loader }) => loader)] : [];
+  return {
+    absWorkingDir: root,
+    entryPoints: [entry],
+    outfile: path.join(dist, file),
+    bundle: true,
+    minify: !file.startsWith('test/') && !isDev,
+    sourcemap: isDev ? 'linked' : false,
+    // A debugger reads the sources from the checkout.
+    sourcesContent: false,
+    define: { BUILD_COMMIT: JSON.stringify(commit) ?? 'undefined' },
+    // THIRD-PARTY-NOTICES.md has the licences.
+    legalComments: 'none',
+    metafile: true,
+    logLevel: 'silent',
+    ...options,
+    plugins: [
+      ...(options.plugins ?? usual),
+      ...(LARGE_PROGRAMS.includes(file) ? [] : [narrowIndex(path.join(root, 'lab-cluster/index.ts'))]),
+    ],
+  };
+}
+
+/** Undefined without Git, and in a downloaded copy, which may lie inside another repository. */
+export function currentCommit() {
+  if (!existsSync(path.join(root, '.git'))) return undefined;
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' });
+  return status === 0 ? stdout.slice(0, 7) : undefined;
+}
