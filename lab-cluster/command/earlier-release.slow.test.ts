@@ -7,10 +7,10 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { ObjectList } from '../index.ts';
-import { RELEASE } from '../base/release.ts';
 import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/clients/credentials.ts';
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
+import { IS_SAME_SIMULATION, samplePath } from '../testing/sessions/earlier-release.node.ts';
 import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
 import { openSavedFolder } from '../host/node/disk/saved-folder.ts';
 
@@ -23,9 +23,6 @@ interface Sample extends Credentials {
   readonly folder: Readonly<Record<string, string>>;
 }
 
-const SAMPLES = path.join(import.meta.dirname, '../testing/testdata/saved-by-0.1.0');
-const SESSION = path.join(SAMPLES, 'session.kubelab');
-const isSameRelease = (RELEASE as string) === '0.1.0';
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-earlier-'));
 const soon = { timeout: 60_000 };
 
@@ -34,7 +31,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** Also sets the clock to a minute after the sample was made. */
 function unpack(name: string): Sample & { readonly dir: string } {
-  const sample = JSON.parse(gunzipSync(readFileSync(path.join(SAMPLES, `${name}.json.gz`))).toString()) as Sample;
+  const sample = JSON.parse(gunzipSync(readFileSync(samplePath(`${name}.json.gz`))).toString()) as Sample;
   const dir = mkdtempSync(path.join(root, name));
   for (const [file, text] of Object.entries(sample.files)) {
     mkdirSync(path.dirname(path.join(dir, file)), { recursive: true });
@@ -113,9 +110,28 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   await expectRollout(user);
 
   const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0 });
-  expect(note === undefined).toBe(isSameRelease);
+  expect(note === undefined).toBe(IS_SAME_SIMULATION);
   await expectWhole(user, sample);
   expect([lab.cluster?.keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
+});
+
+test('a data directory of the preset kubeadm keeps its objects, and works', async () => {
+  const sample = unpack('kubeadm-directory');
+  // This sample has only the state file, so the server makes its certificates at the real date.
+  vi.restoreAllMocks();
+  const { user } = await served(['--data', sample.dir]);
+  await expectWhole(user, sample);
+  await expectRollout(user);
+});
+
+test("a session of the preset kubeadm from over a year ago is served with new certificates, at today's date", async () => {
+  const { command, user } = await served(['--session', samplePath('old-certificates.kubelab')]);
+  expect(command.err[0]).toContain('restarted with new ones');
+  const pods = '/api/v1/namespaces/default/pods';
+  const pod = { metadata: { name: 'new' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
+  const { metadata } = await user.call<{ metadata: { creationTimestamp: string } }>('POST', pods, pod);
+  expect(Date.parse(metadata.creationTimestamp)).toBeGreaterThan(Date.now() - 3_600_000);
+  await expect.poll(() => user.call('GET', `${pods}/new`), soon).toMatchObject({ status: { phase: 'Running' } });
 });
 
 test('a lesson continues at its task', async () => {
@@ -128,10 +144,9 @@ test('a lesson continues at its task', async () => {
 
 test('a session file of the same cluster opens with its objects and credentials, and says that its keys are shared', async () => {
   const sample = unpack('data-directory');
-  const { command, user } = await served(['--session', SESSION]);
+  const { command, user } = await served(['--session', samplePath('session.kubelab')]);
   await expectWhole(user, sample);
   expect(await user.usersOf(sample)).toEqual(ACCEPTED);
-  // A change of the simulation that gives this file another hash needs a new version in release.ts.
-  const opened = isSameRelease ? 'ran again to its recorded hash 6828ef312c2f2a12' : 'without its history';
+  const opened = IS_SAME_SIMULATION ? 'ran again to its recorded hash 6828ef312c2f2a12' : 'without its history';
   expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
 });

@@ -1,9 +1,10 @@
 // Builds clusters from the kept past: the timelines that ran before the cluster was last restarted from its saved state.
-import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, type ReplayEnd, type SavedState } from '../index.ts';
+import { otherReleaseReason } from '../cluster/time/session-format.ts';
+import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, RELEASE, type ReplayEnd, type SavedState } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import type { Bookmark, Bookmarks } from './bookmarks.ts';
 import { withOptionsOf } from './saved-notes.ts';
-import type { SavedPast, SavedRecording } from './saved-past.ts';
+import type { SavedPast, SavedPoint, SavedRecording } from './saved-past.ts';
 
 export interface Surroundings {
   readonly time: {
@@ -45,7 +46,9 @@ export async function arriveBefore(around: Surroundings, restart: Bookmark, goal
   let recording: SavedRecording;
   try {
     recording = recordingOf(around, restart.id);
+    await checkOtherRelease(around, recording);
   } catch (error) {
+    if (error instanceof Cancelled) throw error;
     const reason = error instanceof Error ? error.message : String(error);
     throw new Error(`that time cannot run again, because ${reason}. The bookmark “${restart.name}” has its last state`);
   }
@@ -65,14 +68,33 @@ async function replaySaved(around: Surroundings, { id, revision }: Bookmark): Pr
   const recording = recordingOf(around, id);
   const point = recording.points.get(id);
   if (point === undefined) throw new Error('the log of inputs ends earlier');
-  const { options } = recording;
-  const arrival = await around.time.replay(options, recording.inputs.slice(0, point.inputs), point.end).catch((error: unknown) => {
-    throw error instanceof Cancelled ? error : new Error(`its inputs do not run (${oneLine(String(error))})`);
+  if (point.hash === undefined) await checkOtherRelease(around, recording);
+  const arrival = await replayTo(around, recording, point, revision);
+  // The history of another release may differ after this point, so its later bookmarks need their own check.
+  const isChecked = (other: number): boolean => other === id || around.time.bookmarks.get(other).timeUs < arrival.cluster.nowUs;
+  const points = [...recording.points].filter(([other]) => recording.release === RELEASE || isChecked(other));
+  loadBookmarks(around, { ...recording, points: new Map(points) });
+  return arrival;
+}
+
+/** Most instants have no recorded hash. So the timeline of another release must first replay to the last hash that it has. */
+async function checkOtherRelease(around: Surroundings, recording: SavedRecording): Promise<void> {
+  const { release, lastHashed } = recording;
+  if (release === RELEASE) return;
+  if (lastHashed === undefined) throw new Error(otherReleaseReason(release));
+  await replayTo(around, recording, lastHashed);
+}
+
+/** Throws an error unless the replay reaches the hash of the point, or `revision` if the point has no hash. */
+async function replayTo({ time }: Surroundings, recording: SavedRecording, point: SavedPoint, revision?: number): Promise<Arrival> {
+  const { release, options, inputs } = recording;
+  const failure = (reason: string): Error => new Error(release === RELEASE ? reason : otherReleaseReason(release));
+  const arrival = await time.replay(options, inputs.slice(0, point.inputs), point.end).catch((error: unknown) => {
+    throw error instanceof Cancelled ? error : failure(`its inputs do not run (${oneLine(String(error))})`);
   });
   const { cluster } = arrival;
   if (point.hash === undefined ? cluster.revision !== revision : cluster.traceHash !== point.hash)
-    throw new Error('its inputs lead to another history');
-  loadBookmarks(around, recording);
+    throw failure('its inputs lead to another history');
   return arrival;
 }
 

@@ -69,8 +69,8 @@ test('each task has its own cluster and files, which continue in another worker 
     [false, true, 'There is no file /opt/answers/name.'],
   ]);
 
-  // A later release cannot run the inputs again.
-  const desks = { 0: first.desks()[0]?.replace(/(?<="release":")[^"]+/, '0.0.1') ?? '', 1: '{' };
+  // In a later release, the inputs may lead to another hash.
+  const desks = { 0: first.desks()[0]?.replace(/(?<="hash":")[^"]+/, 'other') ?? '', 1: '{' };
   const updated = await sit({ from: first.sitting(), desks }, 60_000);
   expect(await updated.type('cat given.txt; k get configmap wall -o name')).toEqual(['mine', 'configmap/wall']);
   expect(updated.desks()[0]).toContain('"resume":');

@@ -12,6 +12,10 @@ export class HttpsServing implements LabFeature {
     this.#lab = lab;
   }
 
+  get isServing(): boolean {
+    return this.#serving !== undefined;
+  }
+
   async start(options: ServeRequest): Promise<Serving> {
     const { serve } = this.#lab.extras;
     if (serve === undefined) throw new Error('the cluster cannot be served in a browser');

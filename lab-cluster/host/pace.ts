@@ -1,5 +1,7 @@
 // Controls how fast a cluster runs, and is the only file that compares virtual with real time. It runs the cluster in short slices, so
 // that the thread can answer messages between them.
+import { isRenewalDue } from '../cluster/saved/saved-certificates.ts';
+import { DAY_MS } from '../components/kubeadm/pki/certify.ts';
 import type { Cluster } from '../index.ts';
 import type { Speed } from './lab-messages.ts';
 
@@ -75,6 +77,16 @@ export class Pace {
 
   get runsFast(): boolean {
     return this.#fastRun !== undefined;
+  }
+
+  /**
+   * Whether the date stays behind the real one, as in last year's session, link or bookmark. Setting it forward would expire the
+   * cluster's certificates, now or soon. Shorter gaps are those of a cluster that has been running, and count as usual.
+   */
+  get keepsOldDate(): boolean {
+    if (!this.#followsDate) return false;
+    const todayMs = this.#platform.dateMs();
+    return todayMs - this.#cluster.dateMs > DAY_MS && isRenewalDue(this.#cluster.parts.machines.laptop, todayMs);
   }
 
   set(change: { readonly paused?: boolean; readonly speed?: Speed }): void {
@@ -228,7 +240,7 @@ export class Pace {
     if (!this.#followsDate || (speed > 0 && speed < 1)) return;
     const dueMs = speed === 0 ? 0 : Math.max(0, this.#targetUs() - this.#cluster.nowUs) / 1000;
     const behindMs = this.#platform.dateMs() - this.#cluster.dateMs - dueMs;
-    if (behindMs >= 1000) this.#cluster.apply({ type: 'clock', forwardSeconds: Math.floor(behindMs / 1000) });
+    if (behindMs >= 1000 && !this.keepsOldDate) this.#cluster.apply({ type: 'clock', forwardSeconds: Math.floor(behindMs / 1000) });
   }
 
   /** The computer is too slow for the chosen speed. The clock then falls behind, so that no events pile up. */

@@ -3,13 +3,20 @@ import type { Cluster, ClusterOptions, LoggedInput, ReplayEnd } from '../index.t
 import type { Bookmarks } from './bookmarks.ts';
 import type { NotedState } from './saved-notes.ts';
 
-/** What a replay needs to reach a kept bookmark. */
-export interface SavedRecording {
+/** What the file of a timeline holds. */
+export interface SavedTimeline {
   /** Without the options of the program that runs the cluster. */
   readonly options: ClusterOptions;
   readonly inputs: readonly LoggedInput[];
   /** Where the log of the timeline ends. */
   readonly last: { readonly eventCount: number; readonly atUs: number; readonly hash: string };
+  /** The last point whose hash the log has. It is before the end if the log became full. */
+  readonly lastHashed: SavedPoint | undefined;
+}
+
+/** What a replay needs to reach a kept bookmark. */
+export interface SavedRecording extends SavedTimeline {
+  readonly release: string;
   /** The kept bookmarks of this timeline, by their number. */
   readonly points: ReadonlyMap<number, SavedPoint>;
 }
@@ -35,7 +42,7 @@ export interface SavedPast {
   readonly saved: Promise<void>;
   /** Saves a last time. The past can still be read. */
   close(): Promise<void>;
-  /** Throws an error that says why the bookmark has no recording that this release can run. */
+  /** Throws an error that says why the bookmark has no recording. */
   readRecording(bookmark: number): SavedRecording;
   /** Throws an error if the file is missing or damaged. */
   readState(bookmark: number): NotedState;

@@ -2,6 +2,7 @@
 // not saved, and follow from the secret and two dates. This rewrites those that kubeadm, a kubelet or a user has written since.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { KEY_SLOT } from '../../api/core/service-account/token.ts';
+import type { Machine } from '../../base/sim/machine.ts';
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
 import { hexOf } from '../../base/text/byte-text.ts';
 import { type Certificate, certificatesIn, isAuthority } from '../../base/x509/certificate.ts';
@@ -9,7 +10,7 @@ import { readPrivateKey } from '../../base/x509/private-key.ts';
 import { commonNameOf, isIssuedBy } from '../../base/x509/verify.ts';
 import { PKI } from '../../components/kubeadm/installed/cluster-configuration.ts';
 import { DAY_MS, keyOf, signAgain, validityFrom, YEAR_MS } from '../../components/kubeadm/pki/certify.ts';
-import { AUTHORITY_LIFETIME_MS, ClusterPki, type PkiOptions } from '../../components/kubeadm/pki/cluster-pki.ts';
+import { AUTHORITY_LIFETIME_MS, ClusterPki, clusterPkiOf, type PkiOptions } from '../../components/kubeadm/pki/cluster-pki.ts';
 import type { AuthorityName } from '../../components/kubeadm/pki/profiles.ts';
 import { isSavedFiles } from '../../components/node/saved-files.ts';
 import type { SavedState } from './saved-state.ts';
@@ -39,6 +40,13 @@ export function datesAt(saved: unknown, dateMs: number): Dates {
   const [created = Number.NaN, renewed = Number.NaN] = String(saved).split(' ').map(Number);
   const kept = (madeMs: number, lifetimeMs: number): number => (nowMs >= madeMs && nowMs < madeMs + lifetimeMs ? madeMs : nowMs);
   return { createdMs: kept(created, AUTHORITY_LIFETIME_MS - MIN_AUTHORITY_REST_MS), renewedMs: kept(renewed, YEAR_MS - MIN_REST_MS) };
+}
+
+/** Whether the cluster of this machine would get new certificates if it opened at that date. */
+export function isRenewalDue(machine: Machine, dateMs: number): boolean {
+  const { createdMs, renewedMs } = clusterPkiOf(machine).options;
+  const dates = datesAt(`${createdMs} ${renewedMs}`, dateMs);
+  return dates.createdMs !== createdMs || dates.renewedMs !== renewedMs;
 }
 
 /** Certificates for less than a year stay as they are: their users wanted them to expire. */

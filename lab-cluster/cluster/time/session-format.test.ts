@@ -44,7 +44,8 @@ test('a valid file is read whole, and its inputs can be written again', () => {
 });
 
 test('a file without a usable recording says why', () => {
-  expect(readWith('release', '0.0.1').recording).toBe(`kubelab 0.0.1 wrote it, and this is ${RELEASE}`);
+  const unreadable = JSON.stringify({ ...FILE, release: '0.0.1', recording: {} });
+  expect(readSession(unreadable).recording).toContain(`kubelab 0.0.1 wrote it, and this is ${RELEASE}`);
   expect(readWith('recording', `\x1b${'a'.repeat(300)}`).recording).toBe(` ${'a'.repeat(199)}`);
 });
 

@@ -108,7 +108,7 @@ export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly u
   return input.packet && [eventCount, atUs, { type: 'packet', order: input.packet }];
 }
 
-/** Throws an error with a sentence for users. It reads the recording only if this release wrote it. */
+/** Throws an error with a sentence for users. */
 export function readSession(text: string): SessionFile {
   const file = parse(text);
   if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is no session file of kubelab');
@@ -120,8 +120,17 @@ export function readSession(text: string): SessionFile {
   need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, 'dateMs', 'a date');
   need(isPlainObject(options), 'options', 'a map');
   const head = { release, dateMs, options, state: stateIn(state, 'state') };
-  if (release !== RELEASE) return { ...head, recording: `kubelab ${release} wrote it, and this is ${RELEASE}` };
-  return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording) };
+  try {
+    return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording) };
+  } catch (error) {
+    if (release === RELEASE) throw error;
+    return { ...head, recording: otherReleaseReason(release) };
+  }
+}
+
+/** Continues "because", for a history that does not replay in this release. */
+export function otherReleaseReason(release: string): string {
+  return `kubelab ${release} wrote it, and this is ${RELEASE}, which does not reproduce that history`;
 }
 
 function parse(text: string): unknown {

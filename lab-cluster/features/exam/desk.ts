@@ -68,17 +68,19 @@ export function saveDesk({ cluster, options, files, history, statuses }: Desk): 
 }
 
 /**
- * Runs the saved inputs again, so that containers keep their logs and restart counts. If they lead elsewhere, as after an update, every
- * process starts again from the stored state. Throws an error if the text is damaged.
+ * Runs the saved inputs again, so that containers keep their logs and restart counts. If they lead elsewhere, as they may after an
+ * update, every process starts again from the stored state. Throws an error if the text is damaged.
  */
 export function restoreDesk(text: string): Desk {
   const saved = parseTaggedJson(text) as SavedDesk;
   const { state, recording, dateMs } = saved;
-  if (recording !== undefined && (saved.release === RELEASE || state === undefined)) {
-    const cluster = replay(createCluster, saved.options, recording.inputs.map(inputIn), recording.end);
-    if (cluster.traceHash === recording.hash || state === undefined) return deskOf(cluster, saved.options, saved);
+  try {
+    const cluster = recording && replay(createCluster, saved.options, recording.inputs.map(inputIn), recording.end);
+    if (cluster && (cluster.traceHash === recording?.hash || state === undefined)) return deskOf(cluster, saved.options, saved);
+  } catch {
+    // The inputs of another release may not run here. The stored state still has the candidate's work.
   }
-  if (state === undefined) throw new Error('the text has neither inputs nor a state');
+  if (state === undefined) throw new Error('the text has neither inputs that run nor a state');
   const options = { ...saved.options, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
   const cluster = createCluster(options);
   const early = saved.faults.filter(({ isLate }) => isLate !== true);

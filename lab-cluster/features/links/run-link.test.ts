@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { linksThatDoNotRun, linkWith } from '../../testing/sessions/bad-links.node.ts';
+import { IS_SAME_SIMULATION, samplePath } from '../../testing/sessions/earlier-release.node.ts';
 import { fingerprintOf } from '../../testing/sessions/random-session.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { fragmentOf, readLink } from './link-text.ts';
@@ -16,7 +17,7 @@ async function open(address: string) {
   return { lab, outcome: await lab.call('openLink', { address }) };
 }
 
-test('opens paused at the present or at an earlier instant, with the same hash and objects', async () => {
+test('opens paused at the present or at an earlier instant, with the same hash and objects, whichever release it names', async () => {
   const author = await TypedLab.start({ seed: 5 });
   author.type('kubectl create deployment web --image=nginx:1.27');
   author.wait(1);
@@ -28,7 +29,7 @@ test('opens paused at the present or at an earlier instant, with the same hash a
     [{ timeUs }, earlier],
   ] as const) {
     const written = await author.call('makeLink', { ...nothing, ...instant });
-    const { lab, outcome } = await open(written.fragment);
+    const { lab, outcome } = await open(fragmentOf({ ...readLink(written.fragment), release: '0.0.9' }));
     expect([outcome, written.secrets, fingerprintOf(lab.cluster)]).toEqual([{ type: 'exact' }, [], fingerprint]);
     expect(lab.state).toMatchObject({ paused: true, isIsolated: true, keyRisk: 'shared' });
   }
@@ -36,8 +37,7 @@ test('opens paused at the present or at an earlier instant, with the same hash a
 
 test.each([
   ['as it is', {}, {}],
-  ['from another release', { release: '0.0.9' }, { type: 'repeated', release: '0.0.9', rejected: 0 }],
-  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'repeated', rejected: 0 }],
+  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'repeated', release: '0.1.0', rejected: 0 }],
 ])('opens the files and runs the commands of a link of format 1, %s', async (_, change, expected) => {
   const link = readLink(golden('history'));
   expect(link.files['web.yaml']).toContain('kind: Deployment');
@@ -51,7 +51,15 @@ test.each([
 });
 
 test('opens a link of format 1 that begins with a stored state', async () => {
-  const { lab } = await open(fragmentOf({ ...readLink(golden('restarted')), release: '0.0.9' }));
+  const { lab } = await open(
+    fragmentOf({ ...readLink(golden('restarted')), options: { ...readLink(golden('restarted')).options, seed: 99 } }),
+  );
+  expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
+});
+
+test('opens a link from the web app of release 0.1.0 at its instant', async () => {
+  const { lab, outcome } = await open(readFileSync(samplePath('playground.kubelab-link'), 'utf8'));
+  expect(outcome.type).toBe(IS_SAME_SIMULATION ? 'exact' : 'repeated');
   expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
 });
 

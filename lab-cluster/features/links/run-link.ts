@@ -21,7 +21,7 @@ const EVENTS_BETWEEN_PAUSES = 16;
 export type LinkOutcome =
   /** The history ran again to its recorded hash. */
   | { readonly type: 'exact' }
-  /** Another release or build wrote the history. `rejected` counts the writes that this API server has refused. */
+  /** Another release or build wrote the history, and its hash differs here. `rejected` counts the writes that were refused. */
   | { readonly type: 'repeated'; readonly release: string; readonly rejected: number }
   | { readonly type: 'stored' }
   | { readonly type: 'script'; readonly exitCode: number; readonly output: string };
@@ -44,10 +44,15 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
   const inputs = history?.inputs.map(inputIn) ?? [];
   const wrong = inputs.findIndex(({ atUs }, index) => atUs > (inputs[index + 1]?.atUs ?? instantUs));
   if (wrong >= 0) throw new Error(`its history.inputs[${wrong}] must come before the next input and before its instant`);
-  if (history?.end !== undefined && release === RELEASE) {
+  if (history?.end !== undefined) {
     const cluster = createCluster(options);
-    yield* limited(cluster, replaySteps(cluster, inputs, { eventCount: history.end.eventCount, atUs: instantUs }));
-    if (cluster.traceHash === history.end.hash) return { cluster, options, outcome: { type: 'exact' } };
+    try {
+      yield* limited(cluster, replaySteps(cluster, inputs, { eventCount: history.end.eventCount, atUs: instantUs }));
+      if (cluster.traceHash === history.end.hash) return { cluster, options, outcome: { type: 'exact' } };
+    } catch (error) {
+      // The inputs of another release may fail at their recorded events, and still run at their times.
+      if (release === RELEASE) throw error;
+    }
   }
   const cluster = createCluster(options);
   yield* limited(cluster, runTo(cluster, cluster.nowUs + bootLimitUs(cluster), createBootCheck(cluster)));

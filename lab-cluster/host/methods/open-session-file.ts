@@ -1,13 +1,20 @@
-// Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs if this release
-// wrote them. Otherwise, and if they lead elsewhere, it starts from the file's stored state.
+// Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs, whichever
+// release wrote them. If they lead elsewhere, it starts from the file's stored state.
 import { isTiming } from '../../base/sim/timing.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { LessonFeed } from '../lesson-feed.ts';
 import { ComputerCaller } from '../computer-caller.ts';
 import { HttpsServing } from '../https-serving.ts';
-import type { ClusterOptions } from '../../index.ts';
+import { type ClusterOptions, RELEASE } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
-import { hostOptionsOf, oneLine, type Recording, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
+import {
+  hostOptionsOf,
+  oneLine,
+  otherReleaseReason,
+  type Recording,
+  readSession,
+  type SessionFile,
+} from '../../cluster/time/session-format.ts';
 import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
@@ -18,13 +25,19 @@ export interface OpenedSession {
   readonly release: string;
   readonly revision: number;
   readonly secrets: number;
-  /** `replayed`: the inputs ran again to the recorded hash. `diverged`: they led elsewhere. `stored`: they did not run. */
+  /**
+   * `replayed`: the inputs ran again to the recorded hash. `diverged`: they led elsewhere, although this release wrote them.
+   * `stored`: they did not run, or they are from another release and led elsewhere.
+   */
   readonly outcome: 'replayed' | 'diverged' | 'stored';
   /** After a replay: its hash and size. */
   readonly replay?: { readonly hash: string; readonly inputs: number; readonly events: number; readonly timeUs: number };
-  /** One sentence about what was opened. */
+  /** Tells the user what was opened. */
   readonly text: string;
 }
+
+const OLD_DATE = 'The cluster keeps its old date until its next start, which renews its certificates.';
+const RENEWED = "Its certificates were due for renewal, so the cluster has restarted with new ones, at today's date.";
 
 const count = wholeFrom(0, Number.MAX_SAFE_INTEGER, 'a whole number of 0 or more');
 const { timeOfDay: _date, speed: _speed, paused: _paused, historyMegabytes: _history, ...settings } = params;
@@ -60,8 +73,13 @@ export const openSessionFile = defineMethod({
     }, 'opening');
     const { arrival, ...facts } = opened as Opened;
     if (facts.outcome === 'replayed') addBookmarks(lab, session.recording as Recording, session.dateMs);
-    const { cluster } = arrival;
-    return { ...facts, release: session.release, revision: cluster.revision, secrets: cluster.parts.store.listAt('secrets').length };
+    const { revision, parts } = arrival.cluster;
+    const result = { ...facts, release: session.release, revision, secrets: parts.store.listAt('secrets').length };
+    if (!lab.pace.keepsOldDate) return result;
+    // Real clients compare the cluster's dates with their own clock. Without them, the exact history is worth more than today's date.
+    if (facts.outcome === 'replayed' && !lab.feature(HttpsServing).isServing) return { ...result, text: `${facts.text} ${OLD_DATE}` };
+    await lab.feature(TimeTravel).travel(() => startState(lab, session, options, lab.platform.dateMs()), 'renewal');
+    return { ...result, text: `${facts.text} ${RENEWED}` };
   },
 });
 
@@ -74,34 +92,44 @@ export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOpt
 }
 
 async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Promise<Opened> {
-  const { recording } = session;
+  const { recording, release } = session;
   if (typeof recording === 'string') return openState(lab, session, options, { outcome: 'stored', reason: recording });
   const { start, inputs, end, hash } = recording;
+  const otherRelease = release === RELEASE ? undefined : ({ outcome: 'stored', reason: otherReleaseReason(release) } as const);
   let arrival: Arrival;
   try {
     arrival = await lab.feature(TimeTravel).replay({ ...options, ...(start && { resume: withSharedKeys(start) }) }, inputs, end);
   } catch (error) {
     if (error instanceof Cancelled) return openState(lab, session, options, { outcome: 'stored', reason: 'the replay was cancelled' });
-    return openState(lab, session, options, { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
+    return openState(lab, session, options, otherRelease ?? { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
   }
   const { traceHash, eventCount, nowUs } = arrival.cluster;
   const replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
   if (traceHash === hash) return { arrival, outcome: 'replayed', replay, text: `The session ran again to its recorded hash ${hash}.` };
+  if (otherRelease !== undefined) return openState(lab, session, options, otherRelease);
   const reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
   return { ...(await openState(lab, session, options, { outcome: 'diverged', reason })), replay };
 }
 
 async function openState(
   lab: Lab,
-  { state, dateMs }: SessionFile,
-  { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
+  session: SessionFile,
+  options: ClusterOptions,
   { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
 ): Promise<Opened> {
+  const arrival = await startState(lab, session, options, session.dateMs);
+  return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
+}
+
+async function startState(
+  lab: Lab,
+  { state }: SessionFile,
+  { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
+  dateMs: number,
+): Promise<Arrival> {
   try {
-    const arrival = await lab
-      .feature(TimeTravel)
-      .startFrom({ ...options, ...lab.feature(HttpsServing).clusterOptions() }, withSharedKeys(state), dateMs);
-    return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
+    const settings = { ...options, ...lab.feature(HttpsServing).clusterOptions() };
+    return await lab.feature(TimeTravel).startFrom(settings, withSharedKeys(state), dateMs);
   } catch (error) {
     throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
   }

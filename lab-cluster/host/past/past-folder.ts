@@ -2,7 +2,7 @@
 import type { Bookmark, Bookmarks } from '../bookmarks.ts';
 import { type NotedState, withOptions } from '../saved-notes.ts';
 import type { SavedPast, SavedPoint, SavedRecording } from '../saved-past.ts';
-import { type Cluster, type ClusterOptions, RELEASE, type SavedState, stateAtRevision } from '../../index.ts';
+import { type Cluster, type ClusterOptions, type SavedState, stateAtRevision } from '../../index.ts';
 import { type BookmarkEntry, type BookmarkFacts, FORMAT, type PastIndex, type PastStore, type TimelineEntry } from './past-store.ts';
 import { TimelineLog } from './timeline-log.ts';
 
@@ -112,8 +112,7 @@ export class PastFolder implements SavedPast {
     const timeline = this.#timelines.get(name);
     if (timeline === undefined) throw new Error('its inputs are not kept');
     const { release, start, isComplete } = timeline;
-    if (release !== RELEASE) throw new Error(`kubelab ${release} wrote it, and this is ${RELEASE}`);
-    const { options, inputs, last } = this.#store.readTimeline(name);
+    const { options, inputs, last, lastHashed } = this.#store.readTimeline(name);
     const resume = start === undefined ? undefined : this.#store.readState(start).state;
     if (resume !== undefined && start !== undefined) this.#startFiles.set(resume, start);
     const points = new Map<number, SavedPoint>();
@@ -123,7 +122,7 @@ export class PastFolder implements SavedPast {
       if (isComplete) entry.point ??= { inputs: inputs.length, end: { eventCount: last.eventCount, atUs: last.atUs }, hash: last.hash };
       if (entry.point !== undefined && entry.point.inputs <= inputs.length) points.set(id, entry.point);
     }
-    return { options: { ...options, ...(resume && { resume }) }, inputs, last, points };
+    return { release, options: { ...options, ...(resume && { resume }) }, inputs, last, lastHashed, points };
   }
 
   readState(bookmark: number): NotedState {
@@ -165,7 +164,7 @@ export class PastFolder implements SavedPast {
   #isExact(id: number): boolean {
     const entry = this.#entries.get(id);
     const timeline = this.#timelines.get(entry?.timelines.at(-1) ?? '');
-    return timeline?.release === RELEASE && (timeline.isComplete || entry?.point !== undefined);
+    return timeline !== undefined && (timeline.isComplete || entry?.point !== undefined);
   }
 
   #addState(state: SavedState): string {

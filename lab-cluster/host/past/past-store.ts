@@ -2,7 +2,7 @@
 import { type ClusterOptions, inputIn, type SavedState } from '../../index.ts';
 import type { Bookmark } from '../bookmarks.ts';
 import type { NotedState } from '../saved-notes.ts';
-import type { SavedPoint, SavedRecording } from '../saved-past.ts';
+import type { SavedPoint, SavedTimeline } from '../saved-past.ts';
 
 export const FORMAT = 1;
 
@@ -20,7 +20,7 @@ export interface PastStore {
   writeIndex(text: string): Promise<unknown>;
   remove(name: string): Promise<unknown>;
   readState(name: string): NotedState;
-  readTimeline(name: string): Omit<SavedRecording, 'points'>;
+  readTimeline(name: string): SavedTimeline;
 }
 
 export interface TimelineEntry {
@@ -58,16 +58,19 @@ export interface TimelineRecord {
   /** How many inputs the earlier lines have. */
   readonly after: number;
   readonly inputs: readonly unknown[];
-  readonly last: SavedRecording['last'];
+  readonly last: SavedTimeline['last'];
 }
 
 /** Undefined if a record is damaged or missing. */
-export function timelineOf(records: readonly (TimelineRecord | undefined)[]): Omit<SavedRecording, 'points'> | undefined {
+export function timelineOf(records: readonly (TimelineRecord | undefined)[]): SavedTimeline | undefined {
   const entries: unknown[] = [];
+  let lastHashed: SavedPoint | undefined;
   for (const record of records) {
     if (record?.after !== entries.length) return undefined;
     for (const entry of record.inputs) entries.push(entry);
+    const { hash, ...end } = record.last;
+    if (hash !== '') lastHashed = { inputs: entries.length, end, hash };
   }
   const [options, last] = [records[0]?.options, records.at(-1)?.last];
-  return options && last && { options, inputs: entries.map(inputIn), last };
+  return options && last && { options, inputs: entries.map(inputIn), last, lastHashed };
 }

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:
 import path from 'node:path';
 import { FORMAT, type PastIndex, timelineOf, type TimelineRecord } from '../../past/past-store.ts';
 import { type NotedState, readNotes } from '../../saved-notes.ts';
-import type { SavedRecording } from '../../saved-past.ts';
+import type { SavedTimeline } from '../../saved-past.ts';
 import { parseTaggedJson } from '../../../index.ts';
 import { NewerFile, readIntactPart } from './read-state-file.ts';
 import { decodeLine } from './state-format.ts';
@@ -29,7 +29,7 @@ export function removeOwnFiles(dir: string): void {
 }
 
 /** Ignores an unfinished last line, as a crash leaves it. */
-export function readTimeline(file: string): Omit<SavedRecording, 'points'> {
+export function readTimeline(file: string): SavedTimeline {
   const content = contentOf(file);
   const records = [...linesOf(content)].flatMap(({ offset, bytes }) => {
     const record = decodeLine(bytes, parseTaggedJson) as TimelineRecord | undefined;

@@ -10,7 +10,7 @@ import { type ObjectList, RELEASE } from '../../../index.ts';
 import { openSavedFolder } from './saved-folder.ts';
 import type { PastIndex } from '../../past/past-store.ts';
 import { INDEX_FILE, readIndex } from './past-files.ts';
-import { encodeLine } from './state-format.ts';
+import { decodeLine, encodeLine } from './state-format.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-past-'));
@@ -108,15 +108,33 @@ test('forks from and restores an instant before two restarts, and keeps a new bo
   expect(await lab.names()).toEqual(['a']);
 });
 
-test('opens the stored state of a bookmark that another release wrote', async () => {
+/** The folder as another release would have written it. `change` rewrites each record of the index and the timelines. */
+function ofOtherRelease(change = (json: string): string => json): string {
   const dir = copyOf(original);
-  writeFileSync(inPast(dir, INDEX_FILE), encodeLine(JSON.stringify(indexIn(dir)).replaceAll(`"${RELEASE}"`, '"0.0.1"')));
-  const lab = await start(dir);
-  expect((await lab.bookmarks()).map(({ isExact }) => isExact)).toEqual([false, false, false]);
+  for (const name of [INDEX_FILE, ...Object.keys(indexIn(dir).timelines)]) {
+    const lines = readFileSync(inPast(dir, name), 'utf8').trimEnd().split('\n');
+    const records = lines.map((line) => JSON.stringify(decodeLine(Buffer.from(line))).replaceAll(`"${RELEASE}"`, '"0.0.1"'));
+    writeFileSync(inPast(dir, name), records.map((json) => encodeLine(change(json)).toString()).join(''));
+  }
+  return dir;
+}
+
+test('keeps the history that another release wrote, if it replays to the same hash', async () => {
+  const lab = await start(ofOtherRelease());
+  expect((await lab.bookmarks()).map(({ isExact }) => isExact)).toEqual([true, true, true]);
+  expect(await lab.call('fork', { timeUs: first.afterAUs })).toMatchObject({ isExact: true });
+  expect(await lab.names()).toEqual(['a']);
+  expect((await lab.goTo('Before fork 1')).note).toBeUndefined();
+  expect(await lab.names()).toEqual(['a', 'b']);
+});
+
+test('opens the stored state of those bookmarks of another release whose hash differs', async () => {
+  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, (hash) => (hash === first.hash ? hash : 'other'))));
   await expect(lab.call('fork', { timeUs: first.afterAUs })).rejects.toThrow('“Before restart 1” has its last state');
+  expect((await lab.goTo('one')).note).toBeUndefined();
   expect((await lab.goTo('Before fork 1')).note).toContain('kubelab 0.0.1 wrote it');
   expect(await lab.names()).toEqual(['a', 'b']);
-  await lab.goTo('Before restart 1');
+  expect((await lab.goTo('Before restart 1')).note).toContain('kubelab 0.0.1 wrote it');
   expect(await lab.names()).toEqual(['a', 'c']);
   expect(((await lab.call('api', { method: 'GET', path: '/api/v1/nodes' })).body as ObjectList).items).toHaveLength(1);
 });

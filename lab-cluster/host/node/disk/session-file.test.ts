@@ -12,6 +12,7 @@ import { runSessionCommand } from '../../../command/session-commands.ts';
 import { readSessionFile, writeSessionFile } from './session-file.ts';
 import { version } from '../../../../package.json';
 import { RELEASE } from '../../../base/release.ts';
+import { samplePath } from '../../../testing/sessions/earlier-release.node.ts';
 import { expectMode } from '../../../testing/file-mode.ts';
 
 const FIXTURE = path.join(import.meta.dirname, '../../../testing/testdata/format-1.kubelab');
@@ -43,6 +44,7 @@ async function replay(content: Buffer | undefined, file = path.join(dir, 'given.
 
 interface Editable {
   format: number;
+  release: string;
   options: { workers: number };
   state: { etcd: { keys: unknown[] } };
   recording: { inputs: unknown[] };
@@ -81,6 +83,23 @@ describe('a session file', () => {
     const script =
       'sleep 20; kubectl rollout status deployment/web >/dev/null; kubectl get secret password -o jsonpath={.data.word} | base64 -d';
     expect(other.type(script)).toBe('example');
+  });
+
+  test('of another release keeps its history and bookmarks if it replays to the same hash', async () => {
+    const other = await TypedLab.start();
+    const opened = await other.call('openSessionFile', { text: JSON.stringify({ ...JSON.parse(text), release: '0.0.1' }) });
+    expect([opened.outcome, fingerprintOf(other.cluster)]).toEqual(['replayed', fingerprint]);
+    expect(other.bookmarks.map(({ name }) => name)).toContain('exposed');
+  });
+
+  test('of another release does not fail the command if its inputs lead elsewhere or do not run', async () => {
+    const stored = /^0 The stored state .* because kubelab 0\.1\.0 wrote it/;
+    expect(await replay(undefined, samplePath('other-history.kubelab'))).toMatch(stored);
+    const broken = changed((session) => {
+      session.release = '0.1.0';
+      session.recording.inputs[0] = [1, 1, { type: 'api' }];
+    });
+    expect(await replay(broken)).toMatch(stored);
   });
 
   test('whose inputs lead elsewhere opens with its stored state, and fails the command', async () => {

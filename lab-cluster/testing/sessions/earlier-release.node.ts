@@ -1,0 +1,29 @@
+// Reads the samples of what release 0.1.0 has saved. Never write them again: users have data of this form.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+
+/**
+ * Whether the inputs of the samples still lead to their recorded hashes. A deliberate change of the simulation ends that: set this to
+ * false then, and the tests expect the stored states instead. A new version number alone must not end it.
+ */
+export const IS_SAME_SIMULATION: boolean = true;
+
+/** The two databases of the web app. The bytes of files are written as text. */
+interface BrowserStorage {
+  readonly clusters: readonly { readonly key: (string | number)[]; readonly value: string }[];
+  readonly page: readonly { readonly key: string; readonly value: { readonly bytes?: string } }[];
+}
+
+export function samplePath(name: string): string {
+  return path.join(import.meta.dirname, '../testdata/saved-by-0.1.0', name);
+}
+
+/**
+ * Lesson 1 is at its second task, with the ConfigMap `of-lesson`. The playground has an edited file, and the bookmark `between` between the
+ * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
+ */
+export function browserStorage(): BrowserStorage {
+  const text = brotliDecompressSync(readFileSync(samplePath('browser-storage.json.br'))).toString();
+  return JSON.parse(text.replace(/(?<=\\"seed\\":1,\\"startedMs\\":)\d+/, String(Date.now()))) as BrowserStorage;
+}
