@@ -1,4 +1,5 @@
-// Compares completion and errors with those of yaml-language-server, on the manifests of a folder. docs/use/editor.md explains the method.
+// Compares completion and errors with those of yaml-language-server, on the manifests of a folder.
+// docs/reference/accuracy.md has the method.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

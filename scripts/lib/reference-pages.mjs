@@ -5,16 +5,6 @@ import { root } from './paths.mjs';
 
 const GENERATED = '`npm run contributes` writes this page from the code.';
 
-/** The menus of VS Code in which a command can stand, in the user's words. */
-const PLACES = {
-  'editor/title': 'above an editor',
-  'editor/title/run': 'above an editor',
-  'editor/context': 'menu of an editor',
-  'explorer/context': 'menu of a file',
-  'view/title': 'above a view',
-  'view/item/context': 'menu of a row in a view',
-};
-
 /** Returns the text of each page by its path. */
 export function referencePages({ contributes, capabilities }) {
   return {
@@ -56,20 +46,13 @@ function valuesOf({ type, minimum, maximum, enum: values, enumDescriptions = [] 
 function commandsPage({ commands, menus }) {
   const descriptions = commandDescriptions();
   const rows = commands.map(({ command, title }) => {
-    const isIn = (menu) => menus[menu]?.some((item) => item.command === command);
     const isHidden = menus.commandPalette.some((item) => item.command === command && item.when === 'false');
-    const places = new Set([
-      ...(isHidden ? [] : ['palette']),
-      ...Object.keys(PLACES)
-        .filter(isIn)
-        .map((menu) => PLACES[menu]),
-    ]);
     if (!descriptions.has(command)) throw new Error(`no file in extension/commands/ defines ${command}`);
-    return [`**${title}**<br>\`${command}\``, descriptions.get(command), [...places].join(', ') || 'links and buttons'];
+    return [`**${title}**<br>\`${command}\``, `${descriptions.get(command)}${isHidden ? ' It is not in the palette.' : ''}`];
   });
   const opening =
     'In the command palette, each name begins with **Kubelab:**. Most commands appear only while a cluster runs. The id is for key bindings.';
-  return `# Commands in VS Code\n\n${opening}\n${GENERATED}\n\n${table(['command', 'what it does', 'where'], rows)}`;
+  return `# Commands in VS Code\n\n${opening}\n${GENERATED}\n\n${table(['command', 'what it does'], rows)}`;
 }
 
 /** The opening comment of a command's file describes it. */

@@ -1,9 +1,9 @@
 // Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
 import { coverage, type CoverageRow } from '../../components/apiserver/coverage/coverage.ts';
-import { REHEARSAL_LIMITS } from './rehearsal-limits.ts';
-import { UPSTREAM_RESULTS } from './upstream-results.ts';
 
 const INTRODUCTION = `# What kubelab implements of Kubernetes 1.34
+
+[Accuracy](accuracy.md) has the results of Kubernetes' own tests.
 
 | state | meaning |
 |---|---|
@@ -14,15 +14,13 @@ const INTRODUCTION = `# What kubelab implements of Kubernetes 1.34
 
 const ORIGIN = `---
 
-\`npm run coverage\` generates this page from the registries in the code and the noted results. A test fails when it is out of date.
+\`npm run coverage\` generates this page from the registries in the code. A test fails when it is out of date.
 `;
 
 export function coverageText(): string {
   const rows = coverage();
   const areas = [...new Set(rows.map(({ area }) => area))];
-  return [INTRODUCTION, summary(rows, areas), UPSTREAM_RESULTS, ...areas.map((area) => section(area, rows)), REHEARSAL_LIMITS, ORIGIN].join(
-    '\n',
-  );
+  return [INTRODUCTION, summary(rows, areas), ...areas.map((area) => section(area, rows)), ORIGIN].join('\n');
 }
 
 function summary(rows: readonly CoverageRow[], areas: readonly string[]): string {

@@ -18,7 +18,6 @@ export interface PageSetup {
 export const NOT_RUN: readonly { readonly begins: string; readonly reason: string }[] = [
   { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
   { begins: 'ORACLE_DIR=', reason: 'the same' },
-  { begins: 'code ', reason: 'needs VS Code. `npm run e2e` installs the extension in this way' },
   { begins: 'KUBEBUILDER_ASSETS=', reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does' },
   { begins: 'helm template', reason: 'needs helm' },
   { begins: 'openssl req -x509', reason: 'needs a real OpenSSL, for a server on this computer' },
@@ -39,7 +38,8 @@ export const setups: Readonly<Record<string, PageSetup>> = {
     files: { 'my-app.yaml': APP },
     instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },
   },
-  'command.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP }, script: server('shop') },
+  'command.md': { files: { 'app.yaml': APP }, script: server('shop') },
+  'check.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP } },
   'certificates.md': { options: { preset: 'kubeadm' } },
   'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
   'course-page.md': { copies: { 'my-course': 'walkthroughs/lessons/02-first-pod' } },

@@ -1,4 +1,4 @@
-// Parses an image file (YAML) into a definition, or into a list of problems. docs/use/images.md describes the format.
+// Parses an image file (YAML) into a definition, or into a list of problems. docs/reference/image-files.md describes the format.
 import { parseDocument } from 'yaml';
 import { operatorOf } from '../../operators/read-operator.ts';
 import { webhookRulesOf } from '../../operators/webhook-rules.ts';

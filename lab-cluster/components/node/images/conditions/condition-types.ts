@@ -1,4 +1,5 @@
-// The start conditions of an image as plain data, and the facts about a container that decide them. docs/use/images.md has the format.
+// The start conditions of an image as plain data, and the facts about a container that decide them.
+// docs/reference/image-files.md has the format.
 import type { CapabilityChanges } from '../../../../unix/system/capabilities.ts';
 
 /** A situation in which the program of an image does not work. */
