@@ -1,4 +1,5 @@
 // Installs a controller for the Gateway API, and the CRDs unless the cluster has them.
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { applyText } from './apply-run.ts';
 import { defineCommand } from './command.ts';
@@ -14,6 +15,6 @@ export const installGatewayApi = defineCommand({
     const folder = vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', 'gateway-api');
     const files = hasCrds ? ['controller.yaml'] : ['crds.yaml', 'controller.yaml'];
     const contents = await Promise.all(files.map(async (file) => await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, file))));
-    await applyText(app, { text: contents.map((bytes) => new TextDecoder().decode(bytes)).join('---\n'), source: 'gateway-api' });
+    await applyText(app, { text: contents.map((bytes) => decodeText(bytes)).join('---\n'), source: 'gateway-api' });
   },
 });

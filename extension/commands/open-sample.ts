@@ -1,4 +1,5 @@
 // Opens a sample manifest: its file in the workspace if there is one, otherwise a copy that the user can edit.
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { defineCommand } from './command.ts';
@@ -20,5 +21,5 @@ export const openSample = defineCommand({
 });
 
 async function textOf(file: vscode.Uri): Promise<string> {
-  return new TextDecoder().decode(await vscode.workspace.fs.readFile(file));
+  return decodeText(await vscode.workspace.fs.readFile(file));
 }

@@ -1,5 +1,6 @@
 // A file system in which each object of the cluster is a YAML file. Saving a file updates its object, and a file without unsaved
 // changes follows the cluster.
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import type { KubeObject } from '../../lab-cluster/index.ts';
 import type { KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -179,7 +180,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
 
   async #parse(uri: vscode.Uri, content: Uint8Array): Promise<JsonMap> {
     const source = uri.path.slice(uri.path.lastIndexOf('/') + 1);
-    const { objects, errors } = await this.#sources.reader.call('objects', { text: new TextDecoder().decode(content), source });
+    const { objects, errors } = await this.#sources.reader.call('objects', { text: decodeText(content), source });
     const [object] = objects;
     if (errors.length > 0) throw new Error(errors[0]);
     if (objects.length !== 1 || !isMap(object)) throw new Error(`The text must contain exactly one object, but it has ${objects.length}.`);

@@ -1,6 +1,6 @@
 // Sends the YAML files of the workspace to the manifest worker, so that it can find the objects in them. Files are read at the first
 // question that needs them, and again after they change.
-import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
+import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
@@ -135,7 +135,7 @@ async function manifestText(uri: vscode.Uri): Promise<string | null> {
     const { size } = await vscode.workspace.fs.stat(uri);
     if (size > maxCheckedCharacters || vscode.workspace.getWorkspaceFolder(uri) === undefined) return null;
     const open = vscode.workspace.textDocuments.find((document) => document.isDirty && document.uri.toString() === uri.toString());
-    const text = open?.getText() ?? decodeText(await vscode.workspace.fs.readFile(uri));
+    const text = open?.getText() ?? withReplacementCharacters(decodeText(await vscode.workspace.fs.readFile(uri)));
     // A kustomization and a JSON patch need no apiVersion.
     return /apiVersion|\bop"?:/.test(text) || /\/kustomization\.ya?ml$/.test(uri.path) ? text : null;
   } catch {

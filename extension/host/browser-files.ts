@@ -1,6 +1,6 @@
 // Reads and writes files in a browser, through the file system of VS Code or of the page.
+import { decodeText, MAX_FILE_BYTES } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
-import { decodeText, MAX_FILE_BYTES } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { partsOfPath, pathOfParts } from './browser-paths.ts';
 import type { Files, FolderEntry } from './host-types.ts';
 
@@ -48,7 +48,7 @@ export class BrowserFiles implements Files {
   }
 
   async readText(file: string): Promise<string> {
-    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(await vscode.workspace.fs.readFile(uriOfPath(file)));
+    return decodeText(await vscode.workspace.fs.readFile(uriOfPath(file)));
   }
 
   shippedText(file: string): string | undefined {

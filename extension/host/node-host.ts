@@ -5,6 +5,7 @@ import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/p
 import { homedir } from 'node:os';
 import * as path from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { readIfExists } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
 import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
@@ -21,7 +22,7 @@ const files: Files = {
     return entries.map((entry) => ({ name: entry.name, type: entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'other' }));
   },
   sizeOf: async (file) => (await stat(file)).size,
-  readText: (file) => readFile(file, 'utf8'),
+  readText: async (file) => decodeText(await readFile(file)),
   shippedText: (file) => readFileSync(file, 'utf8'),
   readManifest: async (file) => readIfExists(file),
   async writeText(file, text) {

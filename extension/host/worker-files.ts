@@ -1,7 +1,7 @@
 // Reads and writes the user's files for the web workers.
+import { MAX_FILE_BYTES } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { cleanPath } from '../../lab-cluster/base/text/clean-path.ts';
-import { MAX_FILE_BYTES } from '../../lab-cluster/clients/manifests/file-text.ts';
 import type { FileContent, WantedFile } from '../../lab-cluster/clients/sources/fetched-files.ts';
 import type { FileService } from '../../lab-cluster/clients/sources/file-requests.ts';
 import { uriOfPath } from './browser-files.ts';

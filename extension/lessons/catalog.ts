@@ -1,4 +1,5 @@
 // Knows all lessons and drills: those of the extension from the index that the build writes, and those in the folders of the workspace.
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
@@ -165,7 +166,7 @@ async function diagnosticsOf(
   const text =
     typed ??
     (await vscode.workspace.fs.readFile(file).then(
-      (bytes) => new TextDecoder().decode(bytes),
+      (bytes) => decodeText(bytes),
       () => '',
     ));
   const lines = text.split('\n');

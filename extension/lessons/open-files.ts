@@ -44,7 +44,7 @@ export async function reloadFiles(folder: string): Promise<void> {
     const text = await host.files.readText(host.pathOf(document.uri)).catch(() => undefined);
     // A write through VS Code makes it reload the document.
     if (text !== undefined && text !== document.getText())
-      await vscode.workspace.fs.writeFile(document.uri, new TextEncoder().encode(text));
+      await vscode.workspace.fs.writeFile(document.uri, await vscode.workspace.fs.readFile(document.uri));
   }
 }
 

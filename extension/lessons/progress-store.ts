@@ -1,4 +1,5 @@
 // Saves the learner's progress for all windows and for Settings Sync, and carries it to another computer as a file.
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { counted, type LessonRecord } from '../../webview/lesson/protocol.ts';
@@ -64,7 +65,7 @@ export class ProgressStore {
   async importFile(source?: vscode.Uri): Promise<void> {
     const uri = source ?? (await vscode.window.showOpenDialog({ title: 'Import course progress', filters }))?.[0];
     if (uri === undefined) return;
-    const imported = readProgress(parsed(new TextDecoder().decode(await vscode.workspace.fs.readFile(uri))));
+    const imported = readProgress(parsed(decodeText(await vscode.workspace.fs.readFile(uri))));
     if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported}.`);
     this.#save(joinedRecords(this.records, imported));
     void showInformation(`The progress in ${counted(imported.size, 'lesson')} was added to yours.`);

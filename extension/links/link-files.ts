@@ -1,10 +1,9 @@
 // Chooses the files for a new link, and checks the names of those in an opened one.
 import { host } from '#host';
-import { toByteArray } from '../../lab-cluster/base/text/byte-text.ts';
+import { decodeText, encodingProblem, isUtf16 } from '../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
-import { utf8ByteText, utf8Text } from '../../lab-cluster/base/text/utf8.ts';
+import { stringOfBytes } from '../../lab-cluster/base/text/utf8.ts';
 import { KUSTOMIZATIONS } from '../../lab-cluster/clients/manifests/file-role.ts';
-import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
 import { isLinkPath, type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import type { NamedPath } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
@@ -61,9 +60,10 @@ export async function filesToShare(
   const files = new Map<string, string>();
   const check = createNameCheck();
   for (const path of chosen) {
-    const bytes = withoutUtf16(all.get(path) ?? '');
-    const text = utf8Text(bytes);
-    const isText = !bytes.includes('\0') && utf8ByteText(text) === bytes;
+    const bytes = all.get(path) ?? '';
+    // A link holds UTF-8. A file in UTF-8 keeps all its bytes, also a byte order mark.
+    const text = isUtf16(bytes) ? decodeText(bytes) : stringOfBytes(bytes);
+    const isText = !text.includes('\0') && encodingProblem(text) === undefined;
     if (isText && files.size < LINK_LIMITS.files && isLinkPath(path) && check(path, text) === undefined) files.set(path, text);
   }
   const open = visible.find((path) => files.has(path));
@@ -113,11 +113,6 @@ function isUserFile(uri: vscode.Uri): boolean {
 
 function isBelow(path: string): boolean {
   return !posix.isAbsolute(path) && path.split('/')[0] !== '..';
-}
-
-/** A link holds UTF-8, but PowerShell writes manifests in UTF-16. */
-function withoutUtf16(bytes: string): string {
-  return /^(?:\xff\xfe|\xfe\xff)/.test(bytes) ? utf8ByteText(decodeText(toByteArray(bytes))) : bytes;
 }
 
 /** Throws an error for a file that some computer cannot or must not have, so that a link opens everywhere or nowhere. */

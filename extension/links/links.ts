@@ -1,6 +1,6 @@
 // Makes and opens links, for VS Code and for the page.
 import { host } from '#host';
-import { decodeText } from '../../lab-cluster/clients/manifests/file-text.ts';
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import { MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
 import type { App } from '../app.ts';

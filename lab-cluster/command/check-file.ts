@@ -1,5 +1,6 @@
 // Checks the text of one file for `kubelab check` and `kubelab run`, and prints its problems with their lines.
 import { LineCounter } from 'yaml';
+import { encodingProblem } from '../base/text/file-text.ts';
 import { checkManifest } from '../index.ts';
 import { isBinary } from '../clients/kubectl/yaml-text.ts';
 import { Definitions } from '../clients/manifests/definitions.ts';
@@ -41,14 +42,19 @@ export interface Checked {
 }
 
 export function checkSource({ file, text, named }: Source, definitions: Definitions): Checked {
-  if (isBinary(text))
-    return { objects: 0, documents: [], problems: [{ start: 0, end: 0, severity: 'error', code: 'file', message: NOT_TEXT, fixes: [] }] };
+  if (isBinary(text)) return unreadable(0, NOT_TEXT);
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) return unreadable(invalid.offset, `${invalid.message}.`);
   const role = roleOfFile(file);
   const reader = new ManifestReader(checkManifest, definitions, 'command');
   const reading = finished(reader.read(file, text, role));
   const problems = [...reading.problems, ...uncheckedProblems({ text, role, isNamed: file === named }, reading)];
   const objects = reading.documents.filter(({ isTemplate, kind, items }) => !isTemplate && (kind !== 'List' || items > 0)).length;
   return { objects, documents: reader.documentsOf(file), problems: problems.sort((a, b) => a.start - b.start) };
+}
+
+function unreadable(start: number, message: string): Checked {
+  return { objects: 0, documents: [], problems: [{ start, end: start, severity: 'error', code: 'file', message, fixes: [] }] };
 }
 
 /** Explains in plain words why kubectl cannot read the YAML of a file. */

@@ -1,6 +1,7 @@
 // Reads the descriptions of the user's own container images from a folder of YAML files. All errors are thrown as one.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { decodeText } from '../base/text/file-text.ts';
 import { type ImageDefinition, readImageText } from '../index.ts';
 
 const MAX_FILES = 1_000;
@@ -15,7 +16,9 @@ export function readImageFolder(folder: string, setting = '--images'): readonly 
   const images = names.flatMap((name) => {
     const file = path.join(folder, name);
     const read =
-      statSync(file).size > MAX_BYTES ? { ok: false as const, problems: ['larger than 1 MB'] } : readImageText(readFileSync(file, 'utf8'));
+      statSync(file).size > MAX_BYTES
+        ? { ok: false as const, problems: ['larger than 1 MB'] }
+        : readImageText(decodeText(readFileSync(file)));
     if (read.ok) return read.image;
     problems.push(...read.problems.map((problem) => `${file}: ${problem}`));
     return [];

@@ -4,8 +4,8 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { decodeText, encodingProblem } from '../base/text/file-text.ts';
 import { isMap, type JsonMap, stringAt } from '../clients/kubectl/values.ts';
-import { decodeText } from './text-encoding.ts';
 
 export interface KubeconfigFile {
   readonly file: string;
@@ -83,10 +83,12 @@ function realPathOf(file: string): string {
 function readConfig(file: string): JsonMap {
   let text: string;
   try {
-    ({ text } = decodeText(readFileSync(file)));
+    text = decodeText(readFileSync(file));
   } catch (error) {
     throw new Error(`the kubeconfig ${file} cannot be read: ${String(error)}`);
   }
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) throw new Error(`the kubeconfig ${file} cannot be read: ${invalid.message}`);
   let config: unknown;
   try {
     config = parse(text, { logLevel: 'error' }) ?? {};

@@ -1,4 +1,5 @@
 // `kubelab shell`: the simulated terminal on a new cluster. It runs a script, or lets the user type.
+import { encodingProblem } from '../base/text/file-text.ts';
 import { readText } from '../clients/manifests/manifest-file.node.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
@@ -39,6 +40,8 @@ function readScript(file: string): string {
     throw new Error(`the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${(error as Error).message}`}`);
   }
   if (text.includes('\0')) throw new Error(`"${file}" is not a script: it has binary data`);
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) throw new Error(`the script "${file}" cannot be read: ${invalid.message}`);
   return text.replaceAll('\r\n', '\n');
 }
 

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { decodeText, encodeLike, encodingProblem } from '../base/text/file-text.ts';
 import type { Serving } from '../host/gateway.ts';
 import { isAlive } from '../host/node/disk/directory-lock.ts';
 import { addCluster, hasNoEntries, type ClusterAccess, type Owner, removeCluster } from './kubeconfig-merge.ts';
 import { changeLocked } from './locked-file.ts';
-import { decodeText } from './text-encoding.ts';
 
 /**
  * Authorities of the clusters that this process serves. The process number alone cannot tell whether an entry of this process is
@@ -40,7 +40,7 @@ async function addTo(file: string, access: ClusterAccess): Promise<() => Promise
   let afterwards: Buffer | 'remove' = 'remove';
   await changeLocked(file, (present) =>
     about(file, () => {
-      const { text, encode } = decodeText(present ?? Buffer.alloc(0));
+      const { text, encode } = editable(present ?? Buffer.alloc(0));
       const added = addCluster(text, access, isRunning);
       name = added.name;
       written = encode(added.text);
@@ -55,13 +55,20 @@ async function addTo(file: string, access: ClusterAccess): Promise<() => Promise
       about(file, () => {
         if (present === undefined) return undefined;
         if (present.equals(written)) return afterwards;
-        const { text, encode } = decodeText(present);
+        const { text, encode } = editable(present);
         const rest = removeCluster(text, name, access);
         if (rest === undefined) return undefined;
         return afterwards === 'remove' && hasNoEntries(rest) ? 'remove' : encode(rest);
       }),
     );
   };
+}
+
+function editable(bytes: Buffer): { readonly text: string; readonly encode: (changed: string) => Buffer } {
+  const text = decodeText(bytes);
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) throw new Error(`cannot be read: ${invalid.message}`);
+  return { text, encode: (changed) => Buffer.from(encodeLike(bytes, changed)) };
 }
 
 /** Puts the file's name in front of an error message. */
@@ -75,7 +82,7 @@ function about<T>(file: string, act: () => T): T {
 
 /** Reads the access data from the kubeconfig that the server has written. */
 function accessIn(file: string): ClusterAccess {
-  const { clusters, users } = parse(readFileSync(file, 'utf8')) as OwnKubeconfig;
+  const { clusters, users } = parse(decodeText(readFileSync(file))) as OwnKubeconfig;
   return {
     server: clusters[0].cluster.server,
     authority: clusters[0].cluster['certificate-authority-data'],

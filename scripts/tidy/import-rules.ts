@@ -114,7 +114,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab('base', 'api', 'clients/application', 'clients/drawing', 'clients/kubectl', 'clients/rendering'),
     packages: ['yaml'],
   },
-  'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('clients/manifests'), packages: ['node:*'] },
+  'lab-cluster/clients/manifests/manifest-file.node.ts': { ours: lab('base/text', 'clients/manifests'), packages: ['node:*'] },
   'lab-cluster/clients/sources': { ours: lab('base', 'api', 'clients'), packages: ['yaml'] },
   'lab-cluster/clients/sources/disk-files.node.ts': { ours: lab('clients'), packages: ['node:*'] },
 
@@ -173,7 +173,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/page': {
     ours: [
-      ...lab('base/text', 'index.ts', 'clients/manifests/file-text.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts'),
+      ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts'),
       'extension',
       'package.json',
       'webview/theme',

@@ -1,4 +1,5 @@
 // Checks that each format has one parser or encoder. A rule knows the typical traces of a copy, and names what to use instead.
+import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readSource, type Source, typescriptSources } from './sources.ts';
 
@@ -47,6 +48,29 @@ const RULES: readonly Rule[] = [
       [/0xe0 \| \(\w+ >>>? 12\)/, 'bytes.push(0xe0 | (code >> 12));'],
       [/& 0xc0\) [!=]== 0x80 \? /, 'code = (next & 0xc0) !== 0x80 ? -1 : code * 64;'],
     ],
+  },
+  {
+    thing: "decoding users' files",
+    use: 'decodeText',
+    home: 'base/text/file-text.ts',
+    traces: [
+      [/new TextDecoder\(/, 'const text = new TextDecoder().decode(bytes);'],
+      [/\breadFile(?:Sync)?\(.*'utf-?8'/, "const text = readFileSync(file, 'utf8');"],
+      [/'utf-?16[lb]e'|\\xff\\xfe/, "const text = bytes.toString('utf16le');"],
+    ],
+    except: {
+      '../extension/host/node-host.ts': 'It also reads files that we ship or have saved.',
+      '../extension/page/loader/load-page.ts': 'It reads our style sheet.',
+      '../extension/pods/shell.ts': 'It decodes the output of a pod as it arrives.',
+      'command/envtest/api-server.ts': 'It reads the certificates that envtest has written.',
+      'command/envtest/assets.ts': 'It recognises the scripts that it has written.',
+      'command/page/page.ts': 'It reads files that we ship.',
+      'command/page/site.ts': 'It recognises its earlier output.',
+      'host/browser/editor-files.ts': 'It decodes the JSON of a session file while that is unpacked.',
+      'host/node/compiled-bundle.ts': 'It reads our own code.',
+      'host/node/disk/data-directory.ts': 'It reads the keys that it has written.',
+      'host/node/disk/directory-lock.ts': 'It reads its lock, and files of the kernel.',
+    },
   },
   {
     thing: 'MD5, SHA-1 and SHA-256',
@@ -125,7 +149,7 @@ const RULES: readonly Rule[] = [
 ];
 
 const product = typescriptSources().filter(({ isTest }) => !isTest);
-const inLab = (file: string): string => `lab-cluster/${file}`;
+const inLab = (file: string): string => posix.join('lab-cluster', file);
 
 function copiesIn(sources: readonly Source[], { use, home, traces, except = {} }: Rule): readonly string[] {
   const allowed = [home, ...Object.keys(except)].map(inLab);

@@ -1,6 +1,6 @@
 // The open documents of the page. Those of files are saved shortly after each edit, and follow changes of their file.
 import type * as api from 'vscode';
-import { decodeText } from '../../../lab-cluster/clients/manifests/file-text.ts';
+import { decodeText, encodingProblem } from '../../../lab-cluster/base/text/file-text.ts';
 import { textOf } from '../../lab/errors.ts';
 import {
   Disposable,
@@ -147,12 +147,10 @@ export class Documents {
   async #read(uri: Uri): Promise<string> {
     const provider = this.#contents.get(uri.scheme);
     if (provider !== undefined) return (await provider.provideTextDocumentContent(uri, NO_CANCELLATION)) ?? '';
-    const bytes = await this.#files.fs.readFile(uri);
-    try {
-      return decodeText(bytes, { fatal: true });
-    } catch {
-      throw new Error(`${nameOf(uri.path)} cannot be opened, because it is not text in UTF-8.`);
-    }
+    const text = decodeText(await this.#files.fs.readFile(uri));
+    const invalid = encodingProblem(text);
+    if (invalid === undefined) return text;
+    throw new Error(`${nameOf(uri.path)} cannot be opened, because ${text.includes('\0') ? 'it is not a text file' : invalid.message}.`);
   }
 
   async #reload(uri: Uri): Promise<void> {

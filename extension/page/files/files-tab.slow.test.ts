@@ -58,7 +58,10 @@ test('uploads and downloads files with their line ends, and replaces none withou
   await upload(tab, { 'small.yaml': '', 'large.yaml': Buffer.alloc(4 * 2 ** 20 + 1) });
   await message(tab, 'large.yaml is too large. A file can have at most 4 MiB.').waitFor();
   await upload(tab, { 'latin.yaml': Buffer.from([0xe4]) });
-  await message(tab, 'latin.yaml cannot be opened, because it is not text in UTF-8.').waitFor();
+  await message(
+    tab,
+    'latin.yaml cannot be opened, because line 1 is not valid UTF-8. The file may be in Windows-1252 (ANSI): save it as UTF-8.',
+  ).waitFor();
   expect(await fileNames(tab)).toEqual(['first-app.yaml', 'latin.yaml', 'windows.yaml']);
 });
 

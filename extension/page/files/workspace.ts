@@ -1,4 +1,5 @@
 // Joins storage, files, documents and editors into the parts of VS Code's API that the page's frame hands to the extension.
+import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
 import { webWorkerSettings } from '../../host/web-worker.ts';
 import { portableName } from '../../terminal/file-names.ts';
 import { Editors } from '../editor/editors.ts';
@@ -66,7 +67,7 @@ export async function openWorkspace(host: WorkspaceHost, { storage }: { readonly
 
 /** Several courses may share one host, and none can continue the lesson of another. A teacher's lessons have ids with the course's name. */
 async function claimTabName(): Promise<string> {
-  const [first] = JSON.parse(new TextDecoder().decode(await shippedFiles().read('dist/extension/course.json'))) as { id: string }[];
+  const [first] = JSON.parse(decodeText(await shippedFiles().read('dist/extension/course.json'))) as { id: string }[];
   const name = /^workspace\/([^/]+)/.exec(first?.id ?? '')?.[1];
   const course = name === undefined ? '' : `${portableName(name)}-`;
   return `${course}${await claimTabNumber(course)}`;

@@ -1,6 +1,9 @@
 // Encodes and decodes UTF-8 in plain ECMAScript, because the lab has neither Buffer nor TextEncoder.
 import { fromByteArray } from './byte-text.ts';
 
+const CHARACTER_OR_BYTE =
+  /[\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2}|[\x80-\xff]/g;
+
 export function utf8Bytes(text: string): number[] {
   const bytes: number[] = [];
   for (const character of text) {
@@ -33,6 +36,12 @@ export function utf8Text(bytes: string): string {
   } catch {
     return bytes;
   }
+}
+
+/** Decodes a text with one character for each byte. An invalid byte becomes one of the lone surrogates U+DC80 to U+DCFF. */
+export function stringOfBytes(bytes: string): string {
+  if (!/[\x80-\xff]/.test(bytes)) return bytes;
+  return bytes.replace(CHARACTER_OR_BYTE, (part) => (part.length > 1 ? utf8Text(part) : String.fromCharCode(0xdc00 + part.charCodeAt(0))));
 }
 
 /** Decodes UTF-8. Invalid bytes become the replacement character, as in Go. */

@@ -1,6 +1,7 @@
 // The functions that every Go template has, except `and` and `or`, which evaluate only some arguments. Models text/template/funcs.go.
+import { stringOfBytes } from '../../base/text/utf8.ts';
 import { sprint, sprintf, sprintln, textOf } from './format.ts';
-import { bytesOfString, stringOfBytes } from './strings.ts';
+import { bytesOfString } from './strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from './template-function.ts';
 import { GoObject, type GoValue, integerOf, isList, isMap, isTrue, kindOf, typed, typeOf, underlyingOf } from './values.ts';
 

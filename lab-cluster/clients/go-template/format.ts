@@ -1,8 +1,8 @@
 // Prints values as Go's package `fmt` does: `Sprint`, `Sprintln` and `Sprintf` with all verbs.
 import { fromByteArray } from '../../base/text/byte-text.ts';
+import { stringOfBytes } from '../../base/text/utf8.ts';
 import { floatText, type Format, integerText, padded, PLAIN, stringText } from './format-scalars.ts';
 import { checkTextLength } from './limits.ts';
-import { stringOfBytes } from './strings.ts';
 import { type GoMap, GoObject, type GoValue, integerOf, isMap, sortedKeys, typeOf } from './values.ts';
 
 const DIRECTIVE = /%([-+# 0]*)(?:\[(\d*)\])?(\*|\d+)?(?:(\.)(?:\[(\d*)\])?(\*|\d+)?)?(?:\[(\d*)\])?(.|$)/gsu;

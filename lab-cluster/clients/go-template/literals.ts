@@ -1,5 +1,6 @@
 // The values of Go's literals for strings and numbers.
-import { bytesOfString, stringOfBytes } from './strings.ts';
+import { stringOfBytes } from '../../base/text/utf8.ts';
+import { bytesOfString } from './strings.ts';
 
 const SIMPLE: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', '\\': '\\' };
 const ESCAPE = /\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[0-3][0-7]{2}|.)/gs;

@@ -1,7 +1,8 @@
 // What Go itself answers is recorded in clients/helm/render/testdata/templates.txt.
 import { expect, it } from 'vitest';
+import { stringOfBytes } from '../../base/text/utf8.ts';
 import { ParseError, parseTemplate } from './parser.ts';
-import { bytesOfString, stringOfBytes } from './strings.ts';
+import { bytesOfString } from './strings.ts';
 import { TemplateSet } from './template-set.ts';
 import { TextCache } from './text-cache.ts';
 

@@ -2,6 +2,7 @@
 import { fromJson, type GoMap, type GoValue, Int64, isList, isMap } from '../go-template/values.ts';
 import { splitDocuments } from '../kubectl/yaml-text.ts';
 import type { Place, RenderedDocument, Rendering, RenderingFailure, SourceFiles } from '../rendering/rendering.ts';
+import { utf8OnlyText } from '../rendering/utf8-only.ts';
 import { type Chart, type ChartFile, fileOf } from './chart/chart.ts';
 import { loadChart } from './chart/load-chart.ts';
 import type { ChartRequest } from './release/release-requests.ts';
@@ -92,7 +93,7 @@ function failed(failure: RenderingFailure): ChartPreview {
 
 function userValuesOf(files: SourceFiles, { valueFiles, set = [] }: ChartRequest, base: object | undefined): UserValues {
   const read = valueFiles.map((path) => {
-    const text = files.text(path);
+    const text = utf8OnlyText(files, path);
     if (text === undefined) throw new ValuesError(`open ${path}: no such file or directory`);
     return { path, text, name: path.slice(path.lastIndexOf('/') + 1) };
   });

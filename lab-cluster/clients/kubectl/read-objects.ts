@@ -1,4 +1,5 @@
 // Reads the objects of a YAML text, and the error of the first document that cannot be read. The editor and the command use it.
+import { encodingProblem } from '../../base/text/file-text.ts';
 import { isMap } from './values.ts';
 import { isTemplate, readDocument } from './yaml-documents.ts';
 import { isBinary, splitDocuments } from './yaml-text.ts';
@@ -13,6 +14,8 @@ export interface ReadObjects {
 export function readObjects(given: string, source = 'STDIN'): ReadObjects {
   const objects: unknown[] = [];
   if (isBinary(given)) return { objects, errors: [`error: error parsing ${source}: the file does not look like text`] };
+  const invalid = encodingProblem(given);
+  if (invalid !== undefined) return { objects, errors: [`error: error parsing ${source}: ${invalid.message}`] };
   const text = given.replace(/^\ufeff/, '');
   for (const segment of splitDocuments(text)) {
     const read = readDocument(segment.text);

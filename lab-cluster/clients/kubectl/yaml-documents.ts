@@ -2,7 +2,7 @@
 // The values come from the API server's YAML reader; the tree of the package `yaml` has the positions.
 import { type Document, isMap, isScalar, Lexer, parseDocument, type ParsedNode, type Pair, type Tags, type YAMLMap } from 'yaml';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
-import { startOfLine } from './yaml-text.ts';
+import { startOfLine, withLastLineEnded } from './yaml-text.ts';
 
 export type YamlDocument = Document.Parsed<ParsedNode>;
 
@@ -71,7 +71,7 @@ export function readDocument(text: string): ReadDocument {
     const line = text.slice(0, separator.index).split('\n').length - 1;
     return { ok: false, problem: `invalid Yaml document separator: ${separator[1]?.trimEnd()}`, line };
   }
-  const read = readYaml(text);
+  const read = readYaml(withLastLineEnded(text));
   return read.ok ? read : { ok: false, problem: `error converting YAML to JSON: yaml: ${read.problem}`, line: read.line };
 }
 

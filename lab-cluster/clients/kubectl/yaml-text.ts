@@ -30,6 +30,11 @@ export function splitDocuments(text: string): readonly Segment[] {
   return segments;
 }
 
+/** The reader that splits documents for kubectl and Helm ends every line, also the last. That changes only the value of a block scalar. */
+export function withLastLineEnded(text: string): string {
+  return !text.endsWith('\n') && /[|>][-+\d]*[ \t]*[#\r\n]/.test(text) ? `${text}\n` : text;
+}
+
 /** kubectl also reads JSON objects that follow each other, as jq prints them. Undefined if the text is not such a stream. */
 function splitJsonStream(text: string): readonly Segment[] | undefined {
   if (!/^\s*\{\s*"/.test(text)) return undefined;

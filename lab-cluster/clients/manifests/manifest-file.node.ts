@@ -1,8 +1,8 @@
 // Reads manifest files from disk, in the encodings that kubectl accepts, and determines their role from the files around them.
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { decodeText, MAX_FILE_BYTES } from '../../base/text/file-text.ts';
 import { type FileRole, roleOf } from './file-role.ts';
-import { decodeText, MAX_FILE_BYTES } from './file-text.ts';
 
 /** `-` is standard input. Throws if the file is too large, without reading all of it. */
 export function readText(file: string): string {

@@ -67,7 +67,8 @@ export class ManifestReader {
       if (!isKnown) yield;
     }
     cached.written = documents.flatMap(({ written }, index) => (written ? [{ start: parts[index]?.start ?? 0, document: written }] : []));
-    return collect(parts, readings);
+    const reading = collect(parts, readings);
+    return this.#purpose === 'editor' ? withEncodingWarning(text, reading) : reading;
   }
 
   /** The documents of the file that `read` has just finished, for the warnings about its application. */
@@ -146,6 +147,15 @@ function notice(text: string, message: string): Reading {
     documents: [],
     problems: [{ start: 0, end: Math.min(text.length, 1), severity: 'information', code: 'file', message, fixes: [] }],
   };
+}
+
+/** VS Code decodes an open file itself, and leaves U+FFFD for each invalid byte. */
+function withEncodingWarning(text: string, reading: Reading): Reading {
+  const start = text.indexOf('\ufffd');
+  if (start < 0 || reading.documents.length === 0) return reading;
+  const message =
+    'This character could not be decoded. If the file is in Windows-1252 (ANSI), reopen it with that encoding and save it as UTF-8.';
+  return { ...reading, problems: [...reading.problems, { start, end: start + 1, severity: 'warning', code: 'file', message, fixes: [] }] };
 }
 
 function tooLarge(text: string): Reading {

@@ -1,4 +1,5 @@
 // Explains why kubectl cannot parse a document: the line, the mistake, and a quick fix if the correction is clear. Pure functions.
+import { encodingProblem } from '../../base/text/file-text.ts';
 import { offsetOfLine, startOfLine } from '../kubectl/yaml-text.ts';
 import type { Range } from './field-ranges.ts';
 import { indentationAdvice } from './indentation-advice.ts';
@@ -35,6 +36,12 @@ export function copiedSpacesProblem(text: string): Problem | undefined {
 }
 
 export function syntaxProblem(text: string, failure: Failure): Problem {
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) {
+    // The lines of a rendered document are not those of its template.
+    const message = `${invalid.message.replace(/^line \d+/, 'This text')}.`;
+    return { start: invalid.offset, end: invalid.offset + 1, severity: 'error', code: 'yaml', message, fixes: [] };
+  }
   const start = startOfLine(text, failure.line ?? 0);
   const words = validValuesOf(failure);
   const advice =

@@ -1,5 +1,7 @@
 // Source files whose contents a caller has already.
-import { decodeUtf8, utf8Bytes } from '../../base/text/utf8.ts';
+import { toByteArray } from '../../base/text/byte-text.ts';
+import { decodeText } from '../../base/text/file-text.ts';
+import { utf8ByteText } from '../../base/text/utf8.ts';
 import type { SourceFiles } from './rendering.ts';
 
 /** The keys are absolute paths. */
@@ -16,11 +18,11 @@ export function filesInMemory(given: Readonly<Record<string, string | Uint8Array
   return {
     text(path) {
       const content = contents.get(path);
-      return typeof content === 'object' ? decodeUtf8(content) : content;
+      return typeof content === 'object' ? decodeText(content) : content;
     },
     bytes(path) {
       const content = contents.get(path);
-      return typeof content === 'string' ? Uint8Array.from(utf8Bytes(content)) : content;
+      return typeof content === 'string' ? toByteArray(utf8ByteText(content)) : content;
     },
     names: (folder) => (folders.has(folder) ? [...(folders.get(folder) ?? [])] : undefined),
   };

@@ -1,4 +1,5 @@
 // The rules by which files form an application. The command applies them to the disk; the editor and the terminal to their own files.
+import { withReplacementCharacters } from '../../base/text/file-text.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { readObjects } from '../kubectl/read-objects.ts';
 import { isMap } from '../kubectl/values.ts';
@@ -18,7 +19,11 @@ export const MANIFEST_NAME = /\.(?:ya?ml|json)$/i;
 
 /** False for the files of other tools. `objects` are those of the text, if the caller has read them. */
 export function hasManifests({ text, objects }: { readonly text: string; readonly objects?: readonly unknown[] }): boolean {
-  return looksLikeManifest(text) || (objects ?? readObjects(text).objects).some((object) => isMap(object) && isManifest(object));
+  if (looksLikeManifest(text)) return true;
+  // A manifest with invalid bytes has no objects, but must not be skipped.
+  const readable = withReplacementCharacters(text);
+  const found = objects !== undefined && readable === text ? objects : readObjects(readable).objects;
+  return found.some((object) => isMap(object) && isManifest(object));
 }
 
 export function withValueFiles(source: Source, valueFiles: readonly string[]): Source {

@@ -1,7 +1,7 @@
 // The user's files for a web worker, which must ask the editor for each one. Renderers cannot wait, so a trial run finds what they read.
 import { toByteArray } from '../../base/text/byte-text.ts';
+import { decodeText } from '../../base/text/file-text.ts';
 import { utf8ByteText } from '../../base/text/utf8.ts';
-import { decodeText } from '../manifests/file-text.ts';
 import { foldersAbove } from '../manifests/warnings/folders.ts';
 import type { SourceFiles } from '../rendering/rendering.ts';
 

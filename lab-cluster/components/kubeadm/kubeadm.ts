@@ -1,6 +1,7 @@
 // The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server and etcd.
 import { RELEASE } from '../../api/shared/requests/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { stringOfBytes } from '../../base/text/utf8.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import { errorText } from '../../unix/files/error-text.ts';
 import type { Process } from '../../unix/program.ts';
@@ -74,7 +75,7 @@ function createCall({ flags, given, operands }: CommandLine, process: Process, {
     },
     readFile(path) {
       const read = files.readFile(toBytes(path));
-      return read.ok ? toText(read.value) : undefined;
+      return read.ok ? stringOfBytes(read.value) : undefined;
     },
     writeFile(path, text, mode = 0o600) {
       if (path.lastIndexOf('/') > 0) makeFolders(files, toBytes(path.slice(0, path.lastIndexOf('/'))));

@@ -1,6 +1,7 @@
 // Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/teach/teachers.md describes the format.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { encodingProblem } from '../../base/text/file-text.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
 import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 import { readImageText } from '../../components/node/images/image-file.ts';
@@ -27,12 +28,22 @@ export function readLesson(given: LessonFolder): ReadLesson {
     return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`] };
   const outside = Object.keys(folder).find((path) => path.split(/[/\\]/).some((name) => name === '' || name === '..'));
   if (outside !== undefined) return { problems: [`${outside}: the path must be inside the lesson's folder`] };
+  const misread = encodingProblems(folder);
+  if (misread.length > 0) return { problems: misread };
   const parsed = parseFields(folder[LESSON_FILE]);
   if (typeof parsed === 'string') return { problems: [`${LESSON_FILE}: ${parsed}`] };
   const found: string[] = [];
   const lesson = lessonOf(FieldReader.of(parsed, found), folder);
   const problems = [...found.map((problem) => `${LESSON_FILE}: ${problem}`), ...imageProblems(lesson)];
   return problems.length === 0 ? { lesson } : { problems };
+}
+
+/** Binary files and a teacher's notes may have any bytes. */
+function encodingProblems(folder: LessonFolder): readonly string[] {
+  return Object.entries(folder).flatMap(([path, text]) => {
+    const problem = /^(?:files|setup)\//.test(path) && !text.includes('\0') ? encodingProblem(text) : undefined;
+    return problem === undefined ? [] : [`${path}: ${problem.message}`];
+  });
 }
 
 /** Editors and git on Windows add a byte order mark and carriage returns. A shell takes both for parts of a command. */
@@ -43,6 +54,8 @@ export function withPlainLines(files: LessonFolder): LessonFolder {
 /** The map in a YAML file, or what is wrong with the file. */
 export function parseFields(text: string | undefined): Readonly<Record<string, unknown>> | string {
   if (text === undefined) return 'the file does not exist';
+  const invalid = encodingProblem(text);
+  if (invalid !== undefined) return invalid.message;
   const document = parseDocument(text, { stringKeys: true });
   const [error] = document.errors;
   if (error !== undefined) return `not valid YAML: ${error.message.split('\n')[0]?.replace(/:$/, '')}`;

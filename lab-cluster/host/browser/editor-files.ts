@@ -1,5 +1,5 @@
 // Gives a cluster in a web worker the user's files, which it gets from the editor: for rehearsals, sessions and imports.
-import { decodeText } from '../../clients/manifests/file-text.ts';
+import { decodeText } from '../../base/text/file-text.ts';
 import { FetchedFiles } from '../../clients/sources/fetched-files.ts';
 import type { FileService } from '../../clients/sources/file-requests.ts';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from '../../index.ts';

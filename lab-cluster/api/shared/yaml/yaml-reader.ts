@@ -1,6 +1,7 @@
 // Converts the first document of a YAML text to a plain value in one pass. It builds no tree of nodes, so that a hostile text cannot
 // keep it busy for long. Models goyaml.v2/parserc.go and decode.go.
 import { YamlStop } from './yaml-cursor.ts';
+import { yamlEncodingProblem } from './yaml-encoding.ts';
 import { resolvePlain, resolveTagged } from './yaml-resolve.ts';
 import { type Token, type TokenType, YamlScanner } from './yaml-scanner.ts';
 import { MERGE, type YamlMap, YamlValues } from './yaml-values.ts';
@@ -25,6 +26,8 @@ export type ReadYaml =
 const CONTROL = new RegExp('[\\0-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x84\\x86-\\x9f\\ufffe\\uffff]');
 
 export function readYaml(text: string): ReadYaml {
+  const invalid = yamlEncodingProblem(text);
+  if (invalid !== undefined) return { ok: false, problem: invalid.message, line: invalid.line };
   if (CONTROL.test(text)) return { ok: false, problem: 'control characters are not allowed' };
   try {
     return new YamlReader(text).read();

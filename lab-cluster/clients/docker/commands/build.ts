@@ -1,5 +1,6 @@
 // `docker build`: reads the context and the Dockerfile, builds the target, and says what the image only assumes.
 import type { Task } from '../../../base/sim/sim.ts';
+import { decodeUtf8Only, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { type ImageRecipe, splitVariable, type Unknowns } from '../../../components/node/images/built/built-image.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
@@ -103,11 +104,12 @@ function* readFile(call: Call, root: Bytes): Task<{ readonly name: string; reado
   const { tool, process } = call;
   const given = flagValue(call, 'file');
   const input = process.descriptors.get(0);
-  if (given === '-') return { name: 'Dockerfile', path: '', text: input === undefined ? '' : toText(yield* readAll(process, input)) };
+  if (given === '-')
+    return { name: 'Dockerfile', path: '', text: input === undefined ? '' : textOf('Dockerfile', yield* readAll(process, input)) };
   const usual = (tool === 'podman' ? ['Containerfile', 'Dockerfile'] : ['Dockerfile', 'dockerfile']).map((name) => `${root}/${name}`);
   for (const path of given === undefined ? usual : [toBytes(given), ...(tool === 'podman' ? [`${root}/${toBytes(given)}`] : [])]) {
     const content = process.files.readFile(path);
-    if (content.ok) return { name: toText(path).replace(/^.*\//, ''), path, text: toText(content.value) };
+    if (content.ok) return { name: toText(path).replace(/^.*\//, ''), path, text: textOf(path, content.value) };
   }
   throw new EngineError(
     `ERROR: failed to build: failed to solve: failed to read dockerfile: open ${given ?? 'Dockerfile'}: no such file or directory`,
@@ -123,7 +125,20 @@ function contextOf({ tool, process: { files } }: Call, root: Bytes, dockerfile: 
     ...(tool === 'podman' ? [`${root}/.containerignore`] : []),
     `${root}/.dockerignore`,
   ];
-  return { files, root, isIgnored: readIgnoreFile(paths.map((path) => files.readFile(path)).find((read) => read.ok)?.value ?? '') };
+  for (const path of paths) {
+    const content = files.readFile(path);
+    if (content.ok) return { files, root, isIgnored: readIgnoreFile(toBytes(textOf(path, content.value))) };
+  }
+  return { files, root, isIgnored: () => false };
+}
+
+/** Simplified: Docker does not recognise UTF-16. It finds no valid instruction or pattern in such a file. */
+function textOf(path: Bytes, content: Bytes): string {
+  const text = decodeUtf8Only(content);
+  const problem = encodingProblem(text);
+  if (problem?.isUtf16 !== true) return withReplacementCharacters(text);
+  const message = `${toText(path)}: ${problem.message}`;
+  throw new EngineError(`ERROR: failed to build: ${message}`, message);
 }
 
 function recipeOf(call: Call, stage: Stage): ImageRecipe {

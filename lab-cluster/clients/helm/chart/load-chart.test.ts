@@ -1,8 +1,9 @@
 // What helm answers to folders is recorded in ../render/testdata/charts.txt.
 import { expect, it } from 'vitest';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { padded, writeHeader } from '../../../unix/archive/tar-header.ts';
 import { compress } from '../../../unix/compress/gzip-format.ts';
-import { bytesOfString, stringOfBytes } from '../../go-template/strings.ts';
+import { bytesOfString } from '../../go-template/strings.ts';
 import { filesInMemory } from '../../rendering/files-in-memory.ts';
 import { filesOfChart, renderTexts, type Texts } from '../render/testing.ts';
 import { loadChart } from './load-chart.ts';

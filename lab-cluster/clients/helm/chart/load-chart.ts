@@ -1,9 +1,12 @@
 // Loads a chart with its subcharts from a folder or an archive. Models pkg/chart/v2/loader.
 import { fromByteArray } from '../../../base/text/byte-text.ts';
-import { bytesOfString, quoted, stringOfBytes } from '../../go-template/strings.ts';
+import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
+import { bytesOfString, quoted } from '../../go-template/strings.ts';
 import { TextCache } from '../../go-template/text-cache.ts';
 import type { GoMap } from '../../go-template/values.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
+import { utf8OnlyText } from '../../rendering/utf8-only.ts';
 import { readValuesFile, ValuesError } from '../values/values-file.ts';
 import { type Chart, ChartError, type ChartFile, fileOf, type LoadedChart, placeIn } from './chart.ts';
 import { readIgnoreRules } from './helmignore.ts';
@@ -15,6 +18,8 @@ const MAX_NESTING = 40;
 const MAX_FILES = 20_000;
 const OWN_FILES = new Set(['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']);
 const LOCK_FILES = new Set(['Chart.lock', 'requirements.lock']);
+const PLAIN_YAML_FILES = /^(?:(?:Chart|requirements)\.(?:yaml|lock)|crds\/.*\.(?:ya?ml|json))$/;
+const UTF8_FILES = /^(?:templates\/(?!NOTES\.txt$)|values\.schema\.json$)/;
 
 const archives = new TextCache<readonly ChartFile[]>(4_000_000);
 const valueFiles = new TextCache<GoMap>(2_000_000);
@@ -97,8 +102,8 @@ function readFolder(files: SourceFiles, root: string): readonly ChartFile[] {
 
 function readFile(files: SourceFiles, root: string, name: string): ChartFile | undefined {
   const path = `${root}/${name}`;
-  const read = name.endsWith('.tgz') ? undefined : files.text(path);
-  const bytes = read === undefined || read.includes('\ufffd') ? files.bytes(path) : undefined;
+  const read = name.endsWith('.tgz') ? undefined : utf8OnlyText(files, path);
+  const bytes = read === undefined ? files.bytes(path) : undefined;
   const text = bytes === undefined ? read : stringOfBytes(fromByteArray(bytes));
   if (text === undefined) return undefined;
   if ((bytes ?? text).length > MAX_FILE_BYTES)
@@ -117,7 +122,17 @@ function unpacked(archive: string, path: string, loading: Loading): readonly Cha
   return files.map((file) => ({ ...file, path }));
 }
 
-function chartOf(raw: readonly ChartFile[], loading: Loading, depth: number): Chart {
+/** Helm's YAML parser reads UTF-16, but its parsers of templates and JSON do not. Other files keep their bytes. */
+function withUtf16Decoded(file: ChartFile): ChartFile {
+  const problem = encodingProblem(file.text.slice(0, 2));
+  if (problem?.isUtf16 !== true) return file;
+  // Simplified: Helm loads the chart, and then finds no action in the template, or no JSON in the schema.
+  if (UTF8_FILES.test(file.name)) throw new ChartError(`cannot load ${file.name}: ${problem.message}`, placeIn(file, 0, 1));
+  return PLAIN_YAML_FILES.test(file.name) ? { ...file, text: decodeText(bytesOfString(file.text)) } : file;
+}
+
+function chartOf(given: readonly ChartFile[], loading: Loading, depth: number): Chart {
+  const raw = given.map(withUtf16Decoded);
   const chartFile = fileOf({ raw }, 'Chart.yaml');
   if (chartFile === undefined) throw new ChartError('Chart.yaml file is missing');
   const requirements = fileOf({ raw }, 'requirements.yaml');

@@ -1,8 +1,10 @@
 // Reads the files of a packed chart. Models pkg/chart/loader/archive.
+import { decodeUtf8Only } from '../../../base/text/file-text.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { TarReader } from '../../../unix/archive/tar-reader.ts';
 import { decompress, GZIP_START } from '../../../unix/compress/gzip-format.ts';
 import { DamagedData } from '../../../unix/compress/inflate.ts';
-import { quoted, stringOfBytes } from '../../go-template/strings.ts';
+import { quoted } from '../../go-template/strings.ts';
 import { ChartError, type ChartFile } from './chart.ts';
 
 export const MAX_FILE_BYTES = 5 * 1024 * 1024;
@@ -37,8 +39,7 @@ function filesOf(reader: TarReader, path: string): readonly ChartFile[] {
       throw new ChartError(`decompressed chart file ${quoted(written)} is larger than the maximum file size ${MAX_FILE_BYTES}`);
     const content = resultOf(reader.content(step.entry.sizeBytes));
     if (content === undefined) throw new ChartError('unexpected EOF');
-    if (step.entry.type !== 'folder')
-      files.push({ name: nameOf(written), text: stringOfBytes(content).replace(/^\ufeff/, ''), path, offset: undefined });
+    if (step.entry.type !== 'folder') files.push({ name: nameOf(written), text: decodeUtf8Only(content), path, offset: undefined });
   }
   if (files.length === 0) throw new ChartError('no files in chart archive');
   return files;

@@ -1,8 +1,9 @@
 // The flags that give values to a chart: `--values` and the five kinds of `--set`.
 import type { Task } from '../../../base/sim/sim.ts';
-import { stringOfBytes } from '../../go-template/strings.ts';
+import { decodeUtf8Only } from '../../../base/text/file-text.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
-import { readBytes, readText } from '../../kubectl/cli/files.ts';
+import { readBytes } from '../../kubectl/cli/files.ts';
 import type { FlagValues } from '../../kubectl/cli/flags.ts';
 import type { HelmContext } from '../cli/context.ts';
 import type { HelmFlags } from '../cli/flags.ts';
@@ -24,9 +25,10 @@ export function* valuesOfFlags(ctx: HelmContext, flags: FlagValues<typeof valueF
   for (const name of flags.values) {
     if (/^(?:https?|oci):\/\//.test(name))
       fail(`cannot fetch ${name}: kubelab has no connection to the internet. Download the file in your browser.`);
-    files.push({ name, path: ctx.absolute(name), text: name === '-' ? yield* ctx.kube.readInput() : readText(ctx.process, name) });
+    const bytes = name === '-' ? yield* ctx.kube.readInputBytes() : readBytes(ctx.process, name);
+    files.push({ name, path: ctx.absolute(name), text: decodeUtf8Only(bytes) });
   }
-  const input = flags['set-file'].some((text) => /=-(?:,|$)/.test(text)) ? yield* ctx.kube.readInput() : undefined;
+  const input = flags['set-file'].some((text) => /=-(?:,|$)/.test(text)) ? stringOfBytes(yield* ctx.kube.readInputBytes()) : undefined;
   const readFile = (name: string): string | undefined =>
     name === '-' ? input : exists(ctx, name) ? stringOfBytes(readBytes(ctx.process, name)) : undefined;
   try {

@@ -1,7 +1,7 @@
 // Converts any value to a text, a number or a list, as Sprig's functions do with their arguments. Models spf13/cast.
 import { fromByteArray } from '../../../base/text/byte-text.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { textOf } from '../../go-template/format.ts';
-import { stringOfBytes } from '../../go-template/strings.ts';
 import { failCall } from '../../go-template/template-function.ts';
 import {
   type GoList,

@@ -4,8 +4,9 @@ import { base32 } from '../../../base/text/base32.ts';
 import { base64OfLatin, latinOfBase64 } from '../../../base/text/base64.ts';
 import { hexOf, toByteArray } from '../../../base/text/byte-text.ts';
 import { digestOf } from '../../../base/text/digest.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { checkTextLength } from '../../go-template/limits.ts';
-import { bytesOfString, stringOfBytes } from '../../go-template/strings.ts';
+import { bytesOfString } from '../../go-template/strings.ts';
 import { defineFunction, type TemplateFunction, type TemplateFunctions } from '../../go-template/template-function.ts';
 
 const ADLER_MODULUS = 65_521;

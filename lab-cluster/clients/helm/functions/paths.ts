@@ -1,7 +1,8 @@
 // Sprig's functions for paths and URLs. The simulated computer runs Linux, so the `os` functions also use `/`.
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { parseGoUrl } from '../../../api/shared/go/parse-url.ts';
-import { bytesOfString, stringOfBytes } from '../../go-template/strings.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
+import { bytesOfString } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
 import { type GoMap, kindOf } from '../../go-template/values.ts';
 import { NIL_POINTER } from './convert.ts';

@@ -1,6 +1,7 @@
 // Sprig's functions that cut, join, pad and quote texts. Positions count bytes, as in Go.
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { checkListLength, checkTextLength } from '../../go-template/limits.ts';
-import { bytesOfString, quoted, stringOfBytes } from '../../go-template/strings.ts';
+import { bytesOfString, quoted } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
 import { type GoMap, type GoValue, isList, typed } from '../../go-template/values.ts';
 import { stringList, stringOf, stringsOf } from './convert.ts';

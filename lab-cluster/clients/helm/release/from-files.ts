@@ -3,6 +3,7 @@ import { createRng } from '../../../base/sim/rng.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { caught, fail } from '../../kubectl/cli/errors.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
+import { utf8OnlyText } from '../../rendering/utf8-only.ts';
 import { loadChart } from '../chart/load-chart.ts';
 import { readUserValues } from '../values/user-values.ts';
 import { ValuesError } from '../values/values-file.ts';
@@ -95,7 +96,7 @@ export function listReleases(secrets: unknown): readonly ReleaseSummary[] {
 function inputOf(api: ReleaseApi, files: SourceFiles, { chart, valueFiles, set = [] }: ChartRequest): ChartInput {
   const loaded = loadChart(files, chart);
   if (!loaded.ok) return fail(loaded.failure.message);
-  const texts = valueFiles.map((path) => ({ path, text: files.text(path) ?? fail(`open ${path}: no such file or directory`) }));
+  const texts = valueFiles.map((path) => ({ path, text: utf8OnlyText(files, path) ?? fail(`open ${path}: no such file or directory`) }));
   try {
     return {
       chart: loaded.chart,

@@ -1,8 +1,9 @@
 // Reads a values file as Helm does: YAML 1.1 in which every number is a float64, and whose documents are merged.
 // Models pkg/chart/v2/loader LoadValues.
+import { yamlEncodingProblem } from '../../../api/shared/yaml/yaml-encoding.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { fromJson, type GoMap, type GoValue, isList, isMap } from '../../go-template/values.ts';
-import { splitDocuments, startOfLine } from '../../kubectl/yaml-text.ts';
+import { splitDocuments, startOfLine, withLastLineEnded } from '../../kubectl/yaml-text.ts';
 import type { Place } from '../../rendering/rendering.ts';
 
 export interface ValuesFile {
@@ -39,11 +40,17 @@ export function readValuesFile({ path, text }: ValuesFile, prefix: string): GoMa
     const end = text.indexOf('\n', start);
     throw new ValuesError(`${prefix}: ${problem}`, { path, start, end: end < 0 ? text.length : end });
   };
+  // Simplified: Helm's reader of lines breaks little-endian UTF-16, but most big-endian files pass it.
+  const invalid = yamlEncodingProblem(text);
+  if (invalid !== undefined) {
+    const cause = `${invalid.isUtf16 ? 'incomplete UTF-16 character: ' : ''}${invalid.message}`;
+    fail(`cannot unmarshal yaml document: error converting YAML to JSON: yaml: ${cause}`, invalid.offset);
+  }
   const separator = BAD_SEPARATOR.exec(text);
   if (separator !== null) fail(`error reading yaml document: invalid Yaml document separator: ${separator[1]?.trimEnd()}`, separator.index);
   let values: GoMap = new Map();
   for (const segment of splitDocuments(text)) {
-    const read = decodeYaml(segment.text, 'map[string]interface {}');
+    const read = decodeYaml(withLastLineEnded(segment.text), 'map[string]interface {}');
     if ('problem' in read)
       fail(`cannot unmarshal yaml document: ${read.problem}`, segment.start + startOfLine(segment.text, read.line ?? 0));
     else if (isMap(read.value)) values = values.size === 0 ? read.value : mergeMaps(values, read.value);

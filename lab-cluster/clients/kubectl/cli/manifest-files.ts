@@ -1,6 +1,7 @@
 // Reads the objects that `-f` names: files, folders, standard input, and the URLs of the simulated internet.
 // Models cli-runtime/pkg/resource/visitor.go.
 import type { Task } from '../../../base/sim/sim.ts';
+import { decodeText, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Bytes } from '../../../unix/program.ts';
@@ -30,7 +31,7 @@ export function* readManifestFiles(
   const files: ManifestFile[] = [];
   const errors: KubectlError[] = [];
   for (const path of paths) {
-    if (path === '-') files.push({ source: 'STDIN', text: yield* ctx.readInput() });
+    if (path === '-') files.push(yield* decoded(ctx, 'STDIN', yield* ctx.readInputBytes()));
     else if (/^https?:\/\//.test(path)) {
       const text = loadDownloads().find(path);
       if (text === undefined) errors.push(new KubectlError(`unable to read URL "${path}": ${NO_INTERNET}`));
@@ -38,7 +39,7 @@ export function* readManifestFiles(
     } else if (!ctx.process.files.facts(toBytes(path)).ok) errors.push(new KubectlError(`the path "${path}" does not exist`));
     else {
       const sources = isFolder(ctx, path) ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0) : [path];
-      files.push(...sources.map((source) => ({ source, text: decoded(readBytes(ctx.process, source)) })));
+      for (const source of sources) files.push(yield* decoded(ctx, source, readBytes(ctx.process, source)));
     }
   }
   if (files.length === 0 && errors.length === 0)
@@ -47,17 +48,18 @@ export function* readManifestFiles(
   return files;
 }
 
-/** UTF-8, or UTF-16 if there is a byte order mark, as in files from PowerShell. */
-function decoded(bytes: Bytes): string {
-  const highByte = ['\xfe\xff', '\xff\xfe'].indexOf(bytes.slice(0, 2));
-  if (highByte < 0) return toText(bytes);
-  return bytes.replace(/../gs, (pair) => String.fromCharCode(pair.charCodeAt(highByte) * 256 + pair.charCodeAt(1 - highByte)));
+/** Simplified: kubectl replaces invalid bytes without a warning. */
+function* decoded(ctx: Context, source: string, bytes: Bytes): Task<ManifestFile> {
+  const text = decodeText(bytes);
+  const problem = encodingProblem(text);
+  if (problem !== undefined) yield* ctx.warn(`${source}: ${problem.message}`);
+  return { source, text: withReplacementCharacters(text) };
 }
 
 /** The objects of a file in order, with the items of a List in its place. Reading stops at a document with a syntax error. */
 export function objectsOfFile({ source, text }: ManifestFile): readonly (JsonMap | KubectlError)[] {
   const objects: (JsonMap | KubectlError)[] = [];
-  for (const document of documentsOf(text.replace(/^\ufeff/, ''))) {
+  for (const document of documentsOf(text)) {
     const read = readDocument(document);
     if (!read.ok) return [...objects, new KubectlError(`error parsing ${source}: ${read.problem}`)];
     if (isMap(read.value)) objects.push(...flattened(read.value));

@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiRequest, ObjectList } from '../../../api/shared/requests/request.ts';
 import type { Task } from '../../../base/sim/sim.ts';
+import { toText } from '../../../unix/bytes.ts';
 import {
   allNamespacesFlag,
   fetchQuery,
@@ -18,7 +19,7 @@ import {
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny, failWithEach, KubectlError } from '../cli/errors.ts';
-import { readText } from '../cli/files.ts';
+import { readBytes } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { printRaw } from '../cli/raw-request.ts';
 import { watchQuery } from '../cli/watch.ts';
@@ -128,7 +129,7 @@ function printerOf(ctx: Context, options: Options): Printer | undefined {
   if ((output === '' && template === '') || output === 'wide') return undefined;
   const [whole, isFile, spec = ''] = /^custom-columns(-file)?(?:=(.*))?$/s.exec(output) ?? [];
   if (whole === undefined) return createPrinter(ctx, options, ['custom-columns', 'custom-columns-file', 'wide']);
-  return customColumnsPrinter(isFile && spec !== '' ? customColumnsSpec(readText(ctx.process, spec)) : spec, options);
+  return customColumnsPrinter(isFile && spec !== '' ? customColumnsSpec(toText(readBytes(ctx.process, spec))) : spec, options);
 }
 
 function requestFor(query: Query, printer: Printer | undefined, options: Options): ApiRequest {

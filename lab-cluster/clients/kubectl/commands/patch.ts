@@ -1,4 +1,6 @@
 // `kubectl patch`: changes fields of objects with a strategic merge patch, a merge patch or a JSON patch.
+import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
+import { encodingProblem } from '../../../base/text/file-text.ts';
 import { defineCommand } from '../cli/command.ts';
 import { caught, fail } from '../cli/errors.ts';
 import { readText } from '../cli/files.ts';
@@ -9,7 +11,6 @@ import { findTargets, forEach, localFlag } from '../write/targets.ts';
 import { hasGoType } from '../resources.ts';
 import { fileFlags } from '../cli/builder.ts';
 import { createWriter, subpath, writeFlags } from '../write/writer.ts';
-import { readDocument } from '../yaml-documents.ts';
 
 export const patch = defineCommand({
   name: 'patch',
@@ -65,15 +66,16 @@ function patchText(ctx: Context, given: string, file: string): string {
   if (given !== '' && file !== '') fail('cannot specify --patch and --patch-file together');
   if (file === '') return given || fail('must specify --patch or --patch-file containing the contents of the patch');
   try {
-    return readText(ctx.process, file);
+    const text = readText(ctx.process, file);
+    // Simplified: kubectl rejects invalid bytes only in YAML. In JSON, it replaces them.
+    const invalid = encodingProblem(text);
+    return invalid === undefined ? text : fail(`${file}: ${invalid.message}`);
   } catch (error) {
     return fail(`unable to read patch file: ${caught(error).message}`);
   }
 }
 
 function valueOf(text: string): unknown {
-  const read = readDocument(text);
-  return read.ok
-    ? read.value
-    : fail(`unable to parse ${JSON.stringify(text)}: ${read.problem.replace('error converting YAML to JSON: ', '')}`);
+  const read = readYaml(text);
+  return read.ok ? read.value : fail(`unable to parse ${JSON.stringify(text)}: yaml: ${read.problem}`);
 }

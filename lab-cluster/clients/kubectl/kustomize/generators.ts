@@ -1,11 +1,12 @@
 // Generates ConfigMaps and Secrets from literals and files, and merges generated objects into those of the bases.
 import { base64OfLatin } from '../../../base/text/base64.ts';
 import { fromByteArray } from '../../../base/text/byte-text.ts';
+import { encodingProblem } from '../../../base/text/file-text.ts';
 import { utf8ByteText, utf8Text } from '../../../base/text/utf8.ts';
 import { cut } from '../write/flag-values.ts';
 import { during, fail } from './failure.ts';
 import { placed, spotOf } from './reading/decode.ts';
-import { allowedPath, type Folder, missingFile, readFile } from './reading/folder.ts';
+import { allowedPath, asUtf8Only, type Folder, missingFile, readFile } from './reading/folder.ts';
 import type { DataGenerator, Kustomization } from './reading/kustomization-types.ts';
 import { createResource, type Id, idOf, idText, type Resource, type Resources } from './resources.ts';
 import { entriesAt, mapIn, mapping, type Node, nodeAt, scalar, type Spot, textAt } from './tree/nodes.ts';
@@ -96,11 +97,10 @@ function entriesOf(folder: Folder, kind: string, generator: DataGenerator): read
 }
 
 function linesOf(folder: Folder, path: string, through: Spot): readonly Entry[] {
-  const source = readFile(folder, path, through);
-  const bytes = folder.ctx.files.bytes(source.path) ?? new Uint8Array();
-  const isAscii = bytes.length === source.text.length && !/[^ -~\s]/.test(source.text);
+  const source = asUtf8Only(folder, readFile(folder, path, through));
+  const invalid = encodingProblem(source.text);
   // Simplified: kustomize also prints the line, which may be a secret.
-  if (!isAscii && !isUtf8(fromByteArray(bytes))) fail('a line has invalid utf8 bytes');
+  if (invalid !== undefined) fail(`a line has invalid utf8 bytes: ${path}: ${invalid.message}`);
   return [...source.text.matchAll(/[^\s][^\n]*/g)].flatMap(({ 0: line, index: start }) => {
     const [key, value = ''] = cut(line.replace(/\r$/, ''), '=');
     const spot = { source, start, valueStart: Math.min(start + key.length + 1, start + line.length - 1), end: start + line.length };

@@ -7,7 +7,7 @@ import { merge } from './changes/strategic-merge.ts';
 import { during, fail, refuse } from './failure.ts';
 import { absorb } from './generators.ts';
 import { placed, spotOf } from './reading/decode.ts';
-import { type Folder, pathIn, readFile } from './reading/folder.ts';
+import { asUtf8Only, type Folder, pathIn, readFile } from './reading/folder.ts';
 import type { HelmChart } from './reading/kustomization-types.ts';
 import { objectsIn } from './reading/objects.ts';
 import { createResource, type Resources } from './resources.ts';
@@ -73,7 +73,7 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
     hasInline && valuesMerge === 'replace'
       ? undefined
       : during(spot, () => readFile(folder, chart.valuesFile || `${written}/values.yaml`, spot));
-  let first = base;
+  let first = base && asUtf8Only(folder, base);
   if (hasInline) {
     const written = base && parseDocuments(base, '1.2')[0];
     const merged =
@@ -86,7 +86,7 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   const further = placed(chart.additionalValuesFiles).map(([file, at]) =>
     during(
       at,
-      () => readFile(folder, file, at),
+      () => asUtf8Only(folder, readFile(folder, file, at)),
       (message) => `could not load additionalValuesFile: ${message}`,
     ),
   );

@@ -2,9 +2,9 @@
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import type { Missing } from '../../../api/shared/jsonpath/jsonpath.ts';
 import { firstIllegalByte, isBase64, latinOfBase64 } from '../../../base/text/base64.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { ExecError, type Template } from '../../go-template/frame.ts';
 import { ParseError } from '../../go-template/parser.ts';
-import { stringOfBytes } from '../../go-template/strings.ts';
 import { defineFunction, failCall, type TemplateFunctions } from '../../go-template/template-function.ts';
 import { TemplateSet } from '../../go-template/template-set.ts';
 import { fromJson, type GoValue, integerOf, isList, isMap } from '../../go-template/values.ts';

@@ -1,9 +1,10 @@
 // Turns objects into the text that `-o` asks for.
 // Models cli-runtime/pkg/genericclioptions/print_flags.go.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { toText } from '../../../unix/bytes.ts';
 import type { Context } from '../cli/context.ts';
 import { fail } from '../cli/errors.ts';
-import { readText } from '../cli/files.ts';
+import { readBytes } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
 import { jsonText } from '../../../api/shared/go/go-values.ts';
@@ -56,7 +57,7 @@ export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: 
   const [, name, inline] = /^((?:jsonpath|go-template)(?:-file)?|jsonpath-as-json|template(?:file)?)(?:=(.*))?$/s.exec(output) ?? [];
   if (name !== undefined) {
     const given = options.template || inline || fail('template format specified but no template given');
-    const template = name.endsWith('file') ? readText(ctx.process, given) : given;
+    const template = name.endsWith('file') ? toText(readBytes(ctx.process, given)) : given;
     const missing = options['allow-missing-template-keys'] === false ? 'fail' : 'ignore';
     if (!name.startsWith('jsonpath')) return goTemplatePrinter(template, missing);
     return jsonPathPrinter(template, missing, name === 'jsonpath-as-json' ? 'json' : 'text');

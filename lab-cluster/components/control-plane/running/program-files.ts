@@ -1,6 +1,6 @@
 // The files that a program of the control plane sees in its container. An installed key is computed only when its text is needed.
 import type { Machine } from '../../../base/sim/machine.ts';
-import { toText } from '../../../unix/bytes.ts';
+import { stringOfBytes } from '../../../base/text/utf8.ts';
 import { clusterPkiOf } from '../../kubeadm/pki/cluster-pki.ts';
 import { YEAR_MS } from '../../kubeadm/pki/certify.ts';
 import { isAsInstalled, readHostFile } from '../../node/host-reader.ts';
@@ -25,7 +25,7 @@ export function openOnHost(machine: Machine, path: string): OpenedFile | undefin
   const isKey = /\.(?:crt|key|pub|conf)$/.test(path);
   if (isKey && isAsInstalled(machine, path)) return { installedAt: path, text: () => installedContent(machine, path) ?? '' };
   const read = readHostFile(machine, path);
-  return read.ok ? { installedAt: undefined, text: () => toText(read.value) } : undefined;
+  return read.ok ? { installedAt: undefined, text: () => stringOfBytes(read.value) } : undefined;
 }
 
 /** `name`: the path below /etc/kubernetes. */

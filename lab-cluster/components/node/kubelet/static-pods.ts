@@ -10,7 +10,7 @@ import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { checkCreate, conformToKind } from '../../../api/validate-object.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
-import { toText } from '../../../unix/bytes.ts';
+import { decodeText } from '../../../base/text/file-text.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
@@ -165,7 +165,7 @@ export function isMirrorPod({ metadata }: Pod): boolean {
 /** A file has one pod. A URL has a pod, a PodList or nothing. Returns the first error. */
 function podsOf({ options: { nodeName: node }, sim }: Kubelet, source: Source, { origin, content }: Manifests): readonly Pod[] | string {
   if (source === 'http' && content === '') return [];
-  const read = readYaml(toText(content));
+  const read = readYaml(decodeText(content));
   if (!read.ok) return `yaml: ${read.problem}`;
   const list = read.value as { readonly kind?: unknown; readonly items?: unknown } | null;
   const items = source === 'http' && list?.kind === 'PodList' && Array.isArray(list.items) ? (list.items as object[]) : undefined;

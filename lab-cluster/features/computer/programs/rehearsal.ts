@@ -1,6 +1,7 @@
 // `kubelab test` in the simulated shell. It reads the computer's files, and leaves the running cluster alone.
 import type { Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
+import { decodeText } from '../../../base/text/file-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { readText, sourceFilesOf, writeText } from '../../../clients/kubectl/cli/files.ts';
 import { resolved } from '../../../clients/manifests/file-role.ts';
@@ -34,7 +35,7 @@ export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLi
   const { readApplication, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
   const own = sourceFilesOf(process);
   const stdin = process.descriptors.get(0);
-  const input = stdin && [...args.files, ...args.from].includes('-') ? toText(yield* readAll(process, stdin)) : undefined;
+  const input = stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
   const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };
   const { sources, from, errors } = readApplication({ ...args, paths: args.files.map(absolute) }, files);
   const request = { ...args, sources, from, images: args.images === undefined ? [] : imagesIn(process, args.images) };

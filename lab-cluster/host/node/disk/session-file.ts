@@ -2,6 +2,7 @@
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
+import { decodeText } from '../../../base/text/file-text.ts';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
 import { savedSentences } from '../../user-files.ts';
 import { errorCode } from './error-code.ts';
@@ -37,10 +38,9 @@ export async function readSessionFile(path: string): Promise<string> {
   }
 }
 
-/** Reads the YAML or JSON of objects to import. Windows PowerShell redirects output as UTF-16. */
+/** Reads the YAML or JSON of objects to import. */
 export async function readImportFile(path: string): Promise<string> {
-  const bytes = await readLimited(path, MAX_IMPORT_BYTES);
-  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
+  return decodeText(await readLimited(path, MAX_IMPORT_BYTES));
 }
 
 /** It also reads pipes, whose size is unknown. */

@@ -8,7 +8,7 @@ import type { Patch } from '../reading/kustomization-types.ts';
 import { objectsIn } from '../reading/objects.ts';
 import { idOf, idText, rememberId, type Resource, type Resources } from '../resources.ts';
 import { copyOf, isNull, type Mapping, mapIn, type Node, nodeAt, sizeOf, type Source, type Spot } from '../tree/nodes.ts';
-import { parseDocuments } from '../tree/parse.ts';
+import { parseDocuments, requireValidEncoding } from '../tree/parse.ts';
 import { applyOperations } from './json-patch.ts';
 import { builtInSchemas } from './merge-schema.ts';
 import { targetsOf } from './selectors.ts';
@@ -31,6 +31,7 @@ export function applyPatch(folder: Folder, resources: Resources, entry: Patch): 
   const name = path
     ? `[path: "${path}"]`
     : `[patch: ${/secret|password|token|\bdata\b/i.test(`${target?.kind} ${patch}`) ? '…' : JSON.stringify(patch.trim())}]`;
+  requireValidEncoding(source);
   const merges = attempt(() => objectsIn(source));
   if (merges instanceof BuildFailure) {
     const unreadable = (): never => fail(`unable to parse SM or JSON patch from ${name}`, merges.spot);

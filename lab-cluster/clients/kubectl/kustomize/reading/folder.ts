@@ -1,8 +1,11 @@
 // The folder of one kustomization, and the rules for the files and folders that it may name.
+import { isUtf16 } from '../../../../base/text/file-text.ts';
 import { isBelow } from '../../../rendering/is-below.ts';
+import { utf8OnlyText } from '../../../rendering/utf8-only.ts';
+import { splitDocuments } from '../../yaml-text.ts';
 import type { Context } from '../context.ts';
 import { fail, refuse } from '../failure.ts';
-import type { Source, Spot } from '../tree/nodes.ts';
+import { type Source, type Spot, startOf } from '../tree/nodes.ts';
 
 export interface Folder {
   readonly ctx: Context;
@@ -68,7 +71,16 @@ export function readFile(folder: Folder, entry: string, through: Spot | undefine
   const path = allowedPath(folder, entry);
   const text = folder.ctx.files.text(path) ?? missingFile(folder, path);
   folder.ctx.countRead(text.length);
-  return { path, text, through };
+  const source = { path, text, through };
+  // Simplified: kustomize drops the other documents without an error.
+  if (text.includes('\n---') && isUtf16(folder.ctx.files.bytes(path) ?? '') && splitDocuments(text).length > 1)
+    fail(`${path}: kustomize reads only the first document of a file in UTF-16. Save it as UTF-8`, startOf(source));
+  return source;
+}
+
+/** For a file that does not go to kustomize's YAML parser, which alone reads UTF-16. */
+export function asUtf8Only({ ctx }: Folder, source: Source): Source {
+  return { ...source, text: utf8OnlyText(ctx.files, source.path) ?? source.text };
 }
 
 export function missingFile({ ctx }: Pick<Folder, 'ctx'>, path: string): never {

@@ -1,5 +1,6 @@
 // Parses YAML into nodes with their offsets, and replaces aliases by copies. Its tokens come from the API server's scanner.
 import { YamlStop } from '../../../../api/shared/yaml/yaml-cursor.ts';
+import { yamlEncodingProblem } from '../../../../api/shared/yaml/yaml-encoding.ts';
 import { type Token, type TokenType, YamlScanner } from '../../../../api/shared/yaml/yaml-scanner.ts';
 import { fail } from '../failure.ts';
 import { copyOf, type Mapping, mapping, type Node, scalar, type ScalarType, sizeOf, type Source, type Spot, typeOfPlain } from './nodes.ts';
@@ -12,12 +13,18 @@ const DOCUMENT_ENDS: readonly TokenType[] = ['document-start', 'document-end', '
 
 /** Returns all documents. With YAML 1.2 a repeated key is an error; with 1.1 the last one counts. */
 export function parseDocuments(source: Source, version: '1.1' | '1.2'): readonly Node[] {
+  requireValidEncoding(source);
   try {
     return new Parser(source, version).documents();
   } catch (stop) {
     if (!(stop instanceof YamlStop)) throw stop;
     return fail(`yaml: ${stop.problem}`, lineOf(source, stop.line ?? 0));
   }
+}
+
+export function requireValidEncoding(source: Source): void {
+  const invalid = yamlEncodingProblem(source.text);
+  if (invalid !== undefined) fail(`${source.path}: yaml: ${invalid.message}`, lineOf(source, invalid.line));
 }
 
 /** `line` counts from 0. Behind the text, it is the last line. */

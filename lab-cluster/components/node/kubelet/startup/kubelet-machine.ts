@@ -2,6 +2,7 @@
 import type { Machine } from '../../../../base/sim/machine.ts';
 import type { Sim } from '../../../../base/sim/sim.ts';
 import { RELEASE } from '../../../../api/shared/requests/release.ts';
+import { stringOfBytes } from '../../../../base/text/utf8.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import { filesOf } from '../../../../unix/files/volume-files.ts';
 import { hostReader, isAsInstalled, readHostFile } from '../../host-reader.ts';
@@ -33,7 +34,7 @@ export function kubeletMachine({ machine, clock }: Sim): KubeletMachine {
         : path === KUBECONFIG && isUntouched(path) && hasCertificate(),
     read(path) {
       const content = readHostFile(machine, toBytes(path));
-      return content.ok ? toText(content.value) : undefined;
+      return content.ok ? stringOfBytes(content.value) : undefined;
     },
     list(folder) {
       const names = filesOf(hostFiles(machine), { nowS: 0 }).list(toBytes(folder));

@@ -1,0 +1,85 @@
+// Turns the bytes of a user's file into text. Decoding never fails and loses nothing: an invalid byte stays in the text, as
+// `stringOfBytes` writes it. So a file may pass through as data, and the code that parses it asks `encodingProblem`.
+import { fromByteArray, toByteArray } from './byte-text.ts';
+import { stringOfBytes, utf8ByteText } from './utf8.ts';
+
+/** Node and browsers have it. */
+declare const TextDecoder: new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string };
+
+/** A string has one character for each byte. */
+type FileBytes = Uint8Array | string;
+type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+
+export interface EncodingProblem {
+  /** Of the first invalid byte in the text. */
+  readonly offset: number;
+  /** From 0. */
+  readonly line: number;
+  readonly isUtf16: boolean;
+  /** Continues "FILE: ", and has no full stop. */
+  readonly message: string;
+}
+
+/** Public install manifests have up to 4 MB. */
+export const MAX_FILE_BYTES = 32_000_000;
+
+const UTF8_MARK = '\xef\xbb\xbf';
+const INVALID_BYTES = /[\udc80-\udcff]/gu;
+
+/** UTF-8, or UTF-16 after a byte order mark (BOM), as Windows PowerShell writes it. The mark is dropped. */
+export function decodeText(bytes: FileBytes): string {
+  return decode(bytes, encodingOf(bytes));
+}
+
+/** For files that the real tool cannot read in UTF-16. */
+export function decodeUtf8Only(bytes: FileBytes): string {
+  return decode(bytes, 'utf-8');
+}
+
+export function isUtf16(bytes: FileBytes): boolean {
+  return encodingOf(bytes) !== 'utf-8';
+}
+
+/** Undefined if all bytes of the text were valid. The message quotes nothing, because the line may hold a secret. */
+export function encodingProblem(text: string): EncodingProblem | undefined {
+  const offset = text.search(INVALID_BYTES);
+  if (offset < 0) return undefined;
+  if (/^(?:\udcff\udcfe|\udcfe\udcff)/.test(text))
+    return { offset, line: 0, isUtf16: true, message: 'the file is in UTF-16. Save it as UTF-8' };
+  const line = text.slice(0, offset).split('\n').length - 1;
+  const message = `line ${line + 1} is not valid UTF-8. The file may be in Windows-1252 (ANSI): save it as UTF-8`;
+  return { offset, line, isUtf16: false, message };
+}
+
+/** Each invalid byte becomes U+FFFD, as in an editor. */
+export function withReplacementCharacters(text: string): string {
+  return text.replace(INVALID_BYTES, '\ufffd');
+}
+
+/** The bytes of a changed text, with the encoding and the mark of the original file. */
+export function encodeLike(original: FileBytes, text: string): Uint8Array {
+  const encoding = encodingOf(original);
+  if (encoding === 'utf-8') return toByteArray((startOf(original, 3) === UTF8_MARK ? UTF8_MARK : '') + utf8ByteText(text));
+  const marked = `\ufeff${text}`;
+  const view = new DataView(new ArrayBuffer(marked.length * 2));
+  for (let at = 0; at < marked.length; at++) view.setUint16(at * 2, marked.charCodeAt(at), encoding === 'utf-16le');
+  return new Uint8Array(view.buffer);
+}
+
+function decode(bytes: FileBytes, encoding: Encoding): string {
+  if (typeof bytes === 'string' && !/[\x80-\xff]/.test(bytes)) return bytes;
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(typeof bytes === 'string' ? toByteArray(bytes) : bytes);
+  } catch {
+    return stringOfBytes(typeof bytes === 'string' ? bytes : fromByteArray(bytes)).replace(/^\ufeff/, '');
+  }
+}
+
+function encodingOf(bytes: FileBytes): Encoding {
+  const start = startOf(bytes, 2);
+  return start === '\xff\xfe' ? 'utf-16le' : start === '\xfe\xff' ? 'utf-16be' : 'utf-8';
+}
+
+function startOf(bytes: FileBytes, length: number): string {
+  return typeof bytes === 'string' ? bytes.slice(0, length) : fromByteArray(bytes.subarray(0, length));
+}
