@@ -59,6 +59,8 @@ test('dates count first, then the name, then the authority', () => {
 test.each([
   [{ message: 'SSL routines: wrong version number' }, 'http: server gave HTTP response to HTTPS client'],
   [{ message: 'tlsv13 alert certificate required:ssl' }, 'remote error: tls: certificate required'],
+  [{ message: 'SSL routines:OPENSSL_internal:WRONG_VERSION_NUMBER:tls_record.cc' }, 'http: server gave HTTP response to HTTPS client'],
+  [{ message: 'OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED:ssl:SSL alert number 116' }, 'remote error: tls: certificate required'],
   [{ code: 'HPE_INVALID_CONSTANT' }, 'net/http: HTTP/1.x transport connection broken: malformed HTTP response'],
   [{ code: 'ECONNRESET' }, 'EOF'],
   [{ code: 'EPIPE' }, 'EOF'],

@@ -38,8 +38,10 @@ function nameProblem(certificate: X509Certificate, name: string): string | undef
 /** `error` comes from Node's TLS or HTTP client. */
 export function connectionProblem(error: unknown): string {
   const { code = '', message = '' } = error as { readonly code?: string; readonly message?: string };
-  if (/wrong version number|packet length too long/.test(message)) return 'http: server gave HTTP response to HTTPS client';
-  const alert = /alert ([a-z ]+)/.exec(message)?.[1];
+  // Electron has BoringSSL, which writes OpenSSL's reasons as constants: WRONG_VERSION_NUMBER.
+  const words = message.toLowerCase().replaceAll('_', ' ');
+  if (/wrong version number|packet length too long/.test(words)) return 'http: server gave HTTP response to HTTPS client';
+  const alert = /alert ([a-z ]+)/.exec(words)?.[1];
   if (alert !== undefined) return `remote error: tls: ${alert}`;
   if (code === 'HPE_HEADER_OVERFLOW')
     return 'net/http: HTTP/1.x transport connection broken: net/http: server response headers exceeded the limit; aborted';
