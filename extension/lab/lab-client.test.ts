@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import type { WatchEvent } from '../../lab-cluster/index.ts';
 import { LabClient, NoCluster } from './lab-client.ts';
 import { clockText, labClock } from '../../webview/protocol.ts';
+import { LabKubeApi } from './lab-kube-api.ts';
 import { parseClock } from './virtual-time.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-lab-'));
@@ -19,8 +20,8 @@ parentPort.on('message', ({ id, method, params }) => {
   if (method === 'kill') process.exit(3);
   if (method === 'restart') return parentPort.postMessage({ id, error: 'no process that is down is named x' });
   if (method === 'watch') {
-    parentPort.postMessage({ event: 'watch', watch: 9, frames: [{ type: 'ADDED', object: { path: params.path } }], closed: false });
-    return parentPort.postMessage({ id, result: { watch: 9 } });
+    parentPort.postMessage({ event: 'watch', watch: params.watch, frames: [{ type: 'ADDED', object: { path: params.path } }], closed: false });
+    return parentPort.postMessage({ id, result: null });
   }
   parentPort.postMessage({ id, result: method === 'unwatch' ? null : state });
 });`;
@@ -54,6 +55,18 @@ describe('lab', () => {
     expect(seen).toHaveLength(1);
     close();
     await one.stop();
+  });
+
+  test('a stop while a watch opens closes it once, and later watches get their first frames', async () => {
+    const one = lab();
+    const seen: string[] = [];
+    await one.start({});
+    new LabKubeApi(one).watch('/api/v1/pods', { frames: () => undefined, closed: () => seen.push('closed') });
+    await one.stop();
+    await one.start({});
+    await one.watch('/api/v1/namespaces', { frames: () => seen.push('frames'), closed: () => undefined });
+    await one.stop();
+    expect(seen).toEqual(['closed', 'frames']);
   });
 
   test('a crash ends calls and watches and is reported once, and another start works', async () => {

@@ -65,14 +65,12 @@ export class LabClient {
   readonly #newClusters = new Emitter<void>();
   readonly #processes = new Emitter<void>();
   readonly #watches = new Map<number, WatchHandler>();
-  /** Frames that arrived before the answer with the number of their watch. */
-  readonly #early = new Map<number, WatchMessage[]>();
   #channel: WorkerChannel<LabEvent> | undefined;
   #starting: Promise<void> | undefined;
   /** Resolves when the previous worker has saved its cluster and ended. */
   #stopping: Promise<unknown> = Promise.resolve();
-  /** How many `watch` calls have no answer yet. */
-  #opening = 0;
+  /** No id is used twice, not even with another worker. */
+  #nextWatch = 1;
   #state: LabState | null = null;
   #lesson: LessonState | undefined;
   #isRewinding = false;
@@ -200,17 +198,17 @@ export class LabClient {
 
   /** Watches a collection. The first frames contain the objects that exist. The returned function closes the watch. */
   async watch(path: string, handler: WatchHandler): Promise<() => void> {
-    const channel = this.#channel;
-    this.#opening += 1;
-    const { watch } = await this.call('watch', { path }).finally(() => {
-      this.#opening -= 1;
-    });
+    const watch = this.#nextWatch++;
+    // The first frames may arrive before the answer.
     this.#watches.set(watch, handler);
-    const early = this.#early.get(watch) ?? [];
-    this.#early.delete(watch);
-    for (const message of early) this.#deliver(message);
+    try {
+      await this.call('watch', { watch, path });
+    } catch (error) {
+      this.#watches.delete(watch);
+      throw error;
+    }
     return () => {
-      if (!this.#watches.delete(watch) || channel !== this.#channel) return;
+      if (!this.#watches.delete(watch)) return;
       this.call('unwatch', { watch }).catch(() => undefined);
     };
   }
@@ -299,12 +297,7 @@ export class LabClient {
 
   #deliver(message: WatchMessage): void {
     const handler = this.#watches.get(message.watch);
-    if (handler === undefined) {
-      if (this.#opening === 0) return;
-      const early = this.#early.get(message.watch) ?? [];
-      this.#early.set(message.watch, [...early, message]);
-      return;
-    }
+    if (handler === undefined) return;
     if (message.frames.length > 0) handler.frames(message.frames);
     if (!message.closed) return;
     // After a rewind, the worker would continue the watch. The handler opens a new one instead.
@@ -334,8 +327,6 @@ export class LabClient {
     this.#hasExam = false;
     const watches = [...this.#watches.values()];
     this.#watches.clear();
-    this.#early.clear();
-    this.#opening = 0;
     this.#setState(null);
     this.#setLesson(undefined);
     for (const watch of watches) watch.closed();

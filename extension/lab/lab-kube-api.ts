@@ -17,14 +17,18 @@ export class LabKubeApi implements KubeApi {
   watch(path: string, listener: WatchListener): WatchSession {
     let cancelled = false;
     let close: (() => void) | undefined;
+    // A stop during the call both closes the watch and fails the call.
+    const closed = (): void => {
+      if (cancelled) return;
+      cancelled = true;
+      listener.closed();
+    };
     this.#lab
       .watch(path, {
         frames: (frames) => {
           if (!cancelled) listener.frames(frames);
         },
-        closed: () => {
-          if (!cancelled) listener.closed();
-        },
+        closed,
       })
       .then((closer) => {
         close = closer;
@@ -33,9 +37,7 @@ export class LabKubeApi implements KubeApi {
         else listener.frames([]);
       })
       // There is no cluster, or it ended during the call. For the listener, that is a closed watch.
-      .catch(() => {
-        if (!cancelled) listener.closed();
-      });
+      .catch(closed);
     return {
       cancel() {
         cancelled = true;

@@ -88,21 +88,23 @@ describe('a cluster controlled with messages', () => {
 
   test('sends the objects that exist to a new watch, then their changes', async () => {
     const lab = await startedLab();
-    const { watch } = await lab.call('watch', { path: '/api/v1/namespaces/default/pods' }, 10);
+    const watch = 7;
+    await lab.call('watch', { watch, path: '/api/v1/namespaces/default/pods' }, 10);
     await apply(lab, DEPLOYMENTS, deploymentManifest('web', 2), 8_000);
     const frames = lab.messages.flatMap((message) =>
       'event' in message && message.event === 'watch' && message.watch === watch ? message.frames : [],
     );
     expect(frames.filter((frame) => frame.type === 'ADDED')).toHaveLength(2);
     expect(frames.some((frame) => frame.type === 'MODIFIED')).toBe(true);
-    await expect(lab.call('watch', { path: '/api/v1/nothing' })).rejects.toThrow('cannot watch');
+    await expect(lab.call('watch', { watch: 8, path: '/api/v1/nothing' })).rejects.toThrow('cannot watch');
   });
 
   test('watches a custom resource, names its objects, and survives a rewind to before its definition', async () => {
     const lab = await startedLab();
     const { timeUs } = await lab.call('skip', { ms: 1000 }, 10);
     await apply(lab, DEFINITIONS, definitionManifest('Boat'), 2_000);
-    const { watch } = await lab.call('watch', { path: '/apis/harbor.example/v1/boats' }, 10);
+    const watch = 7;
+    await lab.call('watch', { watch, path: '/apis/harbor.example/v1/boats' }, 10);
     const boat = { apiVersion: 'harbor.example/v1', kind: 'Boat', metadata: { name: 'ada' } };
     await apply(lab, '/apis/harbor.example/v1/namespaces/default/boats', boat, 1_000);
     const sent = lab.messages.flatMap((message) => ('event' in message && message.event === 'watch' ? [message] : []));
@@ -191,7 +193,8 @@ describe('a cluster controlled with messages', () => {
     for (const request of [null, undefined, 5, 'text', [], {}, { id: 'a', method: 'pause' }])
       expect(await lab.raw(request)).toMatch(/a request is an object|id must be a whole number/);
     expect(await lab.call('pause', null)).toMatchObject({ phase: 'running', waiting: [], failure: '' });
-    for (const path of ['/version', '/api', '/api/v1', '/', '']) await expect(lab.call('watch', { path })).rejects.toThrow(/cannot watch/);
+    for (const path of ['/version', '/api', '/api/v1', '/', ''])
+      await expect(lab.call('watch', { watch: 8, path })).rejects.toThrow(/cannot watch/);
     await lab.call('rewind', { timeUs: lab.state.timeUs });
   });
 

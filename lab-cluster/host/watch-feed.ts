@@ -23,7 +23,6 @@ const FRAMES_A_MESSAGE = 200;
 export class WatchFeed implements LabFeature {
   readonly #post: (message: LabMessage) => void;
   readonly #open = new Map<number, OpenWatch>();
-  #next = 1;
   #generation = 0;
 
   constructor({ post }: Lab) {
@@ -31,16 +30,14 @@ export class WatchFeed implements LabFeature {
   }
 
   /** Watches a collection, in one namespace or in all. The next `afterChange` sends the first events. */
-  open(cluster: Cluster, path: string): number {
+  open(cluster: Cluster, id: number, path: string): void {
     const response = cluster.read({ method: 'GET', path });
     if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
     if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
     if (this.#open.size === 0) this.#generation = cluster.parts.store.generation;
     const prefix = `${objectOf({ method: 'GET', path })}/`;
     const plural = prefix.slice(0, prefix.indexOf('/'));
-    const id = this.#next++;
     this.#open.set(id, { id, path, plural, prefix, sent: new Map(), sentRevision: -1 });
-    return id;
   }
 
   close(id: number): void {

@@ -214,7 +214,8 @@ test('a deleted object is listed until it exists again, and its old version can 
 
 test('a watch tells of changes and deletions until it is closed', async () => {
   const { lab, create } = await started();
-  const { watch } = await lab.ask('watch', { path: CONFIG_MAPS });
+  const watch = 7;
+  await lab.ask('watch', { watch, path: CONFIG_MAPS });
   await create(CONFIG_MAPS, configMap('a'));
   await lab.ask('api', { method: 'PUT', path: `${CONFIG_MAPS}/a`, body: configMap('a', { b: 'c' }) });
   await lab.ask('api', { method: 'DELETE', path: `${CONFIG_MAPS}/a` });
