@@ -29,3 +29,15 @@ test.each([
     state: { files: { [CONTROL_PLANE_NODES]: JSON.stringify({ nodes }), 'key secret': expect.stringMatching(/^[0-9a-f]{64}$/) } },
   });
 });
+
+test('restores as many workers as a cluster can have, and takes no higher number for a machine', async () => {
+  const keys = ['node-5000', 'node-5001', 'node-999'].map((name, at) => {
+    const value = { apiVersion: 'v1', kind: 'Node', metadata: { name } };
+    const commit = { span: 0, background: true };
+    return { key: `/registry/minions/${name}`, value, createRevision: at + 2, modRevision: at + 2, version: 1, lease: 0, commit };
+  });
+  const [file, dir] = [path.join(folder, 'large.db'), path.join(folder, 'large')];
+  writeFileSync(file, snapshotFileOf({ revision: 10, keys, leases: [] }), 'latin1');
+  expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', dir], { out: () => {}, err: () => {} })).toBe(0);
+  expect(readStateFile(path.join(dir, 'state.jsonl'))).toMatchObject({ nodes: 5000 });
+});

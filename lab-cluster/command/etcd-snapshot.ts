@@ -18,6 +18,7 @@ import { holdDirectory } from '../host/node/disk/directory-lock.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { StateHead } from '../host/node/disk/state-format.ts';
 import { StateLog } from '../host/node/disk/state-log.ts';
+import { MAX_NODES } from './usage.ts';
 import { expandPath } from './user-paths.ts';
 
 const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
@@ -84,8 +85,9 @@ function filesOf({ keys }: SavedState['etcd']): SavedState['files'] {
 /** A snapshot has only objects. Its Nodes and static pods show which machines the cluster had. */
 function headOf({ keys }: SavedState['etcd']): StateHead {
   const controlPlanes = controlPlanesOf(keys);
-  const workers = keys.filter(({ key, value }) => /^\/registry\/minions\/node-[1-9]\d{0,2}$/.test(key) && typeof value === 'object');
-  const nodes = Math.max(0, ...workers.map(({ key }) => Number(/\d+$/.exec(key)?.[0])));
+  const numberOf = (key: string): number => Number(/^\/registry\/minions\/node-([1-9]\d*)$/.exec(key)?.[1]);
+  const workers = keys.filter(({ key, value }) => numberOf(key) <= MAX_NODES && typeof value === 'object');
+  const nodes = Math.max(0, ...workers.map(({ key }) => numberOf(key)));
   const version = (workers[0]?.value as Node | undefined)?.status?.nodeInfo?.containerRuntimeVersion ?? '';
   const hasOwnEtcd = keys.some(({ key }) => key.startsWith('/registry/pods/kube-system/etcd-control-plane'));
   const own = hasOwnEtcd ? (controlPlanes.join() === 'control-plane' ? 'kubeadm' : 'stacked') : 'external';
