@@ -10,6 +10,8 @@ interface Place {
   readonly host: string | undefined;
   /** As a word of the shell. */
   readonly path: string;
+  /** As a source, `a/.` stands for what is in the folder. */
+  readonly isContent: boolean;
 }
 
 const USAGE = 'usage: scp [-pqr] source ... target\n';
@@ -32,7 +34,9 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
   for (const source of sources) {
     const packed = yield* runScript(process, open, source.host, packScript(source.path, letters.includes('r')), '');
     if (packed.code === SSH_FAILED) return SSH_FAILED;
-    const unpacked = yield* runScript(process, open, target.host, unpackScript(target.path, copy, sources.length), packed.output);
+    const needsFolder = source.isContent && sources.length === 1 && packed.code === 0;
+    const prepare = needsFolder ? `[ -d ${target.path} ] || mkdir -- ${target.path} || exit\n` : '';
+    const unpacked = yield* runScript(process, open, target.host, prepare + unpackScript(target.path, copy, sources.length), packed.output);
     if (unpacked.code === SSH_FAILED) return SSH_FAILED;
     exitCode ||= packed.code || unpacked.code;
   }
@@ -42,8 +46,9 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
 /** A colon before the first slash ends the name of a host. A remote path may have wildcards, and begins in the home folder. */
 function placeOf(word: string): Place {
   const [, host, path = ''] = /^(?:[^/:@]+@)?([^/:]+):(.*)$/s.exec(word) ?? [];
-  if (host === undefined) return { host, path: shellWord(word) };
-  return { host, path: (path.replace(/^~(?:\/|$)/, '') || '.').replace(/[^*?[\]]+/g, shellWord) };
+  const plain = host === undefined ? word : path.replace(/^~(?:\/|$)/, '') || '.';
+  const isContent = /(?:^|\/)\.\/*$/.test(plain);
+  return { host, isContent, path: host === undefined ? shellWord(plain) : plain.replace(/[^*?[\]]+/g, shellWord) };
 }
 
 function packScript(path: string, isRecursive: boolean): string {
