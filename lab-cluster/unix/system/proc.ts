@@ -69,7 +69,12 @@ function findProcess(source: ProcSource, pid: number): ComputedNode | undefined 
   return process && processFolder(process, source);
 }
 
-function sysFolder({ machine, hostname, rng, kernelSettings }: ProcSource): ComputedNode {
+export function sysFolder({
+  machine,
+  hostname,
+  rng,
+  kernelSettings,
+}: Pick<ProcSource, 'machine' | 'hostname' | 'rng' | 'kernelSettings'>): ComputedNode {
   return settingsFolder(kernelSettings, {
     'kernel.hostname': file(() => `${hostname}\n`),
     'kernel.osrelease': file(() => `${machine.kernelRelease}\n`),

@@ -28,6 +28,7 @@ import {
   UNKNOWN_PROGRAM,
 } from './image-files.ts';
 import { showProfiles } from './isolation/app-armor.ts';
+import { nodeSettingsMount } from './isolation/kernel-settings.ts';
 import { namedCommands } from './named-commands.ts';
 import { expectCopiedFiles } from './named-files.ts';
 import { installNodeSystem } from './node-system.ts';
@@ -83,7 +84,7 @@ function imageVolume(path: string): MountRequest {
 
 /** Empty if the pod has no such volume. */
 export function mountRequest(
-  { sim, sandbox }: Setup,
+  { sim, sandbox, config }: Setup,
   { volume: name, path, subPath = '', isReadOnly = false }: CriMount,
 ): readonly MountRequest[] {
   const found = podVolumes(sim.machine).get(`${sandbox.config.podUid}/${name}`);
@@ -94,7 +95,7 @@ export function mountRequest(
   if (/^\/*$/.test(inside) && hasHostFiles(sim.machine) && volume === hostFiles(sim.machine)) {
     installNodeSystem(volume);
     showProfiles(sim.machine);
-    return [request, ...logMounts(sim, toBytes(path))];
+    return [request, ...logMounts(sim, request.path), nodeSettingsMount(sim, sandbox, config, request.path)];
   }
   return [request];
 }

@@ -31,3 +31,11 @@ test('a pod has the settings of its security context', () => {
   lab.startPod('tuned', busybox, { securityContext: { sysctls: [{ name: 'net.ipv4.tcp_syncookies', value: '0' }] } });
   expect(lab.shell('tuned', 'sysctl -n net.ipv4.tcp_syncookies')).toBe('0\n');
 });
+
+test('after chroot to the root of the node, sysctl reads and writes its settings', () => {
+  const container = { ...busybox, securityContext: { privileged: true }, volumeMounts: [{ name: 'host', mountPath: '/host' }] };
+  lab.startPod('debug', container, { nodeName: 'node-1', hostNetwork: true, volumes: [{ name: 'host', hostPath: { path: '/' } }] });
+  expect(lab.shell('debug', 'chroot /host sysctl net.ipv4.ip_forward')).toBe('net.ipv4.ip_forward = 1\n');
+  lab.shell('debug', 'chroot /host sysctl -w vm.swappiness=7');
+  expect(lab.shell('near', 'sysctl -n vm.swappiness')).toBe('7\n');
+});
