@@ -55,10 +55,7 @@ test('lists shipped folders from the index, and other folders from the file syst
     const listed = async (name: string): Promise<string> => (await files.list(at(name))).map((each) => `${each.type} ${each.name}`).join();
     await files.prepare(virtual(user, 'extension'));
     expect([await listed('extension/walkthroughs/one'), await listed('shop')]).toEqual(['folder files,file c', 'file a.yaml,folder b']);
-    expect([files.shippedText(at('extension/dist/extension/course.json')), await files.readText(at('shop/a.yaml'))]).toEqual([
-      '[]',
-      '\ufeffä',
-    ]);
+    expect([files.shippedText(at('extension/dist/extension/course.json')), await files.readText(at('shop/a.yaml'))]).toEqual(['[]', 'ä']);
     for (const name of ['a.yaml', 'missing']) await files.remove(at(`shop/${name}`));
     expect([await listed('shop'), await files.readManifest(at('shop/a.yaml'))]).toEqual(['folder b', undefined]);
   }));

@@ -131,7 +131,7 @@ test('an env file must be UTF-8, with or without a byte order mark', () => {
   };
   expect(messagesFor([0xef, 0xbb, 0xbf, 65, 61, 0xc3, 0xa4])).toEqual([]);
   expect(messagesFor([0xff, 0xfe, 65, 0, 61, 0])).toEqual([
-    'loading KV pairs: env source files: [a.env]: a line has invalid utf8 bytes: /a/a.env: the file is in UTF-16. Save it as UTF-8',
+    'loading KV pairs: env source files: [a.env]: a line has invalid utf8 bytes: a.env: the file is in UTF-16. Save it as UTF-8',
   ]);
 });
 
