@@ -1,28 +1,31 @@
-// Saves V8's compiled code of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
-// It does the same for the other commands and the programs of containers. `lab-cluster/command/compiled-bundle.ts` loads them.
-import { readFileSync, writeFileSync } from 'node:fs';
-import Module from 'node:module';
+// Saves the V8 code caches of a program that has run a sample and started to serve, beside it: keep-compiled.mjs PROGRAM.
+// Without them, the CLI saves its own after its first cluster.
+import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { Script } from 'node:vm';
+import { pathToFileURL } from 'node:url';
+import { bundleForNode } from './lib/bundle.mjs';
 import { root } from './lib/paths.mjs';
 
-const PARTS = ['../serve/commands.cjs', '../unix/programs.cjs'];
-const [program] = process.argv.slice(2);
-const folder = path.dirname(program);
-const scripts = new Map();
+const folder = path.dirname(path.resolve(process.argv[2]));
+for (const name of readdirSync(folder)) if (name.endsWith('.v8')) rmSync(path.join(folder, name));
+const { loadProgram } = await import(pathToFileURL(await bundleForNode('lab-cluster/command/load-program.ts')).href);
+const savers = [];
+const { main } = loadProgram(folder, { onUncached: (save) => savers.push(save) });
+// A build with source maps uses no caches.
+if (savers.length === 0) process.exit();
 
 // A run would end this process.
 const { exit } = process;
 Object.assign(process, { exit() {} });
 const sample = path.join(root, 'walkthroughs/samples/my-app.yaml');
 await runUntil('trace hash', ['run', sample]);
-writeFileSync(path.join(folder, 'run.v8'), scripts.get(program).createCachedData());
+savers[0](path.join(folder, 'run.v8'));
 await runUntil('trace hash', ['run', sample, '--fail', 'node-1']);
 await runUntil('trace hash', ['run', sample, '--preset', 'stacked', '--nodes', '1']);
 // The sample needs no programs of containers.
 await runUntil('trace hash', ['run', path.join(root, 'scripts/lib/pod-with-shell.yaml')]);
 await runUntil('"ready":true', ['serve', '--port', '0']);
-for (const [file, script] of scripts) writeFileSync(path.join(folder, `${path.basename(file, '.cjs')}.v8`), script.createCachedData());
+for (const save of savers) save();
 Object.assign(process, { exit });
 // On Windows a real signal would end the process before it has removed its files.
 process.emit('SIGTERM', 'SIGTERM');
@@ -34,15 +37,6 @@ function runUntil(text, args) {
       if (chunk.includes(text)) resolve(undefined);
       return true;
     };
-    process.argv = [process.execPath, program, ...args];
-    load(program);
+    main(args);
   });
-}
-
-function load(file) {
-  if (!scripts.has(file)) scripts.set(file, new Script(Module.wrap(readFileSync(file, 'utf8')), { filename: file }));
-  const required = (name) => (PARTS.includes(name) ? load(path.join(folder, name)) : Module.createRequire(file)(name));
-  const exported = { exports: {} };
-  scripts.get(file).runInThisContext()(exported.exports, required, exported, file, path.dirname(file));
-  return exported.exports;
 }

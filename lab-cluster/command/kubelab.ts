@@ -1,11 +1,15 @@
 // The `kubelab` command: runs the program beside it.
-import { loadBundle } from './compiled-bundle.ts';
+import { loadProgram } from './load-program.ts';
 
 const [, , command = '', ...words] = process.argv;
 // Compiled code loads sooner if there is less of it, so the usual run has a file of its own.
 const isUsualRun = command === 'run' && !words.some((word) => word.startsWith('--preset'));
 const servesEnvtest = command === 'envtest' && words.some((word) => word.startsWith('--secure-port'));
-loadBundle('program.cjs', {
-  compiledName: isUsualRun ? 'run' : 'program',
-  savesCode: ['run', 'serve', 'shell'].includes(command) || servesEnvtest,
-});
+const startsCluster = (['run', 'serve', 'shell'].includes(command) || servesEnvtest) && !words.includes('--help') && !words.includes('-h');
+loadProgram(__dirname, {
+  cacheName: isUsualRun ? 'run' : 'program',
+  // A cache has only the code that has run. A command that ends before its cluster starts would save too little.
+  onUncached(save) {
+    if (startsCluster) process.once('exit', (code) => code === 0 && save());
+  },
+}).main(process.argv.slice(2));

@@ -1,16 +1,17 @@
 // The main program of `kubelab`: connects the command with the process.
 import { terminalOutput as output } from '../host/node/terminal-output.ts';
 import { parseArguments } from './arguments.ts';
-import type { ProgramModule } from './library/entry.ts';
+import type * as Library from './library/public-types.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { runCommand } from './run-command.ts';
 
-// The library loads this bundle too. It leaves the process alone.
-const { takeLibrary } = module as ProgramModule;
-if (takeLibrary === undefined) main();
-else takeLibrary(loadOtherCommands().startCluster);
+/** The library is in the same bundles. It leaves the process alone. */
+export function loadLibrary(): typeof Library.startCluster {
+  return loadOtherCommands().startCluster;
+}
 
-function main(): void {
+/** `words` follow `kubelab` on the command line. */
+export function main(words: readonly string[]): void {
   // The reader of the output has ended, for example `head`, or the terminal was closed.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE' && error.code !== 'EIO') throw error;
@@ -26,7 +27,7 @@ function main(): void {
     process.exit(1);
   });
 
-  const args = parseArguments(process.argv.slice(2));
+  const args = parseArguments(words);
   void runCommand(args, output).then((code) => {
     process.exitCode = code;
     // A run leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.

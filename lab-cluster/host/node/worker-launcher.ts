@@ -5,5 +5,5 @@ import { runBundle } from './compiled-bundle.ts';
 /** By then a cluster has started, so the saved code has what the next start needs. */
 const SAVE_AFTER_MS = 8_000;
 
-const save = runBundle(path.join(__dirname, 'worker.cjs'));
-if (save !== undefined) setTimeout(save, SAVE_AFTER_MS).unref();
+const { saveCache } = runBundle(path.join(__dirname, 'worker.cjs'));
+if (saveCache !== undefined) setTimeout(saveCache, SAVE_AFTER_MS).unref();

@@ -1,0 +1,49 @@
+// Loads the built program for the CLI or the library, with the V8 code caches of its bundles.
+import Module from 'node:module';
+import path from 'node:path';
+import { runBundle, type SaveCache } from '../host/node/compiled-bundle.ts';
+import type * as Program from './program.ts';
+
+/** These have a cache, too: the other commands, and the shell and servers of containers, which many clusters load. */
+const CACHED_PARTS = ['../serve/commands.cjs', '../unix/programs.cjs'];
+/** Node needs a while to load these modules, and a plain run uses none of them. */
+const LATE_MODULES = /^node:(child_process|crypto|http|http2|https|os|tls|v8)$/;
+
+interface Options {
+  readonly cacheName?: 'program' | 'run';
+  /** Called for each bundle that loads without a usable cache. */
+  readonly onUncached?: (save: SaveCache) => void;
+}
+
+/** `folder` has program.cjs and all caches. */
+export function loadProgram(folder: string, { cacheName = 'program', onUncached }: Options = {}): typeof Program {
+  const loadBundle = (name: string, cache: string): unknown => {
+    const file = path.join(folder, name);
+    const ofNode = Module.createRequire(file);
+    const load = (other: string): unknown => {
+      if (CACHED_PARTS.includes(other)) return loadBundle(other, path.basename(other, '.cjs'));
+      return LATE_MODULES.test(other) ? loadOnFirstUse(() => ofNode(other) as object) : ofNode(other);
+    };
+    const bundle = runBundle(file, { cacheFile: path.join(folder, `${cache}.v8`), load });
+    if (bundle.saveCache !== undefined) onUncached?.(bundle.saveCache);
+    return bundle.exports;
+  };
+  return loadBundle('program.cjs', cacheName) as typeof Program;
+}
+
+/** The bundle reads a named import where it uses it. A default import lists all names, and so loads the module at once. */
+function loadOnFirstUse(loadModule: () => object): object {
+  let loaded: object | undefined;
+  const real = (): object => (loaded ??= loadModule());
+  return new Proxy(
+    {},
+    {
+      get: (_, name): unknown => Reflect.get(real(), name),
+      ownKeys: () => Reflect.ownKeys(real()),
+      getOwnPropertyDescriptor(_, name) {
+        const property = Reflect.getOwnPropertyDescriptor(real(), name);
+        return property && { ...property, configurable: true };
+      },
+    },
+  );
+}
