@@ -24,7 +24,6 @@ import { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
 import { ClusterKeeper } from './lab/cluster-keeper.ts';
 import { createClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
-import { textOf } from './lab/errors.ts';
 import { LabClient } from './lab/lab-client.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
@@ -32,7 +31,7 @@ import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/cours
 import { createLinkLoader } from './links/link-loader.ts';
 import { registerLinkHandler } from './links/uri-handler.ts';
 import { createLog } from './log.ts';
-import { confirm, showError, showInformation } from './notifications.ts';
+import { confirm, showInformation } from './notifications.ts';
 import { createRehearsalLoader } from './rehearsal/rehearsal-loader.ts';
 import { readSetting } from './settings.ts';
 import { SourceLoader } from './sources/source-loader.ts';
@@ -47,6 +46,7 @@ import { ProblemList } from './views/problem-list.ts';
 import { SharedSelection } from './views/shared-selection.ts';
 import { createWaitingNotice } from './views/waiting-notice.ts';
 import { createBookmarksView } from './views/bookmarks-view.ts';
+import { showFailure } from './bug-report.ts';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
@@ -165,6 +165,6 @@ async function runCommand<Services extends App>(app: Services, command: Command<
   try {
     await command.run(app, ...args);
   } catch (error) {
-    void showError(`${command.title}: ${textOf(error)}`);
+    showFailure(app, command.title, error);
   }
 }

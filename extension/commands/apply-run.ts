@@ -14,6 +14,7 @@ import { showError, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { acceptedText, outcomeText } from './outcome-text.ts';
+import { showFailure } from '../bug-report.ts';
 
 export interface ManifestText {
   readonly text: string;
@@ -90,7 +91,7 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
     return { outcomes, ...(isUnderlined && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
-    void showError(`${verb === 'apply' ? 'Apply' : 'Delete'} ${source}: ${textOf(error)}`);
+    showFailure(app, `${verb === 'apply' ? 'Apply' : 'Delete'} ${source}`, error);
     return undefined;
   }
 }

@@ -11,6 +11,7 @@ import { readIfExists } from '../../lab-cluster/clients/manifests/manifest-file.
 import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
 import { DiskFolder } from './disk-folder.ts';
 import type { Files, Host, KeptFolder } from './host-types.ts';
+import { bugInCrash } from '../../lab-cluster/base/text/internal-error.ts';
 
 /** A cluster creates many short-lived objects. With a larger young generation, garbage collection takes a tenth less time. */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
@@ -54,7 +55,7 @@ export const host: Host = {
   startWorker(file, { name, data, onMessage, onEnd }) {
     const worker = new Worker(file, { name, resourceLimits, workerData: data });
     worker.on('message', onMessage);
-    worker.on('error', (error: Error) => onEnd(`stopped: ${error.message}`));
+    worker.on('error', (error: Error) => onEnd(`stopped: ${bugInCrash(error) ?? error.message}`));
     worker.on('exit', (code) => onEnd(`ended with code ${code}.`));
     return worker;
   },

@@ -5,9 +5,11 @@ import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-clu
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import type { ClusterKeeper, Running, Shelf } from './cluster-keeper.ts';
-import { textOf } from './errors.ts';
+import { firstLine, textOf } from './errors.ts';
 import type { LabClient } from './lab-client.ts';
 import { readUserImages } from './user-images.ts';
+import { bugIn, bugInCrash, clusterStopped } from '../../lab-cluster/base/text/internal-error.ts';
+import { showBug } from '../bug-report.ts';
 
 export interface ClusterStarter extends vscode.Disposable {
   /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
@@ -79,7 +81,7 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
       });
       return true;
     } catch (error) {
-      log(`The cluster did not start: ${textOf(error)}`);
+      log(`The cluster did not start: ${bugIn(error) ?? textOf(error)}`);
       void offerRestart(`The cluster did not start: ${firstLine(textOf(error))}`);
       return false;
     }
@@ -94,10 +96,19 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     crashedMs = Date.now();
     // A start that fails has a message of its own. So has a link, which then returns to the earlier cluster.
     if (starting !== undefined || keeper.running?.link?.isOpening === true) return;
-    if (isRepeated) return offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
-    if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
+    if (isRepeated) void offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
+    else if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
+    if (bugInCrash(reason) !== undefined) await showBug({ lab, log }, reason);
   };
-  const subscriptions = [lab.onState((state) => keys.update(state)), lab.onCrash((reason) => void recover(reason))];
+  let failure = '';
+  const follow = (state: LabState | null): void => {
+    keys.update(state);
+    if (failure === (state?.failure ?? '')) return;
+    failure = state?.failure ?? '';
+    const bug = bugIn(clusterStopped(failure));
+    if (bug !== undefined && starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
+  };
+  const subscriptions = [lab.onState(follow), lab.onCrash((reason) => void recover(reason))];
   // After the activation, which must stay quick.
   const timer = keeper.running === undefined ? undefined : setTimeout(() => void ensure());
   return Object.assign(vscode.Disposable.from(...subscriptions, { dispose: () => clearTimeout(timer) }), { ensure, startAfresh, stop });
@@ -141,10 +152,6 @@ function options(): LabOptions {
     historyMegabytes: readSetting(configuration, 'kubelab.historyMegabytes'),
     speed: readSetting(configuration, 'kubelab.speed'),
   };
-}
-
-function firstLine(text: string): string {
-  return text.split('\n')[0] ?? text;
 }
 
 /** Sets a key only when it changes, because the state arrives several times a second. */

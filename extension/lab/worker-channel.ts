@@ -2,6 +2,7 @@
 import { host } from '#host';
 import type { HostWorker } from '../host/host-types.ts';
 import { Emitter } from './emitter.ts';
+import { firstLine } from './errors.ts';
 
 /** An answer has the id of its request. All other messages are events. */
 type Answer = { readonly id: number; readonly result?: unknown; readonly error?: string };
@@ -90,7 +91,7 @@ export class WorkerChannel<Event> {
   #end(reason: string): void {
     if (this.#ended) return this.#lastCalls.forEach((end) => end());
     this.#ended = true;
-    this.#rejectAll(reason);
+    this.#rejectAll(firstLine(reason));
     this.#gone.fire(reason);
   }
 

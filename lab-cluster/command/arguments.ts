@@ -10,6 +10,7 @@ import { podLimitProblem } from './pod-limit-argument.ts';
 import { MAX_NODES, OVERVIEW, USAGE } from './usage.ts';
 import { type SessionArguments, sessionArguments } from './session-arguments.ts';
 import { expandPath, expandPattern } from './user-paths.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 export interface RunArguments extends SourceArguments {
   readonly command: 'run';
@@ -212,7 +213,7 @@ function parseOrExplain(command: Command, rest: readonly string[]): Parsed {
   try {
     return parse(command, rest);
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return expectedMessage(error);
   }
 }
 

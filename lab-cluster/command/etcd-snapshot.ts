@@ -20,6 +20,7 @@ import type { StateHead } from '../host/node/disk/state-format.ts';
 import { StateLog } from '../host/node/disk/state-log.ts';
 import { MAX_NODES } from './usage.ts';
 import { expandPath } from './user-paths.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
 /** The longest string has 512 MB. */
@@ -49,7 +50,7 @@ export async function runSnapshotCommand([group, action, ...words]: readonly str
     }
     return 0;
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }

@@ -6,6 +6,7 @@ import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../i
 import type { GradeArguments } from './course-arguments.ts';
 import { type FolderContent, folderOf, lessonAt, readFolder, refuseLinks } from './lesson-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;
@@ -27,7 +28,7 @@ export function grade({ lesson: named, submission, junit }: GradeArguments, outp
     report(tasks);
     return gradedGoals(tasks).every(({ isMet }) => isMet) ? 0 : 1;
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }
@@ -37,7 +38,7 @@ function contentOf(submission: string, lesson: Lesson, report: (tasks: readonly 
   try {
     return readFolder(submission);
   } catch (error) {
-    if (existsSync(submission)) report(failAll(lesson, (error as Error).message));
+    if (existsSync(submission)) report(failAll(lesson, expectedMessage(error)));
     throw error;
   }
 }

@@ -3,6 +3,7 @@ import { trialsOf } from '../index.ts';
 import type { LessonArguments } from './course-arguments.ts';
 import { lessonAt } from './lesson-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 /** Returns the exit code. */
 export function checkLessons({ lessons }: LessonArguments, output: Output): 0 | 1 {
@@ -20,7 +21,7 @@ function isSound(named: string, output: Output): boolean {
     }
     return failed === 0;
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return false;
   }
 }

@@ -1,9 +1,10 @@
 // The main program of `kubelab`: connects the command with the process.
 import { terminalOutput as output } from '../host/node/terminal-output.ts';
-import { parseArguments } from './arguments.ts';
+import { type Arguments, parseArguments } from './arguments.ts';
 import type * as Library from './library/public-types.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { runCommand } from './run-command.ts';
+import { crashText } from './bug-report.ts';
 
 /** The library is in the same bundles. It leaves the process alone. */
 export function loadLibrary(): typeof Library.startCluster {
@@ -21,16 +22,20 @@ export function main(words: readonly string[]): void {
   // If a warning cannot be printed, the server must still end properly.
   process.stderr.on('error', () => {});
 
+  let args: Arguments | undefined;
   // Node would print the error itself, with any control sequence that its message quotes.
-  process.on('uncaughtException', (error: unknown) => {
-    output.err(`error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+  const crash = (error: unknown): never => {
+    output.err(crashText(error, words, args));
     process.exit(1);
-  });
-
-  const args = parseArguments(words);
-  void runCommand(args, output).then((code) => {
-    process.exitCode = code;
+  };
+  process.on('uncaughtException', crash);
+  // A command that never reaches its end has not succeeded.
+  process.exitCode = 1;
+  const run = async (): Promise<void> => {
+    args = parseArguments(words);
+    process.exitCode = await runCommand(args, output);
     // A run leaves no work behind. Without this, Node first finishes a garbage collection and then frees the whole cluster.
     if (args.command === 'run' && process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
-  });
+  };
+  run().catch(crash);
 }

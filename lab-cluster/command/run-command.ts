@@ -1,5 +1,5 @@
 // Runs the command that the arguments of `kubelab` name.
-import { version } from '../../package.json';
+import { describeBuild, RELEASE } from '../base/release.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { Arguments } from './arguments.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
@@ -12,7 +12,8 @@ export async function runCommand(args: Arguments, output: Output): Promise<numbe
       output.out(args.usage);
       return 0;
     case 'version':
-      output.out(version);
+      // Scripts compare the whole line.
+      output.out(output.terminal === undefined ? RELEASE : describeBuild());
       return 0;
     case 'wrong':
       output.err(`error: ${args.problem}\nSee '${args.see}' for usage.`);

@@ -30,6 +30,7 @@ import type { SavedCluster } from '../host/node/disk/state-lines.ts';
 import { shareKubeconfig } from './user-kubeconfig.ts';
 import { readStartFiles } from './session-commands.ts';
 import { podLimitWarnings } from './pod-limit-argument.ts';
+import { clusterStopped, expectedMessage } from '../base/text/internal-error.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
@@ -43,17 +44,19 @@ export async function serve(args: ServeArguments, output: Output, signals: Signa
   const removeTemporary = (): void => {
     if (temporary !== undefined) rmSync(temporary, { recursive: true, force: true });
   };
-  // Removes the keys also when something else ends the process, for example a closed output pipe.
+  // Removes the keys also when something else ends the process, for example a bug.
   process.once('exit', removeTemporary);
-  let ended = (_code: 0 | 1): void => {};
-  const end = new Promise<0 | 1>((resolve) => {
+  let ended = (_how: 0 | Error): void => {};
+  const end = new Promise<0 | Error>((resolve) => {
     ended = resolve;
   });
   const stopListening = signals.onEnd(() => ended(0));
   try {
-    return await serveIn(dir, args, output, { end, ended });
+    const how = await serveIn(dir, args, output, { end, ended });
+    if (how !== 0) throw how;
+    return 0;
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   } finally {
     removeTemporary();
@@ -82,11 +85,11 @@ export const processSignals: Signals = {
 };
 
 interface Ending {
-  readonly end: Promise<0 | 1>;
-  readonly ended: (code: 0 | 1) => void;
+  readonly end: Promise<0 | Error>;
+  readonly ended: (how: 0 | Error) => void;
 }
 
-async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended }: Ending): Promise<0 | 1> {
+async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended }: Ending): Promise<0 | Error> {
   const images = args.images === undefined ? [] : readImageFolder(args.images);
   const useStartFiles = await readStartFiles(args, output);
   const complain = (problem: string): void => output.err(`warning: ${problem}`);
@@ -127,9 +130,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
       onState: ({ failure }) => {
-        if (failure === '') return;
-        output.err(`error: the cluster has stopped: ${failure}`);
-        ended(1);
+        if (failure !== '') ended(clusterStopped(failure));
       },
     });
     try {
@@ -138,8 +139,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
       // Before the start, because a cluster that is starting cannot be stopped.
       if (state !== undefined) await flushCertificates(dir);
-      const { phase } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
-      if (phase === 'failed') return 1;
+      const { failure } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
+      if (failure !== '') return clusterStopped(failure);
       await useStartFiles(lab);
       if (args.hasNewKeys) await lab.call('replaceKeys', null);
       if (state !== undefined) await firstSave(state, stateFile);

@@ -7,6 +7,7 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { type ClusterClient, openKubeconfig } from './kubeconfig-client.ts';
 import { kubectlFiles } from './kubeconfig-files.ts';
 import type { Output } from '../host/node/terminal-output.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 /** Returns the exit code. */
 export function runOnServedCluster(args: ClusterCommand, output: Output): Promise<0 | 1> {
@@ -49,5 +50,5 @@ async function ask(client: ClusterClient, question: Asked): Promise<unknown> {
 
 function problemOf(error: unknown, client: ClusterClient | undefined): string {
   if (errorCode(error) === 'ECONNREFUSED') return `no cluster answers at ${client?.server}. Start one with "kubelab serve"`;
-  return error instanceof Error ? error.message : String(error);
+  return expectedMessage(error);
 }

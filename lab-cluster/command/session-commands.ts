@@ -9,6 +9,7 @@ import type { Output } from '../host/node/terminal-output.ts';
 import { withServedCluster } from './served-cluster.ts';
 import type { SessionArguments } from './session-arguments.ts';
 import { readImportFile, readSessionFile, saveSession } from '../host/node/disk/session-file.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 type Caller = Pick<LabCalls, 'call'>;
 
@@ -53,7 +54,7 @@ async function replay(file: string, output: Output): Promise<0 | 1> {
     output.out(`${opened.text} The cluster is at revision ${opened.revision}.`);
     return 0;
   } catch (error) {
-    output.err(`error: ${(error as Error).message}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }
@@ -62,6 +63,6 @@ async function named<T>(verb: string, file: string, work: Promise<T>): Promise<T
   try {
     return await work;
   } catch (error) {
-    throw new Error(`cannot ${verb} ${file}: ${(error as Error).message}`);
+    throw new Error(`cannot ${verb} ${file}: ${expectedMessage(error)}`);
   }
 }

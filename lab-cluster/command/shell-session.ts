@@ -6,6 +6,7 @@ import type { Screen } from '../host/node/shell-streams.ts';
 import type { Platform } from '../host/pace.ts';
 import type { LabMethods } from '../host/protocol.ts';
 import type { FileUpdate, TerminalAnswer, TerminalChange, TerminalQuestion } from '../index.ts';
+import { clusterStopped } from '../base/text/internal-error.ts';
 
 const terminal = 1;
 const FOLDER = { key: 'files', name: 'workspace' };
@@ -33,8 +34,7 @@ export async function runSession({ cluster, files }: ShellStart, screen: Screen,
     (message) => {
       if (!('event' in message)) calls.take(message);
       else if (message.event === 'terminal') follow(message.change);
-      else if (message.event === 'state' && message.state.failure !== '')
-        fail(new Error(`the cluster has stopped: ${message.state.failure}`));
+      else if (message.event === 'state' && message.state.failure !== '') fail(clusterStopped(message.state.failure));
     },
     platform,
     { createSecret },

@@ -10,6 +10,7 @@ import type { ShellArguments } from './arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
 import { runSession, type ShellStart } from './shell-session.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
 
 /** As long as an exam. */
 const SCRIPT_LIMIT_MS = 7_200_000;
@@ -25,7 +26,7 @@ export async function shell(args: ShellArguments, output: Output, streams: Shell
     if (screen !== undefined) return await runSession(start, screen, nodePlatform);
     return await runScript(readScript(args.script ?? '-'), start, streams);
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }
@@ -37,7 +38,7 @@ function readScript(file: string): string {
   } catch (error) {
     const code = errorCode(error);
     if (code === 'EISDIR') throw new Error(`"${file}" is a folder, not a script. To copy it into the terminal, use --files`);
-    throw new Error(`the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${(error as Error).message}`}`);
+    throw new Error(`the script "${file}" ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${expectedMessage(error)}`}`);
   }
   if (text.includes('\0')) throw new Error(`"${file}" is not a script: it has binary data`);
   const invalid = encodingProblem(text);

@@ -9,6 +9,7 @@ import type { Platform } from './pace.ts';
 import type { LabMessage, LabRequest } from './protocol.ts';
 import { callOf } from './request-check.ts';
 import type { CallMethod } from './served-methods.ts';
+import { textToSend } from '../base/text/internal-error.ts';
 
 export class LabHost {
   readonly #post: (message: LabMessage) => void;
@@ -49,7 +50,7 @@ export class LabHost {
       }
       this.#post({ id: request.id, result });
     } catch (error) {
-      this.#post({ id: request.id, error: error instanceof Error ? error.message : String(error) });
+      this.#post({ id: request.id, error: textToSend(error) });
     }
     this.#lab.afterChange();
   }

@@ -18,6 +18,7 @@ import type { LabOptions } from './methods/start-options.ts';
 import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
 import type { UserFiles } from './user-files.ts';
+import { bugInCrash, clusterStopped, textToSend } from '../base/text/internal-error.ts';
 
 /** A saved cluster may have broken parts that never start. It counts as started after this time. */
 const RESUME_LIMIT_US = 30_000_000;
@@ -327,7 +328,7 @@ export class Lab {
   /** Returns the cluster for an input, after its clock has caught up with real time. */
   #input(): Cluster {
     const cluster = this.cluster;
-    if (this.#failure !== '') throw new Error(`the cluster has stopped: ${this.#failure}`);
+    if (this.#failure !== '') throw clusterStopped(this.#failure);
     this.changeCount++;
     this.#pace?.catchUp();
     return cluster;
@@ -362,7 +363,7 @@ export class Lab {
   }
 
   #fail(error: unknown): void {
-    this.end(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    this.end(textToSend(error, bugInCrash));
     this.afterChange();
   }
 }

@@ -2,6 +2,7 @@
 // machines. These requests do not pass the API server.
 import type { ApiRequest, ApiResponse, Status } from '../index.ts';
 import { LAB_PATH, SERVED_METHODS, type ServedMethod } from './gateway.ts';
+import { textToSend } from '../base/text/internal-error.ts';
 
 /** The groups that may do everything in a new cluster. Only a certificate counts, because the API server checks tokens. */
 const ADMINISTRATORS: readonly string[] = ['kubeadm:cluster-admins', 'system:masters'];
@@ -23,7 +24,7 @@ export async function answerMethod({ method: verb, path, body, user }: ApiReques
     const result = await call(method, JSON.parse(typeof body === 'string' ? body : 'null'));
     return { code: 200, body: undefined, raw: { contentType: 'application/json', text: JSON.stringify({ result }) } };
   } catch (error) {
-    return failure(400, 'BadRequest', error instanceof Error ? error.message : String(error));
+    return failure(400, 'BadRequest', textToSend(error));
   }
 }
 

@@ -11,6 +11,7 @@ import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-fo
 import type { Output } from '../../host/node/terminal-output.ts';
 import type { Choices } from './choices.ts';
 import { claimEtcd } from './etcd-port.ts';
+import { clusterStopped } from '../../base/text/internal-error.ts';
 
 /** envtest always gives these. Simplified: the cluster signs tokens with a secret key of its own. */
 const TOKEN_KEYS = ['--service-account-key-file', '--service-account-signing-key-file'];
@@ -46,7 +47,7 @@ export async function runApiServer(argv: readonly string[], choices: Choices, ou
     const server = await startHttpsServer(lab.gateway, { port: flags.number('secure-port') ?? 6443, authority, pair });
     const problem = await Promise.race([end, failure]);
     await server.close();
-    if (problem !== undefined) throw new Error(`the cluster has stopped: ${problem}`);
+    if (problem !== undefined) throw clusterStopped(problem);
   } finally {
     await closeLab(lab);
   }

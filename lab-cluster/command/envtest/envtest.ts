@@ -11,6 +11,7 @@ import { runApiServer } from './api-server.ts';
 import { writeAssets } from './assets.ts';
 import { type Choices, readChoices } from './choices.ts';
 import { runEtcdPort } from './etcd-port.ts';
+import { expectedMessage } from '../../base/text/internal-error.ts';
 
 const FLAGS = new Set(['--controllers', '--nodes', '--images', '--as']);
 const PARENT_CHECK_MS = 1_000;
@@ -32,7 +33,7 @@ export async function envtest(words: readonly string[], output: Output, signals 
     output.out(folder);
     return 0;
   } catch (error) {
-    output.err(`error: ${error instanceof Error ? error.message : String(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }

@@ -7,6 +7,7 @@ import type { PageArguments } from '../course-arguments.ts';
 import { packageFolder } from '../lesson-folder.ts';
 import { readOwnCourse } from './own-course.ts';
 import { type PageParts, SINGLE_FILE, siteFiles, writeSite } from './site.ts';
+import { expectedMessage } from '../../base/text/internal-error.ts';
 
 /** `scripts/lib/page-build.mjs` writes it. */
 const KIT = 'dist/serve/page-kit.json.br';
@@ -32,7 +33,7 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
     output.out(`Hand out ${path.join(folder, SINGLE_FILE)} (${megabytes} MB), or copy the folder ${folder} to a web server.`);
     return 0;
   } catch (error) {
-    for (const line of (error as Error).message.split('\n')) output.err(`error: ${line}`);
+    for (const line of expectedMessage(error).split('\n')) output.err(`error: ${line}`);
     return 1;
   }
 }
