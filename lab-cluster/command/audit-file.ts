@@ -42,6 +42,8 @@ export class AuditFile {
   close(): Promise<number> {
     this.#stop();
     return new Promise((resolve) => {
+      // A full disk has closed it already.
+      if (this.#stream.closed) resolve(this.#lost);
       this.#stream.on('close', () => resolve(this.#lost));
       this.#stream.end();
     });

@@ -5,6 +5,7 @@ import type * as Library from './library/public-types.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { runCommand } from './run-command.ts';
 import { crashText } from './bug-report.ts';
+import { handleOutputFailures } from '../host/node/output-failures.ts';
 
 /** The library is in the same bundles. It leaves the process alone. */
 export function loadLibrary(): typeof Library.startCluster {
@@ -13,15 +14,7 @@ export function loadLibrary(): typeof Library.startCluster {
 
 /** `words` follow `kubelab` on the command line. */
 export function main(words: readonly string[]): void {
-  // The reader of the output has ended, for example `head`, or the terminal was closed.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE' && error.code !== 'EIO') throw error;
-    process.exit(process.exitCode ?? 0);
-  });
-
-  // If a warning cannot be printed, the server must still end properly.
-  process.stderr.on('error', () => {});
-
+  handleOutputFailures();
   let args: Arguments | undefined;
   // Node would print the error itself, with any control sequence that its message quotes.
   const crash = (error: unknown): never => {

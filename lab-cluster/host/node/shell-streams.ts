@@ -3,6 +3,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import { printable } from '../../base/text/printable.ts';
 import { WindowCommandFilter } from '../../base/text/window-commands.ts';
+import { isReaderGone } from './output-failures.ts';
 
 export interface ShellStreams {
   /** Each character of `bytes` is one byte. */
@@ -40,7 +41,7 @@ export const processStreams: ShellStreams = {
     const buffer = Buffer.from(bytes, 'latin1');
     process[stream].write(process[stream].isTTY ? printable(decoders[stream].write(buffer)) : buffer);
   },
-  isClosed: () => process.stdout.errored !== null,
+  isClosed: () => isReaderGone(process.stdout.errored),
   screen() {
     if (!process.stdin.isTTY) return undefined;
     if (!process.stdout.isTTY) throw new Error('the output is not a terminal, so you cannot type. Name a script, or pipe one in');

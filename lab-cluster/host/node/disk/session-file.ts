@@ -5,7 +5,7 @@ import { gunzip, gzip } from 'node:zlib';
 import { decodeText } from '../../../base/text/file-text.ts';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
 import { savedSentences } from '../../user-files.ts';
-import { errorCode } from './error-code.ts';
+import { errorCode, reasonOf } from './error-code.ts';
 
 const GZIP_START = 0x1f8b;
 const MIB = 1024 * 1024;
@@ -65,17 +65,6 @@ async function readLimited(path: string, maxBytes: number): Promise<Buffer> {
   }
   if (length > maxBytes) throw new Error(`it is larger than ${maxBytes / MIB} MiB`);
   return Buffer.concat(chunks);
-}
-
-const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: 'no such file or folder',
-  EISDIR: 'it is a folder',
-  EACCES: 'permission denied',
-  ENOSPC: 'the disk is full',
-};
-
-function reasonOf(error: unknown): string {
-  return REASONS[errorCode(error) ?? ''] ?? (error instanceof Error ? error.message : String(error));
 }
 
 /** Writes the file, and returns what the user is told about it. */
