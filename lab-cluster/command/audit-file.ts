@@ -2,6 +2,7 @@
 import { createWriteStream, fchmodSync, fstatSync, type WriteStream } from 'node:fs';
 import { once } from 'node:events';
 import { type Cluster, objectText } from '../index.ts';
+import { checkOutput } from './output-file.ts';
 
 /** The log shows everything that users did, so only the owner may read it. */
 const OWNER_ONLY = 0o600;
@@ -15,6 +16,7 @@ export class AuditFile {
 
   /** Opens the file to append to it, and creates it if it does not exist. */
   static async open(path: string, failed: (problem: string) => void): Promise<AuditFile> {
+    checkOutput(path, 'auditLog');
     const stream = createWriteStream(path, { flags: 'a', mode: OWNER_ONLY });
     const [file] = (await once(stream, 'open').catch((error: Error) => {
       throw new Error(`the audit log cannot be written: ${error.message}`, { cause: error });

@@ -121,7 +121,9 @@ test('draws objects that were exported from a cluster, without the pods of workl
 test('never overwrites an input, also under another name', () => {
   const kubelab = inFolder({ 'web.yaml': deployment });
   linkSync(kubelab.at('web.yaml'), kubelab.at('same.svg'));
-  expect(kubelab('@', '-o', '@/same.svg').err).toEqual(['error: "@/same.svg" is one of the files to draw. Choose another']);
+  expect(kubelab('@', '-o', '@/same.svg').err).toEqual([
+    'error: "@/same.svg" cannot be written: it is an input of this command. Name another file',
+  ]);
   expect(kubelab('@', '-o', 'web.yaml').err).toEqual(['--output takes a file whose name ends with .svg, not "web.yaml"']);
   expect(readFileSync(kubelab.at('web.yaml'), 'utf8')).toBe(deployment);
 });

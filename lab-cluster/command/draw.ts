@@ -1,5 +1,4 @@
 // `kubelab draw`: writes the picture of the application in manifests as an SVG file, and reports all that the picture leaves out.
-import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { counted, listed } from '../base/text/phrases.ts';
 import { svgFile } from '../clients/drawing/svg-file.ts';
@@ -9,13 +8,14 @@ import { commonFolderOf } from '../clients/manifests/warnings/folders.ts';
 import { Kustomizations } from '../clients/manifests/warnings/kustomizations.ts';
 import { unknownNameHint } from '../clients/manifests/warnings/switches.ts';
 import type { ManifestFile } from '../clients/manifests/warnings/written-document.ts';
-import { errorCode } from '../host/node/disk/error-code.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { createLocator, lineOf } from './check-file.ts';
 import { catalogueOf } from './check-sources.ts';
 import type { DrawArguments } from './draw-arguments.ts';
 import { type DrawSources, readDrawSources } from './draw-sources.ts';
 import { problemLine, problemsOf } from './source-findings.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
+import { checkOutput } from './output-file.ts';
 
 /** Two versions of an application repeat all their objects. */
 const MAX_REPEATED = 3;
@@ -23,6 +23,15 @@ const TEMPLATE = 'This is a template, so it is not drawn. Render it first, for e
 
 /** Returns the exit code: 1 if there is no picture, or if it leaves out a manifest. A problem that it shows does not count. */
 export function draw(args: DrawArguments, output: Output): 0 | 1 {
+  try {
+    return drawFiles(args, output);
+  } catch (error) {
+    output.err(`error: ${expectedMessage(error)}`);
+    return 1;
+  }
+}
+
+function drawFiles(args: DrawArguments, output: Output): 0 | 1 {
   const { namespace, ignored, level, theme, size } = args;
   const fail = (...errors: readonly string[]): 1 => {
     for (const error of errors) output.err(`error: ${error}`);
@@ -35,8 +44,8 @@ export function draw(args: DrawArguments, output: Output): 0 | 1 {
   if (sources.errors.length > 0) return fail(...sources.errors);
   const rendered = new Map(sources.rendered.map((each) => [each.rendered.source.path, each.rendered.file()]));
   const files = new Map<string, ManifestFile>([...rendered, ...sources.files]);
-  if (args.output !== undefined && isInput(args.output, sources))
-    return fail(`"${args.output}" is one of the files to draw. Choose another`);
+  const inputs = [...sources.files.keys(), ...sources.rendered.flatMap((each) => each.rendered.paths)];
+  const target = args.output === undefined ? undefined : checkOutput(args.output, 'svg', inputs);
   const drawn = drawnObjects({
     files,
     kustomizations: new Kustomizations(new Map()),
@@ -54,32 +63,12 @@ export function draw(args: DrawArguments, output: Output): 0 | 1 {
   if (diagram.cards.length === 0) return fail('the files have no workload, Service or other object that the picture shows');
   const title = `${titleOf(args.files)}${errors.length > 0 ? ' (incomplete: some manifests could not be read)' : ''}`;
   const svg = svgFile(diagram, { title, theme, folded: [], ...(level && { level }), ...size });
-  if (args.output === undefined) output.out(svg.trimEnd());
+  if (target === undefined) output.out(svg.trimEnd());
   else {
-    try {
-      writeFileSync(args.output, svg);
-    } catch (error) {
-      const reason = errorCode(error) === 'ENOENT' ? 'its folder does not exist' : error instanceof Error ? error.message : String(error);
-      return fail(`"${args.output}" cannot be written: ${reason}`);
-    }
+    target.write(svg);
     output.out(`wrote ${args.output}: ${counted(length, 'object')}, ${counted(diagram.problems.length, 'problem')}`);
   }
   return errors.length > 0 ? fail('the picture leaves out the manifests above') : 0;
-}
-
-/** Links, and systems that ignore case, give one file several names. */
-function isInput(file: string, { files, rendered }: DrawSources): boolean {
-  const identityOf = (name: string): string | undefined => {
-    try {
-      const { dev, ino } = statSync(name, { bigint: true });
-      return `${dev} ${ino}`;
-    } catch {
-      return undefined;
-    }
-  };
-  const identity = identityOf(file);
-  const inputs = [...files.keys(), ...rendered.flatMap((each) => each.rendered.paths)];
-  return identity !== undefined && inputs.some((input) => identityOf(input) === identity);
 }
 
 /** The errors that `kubelab check` prints, and templates. A custom resource needs no definition to be drawn. */

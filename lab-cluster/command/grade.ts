@@ -1,5 +1,5 @@
 // `kubelab grade`: prints each goal of a lesson for a learner's files, and writes them as JUnit XML.
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type JunitCase, junitXml } from '../base/text/junit.ts';
 import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
@@ -7,6 +7,7 @@ import type { GradeArguments } from './course-arguments.ts';
 import { type FolderContent, folderOf, lessonAt, readFolder, refuseLinks } from './lesson-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
+import { checkOutput } from './output-file.ts';
 
 const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;
@@ -16,11 +17,8 @@ export function grade({ lesson: named, submission, junit }: GradeArguments, outp
   try {
     const lesson = lessonAt(named);
     if (junit !== undefined) for (const folder of [folderOf(named), submission]) refuseLinks(folder, junit);
-    const report = (tasks: readonly GradedTask[]): void => {
-      if (junit === undefined) return;
-      mkdirSync(path.dirname(junit), { recursive: true });
-      writeFileSync(junit, junitOf(lesson.title, nameOf(submission), tasks));
-    };
+    const file = junit === undefined ? undefined : checkOutput(junit, 'junit');
+    const report = (tasks: readonly GradedTask[]): void => file?.write(junitOf(lesson.title, nameOf(submission), tasks));
     const { files, ignored } = contentOf(submission, lesson, report);
     const tasks = gradeFiles(lesson, files, () => process.cpuUsage().user / 1000);
     const notes = ignored.length === 0 ? [] : [`Ignored, beyond the limits of a submission: ${listed(ignored)}`];

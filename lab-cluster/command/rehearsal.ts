@@ -1,6 +1,4 @@
 // `kubelab test`: reads an application, rehearses it, and prints the report.
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadRehearsal, type RehearsalSource } from '../index.ts';
 import { previousChart } from '../clients/sources/application-files.ts';
@@ -10,6 +8,8 @@ import { shownPath } from './named-sources.ts';
 import { EXIT_CODES, type RehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { type RunInput, readRunInputs } from './run-inputs.ts';
 import { RunScreen } from './run-screen.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
+import { checkOutput } from './output-file.ts';
 
 /** Returns the exit code. */
 export async function runRehearsal(args: RehearsalArguments, output: Output): Promise<number> {
@@ -18,15 +18,20 @@ export async function runRehearsal(args: RehearsalArguments, output: Output): Pr
     errors.push(line);
     output.err(line);
   };
-  const done = await rehearseFiles(args, { ...output, err }).catch((error: Error) => err(`error: ${error.message}`));
-  if (args.junit === undefined) return done?.code ?? 1;
   try {
-    mkdirSync(path.dirname(args.junit), { recursive: true });
+    const inputs = [...args.files, ...args.from, ...(args.chart?.valueFiles ?? [])];
+    const junit = args.junit === undefined ? undefined : checkOutput(args.junit, 'junit', inputs);
     // Without a new file, CI would show the result of an earlier run.
-    writeFileSync(args.junit, done?.junit ?? loadRehearsal().junitOfErrors(args.files.join(' '), errors));
+    const write = (report?: string): void => junit?.write(report ?? loadRehearsal().junitOfErrors(args.files.join(' '), errors));
+    const done = await rehearseFiles(args, { ...output, err }).catch((error: Error) => {
+      errors.push(`error: ${error.message}`);
+      write();
+      throw error;
+    });
+    write(done?.junit);
     return done?.code ?? 1;
   } catch (error) {
-    output.err(`error: the file of --junit cannot be written: ${(error as Error).message}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return 1;
   }
 }

@@ -174,11 +174,11 @@ describe('kubelab run', () => {
     expect(out).not.toContain('configmap/b created');
   });
 
-  test('reports a trace that cannot be written, and still prints the hash', async () => {
+  test('starts no cluster if the trace cannot be written', async () => {
     const { code, out, err } = await kubelab(configMap('a'), '--trace', path.join(folder, 'none/trace.json'));
     expect(code).toBe(1);
-    expect(err).toMatch(/the trace cannot be written/);
-    expect(out.at(-1)).toMatch(/^trace hash: /);
+    expect(err).toMatch(/cannot be written: its folder does not exist/);
+    expect(out).toEqual([]);
   });
 
   test('says why an applied object has no effect', async () => {

@@ -1,6 +1,5 @@
 // `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
 // steps.
-import { writeFileSync } from 'node:fs';
 import {
   bootToIdle,
   type Cluster,
@@ -25,6 +24,8 @@ import { RunScreen } from './run-screen.ts';
 import { outsideLines } from './service-lines.ts';
 import { showVerdicts, verdictLines } from './verdict-lines.ts';
 import { withoutControllerLines } from './without-controller.ts';
+import { expectedMessage } from '../base/text/internal-error.ts';
+import { checkOutput, type OutputFile } from './output-file.ts';
 
 const RUN_LIMIT_US = 600_000_000;
 const FAILOVER_US = 370_000_000;
@@ -48,8 +49,9 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     if (manifests.every(({ errors }) => errors.length === 0)) output.err('error: no objects passed to apply');
     return 1;
   }
-  const images = ownImages(args, output);
-  if (images === undefined) return 1;
+  const prepared = attempt(output, () => prepare(args));
+  if (prepared === undefined) return 1;
+  const { images, trace } = prepared;
   const cluster = createCluster({
     seed: args.seed,
     workers: args.nodes,
@@ -97,17 +99,26 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   for (const line of outsideLines(outsidePorts(cluster.parts))) say(line);
   say(end, reached ? 'plain' : 'bad');
   for (const line of failure) say(line);
-  const written = args.tracePath === undefined || writeTrace(cluster, args.tracePath, output);
+  const written = trace === undefined || attempt(output, () => writeTrace(cluster, trace)) === true;
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');
   return applied && reached && written ? 0 : 1;
 }
 
-function ownImages({ images }: RunArguments, output: Output): readonly ImageDefinition[] | undefined {
+function prepare(args: RunArguments): { readonly images: readonly ImageDefinition[]; readonly trace: OutputFile | undefined } {
+  const { images, tracePath, files, chart } = args;
+  return {
+    trace: tracePath === undefined ? undefined : checkOutput(tracePath, 'trace', [...files, ...(chart?.valueFiles ?? [])]),
+    images: images === undefined ? [] : readImageFolder(images),
+  };
+}
+
+/** Prints an expected error, and then returns undefined. */
+function attempt<T>(output: Output, act: () => T): T | undefined {
   try {
-    return images === undefined ? [] : readImageFolder(images);
+    return act();
   } catch (error) {
-    output.err(`error: ${textOf(error)}`);
+    output.err(`error: ${expectedMessage(error)}`);
     return undefined;
   }
 }
@@ -158,19 +169,10 @@ function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): 
   return `${until.text} not reached within 10 virtual minutes${missing}, at ${at}`;
 }
 
-function writeTrace(cluster: Cluster, path: string, output: Output): boolean {
+function writeTrace(cluster: Cluster, file: OutputFile): true {
   const spans = cluster.spans(0, cluster.nowUs, Number.POSITIVE_INFINITY, false);
-  try {
-    writeFileSync(path, `${JSON.stringify({ traceHash: cluster.traceHash, inputs: cluster.inputs, spans }, undefined, 1)}\n`);
-    return true;
-  } catch (error) {
-    output.err(`error: the trace cannot be written: ${textOf(error)}`);
-    return false;
-  }
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  file.write(`${JSON.stringify({ traceHash: cluster.traceHash, inputs: cluster.inputs, spans }, undefined, 1)}\n`);
+  return true;
 }
 
 function seconds(us: number): string {

@@ -263,7 +263,7 @@ describe('kubelab serve', () => {
         const served = new Served(flag, place, '--nodes', '1');
         expect(await served.code, flag).toBe(1);
         expect(served.err).toEqual([
-          expect.stringMatching(/^error: (?:the folder \S+ cannot be created|the audit log cannot be written|\S+ is not a folder)/),
+          expect.stringMatching(/^error: (?:the folder \S+ cannot be created|".*" cannot be written|\S+ is not a folder)/),
         ]);
       }
   });

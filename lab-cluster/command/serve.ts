@@ -31,6 +31,7 @@ import { shareKubeconfig } from './user-kubeconfig.ts';
 import { readStartFiles } from './session-commands.ts';
 import { podLimitWarnings } from './pod-limit-argument.ts';
 import { clusterStopped, expectedMessage } from '../base/text/internal-error.ts';
+import { refuseForeignData } from './foreign-data.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
@@ -97,6 +98,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   const release = holdDirectory(dir);
   try {
     const saved = readStateFile(stateFile);
+    if (saved === undefined) refuseForeignData(dir);
     const settings = settingsOf(args, saved, dir);
     for (const warning of startWarnings(dir, saved, args)) complain(warning);
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);

@@ -8,8 +8,10 @@ import { clockOf } from '../index.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { withServedCluster } from './served-cluster.ts';
 import type { SessionArguments } from './session-arguments.ts';
-import { readImportFile, readSessionFile, saveSession } from '../host/node/disk/session-file.ts';
+import { packSession, readImportFile, readSessionFile } from '../host/node/disk/session-file.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
+import { savedSentences } from '../host/user-files.ts';
+import { checkOutput } from './output-file.ts';
 
 type Caller = Pick<LabCalls, 'call'>;
 
@@ -17,9 +19,12 @@ type Caller = Pick<LabCalls, 'call'>;
 export function runSessionCommand(args: SessionArguments, output: Output): Promise<0 | 1> {
   if (args.command === 'replay') return replay(args.file, output);
   return withServedCluster(args, output, async (ask) => {
+    const file = checkOutput(args.file, 'session');
     const session = (await ask({ method: 'saveSessionFile', params: null })) as LabMethods['saveSessionFile']['result'];
-    const [saved = '', ...warnings] = await saveSession(args.file, session);
-    output.out(saved);
+    const bytes = await packSession(session.text);
+    file.write(bytes);
+    const [saved = '', ...warnings] = savedSentences(args.file, bytes.length, session);
+    output[file.isStandardOutput ? 'err' : 'out'](saved);
     for (const warning of warnings) output.err(`warning: ${warning}`);
     return 0;
   });

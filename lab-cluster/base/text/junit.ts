@@ -40,6 +40,11 @@ export function junitXml(name: string, suites: readonly JunitSuite[], types: rea
   ].join('\n');
 }
 
+/** Whether a file that begins with this text is a report, from any tool. */
+export function isJunitXml(start: string): boolean {
+  return /^\s*(?:<[?!][^>]*>\s*)*<testsuites?\b/.test(start);
+}
+
 function caseLines({ className, name, properties = {}, result }: JunitCase): readonly string[] {
   const pairs = Object.entries(properties).map(([key, value]) => `<property name="${escapeXml(key)}" value="${value}"/>`);
   const end = result?.details === undefined ? '/>' : `>${escapeXml(result.details)}</${result.type}>`;

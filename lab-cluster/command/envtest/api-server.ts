@@ -12,6 +12,7 @@ import type { Output } from '../../host/node/terminal-output.ts';
 import type { Choices } from './choices.ts';
 import { claimEtcd } from './etcd-port.ts';
 import { clusterStopped } from '../../base/text/internal-error.ts';
+import { checkOutput } from '../output-file.ts';
 
 /** envtest always gives these. Simplified: the cluster signs tokens with a secret key of its own. */
 const TOKEN_KEYS = ['--service-account-key-file', '--service-account-signing-key-file'];
@@ -84,6 +85,7 @@ function readFile(file: string): string | undefined {
 function openLog(file: string): (line: string) => void {
   const append = (text: string): void => appendFileSync(file, text, { mode: 0o600 });
   makeFolder(path.dirname(path.resolve(file)));
+  checkOutput(file, 'auditLog');
   append('');
   return (line) => append(`${line}\n`);
 }

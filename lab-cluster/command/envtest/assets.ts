@@ -1,7 +1,8 @@
 // Writes the scripts of a folder for KUBEBUILDER_ASSETS. It replaces only scripts that it has written.
-import { chmodSync, existsSync, lstatSync, readFileSync, realpathSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
+import { replaceFile } from '../../host/node/disk/replace-file.ts';
 
 interface Assets {
   /** The words that run `kubelab envtest`. */
@@ -39,10 +40,10 @@ export function writeAssets(folder: string, assets: Assets): void {
   if (taken !== undefined) throw new Error(`${taken} exists, and kubelab did not write it. Name another folder`);
   const write = (name: string, text: string): void => {
     // Tests of another package may start the script meanwhile.
-    const unfinished = path.join(folder, `.${name}.${process.pid}`);
-    writeFileSync(unfinished, head + text, { flag: 'wx' });
-    chmodSync(unfinished, 0o755);
-    renameSync(unfinished, path.join(folder, name + ending));
+    const file = path.join(folder, name + ending);
+    replaceFile(file, head + text, { mode: 0o755 });
+    // Other users may run the tests, whatever the umask is.
+    chmodSync(file, 0o755);
   };
   write('kube-apiserver', run([...command, '--as', 'kube-apiserver', ...flags, '--']));
   write('etcd', run([...command, '--as', 'etcd', '--']));

@@ -6,7 +6,7 @@ import type { Output } from '../../host/node/terminal-output.ts';
 import type { PageArguments } from '../course-arguments.ts';
 import { packageFolder } from '../lesson-folder.ts';
 import { readOwnCourse } from './own-course.ts';
-import { type PageParts, SINGLE_FILE, siteFiles, writeSite } from './site.ts';
+import { checkSiteFolder, type PageParts, SINGLE_FILE, siteFiles, writeSite } from './site.ts';
 import { expectedMessage } from '../../base/text/internal-error.ts';
 
 /** `scripts/lib/page-build.mjs` writes it. */
@@ -20,6 +20,7 @@ interface Kit extends PageParts {
 /** Returns the exit code. */
 export function buildPage({ lessons, folder }: PageArguments, output: Output, root = packageFolder()): number {
   try {
+    checkSiteFolder(folder);
     const course = lessons === undefined ? undefined : readOwnCourse(lessons);
     if (!existsSync(path.join(root, KIT))) throw new Error(`this installation lacks ${KIT}. In a checkout, run "npm run build"`);
     const kit = JSON.parse(brotliDecompressSync(readFileSync(path.join(root, KIT))).toString()) as Kit;

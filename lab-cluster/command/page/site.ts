@@ -1,10 +1,12 @@
 // Turns the files of the product into the page: static files for a web server, and the same in one HTML file.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { PACK_INDEX_ID, type PackIndex, packTextOf } from '../../base/text/page-packs.ts';
 import { refuseLinks } from '../lesson-folder.ts';
+import { makeFolder } from '../../host/node/disk/make-folder.ts';
+import { replaceFile } from '../../host/node/disk/replace-file.ts';
 
 export interface PageParts {
   /** The scripts that unpack all others. */
@@ -59,9 +61,10 @@ export function siteFiles(parts: PageParts, quality = 9): ReadonlyMap<string, Bu
   const text = Buffer.from(packTextOf(gzipSync(tightlyPacked(all, quality), { level: 0 }))).toString('latin1');
   return new Map([
     ...packs.map(({ name, bytes }) => [name, bytes] as const),
-    [NOTICES, Buffer.from(parts.files[NOTICES] ?? '')],
     [SINGLE_FILE, Buffer.from(pageHtml(parts, [{ name: INLINE_PACK, isEarly: true, files }], text))],
     ['index.html', Buffer.from(pageHtml(parts, index, undefined))],
+    // Last, because only index.html shows that this file is ours. So a write that has failed can be repeated.
+    [NOTICES, Buffer.from(parts.files[NOTICES] ?? '')],
   ]);
 }
 
@@ -70,21 +73,30 @@ export function tightlyPacked(content: Buffer | string, quality = 9): Buffer {
   return brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_LGWIN]: 24 } });
 }
 
-/** Replaces an earlier page in the folder, and nothing else. */
-export function writeSite(folder: string, site: ReadonlyMap<string, Buffer>): void {
-  for (const name of site.keys()) refuseLinks(folder, path.join(folder, name));
-  const textOf = (name: string): string => (existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '');
-  const isPage = (name: string): boolean => textOf(name).includes(PACK_INDEX_ID);
+/** Throws if the page would replace a file of the user. */
+export function checkSiteFolder(folder: string): void {
+  for (const name of ['index.html', SINGLE_FILE, NOTICES]) refuseLinks(folder, path.join(folder, name));
+  const isPage = (name: string): boolean => textIn(folder, name).includes(PACK_INDEX_ID);
   const foreign = ['index.html', SINGLE_FILE, NOTICES].find(
-    (name) => existsSync(path.join(folder, name)) && !isPage(name === NOTICES ? 'index.html' : name),
+    (name) => textIn(folder, name) !== '' && !isPage(name === NOTICES ? 'index.html' : name),
   );
   if (foreign !== undefined)
     throw new Error(`"${path.join(folder, foreign)}" is not part of an earlier page, so it is not replaced. Choose another --output`);
-  const earlier = textOf('index.html');
-  mkdirSync(path.join(folder, 'packs'), { recursive: true });
-  for (const [name, bytes] of site) writeFileSync(path.join(folder, name), bytes);
+}
+
+/** Replaces an earlier page in the folder, and nothing else. */
+export function writeSite(folder: string, site: ReadonlyMap<string, Buffer>): void {
+  for (const name of site.keys()) refuseLinks(folder, path.join(folder, name));
+  checkSiteFolder(folder);
+  const earlier = textIn(folder, 'index.html');
+  makeFolder(path.join(folder, 'packs'));
+  for (const [name, bytes] of site) replaceFile(path.join(folder, name), bytes);
   for (const name of readdirSync(path.join(folder, 'packs')))
     if (earlier.includes(JSON.stringify(`packs/${name}`)) && !site.has(`packs/${name}`)) rmSync(path.join(folder, 'packs', name));
+}
+
+function textIn(folder: string, name: string): string {
+  return existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '';
 }
 
 /** The name of a pack depends on its content, so that no cache mixes two releases. */

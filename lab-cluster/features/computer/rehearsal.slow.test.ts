@@ -23,6 +23,7 @@ test('names what is wrong in its arguments', async () => {
     '': 'name at least one file',
     'none.yaml': 'the path "none.yaml" does not exist',
     'web.yaml --only rain': 'no scenario has the name "rain"',
+    '--junit web.yaml none.yaml': 'it exists and is not a JUnit report',
     'web.yaml --set a=b': 'are for a Helm chart',
     'web.yaml --images .': './web.yaml: ',
   };

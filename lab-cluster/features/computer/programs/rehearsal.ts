@@ -16,6 +16,7 @@ import { EXIT_CODES, REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArgument
 import { loadRehearsal } from '../../rehearsal/load-rehearsal.ts';
 import type { Progress, RehearsalRequest, RehearsalResult } from '../../rehearsal/rehearsal-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
+import { isJunitXml } from '../../../base/text/junit.ts';
 
 type WaitFor = NonNullable<ComputerLink['waitFor']>;
 
@@ -34,6 +35,10 @@ export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLi
     throw new Error('"kubelab test" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
   const { readApplication, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
   const own = sourceFilesOf(process);
+  // Files in the terminal's folder are the user's real files.
+  const earlier = (args.junit && own.text(args.junit)) ?? '';
+  if (earlier.trim() !== '' && !isJunitXml(earlier) && !args.junit?.startsWith('/dev/'))
+    throw new Error(`"${args.junit}" cannot be written: it exists and is not a JUnit report. Write the output to another place`);
   const stdin = process.descriptors.get(0);
   const input = stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
   const files = { ...own, text: (path: string) => (path === '-' ? input : own.text(path)) };

@@ -1,27 +1,29 @@
 // Reads and writes session files on this computer, for the command and the editor. A file is its JSON text, compressed with gzip.
-import { open, rename, rm, writeFile } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { decodeText } from '../../../base/text/file-text.ts';
 import { MAX_IMPORT_BYTES, MAX_SESSION_BYTES, type WrittenSession } from '../../../index.ts';
 import { savedSentences } from '../../user-files.ts';
 import { errorCode, reasonOf } from './error-code.ts';
+import { replaceFile } from './replace-file.ts';
 
 const GZIP_START = 0x1f8b;
 const MIB = 1024 * 1024;
 
 /** Returns the size of the file. Only its owner can read it, because it holds Secrets. An older file stays if the write fails. */
 export async function writeSessionFile(path: string, text: string): Promise<number> {
-  const bytes = await promisify(gzip)(text, { level: 9 });
-  const draft = `${path}.${process.pid}.tmp`;
+  const bytes = await packSession(text);
   try {
-    await writeFile(draft, bytes, { mode: 0o600, flag: 'wx', flush: true });
-    await rename(draft, path);
+    replaceFile(path, bytes, { mode: 0o600 });
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => undefined);
     throw new Error(`cannot write ${path}: ${reasonOf(error)}`);
   }
   return bytes.length;
+}
+
+export function packSession(text: string): Promise<Buffer> {
+  return promisify(gzip)(text, { level: 9 });
 }
 
 /** The message of an error continues "cannot open FILE: ". */
