@@ -195,7 +195,7 @@ export function parseArguments(args: readonly string[]): Arguments {
   const topic = command === 'help' ? (rest[0] ?? '') : command;
   const usageTopic = isTopic(topic) ? topic : undefined;
   if (command === '' || command === 'help' || args.includes('--help') || args.includes('-h'))
-    return { command: 'help', usage: usageTopic === undefined ? [OVERVIEW, ...Object.values(USAGE)].join('\n\n') : USAGE[usageTopic] };
+    return { command: 'help', usage: usageTopic === undefined ? OVERVIEW : USAGE[usageTopic] };
   if (command === '--version' || command === 'version') return { command: 'version' };
   if (usageTopic === undefined) return { command: 'wrong', problem: `unknown command "${command}"`, see: 'kubelab --help' };
   if (usageTopic === 'etcd' || usageTopic === 'envtest') return { command: usageTopic, words: rest };

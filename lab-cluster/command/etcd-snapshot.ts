@@ -23,6 +23,7 @@ import { expandPath } from './user-paths.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 
 const FLAGS = { status: ['write-out,w='], restore: ['data-dir=', 'skip-hash-check', 'bump-revision=', 'mark-compacted'] };
+const SEE_HELP = "\nSee 'kubelab etcd --help' for usage.";
 /** The longest string has 512 MB. */
 const MAX_FILE_BYTES = 500_000_000;
 
@@ -30,17 +31,17 @@ const MAX_FILE_BYTES = 500_000_000;
 export async function runSnapshotCommand([group, action, ...words]: readonly string[], output: Output): Promise<0 | 1> {
   try {
     if (group !== 'snapshot' || (action !== 'status' && action !== 'restore'))
-      throw new Error(`etcd takes "snapshot status FILE" or "snapshot restore FILE --data-dir DIR"\nSee 'kubelab etcd --help' for usage.`);
+      throw new Error(`etcd takes "snapshot status FILE" or "snapshot restore FILE --data-dir DIR"${SEE_HELP}`);
     const { CommandLine, statusText, restoredContent, savedDataOf } = loadEtcdApi();
     const line = new CommandLine(words, FLAGS[action]);
     const [file, ...more] = line.all.map((word) => expandPath(word));
-    if (file === undefined || more.length > 0) throw new Error(`snapshot ${action} requires exactly one argument`);
+    if (file === undefined || more.length > 0) throw new Error(`snapshot ${action} requires exactly one argument${SEE_HELP}`);
     if (statSync(file).size > MAX_FILE_BYTES) throw new Error(`${file} is larger than 500 MB`);
     const bytes = readFileSync(file, 'latin1');
     if (action === 'status') output.out(statusText(bytes, line).trimEnd());
     else {
       const dir = expandPath(line.text('data-dir') ?? '');
-      if (dir === '') throw new Error('snapshot restore needs --data-dir, a new or empty directory');
+      if (dir === '') throw new Error(`snapshot restore needs --data-dir, a new or empty directory${SEE_HELP}`);
       const etcd = savedDataOf(restoredContent(bytes, line), {
         rng: { uuid: randomUUID },
         clock: { timestamp: `${new Date().toISOString().slice(0, 19)}Z` },

@@ -38,7 +38,7 @@ const ARCHIVE_BYTES = 8 * 1024 * 1024;
 export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const until = args.until === undefined ? undefined : parseCondition(args.until);
   if (typeof until === 'string') {
-    output.err(`error: ${until}`);
+    output.err(`error: ${until}\nSee 'kubelab run --help' for usage.`);
     return 1;
   }
   const inputs = readRunInputs(args, output);

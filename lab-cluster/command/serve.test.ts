@@ -274,7 +274,7 @@ describe('kubelab serve', () => {
         expect(parseArguments(['serve', ...words])).toMatchObject({ command: 'wrong', problem: `flag needs an argument: ${flag}` });
   });
 
-  test('prints the usage of the named command, or of all commands', () => {
+  test('prints the usage of the named command, or the list of commands', () => {
     const usageOf = (...args: readonly string[]): string => {
       const asked = parseArguments(args);
       return asked.command === 'help' ? asked.usage : JSON.stringify(asked);
@@ -284,7 +284,7 @@ describe('kubelab serve', () => {
     for (const flag of ['--port', '--kubeconfig', '--nodes', '--speed', '--seed', '--data', '--audit-log'])
       expect(serving).toContain(`\n  ${flag} `);
     expect(usageOf('help', 'run')).toMatch(/^kubelab run /);
-    for (const all of [usageOf(), usageOf('--help'), usageOf('help')]) expect(all).toContain(`\n\n${serving}`);
+    for (const all of [usageOf(), usageOf('--help'), usageOf('help')]) expect(all).toContain('\n  serve ');
     for (const word of ['--version', 'version']) expect(parseArguments([word])).toEqual({ command: 'version' });
     expect(parseArguments(['dance'])).toEqual({ command: 'wrong', problem: 'unknown command "dance"', see: 'kubelab --help' });
   });

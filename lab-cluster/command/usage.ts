@@ -9,28 +9,33 @@ export const MAX_NODES = 5000;
 
 export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
 
-  kubelab run FILE…            applies manifests, a chart or an overlay to a new cluster and prints what each component did
-  kubelab serve                runs a cluster for kubectl, helm, other clients and your browser
-  kubelab shell [SCRIPT]       opens the simulated terminal on a new cluster, or runs a script in it
-  kubelab why KIND/NAME        says why an object of that cluster is not as you want it
-  kubelab packet KIND/NAME     sends a packet to a Service or pod of that cluster, and prints its path
-  kubelab traffic ACTION       starts steady requests to a Service, Ingress or route of that cluster, or stops them
-  kubelab machine NODE ACTION  switches a machine of that cluster off, unplugs it or fills its disk, and brings it back
-  kubelab component NAME stop  stops a component of that cluster, such as kube-scheduler. With start, it runs again
-  kubelab fault ACTION         breaks a part of that cluster, says what will happen and what did, and repairs it
-  kubelab control-plane add    adds a control-plane node to that cluster. With remove NODE, it removes one
-  kubelab worker add           adds a worker to that cluster. With remove NODE, it removes one
-  kubelab save FILE            saves that cluster with its history as a session file
-  kubelab replay FILE          runs a session file again and prints the hash of its history
-  kubelab etcd snapshot …      prints the status of a snapshot of etcd, or restores it for kubelab serve
-  kubelab check FILE…          prints the errors in manifests, charts and overlays, without a cluster
-  kubelab test FILE…           rehearses a rollout, a drain and failures, and says what can lose requests or data
-  kubelab draw FILE…           draws the application in manifests as an SVG picture, with its broken links
-  kubelab envtest DIR          writes a folder for KUBEBUILDER_ASSETS, so that the Go tests of an operator use the simulation
-  kubelab grade LESSON         grades a learner's files by the goals of a lesson or drill
-  kubelab lesson check FOLDER  tries a lesson that you have written
-  kubelab page                 writes the course, or your own lessons, as a web page that needs no installation
-  kubelab --version            prints the version of kubelab`;
+Try manifests, Helm charts and Kustomize overlays:
+  check FILE…          print their errors and warnings, without a cluster
+  run FILE…            apply them, and print what each component did
+  test FILE…           find downtime or data loss in rollouts, drains, failures
+  draw FILE…           draw the application and its broken links as SVG
+Start a cluster:
+  serve                for kubectl, helm, other clients and your browser
+  shell [SCRIPT]       with a simulated terminal, to type or to run a script
+  envtest DIR          for an operator's Go tests: write KUBEBUILDER_ASSETS
+  replay FILE          from a session file, and print the hash of its history
+  etcd snapshot …      from an etcd snapshot: inspect it, or restore it
+Work with the cluster of "kubelab serve":
+  why KIND/NAME        explain why an object is not as you want it
+  packet KIND/NAME     send a packet to a Service or pod, and print its path
+  traffic ACTION       send steady requests to a Service, Ingress or route
+  fault ACTION         inject a fault, see its effect, and repair it
+  machine NODE ACTION  switch a machine off or on, unplug it or fill its disk
+  component NAME …     stop or start a component, such as kube-scheduler
+  worker …             add or remove a worker node
+  control-plane …      add or remove a control-plane node
+  save FILE            save the cluster and its history as a session file
+Teach:
+  lesson check FOLDER  try a lesson that you have written
+  grade LESSON         grade a learner's files for a lesson or drill
+  page                 write the course, or your own lessons, as a web app
+
+kubelab COMMAND --help has the details. kubelab --version prints the version.`;
 
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 

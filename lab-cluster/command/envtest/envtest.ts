@@ -14,6 +14,7 @@ import { runEtcdPort } from './etcd-port.ts';
 import { expectedMessage } from '../../base/text/internal-error.ts';
 
 const FLAGS = new Set(['--controllers', '--nodes', '--images', '--as']);
+const SEE_HELP = "\nSee 'kubelab envtest --help' for usage.";
 const PARENT_CHECK_MS = 1_000;
 
 /** Returns the exit code. */
@@ -21,13 +22,13 @@ export async function envtest(words: readonly string[], output: Output, signals 
   try {
     const dashes = words[0] === '--as' && words.includes('--') ? words.indexOf('--') : words.length;
     const line = readCommandLine(words.slice(0, dashes), FLAGS, ['--scheduler']);
-    if (typeof line === 'string') throw new Error(`${line}\nSee 'kubelab envtest --help' for usage.`);
+    if (typeof line === 'string') throw new Error(`${line}${SEE_HELP}`);
     if (line.given.length > line.values.size) throw new Error('give each flag once. --controllers takes names with commas between them');
     const choices = readChoices(line.values);
     const program = line.values.get('--as');
     if (program !== undefined) return await standIn([program, ...words.slice(dashes + 1)], choices, output, signals);
     const [given, other] = line.words;
-    if (!given || other !== undefined) throw new Error('name one folder, for example: kubelab envtest bin/kubelab');
+    if (!given || other !== undefined) throw new Error(`name one folder, for example: kubelab envtest bin/kubelab${SEE_HELP}`);
     const folder = path.resolve(expandPath(given));
     writeAssets(folder, { command: [process.execPath, realpathSync(process.argv[1] ?? ''), 'envtest'], flags: choices.words });
     output.out(folder);
