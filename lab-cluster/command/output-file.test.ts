@@ -57,7 +57,7 @@ test.each([
   ['serve --data @', 'admin.key'],
 ])('"%s" keeps %s, and does no work', async (line, name) => {
   for (const each of [name, 'b.yaml']) written(each, POD);
-  expect(await kubelab(line)).toEqual({ code: 1, lines: [expect.stringMatching(`^error: .*${name}.* exists`)] });
+  expect(await kubelab(line)).toEqual({ code: 1, lines: [expect.stringMatching(new RegExp(`^error: .*${name}.* exists`))] });
   expect([read(name), readdirSync(folder).length]).toEqual([POD, 2]);
 });
 

@@ -215,11 +215,11 @@ describe('kubelab serve', () => {
 
   test('makes an existing audit log readable only for its owner', async () => {
     const file = path.join(folder, 'open.log');
-    writeFileSync(file, 'before\n', { mode: 0o644 });
+    writeFileSync(file, '{"auditID":"before"}\n', { mode: 0o644 });
     const log = await AuditFile.open(file, () => {});
     await log.close();
     expectMode(file, 0o600);
-    expect(readFileSync(file, 'utf8')).toBe('before\n');
+    expect(readFileSync(file, 'utf8')).toBe('{"auditID":"before"}\n');
   });
 
   test('uses a port on which another program listens at another address', needs({ Linux: process.platform === 'linux' }), async () => {

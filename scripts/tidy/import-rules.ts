@@ -151,7 +151,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
 
   // The command uses the host directly, without a worker.
   'lab-cluster/command': {
-    ours: [...lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'), 'package.json'],
+    ours: lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'),
     packages: ['node:*', 'yaml'],
   },
   // It reads the flags of kube-apiserver as a static pod does.

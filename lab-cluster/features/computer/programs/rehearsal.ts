@@ -36,8 +36,8 @@ export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLi
   const { readApplication, reportJson, reportLines, junitOfErrors, junitOfReport } = loadRehearsal();
   const own = sourceFilesOf(process);
   // Files in the terminal's folder are the user's real files.
-  const earlier = (args.junit && own.text(args.junit)) ?? '';
-  if (earlier.trim() !== '' && !isJunitXml(earlier) && !args.junit?.startsWith('/dev/'))
+  const earlier = args.junit === undefined || args.junit.startsWith('/dev/') ? '' : (own.text(args.junit) ?? '');
+  if (earlier.trim() !== '' && !isJunitXml(earlier))
     throw new Error(`"${args.junit}" cannot be written: it exists and is not a JUnit report. Write the output to another place`);
   const stdin = process.descriptors.get(0);
   const input = stdin && [...args.files, ...args.from].includes('-') ? decodeText(yield* readAll(process, stdin)) : undefined;
