@@ -119,3 +119,9 @@ test('only the owner can read a session, even in place of a public file', needsU
   checkOutput(written('public', ''), 'session').write('secret');
   expect(statSync(at('public')).mode & 0o777).toBe(0o600);
 });
+
+test('a link cannot lead the secrets of a session to another place', needsUnix, () => {
+  symlinkSync(written('elsewhere', ''), at('link'));
+  checkOutput(at('link'), 'session').write('secret');
+  expect([read('link'), read('elsewhere')]).toEqual(['secret', '']);
+});

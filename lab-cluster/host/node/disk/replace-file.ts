@@ -27,13 +27,13 @@ const CANNOT_RENAME = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV', 'EINVAL'];
 interface Modes {
   /** The mode of a file that does not exist yet, before the umask. */
   readonly newMode?: number;
-  /** The file gets this mode, less the umask, and belongs to this user, whatever it was before. */
+  /** For secrets and programs: a new file of this user with this mode, less the umask, replaces the earlier file or link. */
   readonly mode?: number | undefined;
 }
 
 export function replaceFile(file: string, content: string | Buffer, { newMode = 0o666, mode }: Modes = {}): void {
   const before = checkReplaceable(file);
-  const target = followLinks(file);
+  const target = mode === undefined ? followLinks(file) : file;
   const kept = mode === undefined ? before : undefined;
   if (kept !== undefined && kept.nlink > 1) return writeInPlace(target, Buffer.from(content), kept.size);
   // The target's own name may be too long for a suffix.
