@@ -85,7 +85,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     liveFiles,
     diffs,
     columns,
-    debug: new DebugSupport(() => app, lab),
+    debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),

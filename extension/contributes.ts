@@ -12,9 +12,11 @@ import {
   containers,
   debugConfiguration,
   examPageType,
+  hasManifestsKey,
   lessonPageType,
   terminalProfile,
   views,
+  welcomeMarker,
   welcomes,
 } from './views/registry.ts';
 import { walkthrough } from './views/walkthrough.ts';
@@ -54,14 +56,18 @@ const liveObjects = {
   grammars: [{ language: liveLanguage, scopeName: 'source.yaml.kubelab', path: 'media/live-object.tmLanguage.json' }],
 } as const;
 
-/** With `languages`, F5 in a manifest starts the debugger without a launch.json. */
+/**
+ * With `languages`, F5 in a manifest starts the debugger without a launch.json. VS Code tests the conditions for the whole window.
+ * The debugger is only hidden, because `when` would also disable its entry in a launch.json.
+ */
 const debugging = {
-  breakpoints: [{ language: 'yaml' }, { language: liveLanguage }, { language: lessonYaml }],
+  breakpoints: [{ language: 'yaml', when: `${hasManifestsKey} || kubelab.active` }, { language: liveLanguage }, { language: lessonYaml }],
   debuggers: [
     {
       type: debugConfiguration.type,
       label: debugConfiguration.name,
       languages: ['yaml', liveLanguage, lessonYaml],
+      hiddenWhen: `!${hasManifestsKey}`,
       configurationAttributes: { attach: { properties: {} } },
       initialConfigurations: [debugConfiguration],
     },
@@ -98,6 +104,7 @@ export function contribution(): Contribution {
       `onWebviewPanel:${clusterViewType}`,
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,
+      `workspaceContains:${welcomeMarker}`,
     ],
     capabilities: { untrustedWorkspaces, virtualWorkspaces },
     contributes: {

@@ -4,12 +4,14 @@ import { vscode } from './vscode.ts';
 import { createApp, registerCommands } from './activation.ts';
 import { shippedPath } from './host/places.ts';
 import { createAccessNotices } from './lab/access-notices.ts';
+import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
 import type { Course } from './lessons/course.ts';
 import { Forwards } from './pods/forwards.ts';
 import type { DesktopApp } from './ports/desktop-app.ts';
 import { portCommands } from './ports/registry.ts';
 import { createStatusBar } from './views/status-bar.ts';
+import { welcome } from './views/welcome.ts';
 
 /** For tests inside the extension host. */
 export interface Exports {
@@ -34,6 +36,7 @@ export function activate(extension: vscode.ExtensionContext): Exports {
     ...registerCommands(app, portCommands),
   );
   stopCluster = () => lab.stop();
+  welcome(app).catch((error: unknown) => app.log(`The sample did not open: ${textOf(error)}`));
   return { app };
 }
 

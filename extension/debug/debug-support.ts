@@ -1,7 +1,9 @@
 // Registers the debugger of the cluster with VS Code, and starts its session. The adapter is loaded with the first session.
 import { vscode } from '../vscode.ts';
+import type { Manifests } from '../editor/manifests.ts';
+import { showInformation } from '../notifications.ts';
 import type { DebugServices } from './services.ts';
-import { debugConfiguration } from '../views/registry.ts';
+import { debugConfiguration, hasManifestsKey } from '../views/registry.ts';
 import type { DebugAdapter } from './adapter.ts';
 
 export class DebugSupport implements vscode.Disposable {
@@ -11,14 +13,26 @@ export class DebugSupport implements vscode.Disposable {
   #starting: Promise<DebugAdapter | undefined> | undefined;
   #gutter: vscode.Disposable | undefined;
 
-  constructor(services: () => DebugServices, lab: DebugServices['lab']) {
+  constructor(services: () => DebugServices, lab: DebugServices['lab'], manifests: Manifests) {
     this.#services = services;
     const { type } = debugConfiguration;
+    const firstManifest = manifests.onDidRead(({ document }) => {
+      if (!manifests.hasManifests(document)) return;
+      void vscode.commands.executeCommand('setContext', hasManifestsKey, true);
+      firstManifest.dispose();
+    });
     this.#subscriptions = [
+      firstManifest,
       vscode.debug.registerDebugConfigurationProvider(type, {
         // Without a launch.json, the configuration is empty. A window has one cluster, and so one session.
-        resolveDebugConfiguration: async (_, given) =>
-          this.#session === undefined && (await services().ensureCluster()) ? { ...debugConfiguration, ...given } : undefined,
+        resolveDebugConfiguration: async (_, given) => {
+          const document = vscode.window.activeTextEditor?.document;
+          if (!given.request && !lab.isRunning && document?.languageId === 'yaml' && !looksLikeManifest(document)) {
+            void showInformation('This file has no Kubernetes manifest, so Kubelab has nothing to debug.');
+            return undefined;
+          }
+          return this.#session === undefined && (await services().ensureCluster()) ? { ...debugConfiguration, ...given } : undefined;
+        },
       }),
       vscode.debug.registerDebugAdapterDescriptorFactory(type, {
         createDebugAdapterDescriptor: async () => {
@@ -66,10 +80,14 @@ export class DebugSupport implements vscode.Disposable {
       const { lab } = this.#services();
       const document = vscode.window.activeTextEditor?.document;
       if (document === undefined || !lab.isRunning || !added.some((breakpoint) => fileOf(breakpoint) === document.uri.toString())) return;
-      // Not the parsed manifest, because there is none for a moment after each edit.
-      if (/^\s*"?apiVersion"?\s*:/m.test(document.getText())) void this.attachFor(document);
+      if (looksLikeManifest(document)) void this.attachFor(document);
     });
   }
+}
+
+/** It reads the text, because there is no parsed manifest for a moment after each edit. */
+function looksLikeManifest(document: vscode.TextDocument): boolean {
+  return /(?:^|[{,])\s*"?apiVersion"?\s*:/m.test(document.getText());
 }
 
 /** Undefined for a breakpoint that is disabled or has no file. */

@@ -1,9 +1,9 @@
 // Tests the debugger of the cluster through the Debug Adapter Protocol: its session, breakpoints, call stack and steps.
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { deploymentText } from '../test/manifests.ts';
 import { finish } from '../test/stand-in/clock.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { FunctionBreakpoint, Location, Range, SourceBreakpoint, type Uri } from '../test/stand-in/values.ts';
 
@@ -180,3 +180,16 @@ scenario('run-back', 'Run Back pauses at the write that gave a field its value',
   await user.answers('metadata.name').runs('runBack', webRow);
   expect([user.app.lab.state?.paused, user.app.debug.isAttached]).toEqual([true, false]);
 });
+
+test('breakpoints and F5 are offered for manifests, but not for other YAML', () =>
+  withUser({ files, hasCluster: false }, async (user) => {
+    for (const [file, isOffered] of [
+      ['notes.yaml', false],
+      ['web.yaml', true],
+    ] as const) {
+      await user.opens(file);
+      await user.waits(1);
+      await user.does('presses F5', () => user.window.debugger.start('kubelab'));
+      expect(['kubelab.hasManifests', 'kubelab.active'].map((key) => user.window.context.has(key))).toEqual([isOffered, isOffered]);
+    }
+  }));

@@ -1,10 +1,11 @@
 // The languages of a lesson's files. VS Code has settings for a language, but none for a single file. Pure.
+import { EXTENSION_ID } from '../extension-id.ts';
 
 export const lessonYaml = 'kubelab-lesson-yaml';
 const lessonShell = 'kubelab-lesson-shell';
 
 /** The folder of `lessonsFolder`, in the storage that VS Code names after the extension. */
-const files = '**/kubelab.kubelab/course/**';
+const files = `**/${EXTENSION_ID}/course/**`;
 const configuration = 'media/live-object.language.json';
 
 /** The column of a lesson's file is narrow, and a minimap would cover the ends of its lines. */

@@ -1,5 +1,6 @@
 // How VS Code offers a new link, and shows an opened one.
 import { host } from '#host';
+import { EXTENSION_ID } from '../extension-id.ts';
 import type { App } from '../app.ts';
 import { choose, showInformation } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
@@ -27,7 +28,7 @@ export function createEditorScreen(app: App): LinkScreen {
 
 /** VS Code passes such an address to this extension. */
 export function editorAddress(): string {
-  return `${vscode.env.uriScheme}://kubelab.kubelab/open`;
+  return `${vscode.env.uriScheme}://${EXTENSION_ID}/open`;
 }
 
 /** Undefined unless the user's settings name a page. */

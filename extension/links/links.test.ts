@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { EXTENSION_ID } from '../extension-id.ts';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { linksWithBadFiles, linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { configMapText } from '../test/manifests.ts';
@@ -137,7 +138,7 @@ test('a link gets its own folder and no ports, also after a reload, and the user
     await user.has(files['paint.yaml'], 1);
     user.window.changeSetting('kubelab.kubectl.serve', true);
     const uri = Uri.file('/open').with({ fragment: strangers });
-    await user.answers('Open Link').does('follows a link', () => user.window.uriHandlers.get('kubelab.kubelab')?.handleUri(uri as never));
+    await user.answers('Open Link').does('follows a link', () => user.window.uriHandlers.get(EXTENSION_ID)?.handleUri(uri as never));
     const edited = path.join(user.app.keeper.linkFolder ?? '', 'paint.yaml');
     expect(user.editor.document.uri.fsPath).toBe(edited);
     writeFileSync(edited, '# mine');

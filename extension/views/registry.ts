@@ -22,6 +22,12 @@ export const debugConfiguration = {
   internalConsoleOptions: 'neverOpen',
 } as const;
 
+/** The context key that is true once the window has shown a manifest. */
+export const hasManifestsKey = 'kubelab.hasManifests';
+
+/** `npm start` puts this file into the folder that it opens. */
+export const welcomeMarker = '.vscode/kubelab-welcome';
+
 export const lessonsViewId = 'kubelab.lessons';
 
 /** `when` is the context key that is true while the cluster has bookmarks. */

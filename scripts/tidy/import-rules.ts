@@ -168,6 +168,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',
       'webview/rehearsal/protocol.ts',
+      'package.json',
     ],
     packages: ['vscode', '@vscode/debugprotocol', '#host', 'node:*', 'yaml'],
   },

@@ -1,5 +1,6 @@
 // Joins storage, files, documents and editors into the parts of VS Code's API that the page's frame hands to the extension.
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import { webWorkerSettings } from '../../host/web-worker.ts';
 import { portableName } from '../../terminal/file-names.ts';
 import { Editors } from '../editor/editors.ts';
@@ -46,7 +47,7 @@ export async function openWorkspace(host: WorkspaceHost, { storage }: { readonly
       extensionUri: Uri.file(SHIPPED),
       extensionPath: SHIPPED,
       // The languages of a lesson's files depend on this name (lessons/lesson-languages.ts).
-      globalStorageUri: Uri.file(`/storage/${tab}/kubelab.kubelab`),
+      globalStorageUri: Uri.file(`/storage/${tab}/${EXTENSION_ID}`),
       storageUri: Uri.file(`/storage/${tab}/workspace`),
       globalState: new Memento(store, 'global'),
       workspaceState: new Memento(store, `tab ${tab}`),

@@ -2,6 +2,7 @@
 // For comparison, it also types in a plain text, which only VS Code itself processes. Runs inside the extension host, and prints
 // `typing {…}`.
 import * as vscode from 'vscode';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import { exported, until } from '../suite/editor.ts';
 import { watchHost } from './host-watch.ts';
 
@@ -19,7 +20,7 @@ export async function run(): Promise<void> {
   const documents = document.getText().split('\n---\n').length;
   await until(
     'the documents are read',
-    () => (vscode.extensions.getExtension('kubelab.kubelab')?.isActive === true ? exported().app.manifests.of(document) : undefined),
+    () => (vscode.extensions.getExtension(EXTENSION_ID)?.isActive === true ? exported().app.manifests.of(document) : undefined),
     (reading) => reading !== undefined,
     20,
   );

@@ -1,5 +1,6 @@
 // One window of the stand-in for VS Code: it joins the parts into the namespaces of the API, and has the commands and settings.
 import type * as api from 'vscode';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import { Debugger } from './debugger.ts';
 import { Dialogs } from './dialogs.ts';
 import { Documents } from './documents.ts';
@@ -41,7 +42,7 @@ export class Workbench {
   readonly focusChanges = new EventEmitter<{ readonly focused: boolean }>();
   readonly #settingChanges = new EventEmitter<api.ConfigurationChangeEvent>();
   readonly #commands = new Map<string, (...args: unknown[]) => unknown>();
-  readonly #context = new Map<string, unknown>();
+  readonly context = new Map<string, unknown>();
 
   constructor(settings: Settings) {
     this.settings = settings;
@@ -81,7 +82,7 @@ export class Workbench {
       ...this.panels.window,
       ...this.terminals.window,
       ...this.trees.window,
-      registerUriHandler: (handler: api.UriHandler) => this.screen.register(this.uriHandlers, 'kubelab.kubelab', handler),
+      registerUriHandler: (handler: api.UriHandler) => this.screen.register(this.uriHandlers, EXTENSION_ID, handler),
       ...this.#events({
         onDidChangeActiveTextEditor: this.tabs.editorChanges,
         onDidChangeTextEditorSelection: this.tabs.selectionChanges,
@@ -157,8 +158,9 @@ export class Workbench {
   #runBuiltIn(id: string, args: readonly unknown[]): unknown {
     if (id === 'setContext') {
       const [key, value] = args as [string, unknown];
-      if (this.#context.get(key) !== value) this.screen.show(`context: ${key} = ${JSON.stringify(value)}`);
-      return this.#context.set(key, value);
+      // Nearly every transcript would have the key for manifests.
+      if (this.context.get(key) !== value && key !== 'kubelab.hasManifests') this.screen.show(`context: ${key} = ${JSON.stringify(value)}`);
+      return this.context.set(key, value);
     }
     const tree = id.endsWith('.focus') ? this.trees.all.get(id.slice(0, -'.focus'.length)) : undefined;
     const act = this.tabs.commands[id];

@@ -1,14 +1,13 @@
 // Tests the extension before a cluster starts: its activation, the underlined errors, the quick fixes and the CodeLenses.
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import { lensesOf, openSample, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
-const extensionId = 'kubelab.kubelab';
-
 export const inactiveAtFirst: SuiteTest = {
   name: 'the extension is not active before a manifest is opened',
-  run: () => Promise.resolve(assert.equal(vscode.extensions.getExtension(extensionId)?.isActive, false)),
+  run: () => Promise.resolve(assert.equal(vscode.extensions.getExtension(EXTENSION_ID)?.isActive, false)),
 };
 
 export const editing: readonly SuiteTest[] = [
@@ -24,7 +23,7 @@ export const editing: readonly SuiteTest[] = [
       assert.deepEqual(others, []);
       assert.match(problem?.message ?? '', /unknown field/);
       assert.ok(problem?.message.includes(problem.text), `“${problem?.text}” is underlined, but the message is “${problem?.message}”`);
-      assert.equal(vscode.extensions.getExtension(extensionId)?.isActive, true);
+      assert.equal(vscode.extensions.getExtension(EXTENSION_ID)?.isActive, true);
     },
   },
   {
@@ -63,7 +62,7 @@ export const editing: readonly SuiteTest[] = [
   {
     name: 'every command and view that package.json offers exists',
     async run() {
-      const manifest = vscode.extensions.getExtension(extensionId)?.packageJSON as {
+      const manifest = vscode.extensions.getExtension(EXTENSION_ID)?.packageJSON as {
         readonly contributes: { readonly commands: readonly { readonly command: string }[] };
       };
       const known = new Set(await vscode.commands.getCommands(true));

@@ -1,5 +1,6 @@
 // Helpers for tests in the extension host: they open documents, read problems and CodeLenses, and wait for them.
 import * as vscode from 'vscode';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import type { Exports } from '../../main.ts';
 
 /** Opens a file of the workspace in an editor. */
@@ -59,7 +60,7 @@ export async function until<T>(what: string, read: () => T | Promise<T>, isExpec
 
 /** The exports of the extension for tests. */
 export function exported(): Exports {
-  const extension = vscode.extensions.getExtension<Exports>('kubelab.kubelab');
+  const extension = vscode.extensions.getExtension<Exports>(EXTENSION_ID);
   if (extension === undefined) throw new Error('the extension is not installed');
   return extension.exports;
 }

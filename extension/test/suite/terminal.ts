@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { EXTENSION_ID } from '../../extension-id.ts';
 import { exported, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
@@ -134,7 +135,7 @@ export const simulatedTerminal: readonly SuiteTest[] = [
     name: 'the terminal profile opens a shell in the workspace folder, and exit closes it',
     async run() {
       const earlier = [...vscode.window.terminals];
-      const config = { extensionIdentifier: 'kubelab.kubelab', id: 'kubelab.terminal', title: 'Kubelab' };
+      const config = { extensionIdentifier: EXTENSION_ID, id: 'kubelab.terminal', title: 'Kubelab' };
       await vscode.commands.executeCommand('workbench.action.terminal.newWithProfile', { config });
       const terminal = await until('the terminal', () => vscode.window.terminals.find((each) => !earlier.includes(each)), Boolean);
       assert.match(await type('test -f my-app.yaml'), /^0 /);

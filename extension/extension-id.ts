@@ -1,0 +1,5 @@
+// The name under which VS Code knows this extension. After a change of the publisher, run `npm run contributes`.
+import { name, publisher } from '../package.json';
+
+/** VS Code writes it in lower case in links and in the names of folders. */
+export const EXTENSION_ID = `${publisher}.${name}`.toLowerCase();

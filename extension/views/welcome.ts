@@ -1,0 +1,20 @@
+// Arranges the window that `npm start` opens: a running cluster, its tree, its view and one sample.
+import { existsSync } from 'node:fs';
+import type { App } from '../app.ts';
+import { vscode } from '../vscode.ts';
+import { welcomeMarker } from './registry.ts';
+
+const SAMPLE = 'first-app.yaml';
+
+/** Does nothing in any other folder. */
+export async function welcome(app: App): Promise<void> {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
+  if (folder === undefined || !vscode.workspace.isTrusted || !existsSync(vscode.Uri.joinPath(folder, welcomeMarker).fsPath)) return;
+  // VS Code restores the editors of the last visit, and a lesson arranges its own.
+  const isEmpty = vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0) && app.keeper.running?.lesson === undefined;
+  void app.ensureCluster();
+  if (!isEmpty) return;
+  await vscode.commands.executeCommand('kubelab.explorer.focus');
+  await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, SAMPLE), { preview: false });
+  app.clusterView.show(true);
+}
