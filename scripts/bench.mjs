@@ -22,6 +22,7 @@ import { measureHttps } from './bench/https.mjs';
 import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measurePresets } from './bench/presets.mjs';
+import { measureRebuild } from './bench/rebuild.mjs';
 import { measureRehearsal } from './bench/rehearsal.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
 import { measureSizes } from './bench/sizes.mjs';
@@ -61,6 +62,7 @@ Measures this version of kubelab, and prints a table.
                   forward     HTTP requests through kubectl port-forward, beside a bare Node server
                   data        writes with --data
                   sizes       bundles and packages
+                  rebuild     npm run dev: from saving a file to its rebuilt bundle
                   warnings    warnings about applications: while typing, and in kubelab check
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
@@ -108,6 +110,7 @@ const parts = {
   forward: () => measurePortForward({ quick, say }),
   data: () => measureSavedWrites({ quick, say, before }),
   sizes: () => measureSizes({ other }),
+  rebuild: () => measureRebuild({ quick }),
   warnings: () => measureWarnings(),
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.

@@ -1,7 +1,7 @@
 // npm run build: builds the extension, the CLI, the code of the web app and the VS Code tests into dist/, unless they are up to date.
 // It also renews THIRD-PARTY-NOTICES.md.
 //   --extension, --command, --page   build only the extension, the CLI or the code of the web app. They can be combined
-//   --workers, --page-code           build only the cluster's worker, or only the web app's own code
+//   --workers, --page-code, --demo   build only the cluster's worker, the web app's own code, or the sample run of npm start
 //   --dev      keep names, and write source maps
 //   --small    compress as much as the npm package needs
 //   --sizes    print a table of sizes

@@ -67,6 +67,7 @@ const bundles = [
   { entry: 'webview/lesson/main.ts', file: 'webview/lesson.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/rehearsal/main.ts', file: 'webview/rehearsal.js', shipped: true, options: { ...browser, format: 'iife' } },
   { entry: 'webview/exam/main.ts', file: 'webview/exam.js', shipped: true, options: { ...browser, format: 'iife' } },
+  { entry: 'lab-cluster/command/demo/show-flow.ts', file: 'demo/show-flow.cjs', shipped: false, options: { ...node, format: 'cjs' } },
   ...pageBundles,
   {
     entry: 'extension/test/suite/index.ts',
@@ -77,6 +78,7 @@ const bundles = [
 ];
 
 const isOfWorker = ({ file, shipped, shared }) => shipped && (shared !== undefined || /^(host|web)\//.test(file));
+const isDemo = ({ file }) => file.startsWith('demo/');
 const isPageCode = ({ file }) => file.startsWith('page-code/');
 const isOfPage = (bundle) => isOfWorker(bundle) || isPageCode(bundle) || bundle.file.startsWith('webview/');
 
@@ -88,9 +90,10 @@ export const PARTS = {
   page: isOfPage,
   'page-code': isPageCode,
   workers: isOfWorker,
+  demo: (bundle) => isDemo(bundle) || bundle.shared !== undefined,
 };
 
-/** Without names, it returns all bundles. */
+/** Without names, it returns all bundles but the demo, which only `npm start` runs. */
 export function bundlesOf(parts) {
-  return bundles.filter((bundle) => parts.length === 0 || parts.some((part) => PARTS[part](bundle)));
+  return bundles.filter((bundle) => (parts.length === 0 ? !isDemo(bundle) : parts.some((part) => PARTS[part](bundle))));
 }

@@ -1,16 +1,20 @@
 // Starts VS Code for the browser with a new profile, and stops all processes that it started.
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeServerEntry, codeServerNode } from './code-server-install.mjs';
 import { cleanEnv, mustRun } from './exec.mjs';
+import { freePort } from './local-site.mjs';
 import { quietSettings } from './settings.mjs';
 
 /** Creates a profile in a temporary folder, without the user's settings and extensions. */
 export function makeProfile(settings = {}) {
-  const folder = mkdtempSync(path.join(tmpdir(), 'vscode-profile-'));
+  return profileIn(mkdtempSync(path.join(tmpdir(), 'vscode-profile-')), { ...quietSettings, ...settings });
+}
+
+/** A profile that is already in the folder keeps its settings. */
+export function profileIn(folder, settings) {
   const profile = {
     folder,
     userData: path.join(folder, 'user-data'),
@@ -18,10 +22,11 @@ export function makeProfile(settings = {}) {
     config: path.join(folder, 'config.yaml'),
     log: path.join(folder, 'server.log'),
   };
-  mkdirSync(path.join(profile.userData, 'User'), { recursive: true });
-  mkdirSync(profile.extensions);
+  mkdirSync(path.join(profile.userData, 'User'), { recursive: true, mode: 0o700 });
+  mkdirSync(profile.extensions, { recursive: true });
   writeFileSync(profile.config, 'auth: none\n');
-  writeFileSync(path.join(profile.userData, 'User/settings.json'), JSON.stringify({ ...quietSettings, ...settings }, null, 2));
+  const settingsFile = path.join(profile.userData, 'User/settings.json');
+  if (!existsSync(settingsFile)) writeFileSync(settingsFile, JSON.stringify(settings, null, 2));
   return profile;
 }
 
@@ -120,17 +125,6 @@ export function remoteUri(server, file) {
 function serverEnv(extra = {}) {
   // Without an extension gallery, the server makes no requests to other computers.
   return { ...cleanEnv(), EXTENSIONS_GALLERY: JSON.stringify({ serviceUrl: '' }), ...extra };
-}
-
-function freePort() {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-      server.close(() => resolve(port));
-    });
-  });
 }
 
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -14,6 +14,16 @@ export function publicAddresses(text) {
   return repository ? { pictures: `${repository}/raw/HEAD`, pages: `${repository}/blob/HEAD` } : { pictures: base, pages: base };
 }
 
+/** For package.json. Only on GitHub does the address of the bug reports follow from that of the repository. */
+export function repositoryFields(publicUrl) {
+  if (publicUrl === undefined) return {};
+  const { pages } = publicAddresses(publicUrl);
+  const onGitHub = /^(https:\/\/github\.com\/.*)\/blob\/HEAD$/.exec(pages)?.[1];
+  return onGitHub
+    ? { repository: { type: 'git', url: `${onGitHub}.git` }, bugs: { url: `${onGitHub}/issues` } }
+    : { repository: { url: pages } };
+}
+
 /** Without `addresses`, pictures are left out and links become text. */
 export function detailsPage(source, addresses) {
   const page = source.replaceAll('\r\n', '\n').replace(/(!?)\[([^\]]+)\]\((?!https:)([^)]+)\)/g, (_, isPicture, text, target) => {

@@ -2,16 +2,19 @@
 import { parseArgs } from 'node:util';
 
 /**
- * `switches` take no value, and `valued` flags take one. Any other argument ends the process with exit code 2.
+ * `switches` take no value. `valued` has a function for each other flag, which throws an error for a wrong value.
+ * A wrong argument ends the process with exit code 2.
  * @returns {Record<string, any>}
  */
-export function readFlags(switches, valued = []) {
+export function readFlags(switches, valued = {}) {
   const options = Object.fromEntries([
     ...switches.map((name) => [name, { type: 'boolean' }]),
-    ...valued.map((name) => [name, { type: 'string' }]),
+    ...Object.keys(valued).map((name) => [name, { type: 'string' }]),
   ]);
   try {
-    return parseArgs({ options }).values;
+    const { values } = parseArgs({ options });
+    for (const [name, check] of Object.entries(valued)) if (name in values) check(values[name]);
+    return values;
   } catch (error) {
     const names = Object.keys(options).map((name) => `--${name}`);
     console.error(`${error.message}\nFlags: ${names.join(', ') || 'none'}`);

@@ -2,6 +2,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { format } from 'node:util';
+import { extensionId } from './manifest.mjs';
 import { makeProfile, remoteUri, removeProfile } from './code-server.mjs';
 import { dist, root } from './paths.mjs';
 import { withVscode } from './session.mjs';
@@ -43,7 +44,7 @@ export async function runInCodeServer(browser, { tests = suite, settings = {}, f
 }
 
 function installedExtension(profile) {
-  const name = readdirSync(profile.extensions).find((entry) => entry.startsWith('kubelab.kubelab-'));
+  const name = readdirSync(profile.extensions).find((entry) => entry.startsWith(`${extensionId}-`));
   if (!name) throw new Error('the extension was installed from the .vsix, but its folder was not found');
   return path.join(profile.extensions, name);
 }

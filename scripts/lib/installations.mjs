@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { extensionId } from './manifest.mjs';
 import { codeServerEntry, codeServerNode, isCodeServerInstalled } from './code-server-install.mjs';
 import { installVsix, makeProfile, removeProfile } from './code-server.mjs';
 import { cleanEnv, duration, mustRun } from './exec.mjs';
@@ -131,8 +132,8 @@ async function checkExtension() {
     await installVsix(profile, vsixFile);
     const places = ['--config', profile.config, '--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
     const { output } = await mustRun(codeServerNode, [codeServerEntry, ...places, '--list-extensions'], { env: cleanEnv() });
-    if (!/^kubelab\.kubelab$/m.test(output)) throw new Error(`VS Code lists other extensions:\n${output}`);
-    const installed = readdirSync(profile.extensions).find((name) => name.startsWith('kubelab.'));
+    if (!output.split('\n').includes(extensionId)) throw new Error(`VS Code lists other extensions:\n${output}`);
+    const installed = readdirSync(profile.extensions).find((name) => name.startsWith(extensionId));
     const extension = path.join(profile.extensions, installed);
     expectFiles(path.join(extension, 'dist'), [
       'host/node.cjs',

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { dist, root } from './paths.mjs';
 
 export const pageFolder = path.join(dist, 'page');
+export const pageKit = path.join(dist, 'serve/page-kit.json.br');
 /** This quality of Brotli saves seconds, for files that stay on this computer. */
 export const QUICK_QUALITY = 3;
 
@@ -40,10 +41,12 @@ const FILES = [
   'media/cluster-light.svg',
 ];
 
-/** `quality` is that of Brotli, by default a high one. */
+/** `quality` is that of Brotli, by default a high one. Returns the files by their names. */
 export async function writePage(quality) {
   const { siteFiles, writeSite } = await importBuilt('site.mjs');
-  writeSite(pageFolder, siteFiles(await pageParts(), quality));
+  const files = siteFiles(await pageParts(), quality);
+  writeSite(pageFolder, files);
+  return files;
 }
 
 /** The kit only names the files that the npm package has anyway. */
@@ -55,9 +58,8 @@ export async function writePageKit(quality) {
   const kit = JSON.stringify({ ...parts, files: own, installed: Object.keys(files).filter(isInstalled) });
   const { tightlyPacked } = await importBuilt('site.mjs');
   // A test may read the kit while it is packed again for the npm package.
-  const file = path.join(dist, 'serve/page-kit.json.br');
-  writeFileSync(`${file}.new`, tightlyPacked(kit, quality));
-  renameSync(`${file}.new`, file);
+  writeFileSync(`${pageKit}.new`, tightlyPacked(kit, quality));
+  renameSync(`${pageKit}.new`, pageKit);
 }
 
 /** The `PageParts` of lab-cluster/command/page/site.ts. */

@@ -9,7 +9,7 @@ const product = sources.filter(({ isTest }) => !isTest);
 const files = listFiles();
 const lines = (text: string): number => text.split('\n').length - 1;
 
-const topLevel = ['container-images', 'extension', 'webview', 'lab-cluster', 'walkthroughs', 'media', 'docs', 'scripts', '.ci'];
+const topLevel = ['container-images', 'extension', 'webview', 'lab-cluster', 'walkthroughs', 'media', 'docs', 'scripts', '.ci', '.vscode'];
 
 /** Hosts that files may mention: Kubernetes names and links, licences, standards, localhost, examples, sites that the lab simulates. */
 const allowedHosts = [

@@ -1,0 +1,71 @@
+// Tests how `npm start` finds and opens VS Code, with a stand-in for its command, and how it chooses a port.
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { desktopCommand } from '../lib/desktop.mjs';
+import { serveSite } from '../lib/local-site.mjs';
+import { importsOf, readSource, root } from '../tidy/sources.ts';
+import { lastingPort } from './browser.mjs';
+import { openDesktop } from './open-vscode.mjs';
+
+const quiet = (): void => {};
+
+function newFolder(): string {
+  const folder = mkdtempSync(path.join(tmpdir(), 'kubelab start & '));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+test.each([
+  ['linux', 'bin', { DISPLAY: ':0' }, true],
+  ['darwin', 'bin', {}, true],
+  ['linux', 'bin', {}, false],
+  ['darwin', 'bin', { SSH_CONNECTION: 'some' }, false],
+  ['linux', 'bin', { DISPLAY: ':0', VSCODE_IPC_HOOK_CLI: 'some' }, false],
+  ['linux', 'bin', { DISPLAY: ':0', WSL_DISTRO_NAME: 'Debian' }, false],
+  ['linux', 'remote-cli', { DISPLAY: ':0' }, false],
+] as const)('on %s, %s/code with %j is a desktop: %s', (platform, name, env, isDesktop) => {
+  const PATH = path.join(newFolder(), name);
+  mkdirSync(PATH);
+  for (const file of ['code', 'code.cmd']) writeFileSync(path.join(PATH, file), '');
+  expect(desktopCommand({ ...env, PATH }, platform) !== '').toBe(isDesktop);
+});
+
+test('VS Code gets the extension and one sample, and the next start keeps what the user changed', async () => {
+  const folder = newFolder();
+  const at = (name: string): string => path.join(folder, name);
+  const code = { script: at('code.cjs') };
+  writeFileSync(code.script, "require('fs').writeFileSync(__dirname + '/words', process.argv.slice(2).join('\\n'))");
+  expect(await openDesktop(code, folder, quiet)).toBe(true);
+  const words = readFileSync(at('words'), 'utf8').split('\n');
+  expect(words).toEqual(expect.arrayContaining([`--extensionDevelopmentPath=${root}`, at('user-data'), at('playground')]));
+  expect(readdirSync(at('playground'))).toEqual(['.vscode', 'first-app.yaml']);
+  expect(readSource('package.json').text).toContain(`"workspaceContains:.vscode/${readdirSync(at('playground/.vscode')).join()}"`);
+
+  const changed = [at('playground/first-app.yaml'), at('user-data/User/settings.json')];
+  for (const file of changed) writeFileSync(file, 'mine');
+  writeFileSync(code.script, 'process.exit(1)');
+  expect(await openDesktop(code, folder, quiet)).toBe(false);
+  expect(changed.map((file) => readFileSync(file, 'utf8'))).toEqual(['mine', 'mine']);
+});
+
+test('the usual port is used unless it is taken', async () => {
+  const site = await serveSite(quiet);
+  const usual = Number(new URL(site.url).port);
+  const lines: unknown[] = [];
+  expect(await lastingPort(usual, (line) => void lines.push(line))).not.toBe(usual);
+  expect(lines).toEqual([expect.stringContaining(`Port ${usual} is in use`)]);
+  site.close();
+  expect(await lastingPort(usual)).toBe(usual);
+});
+
+test.each(['scripts/start.mjs', 'scripts/package.mjs'])('%s loads before the npm packages are installed', (script) => {
+  const reached = new Set([script]);
+  for (const file of reached) {
+    // Only the statements at the top count. Comments name the types of packages.
+    const text = file.endsWith('.mjs') ? (readSource(file).text.split(/\r?\n\r?\n/)[0] ?? '') : '';
+    for (const { target } of importsOf({ file, text, isTest: false })) reached.add(target);
+  }
+  expect([...reached].filter((file) => !file.endsWith('.mjs'))).toEqual(['node:*']);
+});
