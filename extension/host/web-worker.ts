@@ -1,5 +1,5 @@
 // Starts the cluster's worker or the manifest worker in a browser. It needs only the bytes of shipped files, so it also works without a server.
-import type { CodeMessage, WorkerKind } from '../../lab-cluster/host/protocol.ts';
+import { type CodeMessage, scriptParts, type WorkerKind, type WorkerScript } from '../../lab-cluster/host/worker-start.ts';
 import { textOf } from '../lab/errors.ts';
 
 const PROGRAM = 'dist/host/worker.cjs';
@@ -35,9 +35,10 @@ export const webWorkerSettings: {
   keepsClusters: boolean;
 } = { keepsClusters: true };
 
+type SharedBlob = Required<WorkerScript<Blob>>;
+
 /** All workers share these bytes. */
-const blobs = new Map<string, Promise<Blob>>();
-let loaderUrl: string | undefined;
+const blobs = new Map<string, Promise<SharedBlob>>();
 
 /** Returns at once. Messages wait until the worker has its code. `read` gets a path below the extension's folder. */
 export function startWebWorker(
@@ -61,7 +62,7 @@ export function startWebWorker(
     terminate();
     listener.error(text);
   };
-  const codeOf = async (paths: readonly string[]): Promise<Record<string, Blob>> =>
+  const codeOf = async (paths: readonly string[]): Promise<Record<string, SharedBlob>> =>
     Object.fromEntries(await Promise.all(paths.map(async (path) => [path, await blobOf(path, read)] as const)));
   // After a failure, the worker asks for the part itself when it needs it.
   const sendParts = (paths: readonly string[]): void =>
@@ -72,11 +73,11 @@ export function startWebWorker(
   const start = async (): Promise<void> => {
     const { gzipUrlOf, keepsClusters } = webWorkerSettings;
     const [loader, list] = await Promise.all([blobOf(LOADER, read), blobOf(PARTS, read), blobOf(PROGRAM, read)]);
-    const parts = JSON.parse(await list.text()) as readonly string[];
+    const parts = JSON.parse(await list.content.text()) as readonly string[];
     const late = parts.filter((path) => gzipUrlOf?.(path) !== undefined);
     const code = await codeOf([PROGRAM, ...parts.filter((path) => !late.includes(path))]);
     if (hasEnded) return;
-    worker = new Worker((loaderUrl ??= URL.createObjectURL(loader)), { name });
+    worker = new Worker(loader.url, { name });
     worker.onmessage = (event) => listener.message(event.data);
     worker.onerror = (event) => {
       event.preventDefault();
@@ -95,10 +96,14 @@ export function startWebWorker(
   return { postMessage: (message) => (worker === undefined ? void waiting.push(message) : worker.postMessage(message)), terminate };
 }
 
-function blobOf(path: string, read: (path: string) => PromiseLike<Uint8Array>): Promise<Blob> {
+function blobOf(path: string, read: (path: string) => PromiseLike<Uint8Array>): Promise<SharedBlob> {
   let blob = blobs.get(path);
   if (blob === undefined) {
-    blob = Promise.resolve(read(path)).then((bytes) => new Blob([bytes as Uint8Array<ArrayBuffer>], { type: 'text/javascript' }));
+    blob = Promise.resolve(read(path)).then((bytes) => {
+      const parts = [bytes as Uint8Array<ArrayBuffer>];
+      const content = new Blob(path === LOADER || path === PARTS ? parts : scriptParts(path, parts), { type: 'text/javascript' });
+      return { content, url: URL.createObjectURL(content) };
+    });
     blobs.set(path, blob);
     blob.catch(() => blobs.delete(path));
   }

@@ -21,4 +21,3 @@ export interface LabRequest<M extends LabMethod = LabMethod> {
   readonly method: M;
   readonly params: LabMethods[M]['params'];
 }
-export type { CodeMessage, WorkerKind } from './worker-start.ts';

@@ -10,8 +10,20 @@ export interface WorkerSetup {
   readonly keepsClusters?: boolean;
 }
 
+/** A shipped file as a script, with an address that the owner of the worker has made for it. */
+export interface WorkerScript<Content> {
+  readonly content: Content;
+  readonly url?: string;
+}
+
 export interface CodeMessage<Content> {
-  readonly code: Readonly<Record<string, Content>>;
+  readonly code: Readonly<Record<string, WorkerScript<Content>>>;
   /** Only in the first message. `gzipUrls` are for the files that the worker needs before a message has brought them. */
   readonly start?: { readonly program: string; readonly setup: WorkerSetup; readonly gzipUrls: Readonly<Record<string, string>> };
+}
+
+/** The parts of a script that gives a bundle or a JSON file to the worker's loader. */
+export function scriptParts<Part>(path: string, content: readonly Part[]): (Part | string)[] {
+  const head = `self.kubelabBundle = (function (module, require) {${path.endsWith('.json') ? 'module.exports = ' : ''}`;
+  return [head, ...content, `\n});\n//# sourceURL=${path}`];
 }

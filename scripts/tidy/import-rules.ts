@@ -163,7 +163,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   extension: {
     ours: [
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
-      ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'features/links', 'base/release.ts'),
+      ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',

@@ -13,7 +13,7 @@ export const isPageBuilt = existsSync(path.join(PAGE_FOLDER, 'index.html'));
 /** The page must work below any path. */
 const BASE = '/school/course/';
 /** It only ends steps that would never finish. */
-const TIMEOUT_MS = Number(process.env['KUBELAB_PAGE_TIMEOUT_MS'] ?? 120_000);
+export const TIMEOUT_MS = Number(process.env['KUBELAB_PAGE_TIMEOUT_MS'] ?? 120_000);
 
 export interface Site {
   readonly url: string;

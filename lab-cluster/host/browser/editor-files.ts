@@ -7,6 +7,8 @@ import type { LabExtras } from '../lab-extras.ts';
 import { savedSentences, type UserFiles } from '../user-files.ts';
 
 const MIB = 1024 * 1024;
+/** A browser unpacks a whole chunk before the size of the result can be checked. */
+const CHUNK_BYTES = 64 * 1024;
 
 export function editorFiles(service: FileService): Required<Pick<LabExtras, 'diskFiles' | 'fetchFiles' | 'userFiles'>> {
   const fetched = new FetchedFiles((wanted) => service.contents(wanted));
@@ -16,7 +18,7 @@ export function editorFiles(service: FileService): Required<Pick<LabExtras, 'dis
     readImportFile: async (path) => decodeText(await read(path, MAX_IMPORT_BYTES)),
     readSessionFile: async (path) => unpacked(await read(path, MAX_SESSION_BYTES)),
     async saveSession(path, session) {
-      const packed = new Blob([session.text]).stream().pipeThrough(new CompressionStream('gzip'));
+      const packed = streamOf(new TextEncoder().encode(session.text)).pipeThrough(new CompressionStream('gzip'));
       const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
       await service.write({ path, bytes });
       return savedSentences(path.slice(path.lastIndexOf('/') + 1), bytes.length, session);
@@ -25,9 +27,17 @@ export function editorFiles(service: FileService): Required<Pick<LabExtras, 'dis
   return { diskFiles: fetched.files, fetchFiles: fetched.fetchFor, userFiles: () => Promise.resolve(userFiles) };
 }
 
+/** It uses no Blob, which a worker cannot read in WebKit if the page is from the disk. */
+function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
+  let at = 0;
+  return new ReadableStream<Uint8Array<ArrayBuffer>>({
+    pull: (stream) => (at < bytes.length ? stream.enqueue(bytes.slice(at, (at += CHUNK_BYTES))) : stream.close()),
+  });
+}
+
 async function unpacked(bytes: Uint8Array): Promise<string> {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw new Error('it is no session file of kubelab');
-  const reader = new Blob([bytes.slice()]).stream().pipeThrough<Uint8Array>(new DecompressionStream('gzip')).getReader();
+  const reader = streamOf(bytes).pipeThrough<Uint8Array>(new DecompressionStream('gzip')).getReader();
   const decoder = new TextDecoder();
   let text = '';
   for (let length = 0; length <= MAX_SESSION_BYTES; ) {

@@ -1,12 +1,12 @@
 // The first script of a web worker: runs the bundles that Node's worker also runs. It needs neither `eval` nor a server.
 import { fromByteArray, toByteArray } from '../../base/text/byte-text.ts';
 import { decompress } from '../../unix/compress/gzip-format.ts';
-import type { CodeMessage, WorkerSetup } from '../worker-start.ts';
+import { type CodeMessage, scriptParts, type WorkerScript, type WorkerSetup } from '../worker-start.ts';
 
 type Bundle = (module: { exports: unknown }, require: (name: string) => unknown) => void;
 
 const scope = self as unknown as DedicatedWorkerGlobalScope & { kubelabBundle: Bundle; kubelabWorker: WorkerSetup };
-const code = new Map<string, Blob>();
+const code = new Map<string, WorkerScript<Blob>>();
 /** The YAML parser asks for these two modules of Node, and works without their content. */
 const modules = new Map<string, unknown>([
   ['process', { env: {} }],
@@ -29,20 +29,20 @@ scope.addEventListener('unhandledrejection', ({ reason }) => reportError(reason)
 
 function load(name: string): unknown {
   const path = name.replace(/^\.\.\//, 'dist/');
-  if (!modules.has(path)) {
-    const content = code.get(path) ?? download(path);
-    modules.set(path, path.endsWith('.json') ? JSON.parse(new FileReaderSync().readAsText(content)) : run(path, content));
-  }
+  if (!modules.has(path)) modules.set(path, run(code.get(path) ?? { content: download(path) }));
   return modules.get(path);
 }
 
-function run(path: string, content: Blob): unknown {
-  const parts = ['self.kubelabBundle = (function (module, require) {', content, `\n});\n//# sourceURL=${path}`];
-  const url = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
+function run({ content, url }: WorkerScript<Blob>): unknown {
+  const ownUrl = URL.createObjectURL(content);
   try {
+    importScripts(ownUrl);
+  } catch (error) {
+    // In a page from the disk, WebKit lets a worker load only the addresses that the page has made.
+    if (url === undefined) throw error;
     importScripts(url);
   } finally {
-    URL.revokeObjectURL(url);
+    URL.revokeObjectURL(ownUrl);
   }
   const module = { exports: {} };
   scope.kubelabBundle(module, load);
@@ -60,5 +60,6 @@ function download(path: string): Blob {
   if (request.status !== 200) throw new Error(`${url} answers with status ${request.status}. Reload the page.`);
   const bytes = new Uint8Array(request.response as ArrayBuffer);
   // Some servers mark the file as encoded, and the browser has then unpacked it.
-  return new Blob(bytes[0] === 0x1f ? [...decompress(fromByteArray(bytes))].map(toByteArray) : [bytes]);
+  const content = bytes[0] === 0x1f ? [...decompress(fromByteArray(bytes))].map(toByteArray) : [bytes];
+  return new Blob(scriptParts(path, content), { type: 'text/javascript' });
 }

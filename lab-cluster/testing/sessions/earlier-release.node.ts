@@ -20,7 +20,7 @@ export function samplePath(name: string): string {
 }
 
 /**
- * Lesson 1 is at its second task, with the ConfigMap `of-lesson`. The playground has an edited file, and the bookmark `between` between the
+ * Lesson 1 is at its second task. The playground has an edited file, and the bookmark `between` between the
  * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
  */
 export function browserStorage(): BrowserStorage {
