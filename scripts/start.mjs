@@ -17,7 +17,7 @@ const flags = readFlags(['web', 'vscode', 'check']);
 try {
   if (flags.vscode && codeServerObstacle() !== '') throw new Error(`${codeServerObstacle()} Run npm start without --vscode.`);
   // No file that this script imports may need an npm package.
-  await ensurePackages(console.log);
+  await ensurePackages(console.log, { isOnlyForBuild: !flags.vscode && !flags.check });
   await (flags.check ? check() : start());
 } catch (error) {
   console.error(`error: ${error.message}`);

@@ -47,15 +47,6 @@ export function readFolder(folder: string, needed = SUBMISSION_PART): FolderCont
   return { files: Object.fromEntries([...files].toSorted(([a], [b]) => (a < b ? -1 : 1))), ignored };
 }
 
-/** Throws an error if `file` is in `folder`, and a link there would lead a write to another place. */
-export function refuseLinks(folder: string, file: string): void {
-  const names = path.relative(folder, file).split(path.sep);
-  if (names[0] === '..' || path.isAbsolute(names.join(path.sep))) return;
-  const places = names.filter((name) => name !== '').map((_, index) => path.join(folder, ...names.slice(0, index + 1)));
-  const link = places.find((place) => lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink());
-  if (link !== undefined) throw new Error(`"${link}" is a link, so "${file}" is not written`);
-}
-
 /** Paths with `/`, in order. */
 export function filesBelow(folder: string): readonly string[] {
   const [files, folders] = [[] as string[], ['']];

@@ -29,9 +29,10 @@ export function openBrowser(url) {
   }
 }
 
+/** npm passes a signal on, so it may arrive twice. */
 export function untilInterrupted() {
   return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, resolve);
   });
 }
 

@@ -1,10 +1,11 @@
-// Tests how `npm start` finds and opens VS Code, with a stand-in for its command, and how it chooses a port.
+// Tests how `npm start` installs, chooses a port, and opens VS Code, with a stand-in for its command.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { desktopCommand } from '../lib/desktop.mjs';
 import { serveSite } from '../lib/local-site.mjs';
+import { buildPackages } from '../lib/packages.mjs';
 import { importsOf, readSource, root } from '../tidy/sources.ts';
 import { lastingPort } from './browser.mjs';
 import { openDesktop } from './open-vscode.mjs';
@@ -68,4 +69,13 @@ test.each(['scripts/start.mjs', 'scripts/package.mjs'])('%s loads before the npm
     for (const { target } of importsOf({ file, text, isTest: false })) reached.add(target);
   }
   expect([...reached].filter((file) => !file.endsWith('.mjs'))).toEqual(['node:*']);
+});
+
+test('the short installation has each package that the bundles contain, and no test runner', () => {
+  const { devDependencies } = JSON.parse(readSource('package.json').text) as { readonly devDependencies: object };
+  const notices = readSource('THIRD-PARTY-NOTICES.md').text;
+  const bundled = Object.keys(devDependencies).filter((name) => notices.includes(`| ${name} |`) || notices.includes(`\`${name}\``));
+  expect(bundled).toContain('yaml');
+  expect(buildPackages).toEqual(expect.arrayContaining(['esbuild', ...bundled]));
+  expect(buildPackages).not.toContain('vitest');
 });

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { PACK_INDEX_ID, type PackIndex, packTextOf } from '../../base/text/page-packs.ts';
-import { refuseLinks } from '../lesson-folder.ts';
+import { refuseLinks } from '../refuse-links.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
 import { replaceFile } from '../../host/node/disk/replace-file.ts';
 
