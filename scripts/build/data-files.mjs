@@ -1,5 +1,5 @@
 // The files in dist/ that are not bundles.
-import { chmodSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { courseIndex, examIndex, walkthroughSizes } from '../lib/course-index.mjs';
 import { writeGenerated } from '../lib/generated-file.mjs';
@@ -22,17 +22,10 @@ export const dataFiles = [
 export function finishBundle(file, metafile) {
   if (file === 'serve/kubelab.cjs') chmodSync(path.join(dist, file), 0o755);
   if (file === 'host/worker.cjs') writeWorkerParts(metafile.outputs[`dist/${file}`].imports);
-  if (/^(serve|unix)\//.test(file)) removeCodeCaches();
 }
 
 /** A browser cannot list a folder, so this file names what the worker may load. */
 function writeWorkerParts(imports) {
   const parts = imports.flatMap(({ path: name }) => (name.startsWith('../') ? [name.replace('..', 'dist')] : []));
   writeGenerated(path.join(dist, 'web/parts.json'), JSON.stringify([...new Set(parts)].sort()));
-}
-
-function removeCodeCaches() {
-  const folder = path.join(dist, 'serve');
-  for (const name of existsSync(folder) ? readdirSync(folder) : [])
-    if (name.endsWith('.v8')) rmSync(path.join(folder, name), { force: true });
 }

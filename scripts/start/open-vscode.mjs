@@ -12,11 +12,13 @@ import { lastingPort, openBrowser, untilInterrupted } from './browser.mjs';
 import { sampleWorkspace, startFolder } from './sample-workspace.mjs';
 
 const PORT = 5824;
+/** Between the tree and the view, a minimap would cover the links above the sample. */
+const SETTINGS = { ...welcomingSettings, 'editor.minimap.enabled': false };
 const FIRST_STEPS = 'Click Apply above the sample, or run "Kubelab: Open the Course".';
 
 /** Returns whether VS Code started. The window outlasts this script. */
 export async function openDesktop(command, folder = startFolder, say = console.log) {
-  const profile = profileIn(folder, welcomingSettings);
+  const profile = profileIn(folder, SETTINGS);
   say('Opening VS Code with a separate profile …');
   const flags = ['--new-window', '--skip-welcome', '--disable-workspace-trust', `--extensionDevelopmentPath=${root}`];
   const places = ['--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
@@ -29,7 +31,7 @@ export async function openCodeServer() {
   if (!isCodeServerInstalled()) console.log('Installing VS Code for the browser into .cache/code-server (0.8 GB, only this once).');
   await installCodeServer(console.log);
   await runStep('Packaging the extension', ['scripts/package.mjs', '--built']);
-  const profile = profileIn(path.join(startFolder, 'browser'), welcomingSettings);
+  const profile = profileIn(path.join(startFolder, 'browser'), SETTINGS);
   await step('Installing the extension', () => installVsix(profile, vsixFile));
   const texts = path.join(profile.folder, 'login.json');
   writeFileSync(
