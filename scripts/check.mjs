@@ -1,38 +1,12 @@
-// npm run check: checks types, lint rules, formatting and unused code.
-import path from 'node:path';
+// npm run check [WORD …]: checks types, lint rules, formatting and unused code. WORD chooses: types, lint, format or unused.
 import { duration, mustRun, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
-import { root } from './lib/paths.mjs';
 import { packageProgram } from './lib/programs.mjs';
 import { createReport } from './lib/report.mjs';
 
-/** Remembers what was checked, so that the next check only takes what changed. */
-const memory = (project) => [
-  '--incremental',
-  '--tsBuildInfoFile',
-  path.join(root, 'out/types', `${project.replaceAll('/', '-')}.tsbuildinfo`),
-];
-
-/** Each folder is a separate TypeScript project, because each may use different globals. The last one has the scripts in JavaScript. */
-const projects = [
-  'lab-cluster',
-  'lab-cluster/host',
-  'lab-cluster/command',
-  'extension',
-  'extension/host',
-  'extension/test',
-  'extension/page',
-  'webview',
-  'scripts',
-  'scripts/lib',
-];
-
 const checks = [
-  ...projects.map((project) => ({
-    name: `types of ${project}`,
-    command: packageProgram('typescript', 'tsc'),
-    args: ['-p', project, ...memory(project)],
-  })),
+  // Each further checker of TypeScript computes the shared types again.
+  { name: 'types', command: packageProgram('typescript', 'tsc'), args: ['--build', '--checkers', '1'] },
   { name: 'lint', command: packageProgram('oxlint'), args: ['--deny-warnings', '--format=unix'] },
   { name: 'format', command: packageProgram('@biomejs/biome', 'biome'), args: ['format', '.'] },
   { name: 'unused code', command: packageProgram('knip'), args: ['--no-progress'] },
@@ -40,6 +14,10 @@ const checks = [
 
 // Generated code is not committed. This is fast if it is up to date.
 await mustRun(process.execPath, ['scripts/generate.mjs']);
+
+// The compiler and the linter are Go programs. With more memory, they spend less time on garbage collection.
+process.env.GOGC ??= '400';
+process.env.GOMEMLIMIT ??= '4GiB';
 
 const only = process.argv.slice(2);
 const report = createReport();

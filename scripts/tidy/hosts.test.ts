@@ -1,4 +1,4 @@
-// Checks that the code which also runs in a browser assumes no disk. The project extension/host/tsconfig.json rejects Node's globals.
+// Checks that the code which also runs in a browser assumes no disk. The project extension/tsconfig.json rejects Node's globals.
 import { expect, test } from 'vitest';
 import { importsOf, typescriptSources } from './sources.ts';
 

@@ -23,7 +23,7 @@ for (const wish of rest.filter((word) => !word.startsWith('--'))) {
     await page.setViewportSize({ width, height });
     await page.waitForTimeout(300);
     // Cards keep their places when the panel changes its size.
-    await page.evaluate(() => document.querySelector('kl-application')?.fit());
+    await page.evaluate(() => /** @type {Element & { fit(): void }} */ (document.querySelector('kl-application'))?.fit());
     for (const theme of option('themes', 'dark').split(',')) {
       await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
       await page.waitForTimeout(300);

@@ -102,7 +102,7 @@ async function shoot(page, { name, tab = 'application', step = 0, focus = '', is
   );
   await page.waitForTimeout(1200);
   // Cards keep their places when the panel changes its size.
-  await page.evaluate(() => document.querySelector('kl-application')?.fit());
+  await page.evaluate(() => /** @type {Element & { fit(): void }} */ (document.querySelector('kl-application'))?.fit());
   for (const theme of themes) {
     await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
     await page.waitForTimeout(300);

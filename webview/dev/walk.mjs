@@ -17,7 +17,8 @@ const server = createServer((request, response) => {
     response.writeHead(404).end();
   }
 });
-await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(undefined)));
+const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
 const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
 const errors = [];
@@ -59,7 +60,7 @@ const has = (selector) =>
     .count()
     .then((count) => count > 0);
 
-await page.goto(`http://127.0.0.1:${server.address().port}/dev.html#state=lab&theme=dark&do=deploy~3,service,wait~200`);
+await page.goto(`http://127.0.0.1:${port}/dev.html#state=lab&theme=dark&do=deploy~3,service,wait~200`);
 await page.waitForFunction(() => globalThis.view !== undefined, undefined, { timeout: 60_000 });
 let glyphs = 0;
 for (let count = 0; count < 20; count++) {
@@ -81,7 +82,7 @@ const begin = Date.now();
 await page.waitForTimeout(2000);
 const playing = await state();
 check(`the replay shows the steps that matter (${playing.place})`, playing.playing && /^Step 2 of \d$/.test(playing.place));
-await page.evaluate(() => document.activeElement?.blur());
+await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement)?.blur());
 await page.keyboard.press('Space');
 await page.waitForTimeout(2500);
 const held = await state();
@@ -198,7 +199,7 @@ check(
   `undo rewinds to before the last input (${Math.round((before.labUs - undone.labUs) / 1e6)} s back)`,
   undone.labUs < before.labUs && undone.problem === '' && (await page.locator('.node.down').count()) === 0,
 );
-await page.evaluate(() => document.activeElement?.blur());
+await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement)?.blur());
 await page.keyboard.press('Space');
 await page.waitForTimeout(2500);
 const paused = await state();
@@ -206,7 +207,7 @@ const polls = await page.evaluate(
   () =>
     new Promise((resolve) => {
       let calls = 0;
-      const { live } = globalThis;
+      const live = globalThis.live;
       const post = live.postMessage.bind(live);
       live.postMessage = (message) => {
         calls++;

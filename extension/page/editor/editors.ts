@@ -10,7 +10,7 @@ import { showManualPage } from './markdown-view.ts';
 import { revealName } from './reveal-name.ts';
 import { type DecorationType, TextEditor } from './text-editor.ts';
 
-interface ShowOptions {
+export interface ShowOptions {
   readonly preserveFocus?: boolean;
   /** The next preview replaces this tab, unless the user has edited it. */
   readonly preview?: boolean;

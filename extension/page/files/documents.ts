@@ -17,7 +17,7 @@ import { languageOf, nameOf, WORKSPACE } from './paths.ts';
 
 const SAVE_DELAY_MS = 150;
 
-interface NewDocument {
+export interface NewDocument {
   readonly language?: string;
   readonly content?: string;
 }

@@ -13,14 +13,14 @@ import { chosenControllers } from './controller-manager/read-controller-manager.
 import { etcdFlags } from './etcd/flags.ts';
 import type { StartPlace } from './running/start-types.ts';
 
-interface Computer extends Required<Pick<StartPlace, 'openLog'>> {
+export interface Computer extends Required<Pick<StartPlace, 'openLog'>> {
   readonly dateMs: number;
   /** Undefined if there is no such file. */
   readonly readFile: (path: string) => string | undefined;
   readonly print: (line: string) => void;
 }
 
-interface CommandLine {
+export interface CommandLine {
   readonly flags: Flags;
   /** The flags and settings that have no effect. */
   readonly ignored: readonly string[];

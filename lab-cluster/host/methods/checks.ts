@@ -12,7 +12,7 @@ export interface Check<T> {
   readonly holds: (value: unknown) => value is T;
 }
 
-interface OptionalCheck<T> extends Check<T> {
+export interface OptionalCheck<T> extends Check<T> {
   readonly isOptional: true;
 }
 
