@@ -47,10 +47,8 @@ export class KillRun {
     } catch (error) {
       this.#fault(String(error));
     } finally {
-      // A killed thread may leave a file open, and Windows then keeps its folder. The checks have ended, so that is no fault.
-      await rm(this.#dir, { recursive: true, force: true }).catch((error: NodeJS.ErrnoException) => {
-        if (process.platform !== 'win32' || error.code !== 'ENOTEMPTY') throw error;
-      });
+      // On Windows this fails if a killed thread has left a file open.
+      await rm(this.#dir, { recursive: true, force: true, maxRetries: 5 });
     }
   }
 

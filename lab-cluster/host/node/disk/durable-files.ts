@@ -1,6 +1,6 @@
 // Flushes and replaces files, so that their changes survive a power failure.
-import { closeSync, fsyncSync, openSync, renameSync } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { closeSync, fsync, fsyncSync, openSync, renameSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { errorCode } from './error-code.ts';
 
 /** Windows flushes only files that are open for writing, and no directories. */
@@ -25,15 +25,20 @@ export function flushDirectory(dir: string): void {
 
 /** Flushes files and their directory together, while the process goes on. */
 export async function flushInBackground(dir: string, files: readonly string[]): Promise<void> {
-  const flush = async (file: string): Promise<void> => {
-    const opened = await open(file, FLAGS);
-    try {
-      await opened.sync();
-    } finally {
-      await opened.close();
-    }
-  };
-  await Promise.all([...files, ...(isWindows ? [] : [dir])].map(flush));
+  await Promise.all([...files, ...(isWindows ? [] : [dir])].map((file) => withOpenFile(file, FLAGS, promisify(fsync))));
+}
+
+/**
+ * Opens the file synchronously, so that Node closes it if this thread is terminated. A file from an asynchronous `open` can stay open until
+ * the process ends, and Windows then cannot remove its folder. A new file is private.
+ */
+export async function withOpenFile(file: string, flags: string, use: (opened: number) => Promise<void>): Promise<void> {
+  const opened = openSync(file, flags, 0o600);
+  try {
+    await use(opened);
+  } finally {
+    closeSync(opened);
+  }
 }
 
 /**

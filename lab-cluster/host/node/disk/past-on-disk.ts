@@ -1,8 +1,10 @@
 // Writes the files of a kept past into a folder on disk.
-import { linkSync, rmSync } from 'node:fs';
-import { appendFile, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { fdatasync, linkSync, rmSync, writeFile } from 'node:fs';
+import { readdir, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import type { PastStore } from '../../past/past-store.ts';
+import { withOpenFile } from './durable-files.ts';
 import { makeFolder } from './make-folder.ts';
 import { INDEX_FILE, OWN_FILE, readStoredState, readTimeline } from './past-files.ts';
 import { encodeLine } from './state-format.ts';
@@ -39,7 +41,7 @@ export function pastOnDisk(dir: string, continuedFile: string | undefined, isHel
     // Inputs are not flushed: the state file has their results.
     async writeLines(name, lines, how) {
       const bytes = Buffer.concat(lines.map(encodeLine));
-      await appendFile(pathOf(name), bytes, { mode: 0o600, flag: how === 'append' ? 'a' : 'w' });
+      await withOpenFile(pathOf(name), how === 'append' ? 'a' : 'w', (opened) => promisify(writeFile)(opened, bytes));
       return bytes.length;
     },
     async writeIndex(text) {
@@ -53,12 +55,9 @@ export function pastOnDisk(dir: string, continuedFile: string | undefined, isHel
 }
 
 async function replaceFile(file: string, content: Buffer): Promise<void> {
-  const draft = await open(`${file}.tmp`, 'w', 0o600);
-  try {
-    await draft.writeFile(content);
-    await draft.datasync();
-  } finally {
-    await draft.close();
-  }
+  await withOpenFile(`${file}.tmp`, 'w', async (draft) => {
+    await promisify(writeFile)(draft, content);
+    await promisify(fdatasync)(draft);
+  });
   await rename(`${file}.tmp`, file);
 }
