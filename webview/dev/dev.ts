@@ -7,6 +7,7 @@ import { createLiveLab, perform } from './live-lab.ts';
 import { manyWorkloads, runWorkloads } from './many-workloads.ts';
 import { rollPods } from './roll.ts';
 import { levels } from '../store/drawing-choices.ts';
+import { spanLimit } from '../store/episodes.ts';
 import { shownSteps } from '../store/numbered-steps.ts';
 import type { Scene } from './scene.ts';
 import { applyTheme } from './themes.ts';
@@ -56,8 +57,6 @@ if (live !== undefined) {
   await perform(live, (hash.get('do') ?? 'deploy').split(','));
 }
 await new Promise((resolve) => setTimeout(resolve, 700));
-const playLesson = async (folder: Record<string, string>) => live && (await import('./play-lesson.ts')).playLesson(live, folder);
-Object.assign(globalThis, { view, live, applyTheme, playLesson, perform: (words: readonly string[]) => live && perform(live, words) });
 const conductor = view.conductor;
 if (hash.has('level')) {
   conductor.setDrawing({ level: levels.find((level) => level === hash.get('level')) ?? 'fit' });
@@ -68,8 +67,7 @@ if (hash.has('all')) {
 const step = Number(hash.get('step') ?? (state === 'past' ? '3' : state === 'follow' ? '99' : '0'));
 if (step > 0) {
   // On a busy computer, the trace of the last action can arrive late.
-  const hasTrace = ({ lab, trace } = view.store.state): boolean => live === undefined || trace?.root === lab?.newest;
-  for (let polls = 0; polls < 300 && !hasTrace(); polls++) await new Promise((resolve) => setTimeout(resolve, 100));
+  for (let polls = 0; polls < 300 && !(await hasNewestTrace()); polls++) await new Promise((resolve) => setTimeout(resolve, 100));
   conductor.goToStep(Math.min(step, shownSteps(view.store.state).length));
 }
 if (hash.has('open')) {
@@ -102,4 +100,16 @@ if (state === 'text') {
 }
 if (state === 'roll') {
   rollPods(scene, editor);
+}
+// Last, because tests begin as soon as `view` exists.
+const playLesson = async (folder: Record<string, string>) => live && (await import('./play-lesson.ts')).playLesson(live, folder);
+Object.assign(globalThis, { view, live, applyTheme, playLesson, perform: (words: readonly string[]) => live && perform(live, words) });
+
+/** Asks the cluster itself, because the view's copy of its state can be late too. */
+async function hasNewestTrace(): Promise<boolean> {
+  const [newest] = (await live?.call('episodes', { limit: 1 })) ?? [];
+  if (live === undefined || newest === undefined) return true;
+  const { spans } = await live.call('episode', { root: newest.root, limit: spanLimit });
+  const { trace } = view.store.state;
+  return trace?.root === newest.root && trace.spanCount >= spans.length;
 }
