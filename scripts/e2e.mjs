@@ -1,4 +1,5 @@
-// Tests the extension in a real VS Code, installed from the .vsix. It runs the tests in the extension host (host), a user's session in
+// npm run e2e: tests the extension in a real VS Code, installed from the .vsix.
+// It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only with one of these names runs that part.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
@@ -7,6 +8,7 @@
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
 // --only rehearsal, which no other run includes, rehearses an application and repairs it.
 // --only exam --whole sits every task of the exam. --exam CKAD and --seed N choose another one.
+// --only desktop, which no other run includes, downloads a desktop VS Code and runs the tests in its extension host.
 // --only web uses VS Code for the web, without a server. With --whole it solves lessons 1 to 6, and tries charts, rehearsals and an exam.
 import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
@@ -29,6 +31,11 @@ const screenshots = path.join(out, 'screenshots');
 const report = createReport();
 const say = (line) => console.log(line);
 
+if (only === 'desktop') {
+  if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/build.mjs']);
+  await reportDesktopSuite(undefined);
+  report.end();
+}
 // On Windows and macOS, only the tests in the extension host can run, in the user's VS Code.
 if (codeServerObstacle() !== '') {
   if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/build.mjs']);
@@ -77,11 +84,14 @@ report.end();
 async function runOnDesktop() {
   const command = desktopCommand();
   const executable = command ? desktopExecutable(command) : '';
-  if (!executable) return false;
+  if (executable) await reportDesktopSuite(executable);
+  return executable !== '';
+}
+
+async function reportDesktopSuite(executable) {
   const { code } = await runInDesktop(executable).catch((error) => ({ code: error.message }));
   if (code === 0) report.pass('the suite in desktop VS Code');
   else report.fail('the suite in desktop VS Code', `it ended with ${code}`);
-  return true;
 }
 
 async function runInExtensionHost() {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { format } from 'node:util';
 import { extensionId } from './manifest.mjs';
 import { makeProfile, remoteUri, removeProfile } from './code-server.mjs';
-import { dist, root } from './paths.mjs';
+import { cache, dist, root } from './paths.mjs';
 import { withVscode } from './session.mjs';
 import { openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
@@ -49,13 +49,14 @@ function installedExtension(profile) {
   return path.join(profile.extensions, name);
 }
 
-/** Runs the same tests in an installed desktop VS Code. */
+/** Runs the same tests in a desktop VS Code. Without `executable`, it downloads the newest one. */
 export async function runInDesktop(executable) {
   const { runTests } = await import('@vscode/test-electron');
   const profile = makeProfile();
   try {
     const code = await runTests({
       vscodeExecutablePath: executable,
+      cachePath: path.join(cache, 'vscode'),
       extensionDevelopmentPath: root,
       extensionTestsPath: suite,
       launchArgs: [

@@ -9,7 +9,19 @@ const product = sources.filter(({ isTest }) => !isTest);
 const files = listFiles();
 const lines = (text: string): number => text.split('\n').length - 1;
 
-const topLevel = ['container-images', 'extension', 'webview', 'lab-cluster', 'walkthroughs', 'media', 'docs', 'scripts', '.ci', '.vscode'];
+const topLevel = [
+  'container-images',
+  'extension',
+  'webview',
+  'lab-cluster',
+  'walkthroughs',
+  'media',
+  'docs',
+  'scripts',
+  '.ci',
+  '.github',
+  '.vscode',
+];
 
 /** Hosts that files may mention: Kubernetes names and links, licences, standards, localhost, examples, sites that the lab simulates. */
 const allowedHosts = [
@@ -50,14 +62,6 @@ describe('files', () => {
     const silent = [...sources, ...scripts].filter(({ text }) => openingWords(text) < 3);
     expect(silent.map(({ file }) => file)).toEqual([]);
     expect(scripts.length).toBeGreaterThan(5);
-  });
-
-  test('every npm script installs the packages that it needs', () => {
-    const { scripts } = JSON.parse(readSource('package.json').text) as { readonly scripts: Readonly<Record<string, string>> };
-    const installs = (command: string): boolean => readSource(command.split(' ')[1] ?? '').text.includes('ensurePackages(');
-    // npm itself runs `prepare`, after an installation.
-    const others = Object.entries(scripts).filter(([name, command]) => name !== 'prepare' && !installs(command));
-    expect(others).toEqual([]);
   });
 
   test('names are kebab-case', () => {

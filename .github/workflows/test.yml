@@ -1,0 +1,37 @@
+# Runs the quick tests and the suite in desktop VS Code on three systems. actionlint accepts this workflow, but it has never run.
+name: test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        node: [20, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm test
+      - run: npm run check
+        if: runner.os == 'Linux'
+      - name: The extension in desktop VS Code, with @vscode/test-electron
+        if: matrix.node == 20
+        shell: bash
+        run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} npm run e2e -- --only desktop
