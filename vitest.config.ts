@@ -1,21 +1,49 @@
-// Settings for vitest, which runs all tests that need no editor. `npm run unit` bundles them first (scripts/lib/bundled-tests.mjs).
-import { defineConfig } from 'vitest/config';
+// Settings for vitest, which runs all tests that need no editor. `npx vitest` reads the source files.
+// `npm test` and `npm run unit` bundle them first, which is faster (scripts/lib/bundled-tests.mjs).
+import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import { testAliases, withTestWindow } from './scripts/lib/test-sources.mjs';
 
-export default defineConfig({
-  root: 'out/unit',
+const bundles = process.env['KUBELAB_TEST_BUNDLES'];
+
+/** All cores are busy, and most code runs only briefly. So fewer collections and less optimisation save CPU time. */
+const V8_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--single-threaded-gc',
+  '--max-inlined-bytecode-size-cumulative=100',
+  // Later versions of V8 reject this flag.
+  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=500000'] : []),
+];
+
+const project = (name: string, folders: string): ViteUserConfig => ({
+  root: bundles ?? import.meta.dirname,
+  resolve: { alias: testAliases },
+  plugins: [{ name: 'test-window', enforce: 'pre', transform: (text) => ({ code: withTestWindow(text), map: null }) }],
+  esbuild: bundles === undefined && { target: 'node20' },
   test: {
-    include: ['**/*.test.ts'],
+    name,
+    include: [`${folders}/**/*.test.ts`],
     // Node loads the bundled code itself.
-    server: { deps: { external: [/\.mjs$/] } },
+    server: { deps: { external: [bundles === undefined ? /test-window\.mjs$/ : /\.mjs$/] } },
     // These timeouts only end tests that would never finish. They are long because the computer may be slow and busy.
     testTimeout: 600_000,
     hookTimeout: 600_000,
-    teardownTimeout: 60_000,
     expect: { poll: { timeout: 120_000, interval: 50 } },
-    // By default one processor stays free, which doubles the time on a computer with two.
-    maxWorkers: '100%',
     // Load modules once per worker, not once per file, which would double the time. So tests must not leave state in modules.
     isolate: false,
+    execArgv: V8_FLAGS,
+  },
+});
+
+export default defineConfig({
+  server: { watch: { ignored: ['.cache', '.start', 'dist', 'out'].map((folder) => `${import.meta.dirname}/${folder}/**`) } },
+  test: {
+    // The stand-in for VS Code waits until its process has no other work. So its tests share none with clusters that run in real time.
+    projects: [project('extension', 'extension'), project('lab', '{lab-cluster,scripts,walkthroughs,webview}')],
+    globalSetup: bundles === undefined ? ['scripts/lib/test-setup.mjs'] : [],
+    teardownTimeout: 60_000,
+    // By default one processor stays free, which doubles the time on a computer with two.
+    maxWorkers: '100%',
     // No test may need an earlier one. The seed is fixed, so that a failure can be repeated.
     sequence: { shuffle: { tests: true, files: false }, seed: 1 },
   },

@@ -1,5 +1,5 @@
-// Writes package.json's `contributes`, `capabilities` and `activationEvents` from the extension's registries, and the manual's
-// pages of settings, commands and warnings.
+// npm run contributes: writes package.json's `contributes`, `capabilities` and `activationEvents` from the extension's registries,
+// and the manual's pages of settings, commands and warnings.
 // --check only reports whether they are up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

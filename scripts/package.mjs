@@ -7,7 +7,6 @@ import path from 'node:path';
 import { publicAddresses } from './lib/details-page.mjs';
 import { readFlags } from './lib/flags.mjs';
 import { checkInstallations } from './lib/installations.mjs';
-import { ensurePackages } from './lib/packages.mjs';
 import { root, vsixFile } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { runStep } from './lib/steps.mjs';
@@ -15,10 +14,7 @@ import { packExtension } from './lib/vsix.mjs';
 
 const flags = readFlags(['built', 'check'], { 'public-url': publicAddresses });
 
-if (!flags.built) {
-  await ensurePackages((line) => console.log(line));
-  await runStep('Building the extension and the CLI', ['scripts/build.mjs']);
-}
+if (!flags.built) await runStep('Building the extension and the CLI', ['scripts/build.mjs']);
 await packExtension(vsixFile, flags['public-url']);
 console.log(`${path.relative(root, vsixFile)}: ${(statSync(vsixFile).size / 1024).toFixed(0)} KB`);
 if (flags.check) {

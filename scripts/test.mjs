@@ -1,13 +1,13 @@
-// npm test: checks types and lint, and runs the unit tests, the simulations and the solutions of all lessons. It needs only Node and npm.
-// npm run test:all (--all) then runs the rest: slow tests, real clients, kills, the browser, packages, VS Code and Windows.
-// With --rest it runs only those. Each phase is a separate script.
+// npm test: runs the quick suite: the unit tests of every folder, the main simulations and a seeded sample of the lessons.
+// It needs only Node and npm.
+// npm run test:all (--all) then runs `npm run check` and the rest: slow tests, real clients, kills, browsers, packages, VS Code and Windows.
+// With --rest it leaves out the quick suite.
 import { stripVTControlCharacters } from 'node:util';
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
 import { desktopCommand } from './lib/desktop.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
-import { ensurePackages } from './lib/packages.mjs';
 import { createReport, readCounts } from './lib/report.mjs';
 
 const started = performance.now();
@@ -20,23 +20,18 @@ const report = createReport();
 const env = { ...process.env };
 const hasRest = process.argv.includes('--all');
 
-await timed('packages', () => ensurePackages(say));
-if (!process.argv.includes('--rest')) await runQuickTests();
+if (!process.argv.includes('--rest')) await script('quick tests', ['unit.mjs', '--quick']);
 if (hasRest) await runRest();
 
 say('');
-for (const [name, ms] of times) say(`${name.padEnd(18)} ${duration(ms).padStart(9)}`);
+for (const [name, ms] of hasRest ? times : []) say(`${name.padEnd(18)} ${duration(ms).padStart(9)}`);
 say(`${'total'.padEnd(18)} ${duration(performance.now() - started).padStart(9)}`);
 for (const line of failures) say(line);
-if (!hasRest) say('`npm run test:all` adds the slow tests, real clients, kills, the browser, packages, VS Code and Windows.');
+if (!hasRest) say('`npm run test:all` adds types and lint, the slow tests, real clients, kills, browsers, packages, VS Code and Windows.');
 report.end();
 
-async function runQuickTests() {
-  await script('check', ['check.mjs']);
-  await script('unit', ['unit.mjs', '--quick']);
-}
-
 async function runRest() {
+  await script('check', ['check.mjs']);
   const built = await script('build', ['build.mjs', '--sizes']);
   if (!built || !(await script('page', ['page.mjs', '--built']))) return;
   // Before the two lanes, because Debian's installer runs only once at a time, and Wine needs it too.

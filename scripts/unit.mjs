@@ -1,50 +1,61 @@
-// npm run unit [PATH …] [-t NAME]: runs the tests that need no editor, with vitest. PATH is a part of the path of test files.
-// --quick leaves out the files named *.slow.test.ts, and --slow runs only those. --slice runs a third of the long sweeps.
-// Passes on its other flags.
+// npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no editor, and runs them with vitest. PATH is a part of the path of
+// test files. --quick leaves out the files named *.slow.test.ts, and --slow runs only those. --slice runs a third of the long sweeps.
+// --slowest lists the 50 slowest files. vitest gets all other flags.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { bundleTests, testFiles } from './lib/bundled-tests.mjs';
-import { mustRun, run } from './lib/exec.mjs';
+import { duration, mustRun, run } from './lib/exec.mjs';
 import { out } from './lib/paths.mjs';
 import { packageProgram } from './lib/programs.mjs';
 import { createReport } from './lib/report.mjs';
+import { printTable } from './lib/table.mjs';
 
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 
-// Generated code is not committed. This is fast if it is up to date.
-await mustRun(process.execPath, ['scripts/generate.mjs']);
-
-const words = process.argv.slice(2).filter((word) => !['--quick', '--slow', '--slice'].includes(word));
+const words = process.argv.slice(2).filter((word) => !['--quick', '--slow', '--slice', '--slowest'].includes(word));
 const firstFlag = words.findIndex((word) => word.startsWith('-'));
 const [paths, flags] = firstFlag < 0 ? [words, []] : [words.slice(0, firstFlag), words.slice(firstFlag)];
 const files = testFiles(paths).filter((file) => !process.argv.includes(file.endsWith('.slow.test.ts') ? '--quick' : '--slow'));
-if (files.length === 0) throw new Error(`no test file contains ${paths.join(' or ')}`);
-await bundleTests(files, path.join(out, 'unit'));
+if (files.length === 0) {
+  console.error(`No test file has ${paths.join(' or ')} in its path.`);
+  process.exit(1);
+}
 
-// The stand-in for VS Code waits until its process has no other work. So its tests share none with tests that run clusters in real time.
-const isExtension = (file) => file.startsWith('extension/');
-const runs = [];
-if (files.some(isExtension)) runs.push(await runVitest('vitest-extension.json', '--exclude={lab-cluster,scripts,walkthroughs,webview}/**'));
-if (!files.every(isExtension)) runs.push(await runVitest('vitest.json', '--exclude=extension/**'));
-const tests = runs.flatMap((each) => each.tests);
+console.log(`bundling ${files.length === 1 ? files[0] : `${files.length} test files`} …`);
+// Generated code is not committed. This is fast if it is up to date.
+await mustRun(process.execPath, ['scripts/generate.mjs']);
+const bundles = path.join(out, 'unit');
+await bundleTests(files, bundles);
+
+const { code, results } = await runVitest();
+if (process.argv.includes('--slowest')) printSlowest();
+const tests = results.flatMap(({ assertionResults }) => assertionResults);
 const count = (status) => tests.filter((test) => test.status === status).length;
 const report = createReport();
 report.add({
   passed: count('passed'),
   // A test file that does not load has no failed tests, but counts as a failure.
-  failed: Math.max(count('failed'), runs.every(({ code }) => code === 0) ? 0 : 1),
+  failed: Math.max(count('failed'), code === 0 ? 0 : 1),
   skipped: tests
     .filter(({ status }) => status !== 'passed' && status !== 'failed')
     .map(({ meta }) => [meta?.skipReason ?? 'were not chosen, or their set-up failed', 1]),
 });
 report.end();
 
-async function runVitest(name, selection) {
-  const file = path.join(out, name);
+async function runVitest() {
+  const file = path.join(out, 'vitest.json');
   rmSync(file, { force: true });
-  const words = ['run', selection, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`, ...flags];
-  const env = { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --enable-source-maps` };
-  const { code } = await run(packageProgram('vitest'), words, { show: true, env });
-  const { testResults = [] } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
-  return { code, tests: testResults.flatMap(({ assertionResults }) => assertionResults) };
+  const reporters = ['./scripts/lib/progress-reporter.mjs', 'minimal', 'json'].map((name) => `--reporter=${name}`);
+  const env = { ...process.env, KUBELAB_TEST_BUNDLES: bundles };
+  const { code } = await run(packageProgram('vitest'), ['run', ...reporters, `--outputFile.json=${file}`, ...flags], { show: true, env });
+  return { code, results: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).testResults : [] };
+}
+
+function printSlowest() {
+  const times = results.map(({ name, startTime, endTime }) => ({ file: path.relative(bundles, name), ms: endTime - startTime }));
+  const slowest = times.sort((a, b) => b.ms - a.ms).slice(0, 50);
+  printTable(
+    ['file', 'time'],
+    slowest.map(({ file, ms }) => [file, duration(ms)]),
+  );
 }

@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import type { Browser, BrowserContext, Frame, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { requireFreshBuild } from '../../lab-cluster/testing/fresh-build.ts';
 import { needs } from '../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
 import { findFirefox, launchFirefox } from '../../scripts/lib/firefox.mjs';
@@ -22,6 +23,7 @@ const start = (page: Page | Frame) => call(page, 'start', { workers: 1, speed: '
 let site: Awaited<ReturnType<typeof serveSite>>;
 
 beforeAll(async () => {
+  requireFreshBuild('dist/host/worker.cjs', 'npm run build');
   const { outputFiles } = await build({ entryPoints: [path.join(root, 'extension/test/worker-page.ts')], bundle: true, write: false });
   const html = (files: string): string =>
     `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>const files = ${files};${outputFiles[0]?.text}</script>`;

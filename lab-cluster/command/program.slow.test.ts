@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RELEASE } from '../base/release.ts';
+import { requireFreshBuild } from '../testing/fresh-build.ts';
 import { needs } from '../testing/skip.ts';
 
 const DIST = path.join(import.meta.dirname, '../../dist');
@@ -28,6 +29,7 @@ describe(
   () => {
     beforeAll(() => {
       folder = mkdtempSync(path.join(tmpdir(), 'kubelab-program-'));
+      requireFreshBuild('dist/serve/program.cjs', 'npm run build');
       cpSync(DIST, at('dist'), { recursive: true });
       writeFileSync(at('good.yaml'), POD);
       writeFileSync(at('bad.yaml'), POD.replace('image', 'imag'));

@@ -145,10 +145,10 @@ The file holds the cluster's Secrets and keys without encryption. "kubelab serve
 
 const REPLAY_USAGE = `kubelab replay FILE
 
-Runs the inputs of a session file again, and prints the hash of the history. The release that wrote the file gets the recorded hash.
-Another release starts the file's stored state instead, and says so.
+Runs the inputs of a session file again, and prints the hash of the history.
+If another release wrote the file and the hash differs, it starts the file's stored state instead, and says so.
 
-Exits with 1 if the file cannot be opened or the hash differs, otherwise with 0.`;
+Exits with 1 if the file cannot be opened, or if this release wrote it and the hash differs.`;
 
 const CHECK_USAGE = `kubelab check FILE… [--format text|json] [--unchecked error|note] [--strict] [--ignore NAMES] [--images DIR]
   [--kubeconfig FILE] [--context NAME] [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]

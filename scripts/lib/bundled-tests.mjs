@@ -6,6 +6,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { root } from './paths.mjs';
+import { testAliases, withTestWindow } from './test-sources.mjs';
 
 const folders = ['lab-cluster', 'extension', 'webview', 'walkthroughs', 'scripts'];
 
@@ -39,8 +40,7 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
     platform: 'node',
     target: 'node20',
     packages: 'external',
-    // Only VS Code itself has this module.
-    alias: { vscode: './extension/test/stand-in/vscode.ts' },
+    alias: testAliases,
     sourcemap: 'linked',
     sourcesContent: false,
     logLevel: 'warning',
@@ -62,16 +62,15 @@ const keepPlaces = (rewrite) => ({
   setup({ onLoad }) {
     onLoad({ filter: /\.ts$|[\\/]paths\.mjs$/ }, ({ path: file }) => {
       const text = readFileSync(file, 'utf8');
-      const contents = rewrite(path.relative(root, file).replaceAll(path.sep, '/'), text)
+      const contents = withTestWindow(rewrite(path.relative(root, file).replaceAll(path.sep, '/'), text))
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href))
-        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
-        .replace(/^import (?!type ).* from 'lit[/']/m, (line) => `import 'test-window.mjs'; ${line}`);
+        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)));
       return contents === text ? undefined : { contents, loader: 'ts' };
     });
   },
 });
 
-/** Each file that uses Lit imports test-window.mjs first. That file stays outside the bundle, whose chunks load in any order. */
+/** test-window.mjs stays outside the bundle, whose chunks load in any order. */
 const oneWindow = {
   name: 'one-window',
   setup({ onResolve }) {

@@ -6,7 +6,16 @@ import path from 'node:path';
 import { installWithApt } from './apt.mjs';
 import { findProgram } from './programs.mjs';
 
-const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome', 'microsoft-edge'];
+/** The headless shell needs less CPU time, because it draws no toolbar for each window. */
+const names = [
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome-stable',
+  'google-chrome',
+  'chrome',
+  'microsoft-edge',
+];
 
 const applications = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -42,7 +51,9 @@ async function findPlaywrightChromium() {
 export async function ensureChromium(say) {
   const found = await findChromium();
   if (found) return found;
-  const problem = await installWithApt(['chromium', 'fonts-dejavu-core', 'fonts-liberation'], say);
+  const install = (name) => installWithApt([name, 'fonts-dejavu-core', 'fonts-liberation'], say);
+  // Ubuntu has no package of the headless shell.
+  const problem = (await install('chromium-headless-shell')) && (await install('chromium'));
   const now = await findChromium();
   if (!now) throw new Error(`Chromium or Chrome was not found. Install it, or set CHROMIUM to its path. ${problem}`);
   return now;

@@ -71,7 +71,8 @@ export async function installCodeServer(say) {
   await step('compiling the logger and the watchdog', async () => {
     const built = await run('npm', ['rebuild', '--foreground-scripts=false', '@vscode/spdlog', '@vscode/native-watchdog'], {
       cwd: workbench,
-      env,
+      // Their speed does not matter, and optimising them takes long.
+      env: { ...env, CXXFLAGS: '-O0' },
     });
     if (built.code !== 0) say('the logger and the watchdog could not be compiled. VS Code runs without them, with fewer logs');
   });

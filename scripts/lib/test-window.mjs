@@ -1,5 +1,5 @@
-// The simulated browser window in which tests draw the webview. Lit keeps the document that exists when it loads, so bundled tests load
-// this file before Lit (bundled-tests.mjs). Afterwards the globals are Node's again.
+// The simulated browser window in which tests draw the webview. Lit keeps the document that exists when it loads, so tests load
+// this file before Lit (test-sources.mjs). Afterwards the globals are Node's again.
 import { Window } from 'happy-dom';
 
 /** @type {unknown} */

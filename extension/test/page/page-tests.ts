@@ -1,9 +1,10 @@
 // Gives a test file Chromium and a server for the built page, and each of its tests a new profile. A failure leaves screenshots in out/.
 import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core';
-import { afterAll, afterEach } from 'vitest';
+import { afterAll, afterEach, beforeAll } from 'vitest';
+import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
 import { needs } from '../../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../../scripts/lib/chromium.mjs';
-import { isPageBuilt, newProfile, PageTab, type Site, serveSite } from './driver.ts';
+import { isPageBuilt, newProfile, PAGE_FOLDER, PageTab, type Site, serveSite } from './driver.ts';
 
 const executable = await findChromium();
 
@@ -14,6 +15,7 @@ export function usePage() {
   let browser: Browser | undefined;
   let served: Site | undefined;
   let current: BrowserContext | undefined;
+  beforeAll(() => requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run page'));
   afterEach(async ({ task }) => {
     for (const [index, page] of (task.result?.state === 'fail' ? (current?.pages() ?? []) : []).entries())
       await page

@@ -1,7 +1,7 @@
-// Runs the solutions of every lesson and drill of the course.
+// Reads every lesson and drill of the course, and runs the solutions of a sample. solutions.slow.test.ts runs the others.
 import { describe, expect, test } from 'vitest';
-import { courseLesson, courseNames, problemsIn } from '../../testing/course/course.ts';
-import { solutionTrials } from './check-lesson.ts';
+import { courseLesson, courseNames } from '../../testing/course/course.ts';
+import { expectSolved, quickSample } from '../../testing/course/solutions.ts';
 
 const USUAL_MISTAKES = 5;
 
@@ -25,11 +25,6 @@ describe.each(courseNames())('%s', (name) => {
     expect(mistakes.length).toBeGreaterThanOrEqual(USUAL_MISTAKES);
     expect(tasks.some(({ question }) => question !== undefined)).toBe(kind === 'lesson');
   });
-
-  test('passes with its solutions and not before', () => {
-    const lesson = courseLesson(name);
-    const trials = [...solutionTrials(lesson)];
-    expect(problemsIn(trials)).toEqual([]);
-    expect(trials.length).toBeGreaterThanOrEqual(lesson.tasks.length);
-  });
 });
+
+test.each(quickSample())('%s passes with its solutions and not before', expectSolved);

@@ -22,7 +22,10 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'helm template', reason: 'needs helm' },
   { begins: 'openssl req -x509', reason: 'needs a real OpenSSL, for a server on this computer' },
   { begins: 'etcdctl --endpoints', reason: 'needs a real etcdctl. The tests of `host/node/grpc/` use one' },
-  { begins: 'kubectl apply -f - <<EOF', reason: 'needs the webhook of the page on this computer, like those of `loopback-call.test.ts`' },
+  {
+    begins: 'kubectl apply -f - <<EOF',
+    reason: 'needs the webhook of the page on this computer, like those of `loopback-call.slow.test.ts`',
+  },
   { begins: 'kubectl patch application', reason: 'needs the chart of Argo CD. `npm run charts` syncs an application' },
   { begins: 'for learner in', reason: 'a loop of the real shell around a command that runs above it' },
 ];

@@ -11,7 +11,7 @@ export interface ProtocolFeature {
 const here = 'lab-cluster/components/apiserver';
 
 export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
-  { name: 'Defaults, validation and error messages, word for word', test: 'lab-cluster/components/apiserver/recorded-writes.test.ts' },
+  { name: 'Defaults, validation and error messages, word for word', test: 'lab-cluster/components/apiserver/recorded-writes.slow.test.ts' },
   { name: 'Warnings', test: 'lab-cluster/api/tests/warnings.test.ts' },
   { name: 'Lists in pages, resource versions, selectors', test: `${here}/rest/list.test.ts` },
   { name: 'Watches: bookmarks, initial events, 410 Gone', test: `${here}/rest/watch.test.ts` },
@@ -34,7 +34,7 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   {
     name: 'Backup and restore of etcd with etcdctl and etcdutl on a control-plane node',
     simplified: 'The revision never goes back, so the components need no restart.',
-    test: 'lab-cluster/cluster/wiring/etcd-folder.test.ts',
+    test: 'lab-cluster/cluster/wiring/etcd-folder.slow.test.ts',
   },
   {
     name: 'The size of a cluster',
@@ -96,8 +96,8 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
     simplified:
       'Above ×1 the clocks run ahead of the computer, and are never set back. Ages in `kubectl get` stay correct, because the server ' +
       'computes them. Ages that a client computes, as `kubectl describe` does, then read `<invalid>`.',
-    test: 'lab-cluster/host/lab-host.test.ts',
+    test: 'lab-cluster/host/lab-host.slow.test.ts',
   },
   { name: 'HTTP/1.1 and HTTP/2 over TLS, gzip, watches with back-pressure', test: 'lab-cluster/host/node/https/https.test.ts' },
-  { name: 'Limits against slow, many and malformed clients', test: 'lab-cluster/host/node/https/hardening.test.ts' },
+  { name: 'Limits against slow, many and malformed clients', test: 'lab-cluster/host/node/https/hardening.slow.test.ts' },
 ];

@@ -1,0 +1,18 @@
+// What the quick and the slow test of the course's solutions share.
+import { expect } from 'vitest';
+import { createRng } from '../../base/sim/rng.ts';
+import { solutionTrials } from '../../features/course/check-lesson.ts';
+import { courseLesson, courseNames, problemsIn } from './course.ts';
+
+/** The first lesson, and a seeded twelfth of all lessons and drills. */
+export function quickSample(): readonly string[] {
+  const offset = createRng(1, 'solutions').below(12);
+  return courseNames().filter((_, index) => index === 0 || index % 12 === offset);
+}
+
+export function expectSolved(name: string): void {
+  const lesson = courseLesson(name);
+  const trials = [...solutionTrials(lesson)];
+  expect(problemsIn(trials)).toEqual([]);
+  expect(trials.length).toBeGreaterThanOrEqual(lesson.tasks.length);
+}
