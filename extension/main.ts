@@ -11,7 +11,7 @@ import { Forwards } from './pods/forwards.ts';
 import type { DesktopApp } from './ports/desktop-app.ts';
 import { portCommands } from './ports/registry.ts';
 import { createStatusBar } from './views/status-bar.ts';
-import { welcome } from './views/welcome.ts';
+import { welcome } from './views/welcome.node.ts';
 
 /** For tests inside the extension host. */
 export interface Exports {

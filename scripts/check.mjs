@@ -22,6 +22,7 @@ process.env.GOMEMLIMIT ??= '4GiB';
 const only = process.argv.slice(2);
 const report = createReport();
 const chosen = checks.filter((check) => only.length === 0 || only.some((word) => check.name.includes(word)));
+if (chosen.length === 0) report.fail(`no check is named ${only.join(' or ')}`, 'Choose types, lint, format or unused.');
 await inTwoLanes(chosen.map((check) => () => runCheck(check)));
 report.end();
 

@@ -9,6 +9,7 @@ import { desktopCommand } from './lib/desktop.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
 import { createReport, readCounts } from './lib/report.mjs';
+import { ensureWebkit } from './lib/webkit.mjs';
 
 const started = performance.now();
 const say = (line) => console.log(line);
@@ -36,6 +37,8 @@ async function runRest() {
   if (!built || !(await script('page', ['page.mjs', '--built']))) return;
   // Before the two lanes, because Debian's installer runs only once at a time, and Wine needs it too.
   const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
+  // Elsewhere, the tests in WebKit say that they are skipped.
+  if (process.env.CI === 'true') await ensureWebkit(say).catch((error) => report.fail('WebKit', error.message));
   const hasOnlyDesktop = codeServerObstacle() !== '' && desktopCommand() !== '';
   const noVscode = hasOnlyDesktop ? '' : noBrowser || (await timed('VS Code', () => problemOf(() => installCodeServer(say))));
   // Each phase uses about one processor, except the last one. The longest is first. The two beside packaging do not read dist/.

@@ -100,18 +100,24 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     else if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
     if (bugInCrash(reason) !== undefined) await showBug({ lab, log }, reason);
   };
-  let failure = '';
-  const follow = (state: LabState | null): void => {
-    keys.update(state);
-    if (failure === (state?.failure ?? '')) return;
-    failure = state?.failure ?? '';
-    const bug = bugIn(clusterStopped(failure));
-    if (bug !== undefined && starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
+  const reportBug = (bug: string): void => {
+    if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
-  const subscriptions = [lab.onState(follow), lab.onCrash((reason) => void recover(reason))];
+  const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
   // After the activation, which must stay quick.
   const timer = keeper.running === undefined ? undefined : setTimeout(() => void ensure());
   return Object.assign(vscode.Disposable.from(...subscriptions, { dispose: () => clearTimeout(timer) }), { ensure, startAfresh, stop });
+}
+
+/** Calls `report` once for each bug that stops the cluster. */
+function onBug(lab: LabClient, report: (bug: string) => void): vscode.Disposable {
+  let failure = '';
+  return lab.onState((state) => {
+    if (failure === (state?.failure ?? '')) return;
+    failure = state?.failure ?? '';
+    const bug = bugIn(clusterStopped(failure));
+    if (bug !== undefined) report(bug);
+  });
 }
 
 /** Says which settings the kept cluster does not have. Returns true if the user wants a new cluster instead. */

@@ -10,9 +10,16 @@ test.each([
   ['an untrusted folder opens nothing', welcomeMarker, false, []],
   ['any other folder opens nothing', 'notes.txt', true, []],
 ])('%s', (_, file, isTrusted, labels) =>
-  withUser({ files: { [file]: '', 'first-app.yaml': podText('web') }, isTrusted, hasCluster: false }, async (user) => {
-    await user.waits(2);
-    expect(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map(({ label }) => label)).sort()).toEqual(labels);
-    expect(user.window.context.has('kubelab.active')).toBe(labels.length > 0);
-  }),
+  withUser(
+    {
+      files: { [file]: '', 'first-app.yaml': podText('web', '{ containers: [{ name: web, image: nginx }] }') },
+      isTrusted,
+      hasCluster: false,
+    },
+    async (user) => {
+      await user.waits(2);
+      expect(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map(({ label }) => label)).sort()).toEqual(labels);
+      expect(user.window.context.has('kubelab.active')).toBe(labels.length > 0);
+    },
+  ),
 );

@@ -9,6 +9,7 @@ import { finished, ManifestReader } from '../clients/manifests/manifest-reader.t
 import type { Problem, Reading } from '../clients/manifests/manifest-types.ts';
 import { uncheckedProblems } from '../clients/manifests/unchecked-documents.ts';
 import type { PlacedDocument } from '../clients/manifests/warnings/written-document.ts';
+import { hasManifests } from '../clients/sources/application-files.ts';
 
 const NOT_TEXT = 'This file is not text in UTF-8, or in UTF-16 with a byte order mark, so it is not checked.';
 
@@ -44,7 +45,8 @@ export interface Checked {
 export function checkSource({ file, text, named }: Source, definitions: Definitions): Checked {
   if (isBinary(text)) return unreadable(0, NOT_TEXT);
   const invalid = encodingProblem(text);
-  if (invalid !== undefined) return unreadable(invalid.offset, `${invalid.message}.`);
+  // A folder may also have the files of other tools.
+  if (invalid !== undefined && (file === named || hasManifests({ text }))) return unreadable(invalid.offset, `${invalid.message}.`);
   const role = roleOfFile(file);
   const reader = new ManifestReader(checkManifest, definitions, 'command');
   const reading = finished(reader.read(file, text, role));

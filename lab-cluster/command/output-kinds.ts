@@ -22,8 +22,14 @@ export const OUTPUT_KINDS = {
   svg: { name: 'an SVG image', matches: textLike(/^\s*(?:<[?!][^]*)?<svg\b/) },
   session: { name: 'a session file', matches: isSession, mode: 0o600 },
   auditLog: { name: 'an audit log', matches: textLike(/^(?:\{.*"auditID":|\S+ AUDIT: )/) },
-  kubeconfig: { name: 'a kubeconfig that kubelab wrote', matches: textLike(/ name: kubelab$/m) },
+  kubeconfig: { name: 'a kubeconfig that kubelab wrote', matches: isOwnKubeconfig },
 } as const satisfies Readonly<Record<string, OutputKind>>;
+
+/** A merged kubeconfig also has the entries of other clusters. */
+function isOwnKubeconfig(start: Buffer): boolean {
+  const names = start.toString().match(/ name: .*/g) ?? [];
+  return names.length === 3 && names[0] === ' name: kubelab';
+}
 
 /** A packed chart is a gzip file too. */
 function isSession(start: Buffer): boolean {

@@ -61,7 +61,7 @@ describe(
 
     test.each(['draw good.yaml', 'run good.yaml', 'serve --nodes 1', 'shell'])('"%s" on a full disk fails with one line', (line) => {
       const stderr = 'error: standard output cannot be written: the disk is full\n';
-      expect(sh(`echo 'echo a; sleep 1; echo b' | kubelab ${line} > /dev/full`)).toMatchObject({ status: 1, stderr });
+      expect(sh(`echo 'echo a; sleep 1; echo b >&2' | kubelab ${line} > /dev/full`)).toMatchObject({ status: 1, stderr });
     });
 
     test('fails if only a part of its output fits', () => {

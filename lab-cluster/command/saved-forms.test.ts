@@ -3,8 +3,17 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { trialsOf } from '../features/course/check-lesson.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { CHART_FILES, configMapText, type FileKind, misreadForms, OVERLAY_FILES, VALUES } from '../testing/fixtures/saved-forms.ts';
+import {
+  ANY_FORM,
+  CHART_FILES,
+  configMapText,
+  type FileKind,
+  misreadForms,
+  OVERLAY_FILES,
+  VALUES,
+} from '../testing/fixtures/saved-forms.ts';
 import { parseArguments } from './arguments.ts';
 import { readingOf } from './check-file.ts';
 import { check } from './check.ts';
@@ -38,7 +47,15 @@ function applied(...words: readonly string[]): string {
 
 const LESSON =
   'title: Grüße\nsummary: A.\ntasks:\n  - {title: A, text: A., solution: "true", goals: [{title: A, object: namespace/default}]}\n';
-const lesson = (folder: string): string => JSON.stringify(lessonAt(folder));
+/** A lesson with invalid bytes loads, and its check begins with a warning. */
+const LESSON_FILE = {
+  ...ANY_FORM,
+  shows: (bytes: Buffer) => (bytes.includes('üß', 'latin1') ? 'Windows-1252 (ANSI): save it as UTF-8","isWarning":true' : 'Grüße'),
+  read(folder: string): string {
+    const lesson = lessonAt(folder);
+    return JSON.stringify(lesson.misread === undefined ? lesson : trialsOf(lesson).next().value);
+  },
+};
 
 test.each<FileKind & { readonly read: (folder: string) => string }>([
   ...[...CHART_FILES, ...OVERLAY_FILES].map((kind) => ({ ...kind, read: checked })),
@@ -50,9 +67,17 @@ test.each<FileKind & { readonly read: (folder: string) => string }>([
     text: '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"},\n"data": {"a": "Grüße"}}\n',
     read: applied,
   },
-  { name: 'image.yaml', text: 'image: shop\n# Grüße\n', shows: () => 'shop', read: (folder) => JSON.stringify(readImageFolder(folder)) },
-  { name: 'lesson.yaml', text: LESSON, read: lesson },
-  { name: 'files/a.yaml', text: configMapText('Grüße'), others: { 'lesson.yaml': LESSON.replace('Grüße', 'A') }, read: lesson },
+  { ...ANY_FORM, name: 'other-tool.yaml', text: 'a: Grüße\n', others: { 'c.yaml': configMapText('Grüße') }, read: checked },
+  { name: 'image-with-text.yaml', text: 'image: shop\nenv: {A: Grüße}\n', read: (folder) => JSON.stringify(readImageFolder(folder)) },
+  {
+    ...ANY_FORM,
+    name: 'image.yaml',
+    text: 'image: shop\n# Grüße\n',
+    shows: () => 'shop',
+    read: (folder) => JSON.stringify(readImageFolder(folder)),
+  },
+  { name: 'lesson.yaml', text: LESSON, ...LESSON_FILE },
+  { name: 'files/a.yaml', text: configMapText('Grüße'), others: { 'lesson.yaml': LESSON.replace('Grüße', 'A') }, ...LESSON_FILE },
 ])('reads $name', (kind) => {
   const misread = misreadForms(kind, (files) => {
     const folder = path.join(mkdtempSync(path.join(top, 'form-')), 'c');

@@ -10,6 +10,8 @@ export function requireFreshBuild(built: string, command: string, root = path.jo
   const builtMs = statSync(path.resolve(root, built)).mtimeMs;
   const changed = SOURCES.flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => path.join(folder, name)),
-  ).find((file) => /\.(ts|css|json|yaml)$/.test(file) && !NOT_BUILT.test(file) && statSync(path.join(root, file)).mtimeMs > builtMs);
+  ).find(
+    (file) => /\.(ts|css|json|yaml|py|sh|md)$/.test(file) && !NOT_BUILT.test(file) && statSync(path.join(root, file)).mtimeMs > builtMs,
+  );
   if (changed !== undefined) throw new Error(`${changed} has changed since the last build. Run \`${command}\` first.`);
 }

@@ -2,12 +2,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
+import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
 import { needs } from '../../../lab-cluster/testing/skip.ts';
+import { freePort } from '../../../scripts/lib/local-site.mjs';
 import { findProgram } from '../../../scripts/lib/programs.mjs';
-import { isPageBuilt, TIMEOUT_MS } from './driver.ts';
+import { isPageBuilt, PAGE_FOLDER, TIMEOUT_MS } from './driver.ts';
 
 /** WebDriver's codes for these keys. */
 export const F1 = '\uE031';
@@ -30,6 +31,7 @@ interface Target {
 
 /** Opens a browser with empty storage. The end of the test writes a picture to `screenshot`, and closes the browser. */
 export async function openWebKit(url: string, screenshot: string) {
+  requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run page');
   const driver = await startDriver();
   const { sessionId } = await send<{ sessionId: string }>('POST', `${driver}/session`, { capabilities: {} });
   const session = `${driver}/session/${sessionId}`;
@@ -73,10 +75,7 @@ async function startDriver(): Promise<string> {
   });
   onTestFinished(() => void display.kill());
   const number = String(await once(display.stdout, 'data', { signal: AbortSignal.timeout(TIMEOUT_MS) })).trim();
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const { port } = probe.address() as AddressInfo;
-  await once(probe.close(), 'close');
+  const port = await freePort();
   // Without a graphics card, compositing only costs time.
   const env = { ...process.env, DISPLAY: `:${number}`, GDK_BACKEND: 'x11', WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
   const driver = spawn('WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env, stdio: 'ignore' });

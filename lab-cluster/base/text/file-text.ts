@@ -51,6 +51,11 @@ export function encodingProblem(text: string): EncodingProblem | undefined {
   return { offset, line, isUtf16: false, message };
 }
 
+/** For kubelab's own formats in YAML, where a misread comment changes nothing. */
+export function encodingProblemOutsideComments(text: string): string | undefined {
+  return encodingProblem(text.replace(/(?<=^|\s)#.*/g, ''))?.message;
+}
+
 /** Each invalid byte becomes U+FFFD, as in an editor. */
 export function withReplacementCharacters(text: string): string {
   return text.replace(INVALID_BYTES, '\ufffd');

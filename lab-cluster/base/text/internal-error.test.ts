@@ -26,6 +26,12 @@ test.each([
 
 test('a crash is a bug unless the computer has caused it', () => {
   expect(bugInCrash(new RangeError('Invalid array length'))).toContain('Invalid array length');
-  for (const text of ['ENOSPC: no space left on device', 'JS heap out of memory', 'Helm cannot be loaded. Install kubelab again.'])
+  for (const text of [
+    'ENOSPC: no space left on device',
+    'JS heap out of memory',
+    'NetworkError: Load failed',
+    'helm.gz answers with status 404. Reload the page.',
+    'Helm cannot be loaded. Install kubelab again.',
+  ])
     expect(bugInCrash(new Error(text))).toBeUndefined();
 });

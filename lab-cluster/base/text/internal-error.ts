@@ -6,8 +6,9 @@ export const BUG_MARK = 'bug in the lab: ';
 /** How JavaScript engines report wrong code. Node, browsers and parsers also use these error types for wrong input. */
 const WRONG_CODE =
   /^Cannot (?:read|set|destructure|convert|assign|add|access|use 'in')|^can't (?:access|find variable)|\bis not (?:a function|a constructor|an object|iterable|defined)\b|\bis (?:undefined|null)$/i;
-/** Too little memory, an error of the operating system, or a missing part of the installation. */
-const COMPUTER_PROBLEM = /[Oo]ut of memory|allocation failed|(?:^|: )E[A-Z]{2,}: |Install kubelab again|Cannot find module/;
+/** Too little memory, an error of the operating system or the network, or a missing part of the installation. */
+const COMPUTER_PROBLEM =
+  /[Oo]ut of memory|allocation failed|(?:^|: )E[A-Z]{2,}: |Install kubelab again|Cannot find module|NetworkError|Failed to (?:fetch|load)|Reload the page/;
 
 /** For a place that also catches expected errors. Returns the message and stack of a bug, and undefined for any other error. */
 export function bugIn(error: unknown): string | undefined {

@@ -11,7 +11,7 @@ export interface Trial {
   readonly claim: string;
   /** What happened instead. */
   readonly problem: string | undefined;
-  /** An image, or a cheat that a task accepts, leaves the lesson usable for honest learners. */
+  /** An image, a misread letter or a cheat that a task accepts, leaves the lesson usable for honest learners. */
   readonly isWarning?: true;
 }
 
@@ -23,6 +23,7 @@ const HAS_IMAGE = 'has a Markdown image, but lessons show no images; link to it 
 
 /** Each trial takes up to a few seconds, so callers can print or wait between them. */
 export function* trialsOf(lesson: Lesson): Generator<Trial> {
+  for (const { path, problem } of lesson.misread ?? []) yield { field: path, claim: 'is valid UTF-8', problem, isWarning: true };
   for (const field of fieldsWithImages(lesson)) yield { field, claim: 'has no image', problem: HAS_IMAGE, isWarning: true };
   if (!(yield* solutionTrials(lesson))) return;
   yield* mistakeTrials(lesson);

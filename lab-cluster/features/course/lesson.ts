@@ -11,6 +11,8 @@ export interface Lesson {
   /** The heading in the Lessons view. For a drill, its domain of the exam. */
   readonly chapter: string;
   readonly exams: readonly string[];
+  /** The files with invalid UTF-8. The lesson still runs, with replacement characters. */
+  readonly misread?: readonly { readonly path: string; readonly problem: string }[];
   /** One sentence. */
   readonly summary: string;
   /** How long it takes. For a drill, the time on its clock. */

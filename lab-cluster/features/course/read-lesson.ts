@@ -1,7 +1,7 @@
 // Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/teach/teachers.md describes the format.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
-import { encodingProblem } from '../../base/text/file-text.ts';
+import { encodingProblem, encodingProblemOutsideComments, withReplacementCharacters } from '../../base/text/file-text.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
 import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 import { readImageText } from '../../components/node/images/image-file.ts';
@@ -22,27 +22,26 @@ const MAX_WORKERS = 20;
 const PICTURES: readonly LessonPicture[] = ['application', 'cluster'];
 
 export function readLesson(given: LessonFolder): ReadLesson {
-  const folder = withPlainLines(given);
+  const folder = withPlainLines(Object.fromEntries(Object.entries(given).map(([path, text]) => [path, withReplacementCharacters(text)])));
   const texts = Object.values(folder);
   if (texts.length > FOLDER_LIMITS.files || texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters)
     return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`] };
   const outside = Object.keys(folder).find((path) => path.split(/[/\\]/).some((name) => name === '' || name === '..'));
   if (outside !== undefined) return { problems: [`${outside}: the path must be inside the lesson's folder`] };
-  const misread = encodingProblems(folder);
-  if (misread.length > 0) return { problems: misread };
   const parsed = parseFields(folder[LESSON_FILE]);
   if (typeof parsed === 'string') return { problems: [`${LESSON_FILE}: ${parsed}`] };
   const found: string[] = [];
   const lesson = lessonOf(FieldReader.of(parsed, found), folder);
   const problems = [...found.map((problem) => `${LESSON_FILE}: ${problem}`), ...imageProblems(lesson)];
-  return problems.length === 0 ? { lesson } : { problems };
+  const misread = misreadFiles(given);
+  return problems.length === 0 ? { lesson: misread.length === 0 ? lesson : { ...lesson, misread } } : { problems };
 }
 
 /** Binary files and a teacher's notes may have any bytes. */
-function encodingProblems(folder: LessonFolder): readonly string[] {
+function misreadFiles(folder: LessonFolder): NonNullable<Lesson['misread']> {
   return Object.entries(folder).flatMap(([path, text]) => {
-    const problem = /^(?:files|setup)\//.test(path) && !text.includes('\0') ? encodingProblem(text) : undefined;
-    return problem === undefined ? [] : [`${path}: ${problem.message}`];
+    const problem = (path === LESSON_FILE || /^(?:files|setup)\//.test(path)) && !text.includes('\0') ? encodingProblem(text) : undefined;
+    return problem === undefined ? [] : [{ path, problem: problem.message }];
   });
 }
 
@@ -54,8 +53,8 @@ export function withPlainLines(files: LessonFolder): LessonFolder {
 /** The map in a YAML file, or what is wrong with the file. */
 export function parseFields(text: string | undefined): Readonly<Record<string, unknown>> | string {
   if (text === undefined) return 'the file does not exist';
-  const invalid = encodingProblem(text);
-  if (invalid !== undefined) return invalid.message;
+  const invalid = encodingProblemOutsideComments(text);
+  if (invalid !== undefined) return invalid;
   const document = parseDocument(text, { stringKeys: true });
   const [error] = document.errors;
   if (error !== undefined) return `not valid YAML: ${error.message.split('\n')[0]?.replace(/:$/, '')}`;

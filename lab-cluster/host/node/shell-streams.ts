@@ -40,6 +40,8 @@ export const processStreams: ShellStreams = {
   write(stream, bytes) {
     const buffer = Buffer.from(bytes, 'latin1');
     process[stream].write(process[stream].isTTY ? printable(decoders[stream].write(buffer)) : buffer);
+    // A script would otherwise run on after a full disk. `handleOutputFailures` prints the cause.
+    if (process.stdout.errored !== null && !isReaderGone(process.stdout.errored)) process.exit(1);
   },
   isClosed: () => isReaderGone(process.stdout.errored),
   screen() {

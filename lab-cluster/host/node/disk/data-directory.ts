@@ -39,6 +39,14 @@ export function certificatesIn(dir: string, nowMs: number): Certificates {
   return { authority, server: signed('apiserver', SERVER), admin: signed('admin', ADMIN) };
 }
 
+/** The files that `certificatesIn` would write. */
+export function filesToReplace(dir: string, nowMs: number): readonly string[] {
+  const authority = readPair(dir, 'ca', nowMs);
+  const isKept = (name: PairName): boolean =>
+    authority !== undefined && (name === 'ca' || readPair(dir, name, nowMs, authority) !== undefined);
+  return PAIRS.flatMap((name) => (isKept(name) ? [] : filesOf(dir, name)));
+}
+
 /** For a server that never starts again. Their keys need no files. */
 export function unsavedCertificates(nowMs: number): Certificates {
   const authority = createAuthority(nowMs);

@@ -46,7 +46,7 @@ export function pastOnDisk(dir: string, continuedFile: string | undefined, isHel
     },
     async writeIndex(text) {
       if (!isHeld()) throw new Error('another process has taken over the directory');
-      await replaceFile(pathOf(INDEX_FILE), encodeLine(text));
+      await replaceInBackground(pathOf(INDEX_FILE), encodeLine(text));
     },
     remove: (name) => rm(pathOf(name), { force: true }),
     readState: (name) => readStoredState(pathOf(name)),
@@ -54,7 +54,7 @@ export function pastOnDisk(dir: string, continuedFile: string | undefined, isHel
   };
 }
 
-async function replaceFile(file: string, content: Buffer): Promise<void> {
+async function replaceInBackground(file: string, content: Buffer): Promise<void> {
   await withOpenFile(`${file}.tmp`, 'w', async (draft) => {
     await promisify(writeFile)(draft, content);
     await promisify(fdatasync)(draft);
