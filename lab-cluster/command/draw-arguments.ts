@@ -29,7 +29,8 @@ const MAX_PIXELS = 10_000;
 export function drawArguments({ files, chart, namespace = 'default' }: SourceArguments, values: Values): DrawArguments | string {
   if (files.length === 0) return 'name at least one file or folder';
   const output = values.get('--output') ?? values.get('-o') ?? '-';
-  if (output !== '-' && !/\.svg$/i.test(output)) return `--output takes a file whose name ends with .svg, not "${output}"`;
+  const isPrinted = output === '-' || output === '/dev/stdout';
+  if (!isPrinted && !/\.svg$/i.test(output)) return `--output takes a file whose name ends with .svg, not "${output}"`;
   const level = LEVELS.find((each) => each === values.get('--level'));
   if (level === undefined && values.has('--level')) return `--level takes names, pods or labels, not "${values.get('--level')}"`;
   const theme = THEMES.find((each) => each === (values.get('--theme') ?? 'auto'));
@@ -45,7 +46,7 @@ export function drawArguments({ files, chart, namespace = 'default' }: SourceArg
     command: 'draw',
     files,
     chart,
-    output: output === '-' ? undefined : output,
+    output: isPrinted ? undefined : output,
     level,
     theme,
     namespace,

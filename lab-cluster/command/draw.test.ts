@@ -89,12 +89,15 @@ test('builds an overlay with a base outside its folder, and names what the kusto
     'prod/kustomization.yaml': 'resources: [../base]\npatches: [{path: patch.yaml}]\n',
     'prod/patch.yaml': 'apiVersion: v1\nkind: Service\nmetadata: {name: front}\nspec: {selector: {app: wbe}}\n',
     'prod/forgotten.yaml': deployment.replaceAll('web', 'db'),
-    'remote/kustomization.yaml': 'resources: [../base, https://example.com/more]\n',
+    'remote/kustomization.yaml': 'resources: [../base, https://example.com/more, later.yaml]\n',
+    'remote/later.yaml': deployment.replaceAll('web', 'db'),
   });
   const { code, out, err } = kubelab('@/prod');
   expect([code, out.includes('>db<')]).toEqual([0, false]);
   expect(out).toContain('>prod/patch.yaml, line 4<');
   expect(err).toEqual(['warning: the kustomization beside @/prod/forgotten.yaml does not name it, so it is not drawn']);
+  expect(kubelab('@/remote').err.join()).not.toContain('does not name it');
+  expect(kubelab('@/prod', '-o', '/dev/stdout').out).toBe(out);
   expect(kubelab('@/remote/kustomization.yaml')).toMatchObject({
     code: 1,
     err: [expect.stringMatching(/^@\/remote\/kustomization.yaml:1:22: error: .*example.com/), expect.anything()],

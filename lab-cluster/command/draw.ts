@@ -55,7 +55,7 @@ function drawFiles(args: DrawArguments, output: Output): 0 | 1 {
   });
   const { length } = drawn.objects;
   const errors = errorLines(drawn, sources);
-  for (const line of [...errors, ...warningLines(drawn, sources), ...namespaceHint(drawn, namespace)]) output.err(line);
+  for (const line of [...errors, ...warningLines(drawn, sources, errors), ...namespaceHint(drawn, namespace)]) output.err(line);
   if (length === 0) return fail('the files have no valid Kubernetes object to draw');
   if (length > MAX_DRAWN_OBJECTS)
     return fail(`the files have ${length} objects, and the limit is ${MAX_DRAWN_OBJECTS}. Draw them in parts`);
@@ -90,11 +90,12 @@ function errorLines({ files: used }: DrawnObjects, { files, rendered }: DrawSour
   return [...inFiles, ...inSources];
 }
 
-function warningLines({ replaced }: DrawnObjects, { files, unlisted }: DrawSources): readonly string[] {
+function warningLines({ replaced }: DrawnObjects, { files, unlisted }: DrawSources, errors: readonly string[]): readonly string[] {
   const nameOf = (key: string): string => files.get(key)?.source.file ?? shown(key);
   const rest = replaced.length - MAX_REPEATED;
   return [
-    ...unlisted
+    // A build that fails has not read all the files that it names.
+    ...(errors.length === 0 ? unlisted : [])
       .filter((key) => (files.get(key)?.checked().objects ?? 0) > 0)
       .map((key) => `warning: the kustomization beside ${nameOf(key)} does not name it, so it is not drawn`),
     ...replaced.slice(0, MAX_REPEATED).map(({ earlier, later: { object, source } }) => {

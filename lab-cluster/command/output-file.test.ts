@@ -125,3 +125,7 @@ test('a link cannot lead the secrets of a session to another place', needsUnix, 
   checkOutput(at('link'), 'session').write('secret');
   expect([read('link'), read('elsewhere')]).toEqual(['secret', '']);
 });
+
+test('refuses the name of a new folder before the work', () => {
+  expect(() => checkOutput(`${at('out')}/`, 'trace')).toThrow('it names a folder');
+});

@@ -39,6 +39,7 @@ export function checkOutput(file: string, kindName: keyof typeof OUTPUT_KINDS, i
 function checkFile(file: string, kind: OutputKind, inputs: readonly string[]): void {
   const present = checkReplaceable(file);
   if (present === undefined) {
+    if (file.endsWith('/') || file.endsWith(path.sep)) throw new Error('it names a folder. Add the name of a file');
     let folder = path.dirname(followLinks(file));
     while (kind.createsFolders && !existsSync(folder) && folder !== path.dirname(folder)) folder = path.dirname(folder);
     if (!statSync(folder).isDirectory()) throw new Error(`${folder} is not a folder`);

@@ -14,12 +14,12 @@ Try manifests, Helm charts and Kustomize overlays:
   run FILE…            apply them, and print what each component did
   test FILE…           find downtime or data loss in rollouts, drains, failures
   draw FILE…           draw the application and its broken links as SVG
-Start a cluster:
-  serve                for kubectl, helm, other clients and your browser
-  shell [SCRIPT]       with a simulated terminal, to type or to run a script
-  envtest DIR          for an operator's Go tests: write KUBEBUILDER_ASSETS
-  replay FILE          from a session file, and print the hash of its history
-  etcd snapshot …      from an etcd snapshot: inspect it, or restore it
+Run a cluster:
+  serve                serve it to kubectl, helm, other clients and a browser
+  shell [SCRIPT]       open its simulated terminal, or run a script there
+  envtest DIR          write KUBEBUILDER_ASSETS for an operator's Go tests
+  replay FILE          run a session file again, and print its hash
+  etcd snapshot …      inspect an etcd snapshot, or restore a cluster from it
 Work with the cluster of "kubelab serve":
   why KIND/NAME        explain why an object is not as you want it
   packet KIND/NAME     send a packet to a Service or pod, and print its path

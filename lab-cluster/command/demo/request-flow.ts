@@ -72,8 +72,12 @@ function applySteps(cluster: Cluster, spans: readonly SpanRow[], startUs: number
     ...step(stored[0]?.startUs, 'etcd', `stored them as revisions ${listed(distinct(served, ({ revision }) => String(revision)))}`),
     ...[...loops.values()].flatMap((loop) => step(resultUs(loop), actorTitle(loop.component), loop.did)),
     ...step(scheduled[0]?.startUs, 'Scheduler', `put ${counted(scheduled.length, 'pod')} on ${listed(distinct(scheduled, nodeOf))}`),
-    ...step(pulled[0]?.startUs, 'Container runtime', `pulled ${listed(distinct(pulled, ({ object }) => object))} ${onNodes(pulled)}`),
-    ...step(started[0]?.startUs, 'kubelet', `started ${counted(started.length, 'container')} ${onNodes(started)}`),
+    ...step(
+      doneUs(pulled),
+      'Container runtime',
+      `pulled ${listed(distinct(pulled, ({ object }) => object))} for ${counted(distinct(pulled, ({ host }) => host).length, 'kubelet')}`,
+    ),
+    ...step(doneUs(started), 'kubelet', `started ${counted(started.length, 'container')} ${onNodes(started)}`),
     ...step(rules?.startUs, 'kube-proxy', rules?.did ?? ''),
   ].sort((a, b) => a.afterUs - b.afterUs);
 }
@@ -104,6 +108,10 @@ function httpFlow(cluster: Cluster): Flow {
     { actor: `Pod ${hops.at(-1)?.title}`, text: title === undefined ? walk.reply.text : `${walk.reply.text}: "${title}"` },
   ];
   return { title: `GET http://${host}/`, steps };
+}
+
+function doneUs(spans: readonly SpanRow[]): number | undefined {
+  return spans.length === 0 ? undefined : Math.max(...spans.map(({ startUs, endUs }) => endUs ?? startUs));
 }
 
 function distinct(spans: readonly SpanRow[], textOf: (span: SpanRow) => string): readonly string[] {

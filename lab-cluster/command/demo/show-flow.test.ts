@@ -24,7 +24,9 @@ test('the sample passes each component in order, and leaves room for the address
 
 test('the steps follow the manifest', async () => {
   const lines = await screenOf(sample.replace('replicas: 3', 'replicas: 1').replaceAll('web', 'shop').replace('1.27', '1.26'));
-  expect(lines.join('\n')).toMatch(/put 1 pod on node-\d\n.*nginx:1.26 on 1 node\n.*started 1 container .*from 1 endpoint\n.*Pod shop-/s);
+  expect(lines.join('\n')).toMatch(
+    /put 1 pod on node-\d\n.*nginx:1.26 for 1 kubelet\n.*started 1 container .*from 1 endpoint\n.*Pod shop-/s,
+  );
 });
 
 test('a request that no pod answers is an error', async () => {

@@ -22,7 +22,8 @@ export async function showFlow(source: string, manifest: string, output: Output 
   write();
 }
 
+/** A line sums up several steps that lie milliseconds apart, so a finer time would fit only one of them. */
 function timeText(us: number | undefined): string {
-  const text = us === undefined ? '' : us < 99_500 ? `${Math.round(us / 1000)} ms` : `${(us / 1_000_000).toFixed(1)} s`;
+  const text = us === undefined ? '' : `${(us / 1_000_000).toFixed(1)} s`;
   return text.padStart(5);
 }
