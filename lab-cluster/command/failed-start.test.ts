@@ -1,6 +1,6 @@
 // Tests that a start of `kubelab serve` that fails ends with an error, and leaves nothing that keeps the process alive.
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { open } from 'node:fs/promises';
+import fs, { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -28,6 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.restoreAllMocks();
+  syncBuiltinESMExports();
   rmSync(dir, { recursive: true, force: true });
 });
 
@@ -42,9 +43,8 @@ async function failedStart(): Promise<string | undefined> {
 }
 
 test('ends if the disk refuses to flush the certificates', async () => {
-  const file = await open(path.join(dir, 'any'), 'w');
-  await file.close();
-  vi.spyOn(Object.getPrototypeOf(file) as typeof file, 'sync').mockRejectedValue(new Error('EPERM: operation not permitted, fsync'));
+  vi.spyOn(fs, 'fsync').mockImplementation((_, done) => done(new Error('EPERM: operation not permitted, fsync')));
+  syncBuiltinESMExports();
   expect(await failedStart()).toMatch(/^error: the certificates cannot be saved in .*: EPERM.* Choose another directory/);
 });
 

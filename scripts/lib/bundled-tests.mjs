@@ -27,6 +27,8 @@ export function testFiles(words) {
  */
 export async function bundleTests(files, folder, rewrite = (_file, text) => text) {
   await rm(folder, { recursive: true, force: true });
+  // esbuild is a Go program. With more memory, it spends less time on garbage collection.
+  process.env.GOGC ??= '400';
   await build({
     absWorkingDir: root,
     entryPoints: files,

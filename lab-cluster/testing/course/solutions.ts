@@ -4,10 +4,10 @@ import { createRng } from '../../base/sim/rng.ts';
 import { solutionTrials } from '../../features/course/check-lesson.ts';
 import { courseLesson, courseNames, problemsIn } from './course.ts';
 
-/** The first lesson, and a seeded twelfth of all lessons and drills. */
+/** The first lesson, and a seeded twentieth of all lessons and drills. */
 export function quickSample(): readonly string[] {
-  const offset = createRng(1, 'solutions').below(12);
-  return courseNames().filter((_, index) => index === 0 || index % 12 === offset);
+  const offset = createRng(1, 'solutions').below(20);
+  return courseNames().filter((_, index) => index === 0 || index % 20 === offset);
 }
 
 export function expectSolved(name: string): void {

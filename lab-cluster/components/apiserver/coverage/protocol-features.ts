@@ -98,6 +98,6 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
       'computes them. Ages that a client computes, as `kubectl describe` does, then read `<invalid>`.',
     test: 'lab-cluster/host/lab-host.slow.test.ts',
   },
-  { name: 'HTTP/1.1 and HTTP/2 over TLS, gzip, watches with back-pressure', test: 'lab-cluster/host/node/https/https.test.ts' },
+  { name: 'HTTP/1.1 and HTTP/2 over TLS, gzip, watches with back-pressure', test: 'lab-cluster/host/node/https/https.slow.test.ts' },
   { name: 'Limits against slow, many and malformed clients', test: 'lab-cluster/host/node/https/hardening.slow.test.ts' },
 ];
