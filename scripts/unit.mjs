@@ -28,6 +28,8 @@ const bundles = path.join(out, 'unit');
 await bundleTests(files, bundles);
 
 const { code, results } = await runVitest();
+// In a folder whose name has a space, vitest does not find the source maps of the bundles.
+if (code !== 0) console.log('`npx vitest run FILE` repeats a failed file, and shows the failing line of its source.');
 if (process.argv.includes('--slowest')) printSlowest();
 const tests = results.flatMap(({ assertionResults }) => assertionResults);
 const count = (status) => tests.filter((test) => test.status === status).length;

@@ -57,6 +57,8 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     'a command waits while the output of kubectl is not read, and loses nothing',
     needs({ [`kubectl ${version}`]: !isMissing }),
     async () => {
+      const isCopied = (await run('exec', 'web', '--', 'test', '-e', `${PAGES}/large`)).code === 0;
+      if (!isCopied) expect(await run('cp', local, `web:${PAGES}/large`)).toMatchObject({ code: 0 });
       const script = `rm -f /tmp/done; cat ${PAGES}/large; touch /tmp/done`;
       const child = spawn(binary, ['exec', 'web', '--', 'sh', '-c', script], { env: { ...process.env, KUBECONFIG: lab.kubeconfig } });
       const errors = text(child.stderr);
