@@ -2,6 +2,7 @@
 import type {
   AssumptionRow,
   ComponentRow,
+  DueRow,
   EtcdMemberRow,
   EtcdStatus,
   FaultMark,
@@ -30,6 +31,7 @@ export interface Picture {
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[] | undefined;
+  readonly due?: readonly DueRow[] | undefined;
   readonly trafficTo?: readonly string[] | undefined;
   readonly problems?: readonly ProblemRow[] | undefined;
   readonly assumptions?: readonly AssumptionRow[] | undefined;
@@ -72,6 +74,7 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     loops: delta.loops ?? base.loops,
     services: delta.services ?? base.services,
     faults: delta.faults ?? base.faults,
+    due: delta.due ?? base.due,
     trafficTo: delta.trafficTo ?? base.trafficTo,
     problems: delta.problems ?? base.problems,
     assumptions: delta.assumptions ?? base.assumptions,

@@ -177,6 +177,22 @@ export interface FaultMark {
   readonly processes: readonly string[];
 }
 
+/** What will happen at a known instant, unless something changes before. */
+export interface DueRow {
+  readonly kind: 'not-ready' | 'eviction' | 'election' | 'retry' | 'schedule' | 'repair';
+  /** One or two words: `NotReady`, `Eviction`, `Next try`. */
+  readonly title: string;
+  /** A few words: `A new pod replaces it`. */
+  readonly effect: string;
+  /** When the wait began, for example at the last heartbeat. */
+  readonly sinceUs: Micros;
+  readonly atUs: Micros;
+  readonly node?: string;
+  readonly process?: string;
+  /** As `plural/namespace/name`. */
+  readonly objects: readonly string[];
+}
+
 /** The complete picture at one point in the history. `withVerdicts` adds the verdicts, because they cost more than the rest. */
 export interface ClusterPicture extends Partial<Verdicts> {
   readonly revision: number;
@@ -190,6 +206,8 @@ export interface ClusterPicture extends Partial<Verdicts> {
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[];
+  /** The earliest first. */
+  readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];
 }
@@ -211,6 +229,8 @@ export interface PictureDelta extends Partial<Verdicts> {
   readonly loops?: readonly LoopRow[];
   readonly services?: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[];
+  /** The earliest first. */
+  readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];
 }

@@ -1,0 +1,110 @@
+// The request flow: the numbered steps of one action or packet. Plain data, which the lab derives from spans.
+// The architecture diagram, the sequence diagram, the card and the timeline all draw the same steps.
+
+/** What can act in a step. A custom controller, a webhook, CoreDNS, MetalLB and an Ingress controller are each a `pod`. */
+export type PartKind =
+  | 'you'
+  | 'kubectl'
+  | 'api'
+  | 'etcd'
+  | 'controllers'
+  | 'scheduler'
+  | 'cloud'
+  | 'kubelet'
+  | 'runtime'
+  | 'proxy'
+  | 'pod'
+  | 'balancer'
+  | 'client';
+
+export interface Actor {
+  readonly part: PartKind;
+  /** `ReplicaSet controller`, `helm`, `CoreDNS`. Absent if the name of the part says it all. */
+  readonly name?: string;
+  /** For all that runs on a node or another machine of the cluster. */
+  readonly machine?: string;
+  /** `pods/namespace/name` */
+  readonly pod?: string;
+}
+
+/** One arrow. Work inside a component has the same actor at both ends. */
+export interface Message {
+  /** The span that it stands for: the first one, if repeats are folded. */
+  readonly span: number;
+  readonly timeUs: number;
+  readonly kind: 'request' | 'reply' | 'watch' | 'traffic';
+  readonly from: Actor;
+  readonly to: Actor;
+  /** Wordings, the longest first: `bind pod to node-2`, `bind`. */
+  readonly labels: readonly string[];
+  /** What etcd stored it as. The arrow then goes on from the API server to etcd. */
+  readonly revision?: number;
+  readonly isFailed?: true;
+}
+
+export interface Gate {
+  readonly name: 'authenticate' | 'authorize' | 'admit' | 'validate';
+  readonly result: 'passed' | 'refused' | 'not reached';
+}
+
+/** Text with bold and code, without markup, so that names of the user stay text. */
+export type Phrase = readonly (string | { readonly strong: string } | { readonly code: string })[];
+
+export interface EvidenceCell {
+  readonly title: string;
+  readonly value: Phrase;
+  /** A large number before the value. */
+  readonly count?: number;
+  readonly mark?: 'passed' | 'failed' | 'skipped';
+}
+
+export interface EvidenceRow {
+  /** `share`, from 0 to 1, is drawn as a bar. */
+  readonly cells: readonly { readonly value: Phrase; readonly mark?: 'passed' | 'failed'; readonly share?: number }[];
+  readonly isChosen?: true;
+}
+
+/** At most four cells, or three rows. */
+export type Evidence =
+  | { readonly cells: readonly EvidenceCell[] }
+  | { readonly columns: readonly string[]; readonly rows: readonly EvidenceRow[] };
+
+export interface FlowStep {
+  /** From 1. */
+  readonly number: number;
+  /** The span that "Why?" explains. */
+  readonly span: number;
+  /** All spans that are folded into the step. */
+  readonly spans: readonly number[];
+  /** The instant whose picture shows the result. It never decreases from step to step. */
+  readonly atUs: number;
+  /** The first one carries the number. */
+  readonly actors: readonly [Actor, ...Actor[]];
+  /** One or two words, for the timeline. */
+  readonly name: string;
+  readonly sentence: Phrase;
+  readonly evidence: Evidence;
+  readonly note?: string;
+  readonly messages: readonly Message[];
+  /** As `plural/namespace/name`, the most important first. */
+  readonly objects: readonly string[];
+  readonly gates?: readonly Gate[];
+  /** What etcd shows. `titles` are wordings, the longest first. */
+  readonly stored?: { readonly revision: number; readonly titles: readonly string[] };
+  /** The scheduler's result. A node that a filter rejected has no score. */
+  readonly scores?: readonly { readonly node: string; readonly score?: number; readonly isChosen?: true }[];
+  readonly isFailed?: true;
+}
+
+export interface Flow {
+  readonly kind: 'action' | 'packet';
+  readonly root: number;
+  /** `apply first-app.yaml`, `a request to web` */
+  readonly title: string;
+  readonly startUs: number;
+  readonly steps: readonly FlowStep[];
+  /** In the order of time, with nothing folded. Only on request. `step` is 0 for a message outside the numbered steps. */
+  readonly everyMessage?: readonly (Message & { readonly step: number })[];
+  /** Spans are missing, because the trace has dropped them or there are too many. */
+  readonly isTruncated: boolean;
+}
