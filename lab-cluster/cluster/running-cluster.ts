@@ -15,6 +15,8 @@ import type { ComputerCalls } from './inputs/computer-calls.ts';
 import { EpisodeList } from './inputs/episode-list.ts';
 import { EtcdCalls } from './inputs/etcd-calls.ts';
 import { FaultBoard } from './faults/board.ts';
+import { dueRows } from './faults/forecast/due.ts';
+import { heartbeatsOf, machineRows } from './observe/machine-rows.ts';
 import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
 import type { Machines } from './wiring/machines.ts';
@@ -305,8 +307,11 @@ export class RunningCluster implements Cluster {
   }
 
   picture(timeUs?: Micros): ClusterPicture {
-    const trafficTo = timeUs === undefined ? runningTraffic(this.parts).map(({ target }) => target) : [];
-    return { ...this.#pictures.at(timeUs), faults: this.faults.marks(timeUs), ...(trafficTo.length > 0 && { trafficTo }) };
+    const picture = { ...this.#pictures.at(timeUs), machines: machineRows(this.#machines), faults: this.faults.marks(timeUs) };
+    if (timeUs !== undefined) return picture;
+    const trafficTo = runningTraffic(this.parts).map(({ target }) => target);
+    const due = dueRows(this.faults.world, this.faults.active);
+    return { ...picture, due, heartbeats: heartbeatsOf(this.#store), ...(trafficTo.length > 0 && { trafficTo }) };
   }
 
   boot(): readonly BootStep[] {

@@ -7,6 +7,7 @@ import type {
   EtcdStatus,
   FaultMark,
   LoopRow,
+  MachineRow,
   Micros,
   NodeRow,
   PictureDelta,
@@ -31,6 +32,8 @@ export interface Picture {
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[] | undefined;
+  readonly machines?: readonly MachineRow[] | undefined;
+  readonly heartbeats?: Readonly<Record<string, string>> | undefined;
   readonly due?: readonly DueRow[] | undefined;
   readonly trafficTo?: readonly string[] | undefined;
   readonly problems?: readonly ProblemRow[] | undefined;
@@ -74,6 +77,8 @@ export function applyDelta(before: Picture, delta: PictureDelta): Picture {
     loops: delta.loops ?? base.loops,
     services: delta.services ?? base.services,
     faults: delta.faults ?? base.faults,
+    machines: delta.machines ?? base.machines,
+    heartbeats: delta.heartbeats ?? base.heartbeats,
     due: delta.due ?? base.due,
     trafficTo: delta.trafficTo ?? base.trafficTo,
     problems: delta.problems ?? base.problems,

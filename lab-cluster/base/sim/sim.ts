@@ -189,7 +189,7 @@ export interface Sim {
   readonly rng: Rng;
   readonly net: Net;
   readonly trace: Trace;
-  /** Slots for what faults have changed in the world of all processes, such as the outage of a registry. Only inputs change them. */
+  /** Slots for what inputs have changed in the world of all processes, such as the outage of a registry, and for `deadlines.ts`. */
   readonly surroundings: Map<string, unknown>;
   /** A part of this process with its own name in the trace and its own random stream. It ends with the process. */
   child(name: string): Sim;

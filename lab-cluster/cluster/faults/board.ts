@@ -80,7 +80,7 @@ export class FaultBoard {
 
   /** For the picture at an instant (undefined: now). */
   marks(timeUs: Micros | undefined): readonly FaultMark[] {
-    return this.#activeAt(timeUs).map(({ id, kind, plan: { title, badge, repair, machines = [], processes = [] } }) => ({
+    return this.#activeAt(timeUs).map(({ id, kind, beganUs, forecast, plan: { title, badge, repair, machines = [], processes = [] } }) => ({
       id,
       fault: kind.name,
       title,
@@ -88,6 +88,8 @@ export class FaultBoard {
       repair,
       machines,
       processes,
+      beganUs,
+      forecast: forecast.map(({ text, afterS }) => ({ text, ...(afterS !== undefined && { afterS }) })),
     }));
   }
 

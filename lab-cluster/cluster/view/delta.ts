@@ -48,6 +48,9 @@ export function createPictureDiffer(): PictureDiffer {
         ...(before.problems === picture.problems ? {} : { problems: picture.problems ?? [] }),
         ...(before.assumptions === picture.assumptions ? {} : { assumptions: picture.assumptions ?? [] }),
         ...(isSame(before.faults ?? [], picture.faults ?? [], (a, b) => a.id === b.id) ? {} : { faults: picture.faults ?? [] }),
+        ...(sameData(before.machines, picture.machines) ? {} : { machines: picture.machines ?? [] }),
+        ...(sameData(before.heartbeats, picture.heartbeats) ? {} : { heartbeats: picture.heartbeats ?? {} }),
+        ...(sameData(before.due, picture.due) ? {} : { due: picture.due ?? [] }),
         ...(String(before.trafficTo ?? []) === String(picture.trafficTo ?? []) ? {} : { trafficTo: picture.trafficTo ?? [] }),
       };
     },
@@ -76,6 +79,10 @@ function changes<Row extends { readonly uid: string }>(sent: Sent<Row>, rows: re
 
 function isSame<Row>(a: readonly Row[], b: readonly Row[], equal: (a: Row, b: Row) => boolean): boolean {
   return a === b || (a.length === b.length && a.every((row, index) => equal(row, b[index] as Row)));
+}
+
+function sameData(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }
 
 /** Rows of components are created anew for each picture, so they are compared by content. */

@@ -175,14 +175,23 @@ export interface FaultMark {
   readonly repair: string;
   readonly machines: readonly string[];
   readonly processes: readonly string[];
+  readonly beganUs: Micros;
+  /** Whole sentences, from the instant at which it began. Those with `afterS` name a time, which `due` counts down. */
+  readonly forecast: readonly { readonly text: string; readonly afterS?: number }[];
+}
+
+/** A machine, also one that is no Node. A cluster has either a cloud provider or a router. */
+export interface MachineRow {
+  readonly name: string;
+  readonly role: 'control-plane' | 'etcd' | 'api-balancer' | 'worker' | 'cloud' | 'router';
 }
 
 /** What will happen at a known instant, unless something changes before. */
 export interface DueRow {
   readonly kind: 'not-ready' | 'eviction' | 'election' | 'retry' | 'schedule' | 'repair';
-  /** One or two words: `NotReady`, `Eviction`, `Next try`. */
+  /** One or two words: `NotReady`, `Eviction`, `Next run`. */
   readonly title: string;
-  /** A few words: `A new pod replaces it`. */
+  /** A few words: `Services drop its pods`. */
   readonly effect: string;
   /** When the wait began, for example at the last heartbeat. */
   readonly sinceUs: Micros;
@@ -206,7 +215,10 @@ export interface ClusterPicture extends Partial<Verdicts> {
   readonly loops: readonly LoopRow[];
   readonly services: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[];
-  /** The earliest first. */
+  readonly machines?: readonly MachineRow[];
+  /** By node: the revision of its last heartbeat. Only the live picture has them. */
+  readonly heartbeats?: Readonly<Record<string, string>>;
+  /** The earliest first. Only the live picture has them. */
   readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];
@@ -229,7 +241,10 @@ export interface PictureDelta extends Partial<Verdicts> {
   readonly loops?: readonly LoopRow[];
   readonly services?: readonly ServiceRow[];
   readonly faults?: readonly FaultMark[];
-  /** The earliest first. */
+  readonly machines?: readonly MachineRow[];
+  /** By node: the revision of its last heartbeat. Only the live picture has them. */
+  readonly heartbeats?: Readonly<Record<string, string>>;
+  /** The earliest first. Only the live picture has them. */
   readonly due?: readonly DueRow[];
   /** The objects that get steady traffic. Only the live picture has them. */
   readonly trafficTo?: readonly string[];

@@ -4,7 +4,7 @@ import type { ClusterPicture, LoopRow, PodRow } from './picture-types.ts';
 const plainRows = new WeakMap<PodRow | LoopRow, PodRow | LoopRow>();
 
 export function withoutCauses(picture: ClusterPicture): ClusterPicture {
-  return { ...picture, pods: picture.pods.map(withoutReason), loops: picture.loops.map(loopSymptoms) };
+  return { ...picture, due: [], pods: picture.pods.map(withoutReason), loops: picture.loops.map(loopSymptoms) };
 }
 
 /** Counts, such as `2 Pending`, and the result of a Job stay. */

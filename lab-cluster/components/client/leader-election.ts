@@ -1,5 +1,6 @@
 // Elects one of several instances of a component with a Lease. The others stand by until the leader no longer renews it.
 // Models staging/src/k8s.io/client-go/tools/leaderelection.
+import { noteDeadline } from '../../base/sim/deadlines.ts';
 import { type Lease, leases } from '../../api/coordination/lease/kind.ts';
 import type { Context, Micros, Sim, Task } from '../../base/sim/sim.ts';
 import { Promised, sleep } from '../../base/sim/task.ts';
@@ -146,7 +147,9 @@ class Candidate {
 
   #see(lease: Lease): void {
     this.#seen = lease;
-    this.#seenSinceUs = this.#sim.clock.nowUs;
+    const sinceUs = (this.#seenSinceUs = this.#sim.clock.nowUs);
+    const atUs = sinceUs + (this.#isTaken(lease) ? (lease.spec.leaseDurationSeconds ?? 0) * 1_000_000 : 0);
+    noteDeadline(this.#sim, { kind: 'election', object: `leases/${NAMESPACE}/${this.#election.name}`, sinceUs, atUs });
   }
 
   #leads(): boolean {

@@ -12,7 +12,7 @@ import { Reach } from './reach.ts';
 
 /** --node-monitor-grace-period */
 const GRACE_S = 50;
-const REPLACING = ['ReplicaSet', 'ReplicationController', 'Job'];
+export const REPLACING = ['ReplicaSet', 'ReplicationController', 'Job'];
 
 interface Watcher {
   /** Whether a controller manager still works. */
@@ -81,7 +81,7 @@ function evicted(pods: readonly Pod[], afterS: number): readonly Prediction[] {
   return all.filter((prediction) => prediction !== false);
 }
 
-function toleratedS({ spec }: Pod, key: string): number {
+export function toleratedS({ spec }: Pod, key: string): number {
   const fitting = (spec.tolerations ?? []).filter((toleration) => tolerates(toleration, { key, effect: 'NoExecute' }));
   return fitting.length === 0
     ? 0
@@ -96,7 +96,7 @@ function graceLeftS({ kernel, store }: World, node: string): number {
 }
 
 /** Nodes whose kubelet an earlier fault has silenced count, too, though they may still be Ready. */
-function isOutage(world: World, failing: readonly string[]): boolean {
+export function isOutage(world: World, failing: readonly string[]): boolean {
   const { store } = world;
   const reach = new Reach(world);
   const silent = new Set(instancesOf(world, 'kubelet').flatMap((kubelet) => (reach.hasApi(kubelet) ? [] : [kubelet.machine.name])));

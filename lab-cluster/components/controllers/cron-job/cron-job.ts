@@ -1,5 +1,6 @@
 // The CronJob controller: creates a Job at each date of a schedule.
 // Models pkg/controller/cronjob/cronjob_controllerv2.go.
+import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import { cronJobs } from '../../../api/batch/cron-job/kind.ts';
 import { parseSchedule, type Schedule } from '../../../api/batch/cron-job/schedule.ts';
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
@@ -101,11 +102,13 @@ function passAtSchedule({ sim, queue, memory }: Tools<CronMemory>, cronJob: Cron
   const key = keyOf(cronJob);
   const { clock } = sim;
   const date = nextPass(cronJob, schedule, dateSeconds(clock));
+  const sinceUs = clock.nowUs;
   const wait = (): void => {
     memory.timers.get(key)?.cancel();
     memory.timers.delete(key);
     if (date === undefined) return;
     const leftUs = Math.ceil((date - dateSeconds(clock)) * 1_000_000);
+    noteDeadline(sim, { kind: 'schedule', object: `cronjobs/${key}`, sinceUs, atUs: clock.nowUs + leftUs });
     if (leftUs <= 0) return queue.add(key, causeOfRun(memory, key, sim.startedBy));
     // The date may be set forward meanwhile, so a long wait has steps: half of the time that is left.
     const stepUs = leftUs <= MINUTE_US ? leftUs : Math.max(MINUTE_US, Math.ceil(leftUs / 2));

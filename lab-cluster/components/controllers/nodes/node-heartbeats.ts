@@ -1,5 +1,6 @@
 // Tracks the last heartbeat of each node: a renewed Lease or an updated status.
 // Models the nodeHealth map of pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Lease } from '../../../api/coordination/lease/kind.ts';
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
@@ -41,6 +42,7 @@ export function createHeartbeats(sim: Sim, { graceUs, overdueUs, silencedBy, mis
     const now = sim.clock.nowUs;
     const entry: NodeHeartbeat = heart ?? { lastUs: now, deadline: { cancel: () => {} } };
     entry.lastUs = now;
+    noteDeadline(sim, { kind: 'not-ready', object: `nodes/${node}`, sinceUs: now, atUs: now + graceUs });
     // Uses two timers, so that waiting for the next heartbeat counts as background work while heartbeats are on time.
     entry.deadline = sim.clock.after(overdueUs, true, () => {
       entry.deadline = sim.clock.after(graceUs - overdueUs, false, () => {

@@ -1,5 +1,6 @@
 // Taint eviction: deletes pods that do not tolerate a NoExecute taint of their node, at once or when their tolerationSeconds are over.
 // Models pkg/controller/tainteviction/taint_eviction.go.
+import { dropDeadline, noteDeadline } from '../../../base/sim/deadlines.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, Taint } from '../../../api/core/node/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
@@ -30,7 +31,7 @@ export const taintEvictionController = defineController<Memory>({
   reconcile,
 });
 
-function podHandlers({ queue, memory, informer }: Tools<Memory>) {
+function podHandlers({ queue, memory, informer, sim }: Tools<Memory>) {
   const see = (pod: Pod, ctx: Context): void => {
     const node = pod.spec.nodeName === undefined ? undefined : informer(nodes).get(pod.spec.nodeName);
     if (memory.since.has(keyOf(pod)) || (node !== undefined && noExecuteTaints(node).length > 0)) queue.add(keyOf(pod), ctx);
@@ -40,7 +41,9 @@ function podHandlers({ queue, memory, informer }: Tools<Memory>) {
     update: (pod: Pod, previous: Pod, ctx: Context): void => {
       if (pod.spec !== previous.spec || pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) see(pod, ctx);
     },
-    delete: (pod: Pod): void => void memory.since.delete(keyOf(pod)),
+    delete: (pod: Pod): void => {
+      if (memory.since.delete(keyOf(pod))) dropDeadline(sim, { kind: 'eviction', object: `pods/${keyOf(pod)}` });
+    },
   };
 }
 
@@ -81,6 +84,7 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const since = memory.since.get(key) ?? sim.clock.nowUs;
   if (seconds > 0) memory.since.set(key, since);
   const leftUs = since + seconds * 1_000_000 - sim.clock.nowUs;
+  noteDeadline(sim, { kind: 'eviction', object: `pods/${key}`, sinceUs: since, atUs: sim.clock.nowUs + leftUs });
   const saw = `pod ${key} on ${pod.spec.nodeName}, tainted ${taints.map((taint) => taint.key).join(' and ')}`;
   if (leftUs > 0)
     return requeueAfter(leftUs / 1000, {
@@ -91,8 +95,9 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
 }
 
 /** Ends the countdown of a pod, if it has one. */
-function cancel({ memory, recorder }: Tools<Memory>, ctx: Context, pod: Pod): void {
+function cancel({ memory, recorder, sim }: Tools<Memory>, ctx: Context, pod: Pod): void {
   const key = keyOf(pod);
+  dropDeadline(sim, { kind: 'eviction', object: `pods/${key}` });
   if (memory.since.delete(key))
     recorder.event(ctx, podReference(pod), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
 }

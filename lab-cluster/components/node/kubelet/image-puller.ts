@@ -1,5 +1,7 @@
 // Pulls a container's image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records events.
 // Models pkg/kubelet/images/image_manager.go.
+import { noteDeadline } from '../../../base/sim/deadlines.ts';
+import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { imageNameProblem, readImageTag } from '../../../api/core/pod/image-reference.ts';
@@ -83,6 +85,8 @@ export class ImagePuller {
     const nowUs = this.#sim.clock.nowUs;
     if (!pulled.ok) {
       this.#backOff.next(key, nowUs, nowUs);
+      const atUs = nowUs + this.#backOff.delayMs(key) * 1000;
+      noteDeadline(this.#sim, { kind: 'retry', object: `pods/${keyOf(request.pod)}`, sinceUs: nowUs, atUs });
       this.#lastErrors.set(key, pulled.message);
       this.#recordEvent(ctx, request, 'Warning', 'Failed', `Failed to pull image "${name}": ${pulled.message}`);
       return { ok: false, reason: 'ErrImagePull', message: pulled.message };

@@ -1,5 +1,6 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
+import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { CriSandbox } from '../runtime/cri.ts';
@@ -117,11 +118,13 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   kubelet.recorder.event(ctx, pod, 'Warning', 'BackOff', `Back-off restarting failed container ${container.name} in pod ${podName}`, {
     fieldPath,
   });
-  const delay = goDuration(kubelet.crashBackOff.delayMs(key));
+  const delayMs = kubelet.crashBackOff.delayMs(key);
+  const sinceUs = last.finishedAtUs;
+  noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
   return {
     ok: false,
     reason: 'CrashLoopBackOff',
-    message: `back-off ${delay} restarting failed container=${container.name} pod=${podName}`,
+    message: `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`,
   };
 }
 

@@ -1,0 +1,50 @@
+// The instants that components wait for, so that the picture counts down by their own clock. No component reads them.
+import { slot } from './machine.ts';
+import type { Micros, Sim } from './sim.ts';
+
+export interface Deadline {
+  readonly kind: 'not-ready' | 'eviction' | 'election' | 'retry' | 'schedule';
+  /** `plural/namespace/name` or `plural/name` */
+  readonly object: string;
+  readonly sinceUs: Micros;
+  readonly atUs: Micros;
+}
+
+export interface NotedDeadline {
+  readonly deadline: Deadline;
+  readonly owner: Pick<Sim, 'machine' | 'isAlive'>;
+}
+
+type Place = Pick<Sim, 'surroundings'>;
+
+const FEW = 256;
+
+/** It replaces the machine's earlier deadline of the same kind for the same object. */
+export function noteDeadline(sim: Sim, deadline: Deadline): void {
+  const book = bookOf(sim);
+  book.notes.set(noteKey(sim, deadline), { deadline, owner: sim });
+  if (book.notes.size < book.tidyAt) return;
+  for (const [key, note] of book.notes) if (!isOpen(note, sim.clock.nowUs)) book.notes.delete(key);
+  book.tidyAt = Math.max(FEW, 2 * book.notes.size);
+}
+
+export function dropDeadline(sim: Sim, deadline: Pick<Deadline, 'kind' | 'object'>): void {
+  bookOf(sim).notes.delete(noteKey(sim, deadline));
+}
+
+/** Those that lie ahead, and whose process still runs. */
+export function openDeadlines(place: Place, nowUs: Micros): readonly NotedDeadline[] {
+  return [...bookOf(place).notes.values()].filter((note) => isOpen(note, nowUs));
+}
+
+function isOpen({ deadline, owner }: NotedDeadline, nowUs: Micros): boolean {
+  return deadline.atUs > nowUs && owner.isAlive();
+}
+
+function noteKey({ machine }: Sim, { kind, object }: Pick<Deadline, 'kind' | 'object'>): string {
+  return `${machine.name} ${kind} ${object}`;
+}
+
+function bookOf({ surroundings }: Place): { readonly notes: Map<string, NotedDeadline>; tidyAt: number } {
+  return slot(surroundings, 'deadlines', () => ({ notes: new Map(), tidyAt: FEW }));
+}
