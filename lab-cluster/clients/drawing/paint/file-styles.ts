@@ -15,6 +15,8 @@ export const FILE_THEMES = {
     red: '#e51400',
     yellow: '#bf8803',
     blue: '#1a85ff',
+    green: '#388a34',
+    activeBorder: '#006bbd',
   },
   dark: {
     isLight: false,
@@ -27,6 +29,8 @@ export const FILE_THEMES = {
     red: '#f14c4c',
     yellow: '#cca700',
     blue: '#3794ff',
+    green: '#89d185',
+    activeBorder: '#f38518',
   },
 };
 

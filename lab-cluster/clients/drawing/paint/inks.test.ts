@@ -15,6 +15,9 @@ const THEMES = {
 const hued = (name: string): string[] => HUES.slice(1).map((hue) => `${name}${hue}`);
 const bodies = ['paper', 'frame', 'raised', 'requestFace', 'badFace', ...hued('face')];
 
+const ROLES = ['store', 'decide', 'run', 'traffic', 'human', 'lit'];
+const boxes = (role: string): string[] => ['plane', 'machine', `${role}Face`, `${role}Calm`, `${role}Bright`];
+
 const BACKGROUNDS: Readonly<Record<string, readonly string[]>> = {
   text: [...bodies, 'label', 'badLabel', ...hued('chip')],
   strong: [...bodies, 'label', ...hued('chip')],
@@ -23,6 +26,12 @@ const BACKGROUNDS: Readonly<Record<string, readonly string[]>> = {
   link: ['badFace'],
   onTile: [...hued('fill'), ...hued('old')],
   onRequest: ['request'],
+  onRole: ROLES,
+  job: ['hub', ...ROLES.flatMap(boxes)],
+  faintText: ['paper'],
+  okText: ['paper', 'machine'],
+  warnText: ['machine', 'warnFace', 'hub'],
+  ...Object.fromEntries(ROLES.map((role) => [`${role}Text`, boxes(role)])),
   ...Object.fromEntries(hued('line').map((ink) => [ink, ['paper']])),
 };
 

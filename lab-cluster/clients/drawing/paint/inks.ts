@@ -4,7 +4,13 @@ import type { Look } from '../diagram-types.ts';
 /** The colour of a workload. 0 is neutral. */
 export type Hue = 0 | Look['colour'];
 
-export type Ink = keyof ReturnType<typeof plainInks> | `${keyof ReturnType<typeof hueInks>}${Hue}`;
+/** What a component is for. `lit` is the colour of a replay. No role is green, amber or red, because those mean state. */
+export type Role = keyof typeof ROLE_COLOURS;
+
+export type Ink =
+  | keyof ReturnType<typeof plainInks>
+  | `${keyof ReturnType<typeof hueInks>}${Hue}`
+  | `${Role}${keyof ReturnType<typeof roleInks>}`;
 
 export interface Theme {
   readonly isLight: boolean;
@@ -16,6 +22,9 @@ export interface Theme {
   readonly red: string;
   readonly yellow: string;
   readonly blue: string;
+  readonly green: string;
+  /** The border of the acting part in high contrast. */
+  readonly activeBorder: string;
   /** The border of high contrast. */
   readonly border: string;
   readonly workload: (colour: Look['colour']) => { readonly fill: string; readonly line: string };
@@ -35,6 +44,15 @@ export const WORKLOAD_COLOURS = {
 
 export const HUES = [0, 1, 2, 3, 4, 5, 6] as const;
 
+const ROLE_COLOURS = {
+  store: { dark: '#4c9dff', light: '#1668dc' },
+  decide: { dark: '#a78bfa', light: '#7048d8' },
+  run: { dark: '#7fbbec', light: '#2b6aa0' },
+  traffic: { dark: '#ee78d8', light: '#b823a2' },
+  human: { dark: '#b9c5d4', light: '#354253' },
+  lit: { dark: '#8cc4ff', light: '#0b57d0' },
+} as const;
+
 const CLEAR = 'transparent';
 const NEUTRAL = '#a9b1b8';
 
@@ -45,14 +63,18 @@ export function inksOf(theme: Theme): ReadonlyMap<string, string> {
     const { fill, line } = hue === 0 ? { fill: NEUTRAL, line: plain.edge } : theme.workload(hue);
     for (const [name, colour] of Object.entries(hueInks(theme, fill, line))) inks.set(`${name}${hue}`, colour);
   }
+  for (const [role, { dark, light }] of Object.entries(ROLE_COLOURS)) {
+    const shades = roleInks(theme, theme.isLight ? light : dark, plain.strong);
+    for (const [name, colour] of Object.entries(shades)) inks.set(`${role}${name}`, colour);
+  }
   return inks;
 }
 
-function plainInks({ isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, border, mix }: Theme) {
+function plainInks({ isLight, isHighContrast, background, foreground, description, link, red, yellow, blue, green, border, mix }: Theme) {
   const tint = (colour: string, percent: number): string => (isHighContrast ? background : mix(colour, percent, background));
   const strong = isHighContrast ? foreground : mix(foreground, isLight ? 50 : 45, isLight ? '#000000' : '#ffffff');
-  // Not the theme's orange: some themes make it translucent, or blue.
-  const orange = isHighContrast ? (isLight ? '#895503' : '#f38518') : '#d18616';
+  const role = (name: Role): string => ROLE_COLOURS[name][isLight ? 'light' : 'dark'];
+  const onRole = isLight ? '#ffffff' : '#10161c';
   return {
     paper: background,
     text: foreground,
@@ -60,7 +82,8 @@ function plainInks({ isLight, isHighContrast, background, foreground, descriptio
     muted: isHighContrast ? foreground : mix(description, 80, strong),
     link: isHighContrast ? link : mix(link, 90, strong),
     onTile: '#10161c',
-    onRequest: isHighContrast ? background : '#10161c',
+    onRole,
+    onRequest: onRole,
     hairline: isHighContrast ? border : mix(foreground, 14, background),
     quiet: mix(foreground, isHighContrast ? 62 : 34, background),
     edge: isHighContrast ? foreground : mix(foreground, 58, background),
@@ -79,9 +102,40 @@ function plainInks({ isLight, isHighContrast, background, foreground, descriptio
     badFace: tint(red, 7),
     badLabel: tint(red, 14),
     badHalo: isHighContrast ? CLEAR : red,
-    request: orange,
-    requestFace: tint(orange, 13),
-    requestHalo: isHighContrast ? CLEAR : orange,
+    request: role('traffic'),
+    requestFace: tint(role('traffic'), isLight ? 10 : 13),
+    requestHalo: isHighContrast ? CLEAR : role('traffic'),
+    ok: green,
+    okText: isLight ? mix(green, 78, '#000000') : green,
+    warn: yellow,
+    warnText: isLight ? '#7a5400' : '#e5c04a',
+    warnFace: tint(yellow, 10),
+    job: isHighContrast ? foreground : mix(description, 40, foreground),
+    faintText: isHighContrast ? foreground : mix(foreground, 74, background),
+    faintLine: mix(foreground, isHighContrast ? 62 : 22, background),
+    plane: tint(role('store'), isLight ? 7.7 : 6.3),
+    machine: tint(role('run'), isLight ? 6 : 5),
+    onMachine: isLight ? background : tint(role('run'), 13),
+    hub: tint(role('store'), isLight ? 17 : 22),
+    lid: tint(role('store'), isLight ? 31 : 41),
+  };
+}
+
+/** `Calm` and `Low` are for a part that is not involved, `Bright` and `Active` for the acting one. */
+function roleInks({ isLight, isHighContrast, background, activeBorder, mix }: Theme, colour: string, strong: string) {
+  const face = (share: number): string => (isHighContrast ? background : mix(colour, Math.round(share * (isLight ? 5 : 13)), background));
+  const line = (percent: number): string => (isHighContrast ? colour : mix(colour, percent, background));
+  return {
+    '': colour,
+    Text: mix(colour, 65, strong),
+    Face: face(1),
+    Calm: face(0.4),
+    Bright: face(2),
+    Rim: line(48),
+    Line: line(64),
+    Low: line(31),
+    Active: isHighContrast ? activeBorder : colour,
+    Halo: isHighContrast ? CLEAR : colour,
   };
 }
 

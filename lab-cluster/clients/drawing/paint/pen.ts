@@ -16,9 +16,11 @@ export interface Style {
   readonly opacity?: number;
 }
 
+type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action';
+
 interface Group {
   readonly hover?: string;
-  readonly data?: readonly ['object' | 'problem' | 'open' | 'fold', string];
+  readonly data?: readonly [DataName, string] | undefined;
   readonly className?: string;
 }
 
@@ -68,9 +70,14 @@ export class Pen {
     if (steps !== '') this.raw(`<path d="${steps}"${this.#attributes(style)} stroke-linecap="round" stroke-linejoin="round"/>`);
   }
 
+  /** The stroke lies on the radius. */
+  disc({ x, y }: Point, radius: number, style: Style): void {
+    this.raw(`<circle cx="${short(x)}" cy="${short(y)}" r="${short(radius)}"${this.#attributes(style)}/>`);
+  }
+
   icon(icon: Icon, centre: Point, ink: Ink, { size = 16, width = 1.25 } = {}): void {
     const corner = pair({ x: centre.x - size / 2, y: centre.y - size / 2 });
-    this.raw(`<g transform="translate(${corner})${size === 16 ? '' : ` scale(${size / 16})`}">`);
+    this.raw(`<g transform="translate(${corner})${size === 16 ? '' : ` scale(${Math.round(size * 625) / 10_000})`}">`);
     this.path(ICONS[icon], { stroke: ink, width });
     this.raw('</g>');
   }

@@ -20,7 +20,7 @@ export const pictureStyles = `${inkRules()}${TEXT_RULES}
 .kl-picture{user-select:none;text-rendering:geometricPrecision}
 .kl-tile{flex:none;display:block}
 .kl-mono{font-family:var(--vscode-editor-font-family,monospace)}
-.kl-picture :is([data-object],[data-problem],[data-open],[data-fold]){cursor:pointer}
+.kl-picture :is([data-object],[data-problem],[data-open],[data-fold],[data-component],[data-step],[data-action]){cursor:pointer}
 .kl-picture [data-open]:hover text{text-decoration:underline}
 .kl-dotted{background:radial-gradient(var(--kl-dots) 1px,transparent 1.2px) 2px 2px/20px 20px}
 .kl-squared{background:linear-gradient(var(--kl-squares) 1px,transparent 0) 0 0/20px 20px,linear-gradient(90deg,var(--kl-squares) 1px,transparent 0) 0 0/20px 20px}
@@ -56,6 +56,8 @@ function viewTheme(kind: Pick<Theme, 'isLight' | 'isHighContrast'>): Theme {
     red: 'var(--vscode-charts-red)',
     yellow: 'var(--vscode-charts-yellow)',
     blue: 'var(--vscode-charts-blue)',
+    green: 'var(--vscode-charts-green)',
+    activeBorder: 'var(--vscode-contrastActiveBorder,var(--vscode-focusBorder))',
     border: 'var(--vscode-contrastBorder)',
     workload: (colour) => {
       const { fill, lightLine } = WORKLOAD_COLOURS[colour];
