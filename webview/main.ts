@@ -15,7 +15,10 @@ const conductor = new Conductor(store, createHostLink(editor));
 const reportWindow = (): void => editor.postMessage({ type: 'window', widthPx: outerWidth });
 reportWindow();
 addEventListener('resize', reportWindow);
-addEventListener('message', (event: MessageEvent<ToView>) => conductor.take(event.data));
+addEventListener('message', ({ data }: MessageEvent<ToView>) => {
+  if (data.type === 'sync') requestAnimationFrame(() => editor.postMessage({ type: 'synced' }));
+  else conductor.take(data);
+});
 document.addEventListener('visibilitychange', () => conductor.setVisible(!document.hidden));
 
 export const view = new ClusterView();

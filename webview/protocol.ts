@@ -2,6 +2,7 @@
 import type { Analogy, Episode, Explanation, PacketWalk, PictureDelta, ProblemRow, SpanId } from '../lab-cluster/index.ts';
 import type { DiagramDelta } from '../lab-cluster/clients/drawing/diagram-delta.ts';
 import type { Diagram, Traffic } from '../lab-cluster/clients/drawing/diagram-types.ts';
+import type { PartKind } from '../lab-cluster/clients/drawing/flow-types.ts';
 import type { Cursor, LabMethods, LabState, ServicePort } from '../lab-cluster/host/protocol.ts';
 
 /** Methods of the lab that the view may call. The extension passes the calls on. */
@@ -113,6 +114,8 @@ export interface LessonStrip {
   readonly hidesCauses: boolean;
   /** The picture that teaches the task. The view shows it when the task begins. */
   readonly picture?: Tab;
+  /** The parts that the course has explained so far. The others are drawn faint. */
+  readonly taught?: readonly PartKind[];
   /** The lesson page is on screen, so the view needs no strip. */
   readonly isPageVisible?: boolean;
 }
@@ -120,6 +123,7 @@ export interface LessonStrip {
 /** From the view to the extension. */
 export type FromView =
   | { readonly type: 'ready' }
+  | { readonly type: 'synced' }
   /** Width of the whole window, which the extension cannot read. It decides how many columns have room. */
   | { readonly type: 'window'; readonly widthPx: number }
   | { readonly type: 'call'; readonly id: number; readonly method: ViewMethod; readonly params: LabMethods[ViewMethod]['params'] }
@@ -153,6 +157,8 @@ export type ToView =
   | { readonly type: 'state'; readonly state: LabState | null }
   | { readonly type: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly type: 'application'; readonly delta: DiagramDelta; readonly traffic: Traffic; readonly cursor: Cursor }
+  /** The view answers with `synced` when it has drawn the earlier messages. Until then, the extension holds updates back. */
+  | { readonly type: 'sync' }
   /** All objects whose file is known. */
   | { readonly type: 'sources'; readonly sources: readonly Source[] }
   | { readonly type: 'faultyLines'; readonly lines: FaultyLines }
@@ -176,10 +182,12 @@ export type ToView =
   | { readonly type: 'showApplication' }
   /** The learner has continued the lesson. */
   | { readonly type: 'showLive' }
+  /** The user has applied a fault. The view shows the present, with the forecast. */
+  | { readonly type: 'showFault' }
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */
-  | { readonly type: 'showEpisode'; readonly episode: Episode }
+  | { readonly type: 'showEpisode'; readonly episode: Episode; readonly isFirst?: true }
   | { readonly type: 'select'; readonly object: string; readonly explanation: Explanation }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }

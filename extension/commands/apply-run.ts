@@ -16,6 +16,8 @@ import { confirmDeletion } from './confirm-deletion.ts';
 import { acceptedText, outcomeText } from './outcome-text.ts';
 import { showFailure } from '../bug-report.ts';
 
+const hasReplayedKey = 'kubelab.hasReplayedApply';
+
 export interface ManifestText {
   readonly text: string;
   /** The file name, for messages. */
@@ -121,7 +123,11 @@ export async function showRequest(app: App): Promise<void> {
   const wanted = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openClusterViewOnApply');
   // While the user steps through the cluster, a replay of the request would show another instant than the debugger.
   if ((!wanted && !app.clusterView.isOpen) || app.debug.isAttached) return;
-  await app.clusterView.showNewestEpisode();
+  const { globalState } = app.extension;
+  // A lesson chooses its own picture, so it does not use up the first replay.
+  const isFirst = app.lab.lesson === undefined && !app.lab.hasExam && globalState.get(hasReplayedKey) !== true;
+  await app.clusterView.showNewestEpisode(isFirst ? { isFirst } : {});
+  if (isFirst) await globalState.update(hasReplayedKey, true);
 }
 
 export function showOutcomes(app: App, outcomes: readonly Outcome[], { underlinedIn, verdicts }: Shown = {}): void {

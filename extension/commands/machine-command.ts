@@ -1,6 +1,7 @@
 // Defines the commands that change the machine of a node. They are in the palette, in the menu of the node's row and in the cluster view.
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
+import { clockText } from '../../webview/protocol.ts';
 import { type Command, defineCommand, when } from './command.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
@@ -23,7 +24,7 @@ const faults = {
 const repairs: ReadonlySet<Changes['result']['change']> = new Set(['switchOn', 'plugIn', 'freeDisk']);
 
 const outcomes: Readonly<Record<Changes['result']['change'], string>> = {
-  switchOff: 'is off. Its node is not ready after 50 s, and its pods move after 300 s more',
+  switchOff: 'is off',
   switchOn: 'is on again, and its pods restart',
   unplug: 'has no network connection. Its containers keep running',
   plugIn: 'has a network connection again',
@@ -46,7 +47,11 @@ export function defineMachineCommand({ id, title, part, order }: MachineCommand)
       const { announceFault, mayApply } = await import('../faults/short-forms.ts');
       if (!(await mayApply(app, argument, faults[part], node.name))) return;
       const { change } = await app.lab.call('changeMachine', { machine: node.name, part });
-      vscode.window.setStatusBarMessage(`$(server) ${node.name} ${outcomes[change]}`, 8000);
+      const { due = [] } = await app.lab.call('picture', { cursor: { at: 'live' } });
+      const next = repairs.has(change) ? undefined : due.find((row) => row.node === node.name && row.kind === 'not-ready');
+      // The message does not tick, so it names the time on the clock beside it.
+      const forecast = next === undefined ? '' : `. ${next.title} at ${clockText(next.atUs)}`;
+      vscode.window.setStatusBarMessage(`$(server) ${node.name} ${outcomes[change]}${forecast}`, 8000);
       await announceFault(app, faults[part].fault, node.name, repairs.has(change) ? 'ended' : 'begun');
     },
   });

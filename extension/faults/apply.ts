@@ -2,10 +2,8 @@
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
-import { showInformation } from '../notifications.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { confirmForecast } from './confirm-forecast.ts';
-import { showReport } from './report.ts';
 
 type Kind = LabMethods['fault']['result']['kinds'][number];
 type Parameter = Kind['parameters'][number];
@@ -17,7 +15,6 @@ interface Wish {
   readonly parameters?: Readonly<Record<string, string>>;
 }
 
-const reportButton = 'Show What Happens';
 const otherValue = 'Another value…';
 
 export async function askAndApply(app: App, argument: unknown): Promise<void> {
@@ -33,7 +30,8 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   if (planned === undefined || !(await confirmForecast(app, planned))) return;
   const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
   if (applied === undefined) return;
-  void showInformation(`Fault ${applied.id}: ${applied.title}.`, reportButton).then((picked) => picked && showReport(app, applied.id));
+  vscode.window.setStatusBarMessage(`$(zap) Fault ${applied.id}: ${applied.title}`, 8000);
+  app.clusterView.showFault();
 }
 
 /** The argument is a row of the explorer, or a wish from the cluster view or a key binding. */

@@ -33,7 +33,7 @@ scenario('apply-and-repair', 'a fault has a row and a report that follows the cl
   await user.showsTree('explorer');
   await user.expands('explorer', 'Nodes');
   await user.answers('Apply the Fault').runs('applyFault', { fault: 'unplug', target: 'node-1', parameters: {} });
-  await user.clicks('Show What Happens');
+  await user.runs('showFaultReport', 1);
   user.seesText();
   await user.waits(2);
   user.seesText(/Active|Over/);
@@ -80,7 +80,7 @@ scenario(
     await user.runs('killComponent', 'component:kube-scheduler');
     expect(await activeFaults(user)).toEqual([]);
     await user.answers('Apply the Fault').runs('killComponent', 'component:kube-scheduler');
-    await user.clicks('Show What Happens');
+    expect(user.window.panels.find('kubelab.cluster')?.received).toContainEqual({ type: 'showFault' });
     await user.runs('restartComponent');
     await user.answers('kube-scheduler').runs('restartComponent');
     await user.dismissesMessages();

@@ -11,6 +11,7 @@ export type Order = Pick<LabMethods['fault']['params'], 'fault' | 'parameters'>;
 
 /** Each forecast examines the cluster, so a long list has them only for its first items. */
 const maxForecasts = 40;
+const commonShare = 0.7;
 
 /**
  * A click on a row shows no list with forecasts, so a dialog shows the forecast and asks. Other callers, such as key bindings, get no
@@ -22,27 +23,36 @@ export async function mayApply(app: App, argument: unknown, order: Order, target
   return planned === undefined || confirmForecast(app, planned);
 }
 
-/** Call this after a fault has begun or ended. A drill's hidden fault gets no message. */
+/** Call this after a fault has begun or ended. The cluster view shows the forecast, because a message would cover it. A drill's hidden fault gets no message. */
 export async function announceFault(app: App, name: string, target: string, change: 'begun' | 'ended'): Promise<void> {
   const { faults } = await app.lab.call('fault', { action: 'list', fault: name });
   const fault = faults.findLast((each) => each.fault === name && each.target === target);
   if (fault === undefined) return;
-  const { id, title, seconds, forecast } = fault;
-  const [text, button] =
-    change === 'begun'
-      ? [`Fault ${id}: ${title}. What will happen: ${forecast.join(' ')}`, 'Show What Happens']
-      : [`Fault ${id} is repaired after ${seconds} s (${title}).`, 'Show What Happened'];
-  void showInformation(text, button).then((picked) => (picked === undefined ? undefined : showReport(app, id)));
+  if (change === 'begun') return app.clusterView.showFault();
+  const { id, title, seconds } = fault;
+  void showInformation(`Fault ${id} is repaired after ${seconds} s (${title}).`, 'Show What Happened').then(
+    (picked) => picked && showReport(app, id),
+  );
 }
 
-/** Gives the items of a list the forecast of their fault as the second line. An impossible fault has none. */
-export function withForecasts<Item extends vscode.QuickPickItem>(app: App, items: readonly Item[], order: Order): Promise<Item[]> {
-  const described = items.map(async (item, index): Promise<Item> => {
-    if (index >= maxForecasts) return item;
-    const planned = await forecastOf(app, order, item.label);
-    return planned === undefined ? item : { ...item, detail: planned.forecast.join(' ') };
+/**
+ * Gives the items of a list the forecast of their fault as the second line. An impossible fault has none.
+ * The list cuts long lines, so the sentences that most items share come last.
+ */
+export async function withForecasts<Item extends vscode.QuickPickItem>(app: App, items: readonly Item[], order: Order): Promise<Item[]> {
+  const forecasts = await Promise.all(
+    items.slice(0, maxForecasts).map(async ({ label }) => {
+      const sentences = (await forecastOf(app, order, label))?.forecast ?? [];
+      return sentences.map((text) => ({ text, pattern: text.replaceAll(label, '').replace(/\d+|s\b/g, '') }));
+    }),
+  );
+  const possible = forecasts.filter((sentences) => sentences.length > 0);
+  const isCommon = (pattern: string): boolean =>
+    possible.filter((sentences) => sentences.some((other) => other.pattern === pattern)).length > possible.length * commonShare;
+  return items.map((item, index) => {
+    const sentences = [...(forecasts[index] ?? [])].sort((a, b) => Number(isCommon(a.pattern)) - Number(isCommon(b.pattern)));
+    return sentences.length === 0 ? item : { ...item, detail: sentences.map(({ text }) => text).join(' ') };
   });
-  return Promise.all(described);
 }
 
 async function forecastOf(

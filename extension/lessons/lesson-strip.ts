@@ -8,8 +8,8 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
   const index = isPageVisible && state.current < lesson.tasks.length ? page.shown : state.current;
   const task = lesson.tasks[index];
   // The page after the last task still explains that task.
-  const picture = (task ?? lesson.tasks.at(-1))?.picture;
-  const view = { isPageVisible, ...(picture !== undefined && { picture }) };
+  const { picture, taught } = task ?? lesson.tasks.at(-1) ?? {};
+  const view = { isPageVisible, ...(picture !== undefined && { picture }), ...(taught !== undefined && { taught }) };
   if (task === undefined || drill?.end !== undefined) return { ...view, place: resultText(page), title: entry.title, hidesCauses: false };
   const { question } = task;
   const isAsking = question !== undefined && state.tasks[state.current]?.answer === undefined && !isPageVisible;

@@ -12,14 +12,20 @@ const question = { ask: 'Who?', choices: [{ text: 'etcd' }] };
 const lesson = {
   files: {},
   tasks: [
-    { title: 'First', picture: 'cluster', goals: [] },
+    { title: 'First', picture: 'cluster', taught: ['api'], goals: [] },
     { title: 'Second', picture: 'application', question, goals: [] },
   ],
 };
 const asked = { question: { ask: 'Who?', choices: ['etcd'] } };
 
 test.each<[string, number, number | undefined, boolean, object]>([
-  ['the task of the visible page', 1, undefined, true, { place: 'Lesson 1, task 1 of 2', title: 'First', picture: 'cluster' }],
+  [
+    'the task of the visible page',
+    1,
+    undefined,
+    true,
+    { place: 'Lesson 1, task 1 of 2', title: 'First', picture: 'cluster', taught: ['api'] },
+  ],
   [
     'the current question while the page is hidden',
     1,

@@ -18,8 +18,8 @@ export class ActiveFaults {
     this.#lab = lab;
     let seen = '';
     lab.onState((state) => {
-      // Each fault and each repair begins an episode.
-      const news = `${state?.newest} ${state?.paused}`;
+      // Each fault and each repair begins an episode. A rewind can undo both.
+      const news = `${state?.newest} ${state?.paused} ${state?.past?.timeline}`;
       if (state === null) this.#set([]);
       else if (news !== seen) this.#updateAfter(delayMs);
       seen = news;

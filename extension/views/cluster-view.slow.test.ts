@@ -22,6 +22,7 @@ function seesMessages(user: User): void {
       return `result ${message.id}: ${Object.keys(message.result ?? {})
         .slice(0, 2)
         .join(' ')}`;
+    if (message.type === 'showEpisode' && message.isFirst) return 'showEpisode, the first of this profile';
     return ['picture', 'showEpisode'].includes(message.type) ? message.type : JSON.stringify(message);
   };
   user.sees('the page got', ...new Set((panelOf(user).received.splice(0) as ToView[]).map(textOf)));

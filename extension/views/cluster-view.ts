@@ -22,6 +22,7 @@ import { allowedMethods, objectCommands } from './page-permissions.ts';
 import { clusterViewType } from './registry.ts';
 import { showPage } from './show-page.ts';
 import { componentId } from './tree-node.ts';
+import { ViewOutbox } from './view-outbox.ts';
 
 /** How many spans of an episode are sent to the page. The page requests more if it needs them. */
 const maxSpans = 500;
@@ -52,8 +53,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   readonly #addresses: ServiceAddresses;
   readonly #subscriptions: vscode.Disposable[];
   #panel: vscode.WebviewPanel | undefined;
-  /** True from the page's message `ready` until the page is hidden or closed. */
-  #listening = false;
+  /** Exists from the page's message `ready` until the page is hidden or closed. */
+  #outbox: ViewOutbox | undefined;
   /** Messages for a page that is not ready yet. Only the newest of each type is kept. */
   readonly #undelivered = new Map<ToView['type'], ToView>();
   readonly #pastChanges = new Emitter<boolean>();
@@ -227,6 +228,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showApplication' });
   }
 
+  showFault(): void {
+    this.#deliver({ type: 'showFault' });
+  }
+
   showPast(timeUs: number): void {
     this.#deliver({ type: 'showPast', timeUs });
   }
@@ -235,11 +240,11 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showStep', span });
   }
 
-  /** Replays the newest request. */
-  async showNewestEpisode(): Promise<void> {
+  /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Cluster tab. */
+  async showNewestEpisode(options: { readonly isFirst?: true } = {}): Promise<void> {
     const [newest] = await this.#lab.call('episodes', { limit: 1 });
     if (newest === undefined) return;
-    this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }) });
+    this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }), ...options });
   }
 
   /** Call this when manifests of a file were applied. */
@@ -296,6 +301,10 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     vscode.Disposable.from(...this.#subscriptions).dispose();
   }
 
+  get #listening(): boolean {
+    return this.#outbox !== undefined;
+  }
+
   #announceSources(): void {
     this.places.forget();
     this.#post({ type: 'sources', sources: this.#sources.list() });
@@ -320,7 +329,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   }
 
   #startListening(): void {
-    this.#listening = true;
+    this.#outbox = new ViewOutbox((message) => void this.#panel?.webview.postMessage(message));
     this.#isReplaying = false;
     // Without a cluster, the page offers to start one.
     if (this.#lab.state === null && this.#previewOwner === undefined) this.#lab.expectStart();
@@ -340,7 +349,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** VS Code unloads a hidden page, so it needs no pictures. The page sends `ready` again when it is visible. */
   #stopListening(): void {
     if (!this.#listening) return;
-    this.#listening = false;
+    this.#outbox = undefined;
     this.#setPast(undefined);
     this.#previewOwner?.setVisible(false);
     this.#lab.call('follow', { on: false }).catch(() => undefined);
@@ -363,7 +372,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   }
 
   #post(message: ToView): void {
-    if (this.#listening) void this.#panel?.webview.postMessage(message);
+    this.#outbox?.post(message);
   }
 
   #postServices(): void {
@@ -377,8 +386,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   async #receive(message: FromView): Promise<void> {
     switch (message.type) {
       case 'ready':
-        this.#startListening();
-        return;
+        return this.#startListening();
+      case 'synced':
+        return this.#outbox?.confirm();
       case 'window':
         this.#columns.noteWindowWidth(message.widthPx);
         return;

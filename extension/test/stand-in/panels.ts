@@ -1,4 +1,4 @@
-// Webview panels. Their pages run no code: each sends `ready` when it is loaded, and keeps the messages that it gets.
+// Webview panels. Their pages run no code: each sends `ready` when it is loaded, answers `sync`, and keeps the other messages.
 import type * as api from 'vscode';
 import { flags, later, type Screen } from './screen.ts';
 import type { Placement, Tab, Tabs } from './tabs.ts';
@@ -30,6 +30,10 @@ export class Panel {
     postMessage: (message: unknown): Promise<boolean> => {
       if (this.isDisposed) throw new Error('Webview is disposed');
       if (!this.#isLoaded) return Promise.resolve(false);
+      if ((message as { readonly type?: string }).type === 'sync') {
+        this.fromPage.fire({ type: 'synced' });
+        return Promise.resolve(true);
+      }
       this.received.push(message);
       this.posts.fire(message);
       return Promise.resolve(true);

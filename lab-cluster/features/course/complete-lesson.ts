@@ -17,7 +17,7 @@ export interface LessonOffers {
 export function completeLesson(text: string, offset: number): LessonOffers {
   const before = text.slice(0, offset).replace(/[\w-]{0,40}$/, '');
   const after = text.slice(offset).replace(/^[\w-]*/, '');
-  if (/: +$/.test(before.slice(-40))) {
+  if (/: +(?:\[[\w, ]*)?$/.test(before.slice(-140))) {
     const problems = problemsOf(before + PROBE + after);
     return { kind: 'value', words: WRONG_FLAG.test(problems) ? ['true', 'false'] : listIn(problems, WRONG_CHOICE) };
   }

@@ -1,4 +1,5 @@
 // A lesson or drill, as `read-lesson.ts` returns it. docs/teach/teachers.md describes the fields for authors.
+import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import type { Check } from './check.ts';
 import type { Selection } from './selection.ts';
 
@@ -57,6 +58,8 @@ export interface LessonTask {
   readonly reveal?: string;
   /** The picture that teaches the task: its own, or else that of the lesson. Without one, the view stays as it is. */
   readonly picture?: LessonPicture;
+  /** The parts that the learner knows by now: the task's own list, or else that of the lesson. The Cluster tab draws the others faint. */
+  readonly taught?: readonly PartKind[];
   /** A component or kind whose analogy the page shows, as in `cluster/view/roles.ts`. */
   readonly analogy: string | undefined;
   /** It is asked first. The goals count only after the answer. */

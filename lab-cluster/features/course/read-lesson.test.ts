@@ -24,6 +24,14 @@ test.each([
   expect('lesson' in read && read.lesson.tasks.map(({ picture }) => picture)).toEqual(pictures);
 });
 
+test('a task has its own taught parts, or else those of the lesson', () => {
+  const goals = 'goals: [{ title: G, running: etcd }]';
+  const read = readLesson({
+    'lesson.yaml': `title: T\ntaught: [api]\ntasks: [{ title: A, ${goals} }, { title: B, taught: [etcd], ${goals} }]`,
+  });
+  expect('lesson' in read && read.lesson.tasks.map(({ taught }) => taught)).toEqual([['api'], ['etcd']]);
+});
+
 test.each([
   ['object: deploymnt/web', 'object: unknown kind "deploymnt"; did you mean "deployment"?'],
   ['object: pods, labls: app=web', 'labls: unknown field; did you mean "labels"?'],

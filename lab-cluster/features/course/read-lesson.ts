@@ -2,6 +2,7 @@
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { encodingProblem, encodingProblemOutsideComments, withReplacementCharacters } from '../../base/text/file-text.ts';
+import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
 import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 import { readImageText } from '../../components/node/images/image-file.ts';
@@ -20,6 +21,24 @@ export const FOLDER_LIMITS = { files: 200, characters: 2_000_000 } as const;
 const MAX_TASKS = 50;
 const MAX_WORKERS = 20;
 const PICTURES: readonly LessonPicture[] = ['application', 'cluster'];
+const PARTS: readonly PartKind[] = [
+  'you',
+  'kubectl',
+  'api',
+  'etcd',
+  'controllers',
+  'scheduler',
+  'cloud',
+  'kubelet',
+  'runtime',
+  'proxy',
+  'pod',
+  'balancer',
+  'client',
+];
+
+/** What a task takes from its lesson, unless it has its own. */
+type ViewFields = Pick<LessonTask, 'picture' | 'taught'>;
 
 export function readLesson(given: LessonFolder): ReadLesson {
   const folder = withPlainLines(Object.fromEntries(Object.entries(given).map(([path, text]) => [path, withReplacementCharacters(text)])));
@@ -69,7 +88,7 @@ export function parseFields(text: string | undefined): Readonly<Record<string, u
 
 function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
   const files = below(folder, 'files');
-  const picture = file.choice('picture', PICTURES);
+  const view = viewFieldsOf(file);
   const lesson: Lesson = {
     kind: file.choice('kind', ['lesson', 'drill']) ?? 'lesson',
     title: file.requiredText('title') ?? '',
@@ -79,7 +98,7 @@ function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
     minutes: file.number('minutes', 1, 240) ?? 10,
     cluster: file.group('cluster', clusterOf) ?? {},
     start: file.text('start') ?? '',
-    tasks: file.items('tasks', (task) => taskOf(task, files, picture)),
+    tasks: file.items('tasks', (task) => taskOf(task, files, view)),
     review: file.texts('review'),
     files,
     setup: below(folder, 'setup'),
@@ -108,15 +127,25 @@ export function clusterOf(cluster: FieldReader): LessonCluster {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-function taskOf(reader: FieldReader, files: Lesson['files'], lessonPicture: LessonPicture | undefined): LessonTask {
-  const picture = reader.choice('picture', PICTURES) ?? lessonPicture;
+function viewFieldsOf(reader: FieldReader): ViewFields {
+  const picture = reader.choice('picture', PICTURES);
+  const taught = reader.texts('taught').flatMap((name) => {
+    const part = PARTS.find((known) => known === name);
+    if (part === undefined) reader.addProblem('taught', `each part must be one of ${PARTS.join(', ')}, not "${name}"`);
+    return part ?? [];
+  });
+  return { ...(picture !== undefined && { picture }), ...(taught.length > 0 && { taught }) };
+}
+
+function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFields): LessonTask {
+  const view = { ...lessonView, ...viewFieldsOf(reader) };
   const reveal = reader.text('reveal');
   const task: LessonTask = {
     title: reader.requiredText('title') ?? '',
     text: reader.text('text') ?? '',
     open: reader.text('open'),
     ...(reveal !== undefined && { reveal }),
-    ...(picture !== undefined && { picture }),
+    ...view,
     analogy: reader.text('analogy'),
     question: reader.group('question', questionOf),
     goals: reader.items('goals', (goal) => goalOf(goal)),

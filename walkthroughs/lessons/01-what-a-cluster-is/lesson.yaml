@@ -3,6 +3,7 @@ chapter: First steps
 summary: Meet three machines, and run a web server on all of them with one command.
 minutes: 3
 picture: cluster
+taught: [you, kubectl, api, kubelet, pod]
 tasks:
   - title: Meet the machines
     text: |
@@ -31,7 +32,7 @@ tasks:
         mistake: kubectl get machines
       - say: Click **Run** at the command. You can also type it into the terminal and press Enter.
     solution: kubectl get nodes
-    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes. The grey cells in them are the cluster's own helper programs. The API server, the scheduler and the other parts outside these boxes are the **control plane**, which manages the cluster. Later lessons explain each of them."
+    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**, which manages the cluster. Later lessons explain the faint parts."
 
   - title: Run a web server
     text: |
@@ -60,7 +61,7 @@ tasks:
         mistake: kubectl create deployment nginx --image=nginx --replicas=3
       - say: Click **Run**, and wait a few seconds. Each node first downloads nginx.
     solution: kubectl create deployment web --image=nginx --replicas=3
-    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod.
+    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod, and that node's **kubelet** started it.
     trace: { object: pods, labels: app=web }
 
   - title: Ask for more

@@ -3,8 +3,10 @@ chapter: First steps
 summary: Create a pod from a file, and follow your request from the API server to a running container.
 minutes: 7
 picture: cluster
+taught: [you, kubectl, api, etcd, scheduler, kubelet, runtime, pod]
 tasks:
   - title: Apply a manifest
+    taught: [you, kubectl, api, etcd, kubelet, pod]
     open: hello.yaml
     text: |
       A **manifest** is a file that describes an object of the cluster. `hello.yaml` describes a pod with one **container**: a program that runs isolated from the others. Its **image** is the package with the program's files.

@@ -3,6 +3,7 @@ chapter: First steps
 summary: Delete pods, and find out what replaces them.
 minutes: 7
 picture: cluster
+taught: [you, kubectl, api, etcd, controllers, scheduler, kubelet, runtime, pod]
 tasks:
   - title: Say what you want
     open: web.yaml
