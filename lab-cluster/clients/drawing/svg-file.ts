@@ -1,17 +1,16 @@
-// The picture as an SVG file that stands alone, for a README or a review. It has no script, no link and no font of its own.
-import { escapeXml } from '../../base/text/xml.ts';
+// The Application picture as an SVG file, for a README or a review.
 import { describeDiagram } from './describe.ts';
 import type { CardKey, Diagram, Traffic } from './diagram-types.ts';
 import { boundsOf, grown } from './layout/boxes.ts';
 import { layOut } from './layout/lay-out.ts';
 import type { Level } from './layout-types.ts';
-import { fileStyles } from './paint/file-styles.ts';
 import { boxAt, short } from './paint/geometry.ts';
 import { legend } from './paint/legend.ts';
 import { paint } from './paint/paint.ts';
 import { Pen } from './paint/pen.ts';
 import type { Scene } from './paint/scene.ts';
 import { shortened } from './paint/words.ts';
+import { svgDocument } from './svg-document.ts';
 import { tableMeasure } from './table-measure.ts';
 
 export interface SvgFileOptions {
@@ -33,7 +32,6 @@ const PAGE = { width: 1100, height: 900 };
 const MARGIN = 16;
 const HEADING = 30;
 const MIN_WIDTH = 420;
-const FONTS = '-apple-system,BlinkMacSystemFont,Segoe UI,Inter,Helvetica,Arial,Liberation Sans,sans-serif';
 
 export function svgFile(diagram: Diagram, options: SvgFileOptions = {}): string {
   const scene = savedScene(diagram, options);
@@ -57,14 +55,8 @@ export function svgFile(diagram: Diagram, options: SvgFileOptions = {}): string 
     '</g>',
     `<g transform="translate(${MARGIN + 4} ${height - MARGIN / 2 - key.height})">${key.markup}</g>`,
   ].join('\n');
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title description" font-family="${FONTS}" font-size="12" text-rendering="geometricPrecision">`,
-    `<title id="title">${escapeXml(options.title || 'Kubernetes application')}</title>`,
-    `<desc id="description">${escapeXml(descriptionOf(scene))}</desc>`,
-    `<style>${fileStyles(body, options.theme ?? 'auto')}</style>`,
-    body,
-    '</svg>\n',
-  ].join('\n');
+  const title = options.title || 'Kubernetes application';
+  return svgDocument(body, { width, height, title, description: descriptionOf(scene), theme: options.theme });
 }
 
 /** The scene that the file shows. */

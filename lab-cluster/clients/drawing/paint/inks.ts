@@ -93,6 +93,7 @@ function plainInks({ isLight, isHighContrast, background, foreground, descriptio
     greyTile: mix(foreground, 15, background),
     contrastRim: isHighContrast ? border : CLEAR,
     dots: tint(foreground, 11),
+    currentBand: tint(blue, 14),
     squares: tint(blue, 10),
     shadow: isHighContrast ? CLEAR : isLight ? '#b8b8b8' : '#000000',
     gloss: isHighContrast ? CLEAR : '#ffffff',
