@@ -10,7 +10,7 @@ function texts(looks: Looks): Readonly<Record<string, string>> {
   return Object.fromEntries([...looks].map(([key, { colour, symbol }]) => [key.replace('shop/', ''), `${symbol} ${colour}`]));
 }
 
-test('six workloads get six colours with pink last, and the caller gets the first', () => {
+test('six workloads get six colours with lavender last, and the caller gets the first', () => {
   const workloads = [...['a', 'b', 'c', 'd', 'e'].map((name) => wish(name)), wish('web', ['a'])];
   const expected = { web: 'W 1', a: 'A 3', b: 'B 4', c: 'C 5', d: 'D 6', e: 'E 2' };
   expect(texts(newLooks(workloads, new Map()))).toEqual(expected);
@@ -35,4 +35,9 @@ test('an ambiguous initial gets a second letter or the number of the name', () =
 
 test('the pods of kube-system take no colour and no initial from the user', () => {
   expect(texts(newLooks([wish('coredns', [], 'kube-system'), wish('cart')], new Map()))['cart']).toBe('C 1');
+});
+
+test('a second workload with several calls is violet if the first is blue', () => {
+  const old = [wish('web', ['a', 'b']), wish('a'), wish('b')];
+  expect(texts(newLooks([...old, wish('z', ['a', 'b'])], newLooks(old, new Map())))).toEqual({ z: 'Z 2' });
 });

@@ -11,9 +11,10 @@ export interface LookWish {
   readonly words: () => ReadonlySet<string>;
 }
 
-/** Pink comes last, because it is nearest to the red of problems. */
-const PINK = 2;
-const COLOURS: readonly Look['colour'][] = [1, 3, 4, 5, 6, PINK];
+/** Lavender comes last, because it is nearest to the magenta of traffic. */
+const LAVENDER = 2;
+const COLOURS: readonly Look['colour'][] = [1, 3, 4, 5, 6, LAVENDER];
+const VIOLETS: ReadonlySet<number> = new Set([LAVENDER, 3]);
 /** Simplified: only so many of the other workloads of a namespace are tested for being neighbours. */
 const MAX_NEIGHBOURS = 100;
 
@@ -38,11 +39,8 @@ export function newLooks(workloads: readonly LookWish[], known: Looks): Looks {
     const palette = new Palette(group);
     for (const each of group) if (known.has(each.key)) palette.take(each, known.get(each.key) as Look);
     // Those that call many others choose first, so the front of an application gets the first colour.
-    const names = new Set(group.map(({ name }) => name));
-    const fresh = group.flatMap((each) =>
-      known.has(each.key) ? [] : [{ ...each, calls: [...each.words()].filter((word) => names.has(word)).length }],
-    );
-    for (const each of fresh.sort((a, b) => b.calls - a.calls)) added.set(each.key, palette.take(each, palette.choose(each)));
+    const fresh = group.filter(({ key }) => !known.has(key)).sort((a, b) => palette.callsOf(b) - palette.callsOf(a));
+    for (const each of fresh) added.set(each.key, palette.take(each, palette.choose(each)));
   }
   return added;
 }
@@ -54,9 +52,19 @@ class Palette {
   /** By colour, and by namespace and colour. */
   readonly #uses = new Map<string, number>();
   readonly #members = new Map<string, (readonly [LookWish, Look])[]>();
+  readonly #names: ReadonlySet<string>;
+  readonly #calls = new Map<LookWish, number>();
 
   constructor(workloads: readonly LookWish[]) {
+    this.#names = new Set(workloads.map(({ name }) => name));
     for (const { name } of workloads) increase(this.#initials, initialOf(name));
+  }
+
+  /** How many workloads its settings name. */
+  callsOf(workload: LookWish): number {
+    const calls = this.#calls.get(workload) ?? [...workload.words()].filter((word) => this.#names.has(word)).length;
+    this.#calls.set(workload, calls);
+    return calls;
   }
 
   take(workload: LookWish, look: Look): Look {
@@ -73,16 +81,21 @@ class Palette {
     return { colour: this.#colourOf(workload), symbol: this.#symbolOf(workload.name) };
   }
 
-  #colourOf({ namespace, name, words }: LookWish): Look['colour'] {
+  #colourOf(workload: LookWish): Look['colour'] {
+    const { namespace, name, words } = workload;
     const members = this.#members.get(namespace)?.slice(-MAX_NEIGHBOURS) ?? [];
     const near = members.filter(([other]) => words().has(other.name) || other.words().has(name)).map(([, { colour }]) => colour);
     const byNeighbours = (colour: number): number => near.filter((each) => each === colour).length;
+    // The lines of workloads with several calls run side by side, where two blues or two violets look alike.
+    const callers = this.callsOf(workload) > 1 ? members.filter(([other]) => this.callsOf(other) > 1) : [];
+    const byCallers = (colour: number): number => callers.filter(([, look]) => VIOLETS.has(look.colour) === VIOLETS.has(colour)).length;
     const uses = (key: string): number => this.#uses.get(key) ?? 0;
     const ranked = [...COLOURS].sort(
       (a, b) =>
+        byCallers(a) - byCallers(b) ||
         byNeighbours(a) - byNeighbours(b) ||
         uses(`${namespace}/${a}`) - uses(`${namespace}/${b}`) ||
-        Number(a === PINK) - Number(b === PINK) ||
+        Number(a === LAVENDER) - Number(b === LAVENDER) ||
         uses(`${a}`) - uses(`${b}`),
     );
     return ranked[0] ?? 1;

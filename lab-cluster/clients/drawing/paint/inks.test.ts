@@ -1,7 +1,7 @@
 // Checks the contrast of each text against what it stands on, in the four default themes.
 import { describe, expect, test } from 'vitest';
 import { FILE_THEMES, plainColours } from './file-styles.ts';
-import { HUES } from './inks.ts';
+import { HUES, WORKLOAD_COLOURS } from './inks.ts';
 import { pictureStyles } from './styles.ts';
 
 const { dark, light } = FILE_THEMES;
@@ -55,6 +55,18 @@ describe('inks', () => {
     expect(weak).toEqual([]);
   });
 
+  test.each(Object.values(WORKLOAD_COLOURS))(
+    'the workload colour $name is far from green, amber, red and magenta',
+    ({ fill, lightLine }) => {
+      for (const colour of [fill, lightLine]) {
+        const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
+        const degrees = (360 + (180 / Math.PI) * Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue)) % 360;
+        expect(degrees).toBeGreaterThan(190);
+        expect(degrees).toBeLessThan(265);
+      }
+    },
+  );
+
   test('high contrast has no tints, glow, grid or fading', () => {
     const inks = plainColours(THEMES['high contrast']);
     expect(['face1', 'dots', 'squares', 'glow1', 'shadow', 'soft1'].map((name) => inks.get(name))).toEqual([
@@ -68,7 +80,7 @@ describe('inks', () => {
   });
 
   test('the view uses the contributed colours, and their defaults without them', () => {
-    expect(pictureStyles).toContain('--kl-fill2:var(--vscode-kubelab-workload2,#ff8ccb)');
-    expect(pictureStyles).toContain('--kl-line2:var(--vscode-kubelab-workloadLine2,#bf3f9a)');
+    expect(pictureStyles).toContain('--kl-fill2:var(--vscode-kubelab-workload2,#d6ccff)');
+    expect(pictureStyles).toContain('--kl-line2:var(--vscode-kubelab-workloadLine2,#46308f)');
   });
 });

@@ -32,14 +32,14 @@ export interface Theme {
   readonly mix: (first: string, percent: number, second: string) => string;
 }
 
-/** Dark themes draw lines in the colour of the fill. */
+/** Only blues and violets: green, amber and red mean state, and magenta is traffic. Dark themes draw lines in the colour of the fill. */
 export const WORKLOAD_COLOURS = {
   1: { name: 'sky', fill: '#2dd4ff', lightLine: '#007ca6' },
-  2: { name: 'pink', fill: '#ff8ccb', lightLine: '#bf3f9a' },
-  3: { name: 'jade', fill: '#2cc076', lightLine: '#12804a' },
-  4: { name: 'cobalt', fill: '#6485ff', lightLine: '#3d5ce0' },
-  5: { name: 'lime', fill: '#b0ec3a', lightLine: '#568200' },
-  6: { name: 'mint', fill: '#a4ffdc', lightLine: '#0f8575' },
+  2: { name: 'lavender', fill: '#d6ccff', lightLine: '#46308f' },
+  3: { name: 'violet', fill: '#a888ff', lightLine: '#7a45e0' },
+  4: { name: 'cobalt', fill: '#558bff', lightLine: '#2152d9' },
+  5: { name: 'ice', fill: '#c2eeff', lightLine: '#14456b' },
+  6: { name: 'steel', fill: '#72a9d0', lightLine: '#456f96' },
 } as const;
 
 export const HUES = [0, 1, 2, 3, 4, 5, 6] as const;
