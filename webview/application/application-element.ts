@@ -69,7 +69,7 @@ export class ApplicationElement extends ViewElement {
 
   protected override render() {
     const { state, conductor, width } = this;
-    const hasLegend = width >= wideFrom && this.height >= legendFrom;
+    const hasLegend = this.height >= legendFrom;
     const foot = hasLegend ? legendHeight : 0;
     const height = this.height - (width >= wideFrom ? 40 : 28) - foot;
     const drawing = drawerOf(conductor).draw(state, { width, height }, drawingMeasure(), foot);

@@ -36,6 +36,15 @@ test.each([20, 400])('no card is cut off when the picture gets narrower in steps
   }
 });
 
+test('no card is cut off when the picture gets lower, and the detail returns with the height', () => {
+  const arranger = new Arranger();
+  const at = (height: number) => arranger.arrange(shop, { ...wish, width: 510, height }, live).layout;
+  const before = at(500);
+  const { cards, scale } = at(200);
+  expect(Math.max(...cards.map((card) => (card.y + card.height) * scale))).toBeLessThanOrEqual(201);
+  expect(at(500).cards).toEqual(before.cards);
+});
+
 test('the cards that only problems bring move no other card', () => {
   const spec = 'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: gone}}';
   const autoscalers = ['a', 'b', 'c'].map((name) => manifest('HorizontalPodAutoscaler', `shop/${name}`, spec));

@@ -9,6 +9,8 @@ export interface Arrangement {
   readonly layout: Layout;
   /** Grows with each fresh layout. */
   readonly version: number;
+  /** The size of the panel before it got too small for its layout. */
+  readonly shrunkFrom?: LayoutWish | undefined;
 }
 
 /** Objects that follow each other within this time belong to one file. */
@@ -52,11 +54,23 @@ export class Arranger {
     const isKept = last !== undefined && hasSameChoices(last.wish, wish) && !isFreshLayoutDue(diagram, wish, last.layout);
     const layout = layOut(diagram, wish, isKept ? last.layout : undefined);
     if (isKept && hidesNewCard(last.layout, layout, diagram, wish)) return this.#after(undefined, diagram, wish);
-    if (isKept && wish.width < last.wish.width && cutCards(last.layout, last.wish) === 0 && cutCards(layout, wish) > 0) {
-      const fresh = layOut(diagram, wish, undefined);
-      if (cutCards(fresh, wish) < cutCards(layout, wish)) return { diagram, wish, layout: fresh, version: ++this.#version };
+    if (!isKept) return { diagram, wish, layout, version: ++this.#version };
+    return this.#refitted(last, { ...last, diagram, wish, layout });
+  }
+
+  /** A panel that shrinks gets a fresh layout if that shows more cards. The detail returns when the panel grows again. */
+  #refitted(last: Arrangement, kept: Arrangement): Arrangement {
+    const { diagram, wish, layout, shrunkFrom } = kept;
+    if (shrunkFrom !== undefined && isSmaller(last.wish, wish)) {
+      return { ...this.#after(undefined, diagram, wish), shrunkFrom: isSmaller(wish, shrunkFrom) ? shrunkFrom : undefined };
     }
-    return { diagram, wish, layout, version: isKept ? last.version : ++this.#version };
+    const isCutBy = (side: 'width' | 'height'): boolean =>
+      wish[side] < last.wish[side] && cutCards(last.layout, last.wish, side) === 0 && cutCards(layout, wish, side) > 0;
+    const side = (['width', 'height'] as const).find(isCutBy);
+    if (side === undefined) return kept;
+    const fresh = layOut(diagram, wish, undefined);
+    if (cutCards(fresh, wish, side) >= cutCards(layout, wish, side)) return kept;
+    return { diagram, wish, layout: fresh, version: ++this.#version, shrunkFrom: shrunkFrom ?? last.wish };
   }
 }
 
@@ -71,9 +85,13 @@ function hidesNewCard(before: Layout, layout: Layout, { cards }: Diagram, { widt
   return layout.cards.some((box) => added.has(box.key) && isOut(box, layout)) && !before.cards.some((box) => isOut(box, before));
 }
 
-/** How many cards reach beyond the right edge. */
-function cutCards({ cards, scale }: Layout, { width }: LayoutWish): number {
-  return cards.filter((box) => (box.x + box.width) * scale > width + 1).length;
+/** How many cards reach beyond the right or the bottom edge. */
+function cutCards({ cards, scale }: Layout, wish: LayoutWish, side: 'width' | 'height'): number {
+  return cards.filter((box) => ((side === 'width' ? box.x : box.y) + box[side]) * scale > wish[side] + 1).length;
+}
+
+function isSmaller(a: LayoutWish, b: LayoutWish): boolean {
+  return a.width < b.width || a.height < b.height;
 }
 
 function isApplied(card: Card): boolean {

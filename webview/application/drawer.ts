@@ -63,8 +63,8 @@ class Drawer {
     if (source !== this.#source) this.forget();
     this.#source = source;
     const focus = diagram.cards.some(({ key }) => key === choices.focus) ? choices.focus : undefined;
-    // In a panel with a legend, the list covers little of the picture, and notes need wide gaps more.
-    const legRoom = preview === undefined && legendHeight === 0 ? usualLegRoom : 0;
+    // In a wide panel with a legend, the list covers little of the picture, and notes need wide gaps more.
+    const legRoom = preview === undefined && (legendHeight === 0 || size.width < 1.5 * size.height) ? usualLegRoom - legendHeight : 0;
     const wish = { ...size, legRoom, level: choices.level, folded: foldedNamespaces(diagram, choices.toggled), focus, measure };
     const arrangement = this.#arranger.arrange(diagram, wish, { isPast: application?.isPast === true });
     const troubles = this.#keepTroubles(troublesOf(state, diagram));

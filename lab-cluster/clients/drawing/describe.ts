@@ -97,6 +97,7 @@ function lineText(line: Line, target: string, traffic: LineTraffic | undefined, 
   const guess = line.isAssumed ? 'Is assumed to call' : isOnlyNamed ? 'May call' : undefined;
   const link = guess === undefined ? `${verbs[line.role]} ${target}` : `${guess} ${target}, because ${line.label || 'a setting'} names it`;
   const failed = traffic === undefined || traffic.failed === 0 ? 'none failed' : `${traffic.failed} failed (${traffic.failure})`;
-  const counted = traffic === undefined ? '' : `: ${traffic.total} in the last 60 s, ${failed}`;
+  const early = traffic?.early ? `, not counting ${traffic.early} refused while its pods were starting` : '';
+  const counted = traffic === undefined ? '' : `: ${traffic.total} in the last 60 s, ${failed}${early}`;
   return `${link}${counted}.${isBroken ? ' This link is broken.' : ''}`;
 }

@@ -34,6 +34,10 @@ export interface Card {
   readonly facts: readonly string[];
   /** Of a Service: its ports, such as `80`. */
   readonly ports?: readonly string[] | undefined;
+  /** Of a Service: `ClusterIP`, `NodePort`, `LoadBalancer`, `ExternalName` or `headless`. */
+  readonly serviceType?: string | undefined;
+  /** Of a workload: the images of its containers, without init containers. */
+  readonly images?: readonly string[] | undefined;
   /** `app=web`: the selector of a Service, or the labels of a workload's pods, with those first that a Service asks for. */
   readonly labels: readonly string[];
   readonly workload?: WorkloadFacts | undefined;
@@ -164,6 +168,8 @@ export interface LineTraffic {
   readonly perSecond: number;
   /** What most failed requests got: `refused`, `timed out`, `status 503`. Empty if none failed. */
   readonly failure: string;
+  /** Calls that a new Service refused before its first pod was ready. Once it is ready, the other numbers leave them out. */
+  readonly early?: number;
 }
 
 /** One request, followed to its end. */

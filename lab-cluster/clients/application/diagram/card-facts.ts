@@ -16,7 +16,9 @@ export function factsOf(object: KubeObject, role: CardRole): Partial<Card> {
   if (role === 'data') return { facts: sizeOf(object) };
   if (role !== 'workload') return {};
   const schedule = valueAt(object, ['spec', 'schedule']);
-  return { facts: typeof schedule === 'string' ? [schedule] : [], labels: pairsOf(workloadOf(object)?.labels) };
+  const { labels, containers = [] } = workloadOf(object) ?? {};
+  const images = containers.flatMap((each) => (each.role === 'main' && each.container.image ? [each.container.image] : []));
+  return { facts: typeof schedule === 'string' ? [schedule] : [], labels: pairsOf(labels), images: [...new Set(images)] };
 }
 
 function pairsOf(labels: Labels = {}): readonly string[] {
@@ -40,7 +42,8 @@ function serviceFacts({ spec: { ports = [], type, clusterIP, externalName = '', 
   const sort = clusterIP === 'None' ? ['headless'] : type === 'LoadBalancer' || type === 'NodePort' ? [type] : [];
   const facts =
     type === 'ExternalName' ? [`→ ${externalName}`] : [...few(forwards), ...sort, ...(labels.length > 0 ? [] : ['no selector'])];
-  return { facts, labels, ports: [...new Set(ports.map(({ port }) => String(port)))] };
+  const serviceType = clusterIP === 'None' ? 'headless' : type || 'ClusterIP';
+  return { facts, labels, serviceType, ports: [...new Set(ports.map(({ port }) => String(port)))] };
 }
 
 function routeFacts(object: KubeObject): readonly string[] {

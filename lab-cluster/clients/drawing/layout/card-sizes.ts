@@ -7,12 +7,14 @@ export const RING = 14;
 export const ROW = 28;
 /** The height of a workload or route at the level Pods. */
 export const CARD = 56;
+/** The heights of a row, a pill and a workload at the level Pods that have a second line, for their kind and image or type. */
+export const DESCRIBED = { row: 38, pill: 42, card: 74 } as const;
 /** Data in the forms `row` (icon and name) and `card` (with its kind below). */
 export const DATA_ROW = 24;
 export const DATA_CARD = 42;
-export const SERVICE_CARD = { width: 132, height: 80 } as const;
-/** A workload at the level Labels: its head, a row for each pod, and its foot. */
-export const LABELS = { head: 36, row: 30, foot: 30, mostRows: 6 } as const;
+export const SERVICE_CARD = { width: 132, height: 98 } as const;
+/** A workload at the level Labels: its head with name and image, a row for each pod, and its foot. */
+export const LABELS = { head: 50, row: 28, foot: 24, mostRows: 6 } as const;
 /** Tags stand on the top border, from the right. They reach this far above it, or above the fence. */
 export const TAG_RISE = 11;
 /** The distance from a card to its fence. */
@@ -35,6 +37,23 @@ export function pillText(card: Card, placed: { readonly isNamed?: boolean | unde
   if (port === undefined) return card.name;
   const ports = others.length === 0 ? port : `${port} +${others.length}`;
   return placed.isNamed ? `${card.name} :${ports}` : ports;
+}
+
+/** The two lines of a described pill: `Service` or `Service frontend-external`, and `LoadBalancer :80`. */
+export function pillLines(card: Card, placed: { readonly isNamed?: boolean | undefined }): readonly [string, string] {
+  const ports = card.ports?.length ? `:${pillText(card, {})}` : '';
+  return [placed.isNamed ? `${card.kind} ${card.name}` : card.kind, `${card.serviceType ?? ''} ${ports}`.trim()];
+}
+
+/** The first image without its registry, path and digest, and the number of other images: `nginx:1.27 +1`. */
+export function imageText({ images = [] }: Card): string {
+  const short = images[0]?.split('@')[0]?.split('/').at(-1) ?? '';
+  return images.length > 1 ? `${short} +${images.length - 1}` : short;
+}
+
+/** `Deployment · nginx:1.27` */
+export function kindAndImage(card: Card): string {
+  return [card.kind, imageText(card)].filter((text) => text !== '').join(' · ');
 }
 
 /** The text at the right of data whose lines are quiet. */

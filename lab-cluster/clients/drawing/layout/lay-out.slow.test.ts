@@ -39,7 +39,7 @@ describe('a fresh layout', () => {
   });
 
   test.each([
-    ['all of the room', 510, 360, 124],
+    ['all of the room', 510, 420, 124],
     ['half of the room', 510, 340, 66],
     ['nothing, rather than a level of detail,', 400, 340, 7],
   ])('keeps %s free for the legs of a request in %i × %i', (_, width, height, free) => {

@@ -17,7 +17,7 @@ const cornersOf = ({ cards }: Layout) => cards.map(({ x, y, width }) => [x, y, w
 
 test.each([
   [3, 220, 186, true],
-  [3, 186, 156, true],
+  [3, 186, 158, true],
   [4, 186, 186, false],
 ])('a workload with %i pods in 4 rows, in %i px, is %i px high; it fits: %s', (podCount, height, cardHeight, fits) => {
   const diagram = withPods(podCount);

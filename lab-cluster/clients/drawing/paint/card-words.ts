@@ -27,8 +27,10 @@ export function cardLines(situation: Situation, card: Card): readonly string[] {
     workload === undefined ? '' : readyCount(workload.count),
     workload?.status ?? '',
     ...card.facts,
+    card.serviceType === undefined || card.facts.includes(card.serviceType) ? '' : card.serviceType,
     callers === undefined ? '' : callersText(callers),
     labels.length === 0 ? '' : `${card.role === 'service' ? 'selects' : 'labels'} ${labels.join(', ')}`,
+    ...(card.images ?? []).map((image) => `image ${image}`),
     ...(situation.problemsOf.get(card.key) ?? []).map((problem) => `Broken: ${problem.title}`),
   ].filter((line) => line !== '');
 }

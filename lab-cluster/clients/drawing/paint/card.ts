@@ -82,6 +82,7 @@ function usualBody({ diagram }: Situation, card: Card, box: PlacedCard): Style {
   if (box.form === 'ring') return { fill: 'paper', stroke: `line${hue}`, width: 2 };
   if (card.presence === 'planned' || (diagram.source === 'files' && card.role === 'outside'))
     return { fill: 'paper', stroke: `line${hue}` };
+  if (card.workload?.isFailing) return { fill: 'raised', stroke: 'edge' };
   if (card.role === 'workload') return { fill: `face${hue}`, stroke: `rim${hue}` };
   return { fill: isLow(card, box) ? 'paper' : 'raised', stroke: 'quiet' };
 }

@@ -31,7 +31,7 @@ const STATES: readonly (readonly [PodState, string])[] = [
 export function legend(scene: Scene, width: number): { readonly markup: string; readonly width: number; readonly height: number } {
   const pen = new Pen(scene.measure);
   let [x, y, widest] = [0, ROW / 2, 0];
-  for (const entry of [...lineEntries(scene), ...podEntries(scene), ...markEntries(scene)]) {
+  for (const entry of [...lineEntries(scene), ...podEntries(scene), ...markEntries(scene), ...readyEntries(scene)]) {
     const needed = entry.width + 6 + scene.measure(entry.text, 12, 'regular');
     if (x + needed > width && !scene.isSaved) continue;
     if (x + needed > width && x > 0) [x, y] = [0, y + ROW];
@@ -130,4 +130,10 @@ function podEntries({ diagram, layout }: Scene): readonly Entry[] {
     return found ? [sample(text, state, false, found.look)] : [];
   });
   return old ? [...states, sample('old version', 'ready', true, old.look)] : states;
+}
+
+function readyEntries({ diagram, layout }: Scene): readonly Entry[] {
+  const shown = new Set(layout.cards.map(({ key }) => key));
+  const look = diagram.cards.find(({ key, workload }) => shown.has(key) && workload?.pods.some(({ state }) => state === 'ready'))?.look;
+  return look ? [{ text: 'ready pod', width: 22, paint: (pen, x, y) => paintTile(pen, { x, y: y - 11 }, { look, state: 'ready' }) }] : [];
 }

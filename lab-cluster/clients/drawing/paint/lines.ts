@@ -1,4 +1,4 @@
-// The lines: in the caller's colour, solid or dotted, red up to a cross, orange for the followed request, and with branches to pods.
+// The lines: in the caller's colour, solid or dotted, red up to a cross, magenta for the followed request, and with branches to pods.
 import type { Line } from '../diagram-types.ts';
 import { listsBy, most } from '../layout/lists.ts';
 import type { Point, RoutedLine } from '../layout-types.ts';
@@ -48,7 +48,7 @@ export interface ShownLine {
   readonly isGrey: boolean;
 }
 
-export const DOTS = '0.1 4.5';
+export const DOTS = '0.1 3.4';
 export const UNUSED: Stroke = { stroke: 'edge', width: 1.5, dashes: '3 4' };
 const REQUEST: Stroke = { stroke: 'request', width: 2.5 };
 const GAP = 4.5;

@@ -1,6 +1,6 @@
 // The inside of the cards that have no pods: Outside, routes, Services, data and custom objects.
 import type { Card } from '../diagram-types.ts';
-import { CARD, callersText, DATA_CARD, pillText, usersText } from '../layout/card-sizes.ts';
+import { CARD, callersText, DATA_CARD, DESCRIBED, pillLines, pillText, usersText } from '../layout/card-sizes.ts';
 import type { Measure, PlacedCard } from '../layout-types.ts';
 import { CHIP_PADDING, muted, paintChip, paintHead } from './card-pieces.ts';
 import { shortKind } from './card-words.ts';
@@ -17,13 +17,14 @@ export function paintObject(pen: Pen, situation: Situation, card: Card, box: Pla
   const isColoured = card.role === 'service' && card.look !== undefined;
   const iconInk: Ink = situation.problemsOf.has(card.key) ? 'bad' : isColoured ? `line${hueOf(card)}` : 'muted';
   if (box.form === 'ring') return;
+  if (box.form === 'pill' && box.height >= DESCRIBED.pill) return paintDescribedPill(pen, card, box, iconInk);
   if (box.form === 'pill') return paintPill(pen, card, box, iconInk);
   if (card.role === 'service' && box.height > CARD) return paintService(pen, situation, card, box, iconInk);
   const kind = shortKind(card.kind);
   const users = box.users === undefined ? [] : [muted(usersText(box.users)), muted(`× ${box.users}`)];
   const head = (y: number) => boxAt(box.x + 8, y, box.width - 15, 0);
   const { y } = centreOf(box);
-  if (box.height < DATA_CARD) return void paintHead(pen, card, head(y), { iconInk, asides: card.role === 'data' ? users : [muted(kind)] });
+  if (box.height < DATA_CARD) return void paintHead(pen, card, head(y), { iconInk, asides: users.length > 0 ? users : [muted(kind)] });
   if (box.height >= CARD && card.facts.length > 0) {
     paintHead(pen, card, { ...head(box.y + 19), width: box.width - 17 }, { iconInk, asides: [muted(kind)] });
     return paintFacts(pen, card, box);
@@ -48,9 +49,17 @@ function paintPill(pen: Pen, card: Card, box: PlacedCard, iconInk: Ink): void {
   pen.text(runs, left + 19, y);
 }
 
+function paintDescribedPill(pen: Pen, card: Card, box: PlacedCard, iconInk: Ink): void {
+  const { y } = centreOf(box);
+  const [title, type] = pillLines(card, box);
+  pen.icon(iconOf(card), { x: box.x + 18, y }, iconInk);
+  pen.text(shortened(pen.measure, [{ text: title, ink: 'strong' }], box.width - 42), box.x + 32, y - 8);
+  pen.text(shortened(pen.measure, muted(card.presence === 'missing' ? 'missing' : type), box.width - 42), box.x + 32, y + 8);
+}
+
 /** A Service that became common after it got its place may have no room for this text. */
 export function callersInPill(measure: Measure, card: Card, box: PlacedCard): readonly Run[] {
-  if (box.users === undefined || box.form !== 'pill') return [];
+  if (box.users === undefined || box.form !== 'pill' || box.height >= DESCRIBED.pill) return [];
   const runs = muted(`, ${callersText(box.users)}`);
   const own = Math.min(MIN_PILL_TEXT, widthOf(measure, muted(pillText(card, box))));
   return own + widthOf(measure, runs) <= box.width - 31 ? runs : [];
@@ -78,11 +87,14 @@ function countOf(facts: readonly string[]): number {
 function paintService(pen: Pen, situation: Situation, card: Card, box: PlacedCard, iconInk: Ink): void {
   const { x, y } = centreOf(box);
   const problems = situation.problemsOf.get(card.key) ?? [];
-  paintHead(pen, card, boxAt(box.x + 12, y - 21, box.width - 24, 0), { iconInk, size: 13, asides: [muted(card.kind)] });
+  paintHead(pen, card, boxAt(box.x + 12, y - 30, box.width - 24, 0), { iconInk, size: 13, asides: [muted(card.kind)] });
+  pen.text(shortened(pen.measure, [{ text: card.serviceType ?? '' }], box.width - 14), x, y - 10, 'middle');
   const fact = card.presence === 'missing' ? 'does not exist' : (card.facts.find((text) => text.startsWith('port')) ?? card.facts[0] ?? '');
   const morePorts = (card.ports?.length ?? 0) > 1 ? ` +${(card.ports?.length ?? 0) - 1}` : '';
-  const facts = [box.users === undefined ? '' : callersText(box.users), fact + morePorts].filter((each) => each !== '');
-  pen.text(shortened(pen.measure, muted(facts.join(', ')), box.width - 14), x, y - 2, 'middle');
+  const facts = [box.users === undefined ? '' : callersText(box.users), fact + morePorts].filter(
+    (each) => each !== '' && each !== card.serviceType,
+  );
+  pen.text(shortened(pen.measure, muted(facts.join(', ')), box.width - 14), x, y + 7, 'middle');
   const wrong = problems.find(({ path }) => path.includes('selector'));
   const text = card.labels.find((label) => wrong?.wrong?.value.includes(label) && !wrong.near?.value.includes(label)) ?? card.labels[0];
   if (text === undefined) return;
@@ -97,10 +109,10 @@ function paintService(pen: Pen, situation: Situation, card: Card, box: PlacedCar
   const runs = shortened(pen.measure, styled, room);
   const width = widthOf(pen.measure, runs) + 2 * CHIP_PADDING;
   const left = x - (width + widthOf(pen.measure, more)) / 2;
-  paintChip(pen, runs, left, y + 20, wrong ? 'badLabel' : matches ? `chip${hueOf(card)}` : 'label');
+  paintChip(pen, runs, left, y + 29, wrong ? 'badLabel' : matches ? `chip${hueOf(card)}` : 'label');
   pen.text(
     more.map((run) => ({ ...run, text: run.text.trim() })),
     left + width + 3,
-    y + 20,
+    y + 29,
   );
 }

@@ -37,7 +37,7 @@ describe('cards', () => {
   test('a workload at the level Labels has a row and a target for each pod', () => {
     const part = partOf({}, `card ${KEYS.web}`);
     expect(part?.texts.map(({ text }) => text).join('|')).toBe(
-      'web|Deployment|W|new, 1.5|web-…-x2kqp|W|starting|web-…-tn8vb|W|old, 1.4|web-…-lz6rd|2/3 ready|2 of 3 updated|HPA 3 to 8',
+      'web|Deployment|W|new, 1.5|web-…-x2kqp|W|starting|web-…-tn8vb|W|old, 1.4|web-…-lz6rd|2/3 pods ready|2 of 3 updated|HPA 3 to 8',
     );
     expect(part?.targets.map(({ label }) => label)).toEqual([
       'Pod web-6d4cf56db6-x2kqp: ready, new, 1.5',
@@ -114,7 +114,7 @@ describe('lines', () => {
     expect(partOf({}, `line ${toDb}`)?.markup).toContain(
       '<path d="M588 120L679 120" class="ks-line1" fill="none" stroke-width="1.5" stroke-linecap',
     );
-    expect(partOf({}, `line ${named}`)?.markup).toContain('class="ks-line4" fill="none" stroke-width="1.8" stroke-dasharray="0.1 4.5"');
+    expect(partOf({}, `line ${named}`)?.markup).toContain('class="ks-line4" fill="none" stroke-width="1.8" stroke-dasharray="0.1 3.4"');
   });
 
   test('a crossing leaves a gap', () => {
@@ -124,7 +124,7 @@ describe('lines', () => {
 
   test('a Service branches only to the pods that are its endpoints', () => {
     const tips = partOf({}, `line ${toWeb}`)?.markup.matchAll(/M383 (\d+)L/g) ?? [];
-    expect([...tips].map(([, y]) => y)).toEqual(['105', '165']);
+    expect([...tips].map(([, y]) => y)).toEqual(['118', '174']);
   });
 
   test('only calls with traffic have beads, and not at the level Names', () => {
@@ -162,7 +162,7 @@ describe('lines', () => {
     expect(partOf({ currentProblem: 'selector' }, `line ${toDb}`)?.markup).toContain('ks-line1');
   });
 
-  test('a followed request is orange up to its pod, with a number for each leg', () => {
+  test('a followed request is magenta up to its pod, with a number for each leg', () => {
     const legs = [
       { lines: [entry], text: 'The rule matches.' },
       { lines: [toWeb], pod: 'pods/shop/web-7f9c8b5d44-lz6rd', text: 'The pod answers.' },

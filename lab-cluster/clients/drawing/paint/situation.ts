@@ -23,7 +23,7 @@ export interface Situation extends Scene {
   readonly problemsOf: ReadonlyMap<string | undefined, readonly Problem[]>;
   /** The lines, cards and pods that the followed request passes. */
   readonly passed: ReadonlySet<string>;
-  /** The lines that lead to the current problem. Nothing fades without one, or if no call leads to it. */
+  /** The lines that lead to the current problem, or else the calls of the selected card. Other calls fade, if there are such lines. */
   readonly related: ReadonlySet<string> | undefined;
   readonly filteredOut: ReadonlySet<CardKey>;
   /** The keys of the cards and lines of the layout, by their place. */
@@ -54,7 +54,7 @@ export function situationOf(scene: Scene): Situation {
     problemsOnLine: listsBy(problems, (problem) => problem.line),
     problemsOf: listsBy(problems, (problem) => blamed(problem, lines.get(problem.line ?? ''), cards)),
     passed: new Set([...taken.flatMap((line) => [line.key, line.from, line.to]), ...legs.flatMap((leg) => leg.pod ?? [])]),
-    related: current && !followed ? linesLeadingTo(current, lines, linesTo) : undefined,
+    related: followed ? undefined : current ? linesLeadingTo(current, lines, linesTo) : callsOf(scene.selected ?? '', diagram.lines),
     filteredOut: new Set(diagram.cards.filter((card) => !matchesFilter(card, scene.filter ?? '')).map((card) => card.key)),
   };
 }
@@ -75,6 +75,13 @@ function blamed(problem: Problem, line: Line | undefined, cards: ReadonlyMap<Car
   if (line === undefined) return problem.card ?? problem.object;
   if (line.role === 'needs' || cards.get(line.to)?.presence === 'missing') return line.to;
   return cards.get(problem.object)?.role === 'workload' ? undefined : problem.object;
+}
+
+/** The calls that a card makes, and those that reach it directly or through its Services. */
+function callsOf(card: CardKey, lines: readonly Line[]): ReadonlySet<string> | undefined {
+  const ends = new Set([card, ...lines.filter(({ role, to }) => role === 'selects' && to === card).map(({ from }) => from)]);
+  const calls = lines.filter((line) => isCall(line) && (line.from === card || ends.has(line.to)));
+  return calls.length > 0 ? new Set(calls.map(({ key }) => key)) : undefined;
 }
 
 function linesLeadingTo(problem: Problem, lines: Situation['lines'], linesTo: Situation['linesTo']): ReadonlySet<string> | undefined {

@@ -136,11 +136,11 @@ const layout: Layout = {
   frames: [{ namespace: 'shop', isFolded: false, x: 8, y: 8, width: 1094, height: 464 }],
   cards: [
     placed(KEYS.ingress, 24, 92, 156, 56),
-    placed(KEYS.webService, 210, 80, 132, 80),
-    placed(KEYS.web, 384, 54, 204, 156),
-    placed(KEYS.dbService, 684, 80, 132, 80),
-    placed(KEYS.db, 876, 54, 204, 126),
-    placed(KEYS.mailer, 24, 240, 220, 96),
+    placed(KEYS.webService, 210, 71, 132, 98),
+    placed(KEYS.web, 384, 54, 204, 158),
+    placed(KEYS.dbService, 684, 71, 132, 98),
+    placed(KEYS.db, 876, 54, 204, 130),
+    placed(KEYS.mailer, 24, 234, 220, 102),
     placed(KEYS.secret, 24, 396, 104, 42),
   ],
   lines: [
@@ -149,7 +149,7 @@ const layout: Layout = {
     routed(KEYS.web, KEYS.dbService, [660, 120], 588, 120, 684, 120),
     routed(KEYS.dbService, KEYS.db, [837, 120], 816, 120, 876, 120),
     routed(KEYS.mailer, KEYS.secret, [43, 366], 43, 336, 43, 396),
-    routed(KEYS.mailer, KEYS.dbService, [710, 190], 244, 290, 710, 290, 710, 160),
+    routed(KEYS.mailer, KEYS.dbService, [710, 190], 244, 290, 710, 290, 710, 169),
   ],
 };
 

@@ -1,7 +1,7 @@
 // The inside of a workload's card in its three forms: one row, a tile for each pod, and a row for each pod.
 import type { Card, PodTile, WorkloadFacts } from '../diagram-types.ts';
 import { grown } from '../layout/boxes.ts';
-import { LABELS, podRowsIn } from '../layout/card-sizes.ts';
+import { DESCRIBED, imageText, kindAndImage, LABELS, podRowsIn } from '../layout/card-sizes.ts';
 import type { Box, PlacedCard, Point } from '../layout-types.ts';
 import { CHIP_PADDING, muted, nameRuns, paintChip, paintHead } from './card-pieces.ts';
 import { podLabel, podNames, readyCount } from './card-words.ts';
@@ -18,6 +18,7 @@ interface Workload {
   readonly box: PlacedCard;
 }
 
+const POD = muted('Pod\u2002');
 const TILE_STEP = TILE + 3;
 const CELL_STEP = CELL + 3;
 
@@ -47,7 +48,8 @@ function chosenPods({ passed, selected }: Situation, pods: readonly PodTile[], r
 
 function paintRow(pen: Pen, { situation, card, facts, box }: Workload): void {
   const y = box.y + box.height / 2;
-  const corner = { x: box.x + 3, y: y - TILE / 2 };
+  const isDescribed = box.height >= DESCRIBED.row;
+  const corner = { x: box.x + (isDescribed ? 5 : 3), y: y - TILE / 2 };
   const state = TELLING_STATES.find((one) => facts.pods.some((pod) => pod.state === one));
   const alike = facts.pods.filter((pod) => pod.state === state);
   const pod = alike.find(({ isOld }) => !isOld) ?? alike[0];
@@ -58,8 +60,14 @@ function paintRow(pen: Pen, { situation, card, facts, box }: Workload): void {
   const marked = facts.pods.find(({ key }) => key === situation.selected || situation.passed.has(key));
   if (marked && marked.key !== card.key) paintRing(pen, situation, marked, boxAt(corner.x + 1, corner.y + 1, TILE - 2, TILE - 2), 5);
   const name: Run = { text: card.name, ink: 'strong', face: 'strong' };
-  const [left, right] = [box.x + (isStack ? 33 : 31), box.x + box.width - 6];
+  const [left, right] = [corner.x + (isStack ? 30 : 28), box.x + box.width - 6];
   const counts = countsOf(facts).map((text): readonly Run[] => [{ text, ink: facts.isFailing ? 'badText' : 'muted' }]);
+  if (isDescribed) {
+    pen.text(nameRuns(pen, card, name, right - left), left, y - 6);
+    const taken = pen.text(firstThatFits(pen.measure, counts, right - left - 1), right - 1, y + 8, 'end');
+    pen.text(firstThatFits(pen.measure, [kindAndImage(card), card.kind].map(muted), right - left - (taken && taken + 6)), left, y + 8);
+    return;
+  }
   const whole = firstThatFits(pen.measure, counts, right - left - widthOf(pen.measure, [name]) - 4);
   const count = whole.length > 0 || facts.podCount < 2 ? whole : firstThatFits(pen.measure, counts.slice(-1), (right - left) / 2);
   const used = pen.text(count, right - 1, y, 'end');
@@ -93,22 +101,32 @@ function paintTiles(pen: Pen, workload: Workload): void {
     end += Math.max(1, facts.pods.length) * step;
   }
   const count: Run = { text: facts.count, ink: 'muted' };
+  const isDescribed = box.height >= DESCRIBED.card;
   const kind = card.kind === 'Pod' && card.presence === 'planned' ? muted(card.kind) : before({ text: card.kind, ink: 'muted' }, count);
+  const usual = isDescribed ? podCounts(card, facts) : [kind];
   const status = statusOf(card, facts);
 
   // The start of a reason says more than none.
   const left = right - end - 3 - (isHeadFull ? countWidth : 0);
   const [reason] = status && facts.isFailing && left >= 64 ? shortened(pen.measure, [status], left) : [];
-  const choices = status ? [before(status, count), ...(reason ? [isHeadFull ? before(reason, count) : [reason]] : [])] : [kind];
+  const choices = status ? [before(status, count), ...(reason ? [isHeadFull ? before(reason, count) : [reason]] : [])] : usual;
   const foot = firstThatFits(pen.measure, [...choices, [count]], right - end - 3);
   pen.text(foot, right, y, 'end');
-  const lacksCount = foot !== kind && !foot.some(({ text }) => text.endsWith(count.text));
-  const asides = lacksCount
+  const lacksCount = !usual.includes(foot) && !foot.some(({ text }) => text.endsWith(count.text));
+  const asides: (readonly Run[])[] = lacksCount
     ? [[count], ...countsOf({ ...facts, status: '' }).map(muted)]
     : status && !reason && !foot.includes(status)
       ? [[status]]
       : [];
+  if (!isDescribed && foot !== kind) asides.push(muted(card.kind));
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
+  if (isDescribed) pen.text(shortened(pen.measure, muted(kindAndImage(card)), box.width - 18), box.x + 10, box.y + 33);
+}
+
+/** Longest first: `3/3 pods ready`, `3/3 ready`. */
+function podCounts({ kind }: Card, { count }: WorkloadFacts): readonly (readonly Run[])[] {
+  const plain = readyCount(count);
+  return (plain === count || kind === 'Pod' ? [plain] : [`${count} ${count.endsWith('/1') ? 'pod' : 'pods'} ready`, plain]).map(muted);
 }
 
 function before(first: Run, second: Run): readonly Run[] {
@@ -163,12 +181,13 @@ function paintCells(pen: Pen, { situation, card }: Workload, pods: readonly PodT
 
 function paintPodRows(pen: Pen, workload: Workload): void {
   const { situation, card, facts, box } = workload;
-  const [left, right, y] = [box.x + 10, box.x + box.width - 10, box.y + box.height - 15];
-  paintHead(pen, card, boxAt(box.x + 9, box.y, box.width - 19, LABELS.head), {
+  const [left, right, y] = [box.x + 10, box.x + box.width - 10, box.y + box.height - 13];
+  paintHead(pen, card, boxAt(box.x + 9, box.y, box.width - 19, 36), {
     iconInk: `line${hueOf(card)}`,
     size: 13,
     asides: [muted(card.kind)],
   });
+  pen.text(imageRuns(pen, card, right - left), left, box.y + 37);
   const rows = podRows(situation, facts, box);
   for (const row of rows) paintPodRow(pen, workload, row.pod, row.y);
   if (rows.length === 0) {
@@ -177,13 +196,21 @@ function paintPodRows(pen: Pen, workload: Workload): void {
     pen.text(shortened(pen.measure, muted('no pods'), box.width - 47), box.x + 37, middle);
   }
   const status: readonly Run[] = [{ text: facts.status || (card.facts[0] ?? ''), ink: facts.isFailing ? 'badText' : 'muted' }];
-  const count = firstThatFits(pen.measure, [muted(readyCount(facts.count))], right - left - widthOf(pen.measure, status) - 8);
+  const count = firstThatFits(pen.measure, podCounts(card, facts), right - left - widthOf(pen.measure, status) - 8);
   const start = left + 8 + pen.text(count.length > 0 ? count : shortened(pen.measure, muted(facts.count), right - left), left, y);
   const others = facts.pods.filter((pod) => !rows.some((row) => row.pod === pod));
   if (facts.podCount > rows.length && rows.length > 0) {
     const width = Math.min(right - start, others.length < facts.podCount - rows.length ? Infinity : others.length * CELL_STEP - 3);
     paintCells(pen, workload, others, boxAt(right - width, y - CELL / 2, width, CELL_STEP), facts.podCount - rows.length);
   } else pen.text(shortened(pen.measure, status, right - start), right, y, 'end');
+}
+
+function imageRuns({ measure }: Pen, card: Card, width: number): readonly Run[] {
+  const { images = [] } = card;
+  if (images.length === 0) return [];
+  const labelled = [images.join(', '), imageText(card)].map((text): readonly Run[] => [...muted('image\u2002'), { text, face: 'mono' }]);
+  const whole = firstThatFits(measure, labelled, width);
+  return whole.length > 0 ? whole : shortened(measure, [{ text: imageText(card), face: 'mono' }], width);
 }
 
 function paintPodRow(pen: Pen, workload: Workload, pod: PodTile, y: number): void {
@@ -205,7 +232,7 @@ function paintPodRow(pen: Pen, workload: Workload, pod: PodTile, y: number): voi
     if (pod.note === '') used = paintLabel(pen, workload, pod, boxAt(right - room, y, room, 0));
     else if (pod.note !== facts.status || facts.podCount > 1) used = pen.text(shortened(pen.measure, [note], room), right, y, 'end');
     const width = right - left - (used && used + 6);
-    const name = firstThatFits(pen.measure, names, width);
+    const name = firstThatFits(pen.measure, [[...POD, ...(names[0] ?? [])], ...names], width);
     pen.text(name.length > 0 ? name : shortened(pen.measure, names[0] ?? [], width), left, y);
   });
 }

@@ -46,6 +46,8 @@ const MAX_CARDS_TO_COMPARE = 120;
 /** The share of its width that the average card may lose. */
 const MAX_CUT = 0.12;
 const MAX_ALIKE = 3;
+/** In such a panel, calls may also run downwards. */
+const UPRIGHT = { mostWidth: 720, leastHeight: 300 } as const;
 
 /** `looseness` widens all gaps by that many steps. */
 export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arrangement {
@@ -67,7 +69,7 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
     for (const [index, spacing] of possible.entries()) {
       const fitting = trials(spacing, room, hopeful).filter(fits);
       const best = cheapest(fitting, (trial) => Math.max(trial.across, trial.down, 0.6) + trial.oddness + trial.down / 20);
-      if (best) return { best, alike: possible.slice(index, index + MAX_ALIKE).filter(({ service }) => service === spacing.service) };
+      if (best) return { best, alike: possible.slice(index, index + MAX_ALIKE).filter((other) => hasSameForms(other, spacing)) };
     }
     return undefined;
   };
@@ -95,6 +97,10 @@ export function arrange(shown: Shown, wish: LayoutWish, looseness: number): Arra
     (across > 1 ? 0.5 + across : 1) * Math.max(1, down) * (1 + oddness) + Math.max(across, down) / 4;
   const best = cheapest(candidates, overflow);
   return { spacing: best?.spacing ?? NAMES, seats: best?.block.seatsAt(0, 0) ?? [] };
+}
+
+function hasSameForms(a: Spacing, b: Spacing): boolean {
+  return a.service === b.service && a.isDescribed === b.isDescribed && a.cutsNames === b.cutsNames;
 }
 
 function remembering(measure: Measure): Measure {
@@ -130,18 +136,21 @@ function plansOf(shown: Shown, wish: LayoutWish): Plan[] {
     return [{ folding: used, oddness: 0, flows: flows.map((flow) => columnsOf(standsOf(flow, used))) }];
   }
   const plans = new Map<string, Plan>();
+  const add = (folding: Folding, extra: number): void => {
+    const stands = flows.map((flow) => standsOf(flow, folding));
+    const oddness = (folding.stacksEntry ? 0.15 : 0) + { none: 0, last: 0.12, all: 0.2, twice: 0.35 }[folding.hangs] + extra;
+    const key = stands.flatMap((own) => [...own.values()].map(({ group, rank, tier }) => `${group.heads[0]?.key} ${rank} ${tier}`)).join();
+    if (!plans.has(key)) plans.set(key, { folding, oddness, flows: stands.map(columnsOf) });
+  };
   for (const mostRows of [Infinity, rows, Math.ceil(rows * 0.6)]) {
     for (const hangs of ['none', 'last', 'all', 'twice'] as const) {
-      for (const stacksEntry of [false, true]) {
-        const folding = { stacksEntry, hangs, mostRows };
-        const stands = flows.map((flow) => standsOf(flow, folding));
-        const oddness = (stacksEntry ? 0.15 : 0) + { none: 0, last: 0.12, all: 0.2, twice: 0.35 }[hangs] + (mostRows < Infinity ? 0.3 : 0);
-        const key = stands
-          .flatMap((own) => [...own.values()].map(({ group, rank, tier }) => `${group.heads[0]?.key} ${rank} ${tier}`))
-          .join();
-        if (!plans.has(key)) plans.set(key, { folding, oddness, flows: stands.map(columnsOf) });
-      }
+      for (const stacksEntry of [false, true]) add({ stacksEntry, hangs, mostRows }, mostRows < Infinity ? 0.3 : 0);
     }
+  }
+  if (wish.width <= UPRIGHT.mostWidth && wish.height >= UPRIGHT.leastHeight) {
+    add({ stacksEntry: false, hangs: 'none', mostRows: Infinity, stacks: 'all' }, 0.4);
+    for (const hangs of ['last', 'none'] as const)
+      add({ stacksEntry: true, hangs, mostRows: Infinity, stacks: 'callers' }, hangs === 'none' ? 0.6 : 0.3);
   }
   return [...plans.values()];
 }

@@ -7,9 +7,13 @@ import {
   callersText,
   DATA_CARD,
   DATA_ROW,
+  DESCRIBED,
   FENCE,
   hasFence,
+  imageText,
+  kindAndImage,
   LABELS,
+  pillLines,
   pillText,
   RING,
   ROW,
@@ -18,6 +22,7 @@ import {
   usersText,
 } from '../card-sizes.ts';
 import { isFold, type Shown } from '../shown.ts';
+import { isBeginning } from './reserves.ts';
 import type { Spacing } from './spacings.ts';
 
 export interface Sizing {
@@ -28,6 +33,7 @@ export interface Sizing {
 }
 
 const WIDEST_TO_DIFFER = 240;
+const WIDEST_FOR_IMAGE = 220;
 
 export function sizingOf(shown: Shown, spacing: Spacing, measure: Measure): Sizing {
   return { shown, spacing, measure, forms: new Map() };
@@ -40,7 +46,8 @@ export function formOf(card: Card, sizing: Sizing): PlacedCard {
   const { spacing, measure, shown } = sizing;
   let form = newForm(card, sizing);
   // Two names must not look the same when they are shortened.
-  const least = form.width < spacing.widest ? 0 : Math.min(WIDEST_TO_DIFFER, measure(`${shown.shortestName(card)}…`, 12, 'strong') + 46);
+  const name = (): string => (spacing.cutsNames || isData(card, shown) ? `${shown.shortestName(card)}…` : card.name);
+  const least = form.width < spacing.widest ? 0 : Math.min(WIDEST_TO_DIFFER, measure(name(), 12, 'strong') + 46);
   if (least > spacing.widest) form = newForm(card, { ...sizing, spacing: { ...spacing, widest: least } });
   sizing.forms.set(card, form);
   return form;
@@ -103,6 +110,10 @@ function serviceForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCar
   const selected = shown.from(card.key).filter((line) => line.role === 'selects');
   if (spacing.service === 'ring' && selected.length > 0 && count === undefined) return sized(card, 'ring', RING, RING);
   const isNamed = selected.length !== 1 || shown.byKey.get(selected[0]?.to ?? '')?.name !== card.name;
+  if (spacing.isDescribed && selected.length > 0 && count === undefined) {
+    const lines = pillLines(card, { isNamed }).map((text) => measure(text, 12, 'regular'));
+    return { ...sized(card, 'pill', Math.min(spacing.widest, Math.max(...lines) + 46), DESCRIBED.pill), isNamed };
+  }
   const width = Math.max(64, measure(pillText(card, { isNamed }), 12, 'regular') + 38);
   return { ...sized(card, 'pill', Math.min(spacing.widest + (selected.length > 0 ? -30 : 20), width) + callers, ROW), isNamed };
 }
@@ -114,23 +125,34 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
   const isClient = isPod && shown.to(card.key).length === 0;
   const isController = shown.from(card.key).some((line) => line.role === 'routes');
   if (spacing.level === 'names' || isController || (isClient && spacing.level === 'labels')) {
+    const isDescribed = spacing.isDescribed || spacing.level === 'labels';
     const width = Math.max(
       isPod ? 72 : 96,
-      name + 40 + (!isPod && room > (spacing.widest > 146 ? 1 : 2) ? 22 : 0),
+      isDescribed ? measure(card.kind, 12, 'regular') + (isPod ? 44 : 68) : 0,
+      name + 40 + (isDescribed ? 2 : !isPod && room > (spacing.widest > 146 ? 1 : 2) ? 22 : 0),
       24 * card.tags.length + 36,
     );
     // A controller in a frame of its own widens no column of the application.
     const isApart = isController && shown.from(card.key).every(({ to }) => shown.byKey.get(to)?.namespace !== card.namespace);
     const widest = isApart && shown.framed.includes(card.namespace) ? Math.max(spacing.widest, WIDEST_TO_DIFFER) : spacing.widest;
-    return sized(card, 'row', Math.min(widest, width), ROW);
+    return sized(card, 'row', Math.min(widest, width), isDescribed ? DESCRIBED.row : ROW);
   }
   if (spacing.level === 'pods') {
     const tags = card.tags.reduce((sum, tag) => sum + measure(tag.text, 12, 'regular') + 32, 16);
     const width =
       spacing.service === 'ring' ? Math.max(104, 46 + 25 * Math.min(room, 4)) : Math.max(150, tags, 50 + 25 * Math.min(room, 6));
-    return sized(card, 'card', Math.min(spacing.widest, Math.max(width, name + 46)), CARD);
+    const description = spacing.isDescribed ? Math.min(WIDEST_FOR_IMAGE, measure(kindAndImage(card), 12, 'regular') + 22) : 0;
+    return sized(
+      card,
+      'card',
+      Math.min(spacing.widest, Math.max(width, name + 46, description)),
+      spacing.isDescribed ? DESCRIBED.card : CARD,
+    );
   }
   const title = measure(card.name, 13, 'strong') + measure(card.kind, 12, 'regular') + 52;
+  // The word Pod before each name gives way to the room for a client.
+  const least = isBeginning(shown) ? 208 : 232;
+  const image = measure(imageText(card), 12, 'mono') + 64;
   const rows = Math.max(1, Math.min(LABELS.mostRows, Math.round(room)));
-  return sized(card, 'card', Math.min(spacing.widest, Math.max(208, title)), LABELS.head + rows * LABELS.row + LABELS.foot);
+  return sized(card, 'card', Math.min(spacing.widest, Math.max(least, title, image)), LABELS.head + rows * LABELS.row + LABELS.foot);
 }

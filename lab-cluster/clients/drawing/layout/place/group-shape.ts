@@ -50,7 +50,7 @@ export function shapeOf(stand: Stand, widths: Widths, sizing: Sizing): Shape {
   const heads: Part[] = [];
   const parts: Part[] = [];
   for (const card of group.heads) {
-    const form = headForm(card, widths, sizing);
+    const form = headForm(card, stand, widths, sizing);
     const top = parts.length === 0 ? -axisOf(form) : bottomOf(boundsOfParts(parts)) + sizing.spacing.rowGap - outerOf(card, form).y;
     const head = partOf(card, movedCard(form, 0, top));
     heads.push(head);
@@ -86,9 +86,11 @@ function gapOf({ heads, services }: Group, { spacing }: Sizing): number {
   return gap + (heads.some(hasFence) ? FENCE : 0);
 }
 
-function headForm(card: Card, widths: Widths, sizing: Sizing): PlacedCard {
+function headForm(card: Card, stand: Stand, widths: Widths, sizing: Sizing): PlacedCard {
   const form = formOf(card, sizing);
   if (card.role === 'service') return movedCard(form, -widths.service - widths.gap, 0);
+  if (card.role === 'outside' && stand.isOverService)
+    return movedCard(form, -widths.gap - Math.min(widths.service + 12, (widths.service + form.width) / 2), 0);
   if (card.role === 'outside') return movedCard(form, (widths.head - form.width) / 2, 0);
   return movedCard(form, 0, 0, widths.head);
 }

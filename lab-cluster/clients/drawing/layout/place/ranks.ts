@@ -11,6 +11,8 @@ export interface Folding {
   readonly hangs: 'none' | 'last' | 'all' | 'twice';
   /** A column with more groups passes those that call nothing to the next column. */
   readonly mostRows: number;
+  /** For a narrow panel: all groups, or all that call others, stand in the first column in the order of their calls. */
+  readonly stacks?: 'all' | 'callers';
 }
 
 /** A group in its column. */
@@ -20,6 +22,8 @@ export interface Stand {
   /** The order in the first column. */
   tier: number;
   hangers?: Stand[];
+  /** It stands above the Service that it calls. */
+  isOverService?: boolean;
   /** Set if its Services stand above and below it. These are the ones below. */
   below?: readonly CardKey[];
 }
@@ -27,6 +31,8 @@ export interface Stand {
 export const TIER = { outside: 0, controller: 1, gateway: 2, route: 3, entry: 4, feeder: 5, free: 6 } as const;
 
 const MAX_HANGERS = 2;
+/** With more groups, the lines beside a stack are hard to follow. */
+const MAX_STACKED = { all: 4, callers: 6 } as const;
 
 const distinct = (links: readonly Link[], end: 'from' | 'to'): Group[] => [...new Set(links.map((link) => link[end]))];
 
@@ -51,6 +57,11 @@ export function standsOf(flow: readonly Group[], folding: Folding): Map<Group, S
   }
   if (folding.hangs === 'all' || folding.hangs === 'twice') hang(stands, 'all');
   if (folding.hangs === 'last' || folding.hangs === 'twice') hang(stands, 'last');
+  if (folding.stacks)
+    stack(
+      order.filter(({ group }) => stands.has(group)),
+      folding.stacks,
+    );
   spill(stands, folding.mostRows);
   return stands;
 }
@@ -130,6 +141,18 @@ function hang(stands: Map<Group, Stand>, which: 'all' | 'last'): void {
   for (const { stand, caller } of pairs) {
     caller.hangers = [...(caller.hangers ?? []), stand];
     stands.delete(stand.group);
+  }
+}
+
+function stack(order: readonly Stand[], which: 'all' | 'callers'): void {
+  const standing = new Set(order.map(({ group }) => group));
+  const stacked = order.filter(({ group, tier }) => which === 'all' || tier < TIER.free || group.out.some(({ to }) => standing.has(to)));
+  if (order.length < 2 || stacked.length > MAX_STACKED[which]) return;
+  for (const stand of order) stand.rank = stacked.includes(stand) ? 0 : 1;
+  for (const [index, stand] of stacked.entries()) {
+    const next = stacked[index + 1];
+    stand.isOverService = next !== undefined && !next.below && next.group.services.length > 0;
+    if (stand.tier === TIER.free) stand.tier = TIER.feeder + (index + 1) / (stacked.length + 1);
   }
 }
 

@@ -13,10 +13,10 @@ export function serviceRoomOf(spacing: Spacing): number {
 
 /** One workload that takes requests, perhaps with its Service, its data and one bare pod, and no calls yet. */
 export function isBeginning({ cards, lines }: Shown): boolean {
+  if (lines.some((line) => line.role !== 'selects' && line.role !== 'needs')) return false;
   const kinds = cards.flatMap((card) => (card.role === 'workload' ? [card.kind] : []));
-  const isUncalled = lines.every((line) => line.role === 'selects' || line.role === 'needs');
   const servers = kinds.filter((kind) => kind === 'Deployment' || kind === 'StatefulSet').length;
-  return isUncalled && servers === 1 && kinds.length <= 1 + Number(kinds.includes('Pod'));
+  return servers === 1 && kinds.length <= 1 + Number(kinds.includes('Pod'));
 }
 
 /** The room to keep free at the left of all cards. */

@@ -5,8 +5,11 @@ export interface Spacing {
   readonly level: Level;
   readonly service: 'ring' | 'pill' | 'card';
   readonly data: 'row' | 'card';
-  /** Longer names are shortened. */
+  /** Workloads and pills have a second line, for their kind and image or type. */
+  readonly isDescribed?: boolean;
+  /** Longer texts are shortened. A card grows beyond this for its name, unless `cutsNames` is set. */
   readonly widest: number;
+  readonly cutsNames?: boolean;
   /** Between a Service and its workload. */
   readonly serviceGap: number;
   readonly rowGap: number;
@@ -31,6 +34,7 @@ const LABELS: Spacing = {
   track: 10,
   margin: 12,
 };
+const SNUG_LABELS: Spacing = { ...LABELS, widest: 240, serviceGap: 48, rowGap: 16, stackGap: 24, columnGap: 24, track: 8, margin: 8 };
 const PODS: Spacing = { ...LABELS, level: 'pods', service: 'pill', widest: 300, serviceGap: 38, rowGap: 18, stackGap: 28, columnGap: 32 };
 const SNUG_PODS: Spacing = { ...PODS, data: 'row', serviceGap: 28, rowGap: 12, stackGap: 22, columnGap: 20, track: 8, margin: 8 };
 const RING_PODS: Spacing = { ...SNUG_PODS, service: 'ring', serviceGap: 8, columnGap: 16 };
@@ -40,19 +44,24 @@ const TIGHT_NAMES: Spacing = { ...NAMES, serviceGap: 5, rowGap: 6, stackGap: 16,
 
 export const SPACINGS: readonly Spacing[] = [
   LABELS,
-  { ...LABELS, widest: 240, serviceGap: 48, rowGap: 16, stackGap: 24, columnGap: 24, track: 8, margin: 8 },
-  PODS,
+  SNUG_LABELS,
+  { ...SNUG_LABELS, widest: 208 },
+  { ...PODS, isDescribed: true },
+  { ...SNUG_PODS, data: 'card', widest: 220, isDescribed: true },
+  { ...RING_PODS, widest: 190, rowGap: 10, isDescribed: true },
   SNUG_PODS,
   { ...SNUG_PODS, widest: 200, serviceGap: 24, rowGap: 10, columnGap: 16 },
   RING_PODS,
   { ...RING_PODS, widest: 172, rowGap: 10, columnGap: 14, track: 6, margin: 6 },
   { ...RING_PODS, widest: 134, serviceGap: 5, rowGap: 10, columnGap: 8, track: 6, margin: 4 },
+  { ...NAMES, rowGap: 10, columnGap: 32, isDescribed: true },
+  { ...TIGHT_NAMES, widest: 200, rowGap: 7, columnGap: 22, margin: 6, isDescribed: true },
   NAMES,
   { ...NAMES, widest: 200, rowGap: 10, columnGap: 16, track: 7, margin: 6 },
   { ...TIGHT_NAMES, widest: 180 },
-  { ...TIGHT_NAMES, widest: 146 },
-  { ...TIGHT_NAMES, widest: 136, rowGap: 5 },
-  { ...TIGHT_NAMES, widest: 118, rowGap: 4 },
+  { ...TIGHT_NAMES, widest: 146, cutsNames: true },
+  { ...TIGHT_NAMES, widest: 136, rowGap: 5, cutsNames: true },
+  { ...TIGHT_NAMES, widest: 118, rowGap: 4, cutsNames: true },
 ];
 
 /** More room for lines, for a picture in which some found no track of their own. */

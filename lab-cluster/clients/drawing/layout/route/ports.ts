@@ -2,7 +2,7 @@
 import type { Line } from '../../diagram-types.ts';
 import type { Box, Point } from '../../layout-types.ts';
 import { bottomOf, centreOf, rightOf } from '../boxes.ts';
-import { CARD } from '../card-sizes.ts';
+import { podRowsIn } from '../card-sizes.ts';
 import type { Seat } from '../place/blocks.ts';
 import { axisOf, hasTags } from '../place/card-forms.ts';
 import { DATA_INDENT } from '../place/group-shape.ts';
@@ -38,17 +38,23 @@ export function exitsOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'):
     ...(card.form === 'ring' ? [] : port('right', axisOf(other.card), 14)),
     ...(['bottom', 'top'] as const).flatMap((side) => [...port(side, x, isAbove ? 10 : 70), ...(isAbove ? port(side, facing, 16) : [])]),
     ...port('left', y, isAbove ? 20 : 110),
+    ...(isServiceBelow(seat, other) ? port('bottom', card.x + 28, 10) : []),
     ...(isOwnService ? port('top', card.x + 16, 0) : []),
     ...port('right', y + pitchOf(seat), 60),
     ...port('right', y - pitchOf(seat), 60),
   ];
 }
 
+/** The target is the Service of a lower group in the same column. */
+export function isServiceBelow(from: Seat, to: Seat): boolean {
+  return from.anchor.x === to.anchor.x && from.anchor.y < to.anchor.y && rightOf(to.card) <= from.card.x;
+}
+
 /** `callers` is the number of trunks that end at the card. */
 export function entriesOf(seat: Seat, other: Seat, role: Line['role'] | 'shared', callers: number): Port[] {
   const { card } = seat;
   const [x, y] = [centreOf(card).x, axisOf(card)];
-  const isForked = role === 'selects' && card.height > CARD && rightOf(other.card) + STUB.fork + 2 * STUB.plain <= card.x;
+  const isForked = role === 'selects' && podRowsIn(card) > 0 && rightOf(other.card) + STUB.fork + 2 * STUB.plain <= card.x;
   const stub = isForked ? STUB.fork : role === 'selects' || role === 'needs' || role === 'shared' ? STUB.plain : STUB.arrow;
   const port = (side: Side, along: number, cost: number): Port[] => portOf(seat, side, along, cost, stub);
   if (role === 'shared') {
@@ -66,7 +72,7 @@ export function entriesOf(seat: Seat, other: Seat, role: Line['role'] | 'shared'
     ...port('left', y, 0),
     ...beside.flatMap((by) => port('left', y + by, 4 + Math.abs(by) / 4)),
     ...(['top', 'bottom'] as const).flatMap((side) => [
-      ...port(side, x, (isAbove ? 0 : 65) + detour),
+      ...port(side, x, (isAbove || (card.form !== 'ring' && isServiceBelow(other, seat)) ? 0 : 65) + detour),
       ...(card.form === 'ring' ? [] : port(side, facing, (facing > other.card.x && facing < rightOf(other.card) ? 8 : 80) + detour)),
       ...(callers > 2 ? [-1, 1].flatMap((by) => port(side, x + by * pitchOf(seat), 75 + detour)) : []),
     ]),

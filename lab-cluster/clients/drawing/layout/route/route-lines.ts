@@ -6,7 +6,7 @@ import { listsBy } from '../lists.ts';
 import type { Seat } from '../place/blocks.ts';
 import { axisOf, hasTags } from '../place/card-forms.ts';
 import type { Shown } from '../shown.ts';
-import { entriesOf, exitsOf, type Port } from './ports.ts';
+import { entriesOf, exitsOf, isServiceBelow, type Port } from './ports.ts';
 import { shortLine } from './short-lines.ts';
 import { RESERVED, TrackGrid } from './track-grid.ts';
 import { cornersOf, type Trunk, type Way, WayFinder } from './way-finder.ts';
@@ -177,7 +177,7 @@ function withPorts(jobs: readonly Job[], shown: Shown, obstacles: BoxIndex<strin
     const between = boxBetween(centreOf(from), centreOf(to));
     // In a stack, a line that cannot run straight down runs at the left.
     if (
-      between.width < 16 &&
+      (between.width < 16 || (to.form === 'ring' && isServiceBelow(job.from, job.to))) &&
       role !== 'needs' &&
       role !== 'shared' &&
       obstacles.some(between, (key) => ![from.key, to.key].includes(key))

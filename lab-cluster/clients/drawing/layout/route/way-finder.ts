@@ -53,6 +53,8 @@ const COST = { bend: 28, crossing: 44, secondExit: 50, join: 130, overlap: 3000,
 const PATIENCE = 5000;
 /** After the first way, the search looks at this many more states for a better one. */
 const AFTERTHOUGHT = 60;
+/** Upright lines of two callers are hard to tell apart within this distance, so each pixel there costs more. */
+const BESIDE = { reach: 12, toll: 0.3 } as const;
 const BRANCH_REACH = 400;
 const MAX_STEPS = 4000;
 
@@ -180,6 +182,7 @@ export class WayFinder {
     // Most steps lead to a state that is known at a lower cost, and need not read the grid.
     if (this.#visit[state] === this.#round && (this.#costs[state] ?? 0) <= before + length) return;
     let cost = before + length * (1 + (toll[state] ?? 0) / TOLL_UNIT);
+    if (axis === DOWN && this.#greed < 2 && this.#isBesideTrunk(state, column)) cost += length * BESIDE.toll;
     if (axis !== (from & 1)) {
       // Among equal ways, the one whose upright piece is nearest to the target wins.
       cost += COST.bend + (axis === DOWN ? Math.min(6, Math.abs((xs[column] ?? 0) - (this.#goals[0]?.left ?? 0)) / 50) : 0);
@@ -187,6 +190,17 @@ export class WayFinder {
     } else if (owner[state] !== 0) cost += this.#costOfTrack(state, from);
     if (target[state ^ 1] !== 0 && owner[state ^ 1] !== RESERVED) cost += COST.crossing;
     this.#reach(state, column, row, cost, from);
+  }
+
+  #isBesideTrunk(state: number, column: number): boolean {
+    const { xs, owner } = this.#grid;
+    for (let side = -1; side <= 1; side += 2) {
+      for (let by = side; Math.abs((xs[column + by] ?? Infinity) - (xs[column] ?? 0)) < BESIDE.reach; by += side) {
+        const other = owner[state + 2 * by];
+        if (other !== 0 && other !== RESERVED && other !== this.#trunk) return true;
+      }
+    }
+    return false;
   }
 
   #reach(state: number, column: number, row: number, cost: number, before: number): boolean {
