@@ -45,7 +45,12 @@ export function withServices({ lines }: Diagram, key: string): readonly string[]
 
 export function callText({ evidence, label, isAssumed }: Line, counts: LineTraffic | undefined): string {
   const why = isAssumed ? ` Assumed, because ${label || 'a setting'} names it.` : '';
-  if (counts !== undefined) return `${counts.failed > 0 ? failureText(counts) : `${plural(counts.total, 'call')}, none failed.`}${why}`;
+  if (counts !== undefined) {
+    const { total, failed, early } = counts;
+    const start = early ? `The Service refused ${plural(early, 'call')} while its pods were starting.` : '';
+    const rest = failed > 0 ? failureText(counts) : `${plural(total, 'call')}${early ? ' since then' : ''}, none failed.`;
+    return `${start} ${total > 0 ? rest : ''}`.trim() + why;
+  }
   return evidence === 'named' ? `No calls. Only ${label || 'a setting'} names it.` : 'No calls.';
 }
 

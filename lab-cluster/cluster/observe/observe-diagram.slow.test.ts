@@ -10,6 +10,7 @@ import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import type { ClusterPicture } from '../view/picture-types.ts';
 import { withoutCauses } from '../view/symptoms.ts';
+import { trafficAt } from './observe-traffic.ts';
 
 let lab: ClusterClient;
 beforeAll(() => {
@@ -211,4 +212,25 @@ test('a crash counts with the problem that its error names, and by itself otherw
     'deployments/target/db > deployments/target/app',
     'deployments/target/other',
   ]);
+});
+
+test('calls before the first ready pod stop counting as failures once it is ready, but those of a later outage count', () => {
+  const server = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
+  const client = 'image: busybox, command: [sh, -c, "while true; do wget -qO- -T 1 $WEB_SERVICE_HOST; sleep 2; done"]';
+  apply('early', service('web'), workload('web', server, { spec: 'strategy: {type: Recreate}' }), workload('client', client));
+  onTestFinished(() => void lab.patch('/apis/apps/v1/namespaces/early/deployments/client', { spec: { replicas: 0 } }));
+  const after = (seconds: number): readonly boolean[] => {
+    lab.run(seconds);
+    const counts = Object.values(trafficAt(lab.cluster.parts, diagramIn('early')));
+    return [counts.some(({ failed }) => failed > 0), counts.some(({ early }) => early !== undefined)];
+  };
+  expect(after(9)).toEqual([true, false]);
+  expect(after(15)).toEqual([false, true]);
+  setImage('early', 'nginx:1.26');
+  expect(after(25)).toEqual([true, true]);
+  expect(
+    diagramIn('early')
+      .cards.flatMap(({ images, serviceType }) => images ?? serviceType ?? [])
+      .sort(),
+  ).toEqual(['ClusterIP', 'busybox', 'nginx:1.26']);
 });

@@ -3,6 +3,7 @@ import type { Micros } from '../../base/sim/sim.ts';
 import type { Diagram, LineTraffic, Traffic } from '../../clients/drawing/diagram-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { ClusterParts } from '../cluster-types.ts';
+import { createEarlyCallTest } from './requests/early-calls.ts';
 import { RequestEnds } from './requests/request-ends.ts';
 import { RequestLines } from './requests/request-lines.ts';
 
@@ -15,28 +16,36 @@ const SECOND_US = 1_000_000;
 
 interface Tally {
   total: number;
+  early: number;
   firstUs: Micros;
   readonly failures: Map<string, number>;
 }
 
 export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packets'>, diagram: Diagram, timeUs?: Micros): Traffic {
   const nowUs = timeUs ?? parts.kernel.nowUs;
-  const lines = new RequestLines(diagram, new RequestEnds(parts.store, timeUs));
+  const ends = new RequestEnds(parts.store, timeUs);
+  const lines = new RequestLines(diagram, ends);
+  const isEarlyCall = createEarlyCallTest(parts.store, ends, diagram);
   const ways = new Map<string, readonly Tally[]>();
   const tallies = new Map<string, Tally>();
   const tallyOf = (line: string): Tally => {
-    const tally = tallies.get(line) ?? { total: 0, firstUs: nowUs, failures: new Map() };
+    const tally = tallies.get(line) ?? { total: 0, early: 0, firstUs: nowUs, failures: new Map() };
     tallies.set(line, tally);
     return tally;
   };
   for (const request of parts.packets.requests.since(nowUs - MAX_REQUEST_US - WINDOW_US)) {
     if (request.startUs > nowUs) break;
+    const isEarly = isEarlyCall(request);
     const failure = failureAt(request, nowUs);
     if (failure === undefined) continue;
     const key = wayKey(request);
     const way = ways.get(key) ?? [...new Set<string>(Object.values(lines.of(request)).flat())].map(tallyOf);
     ways.set(key, way);
     for (const tally of way) {
+      if (isEarly) {
+        tally.early++;
+        continue;
+      }
       tally.total++;
       tally.firstUs = Math.min(tally.firstUs, request.startUs);
       if (failure !== '') tally.failures.set(failure, (tally.failures.get(failure) ?? 0) + 1);
@@ -71,7 +80,7 @@ function wayKey({ from, origin, host, service, address, port, pod, choice, calls
 }
 
 /** The rate is that since the first request, so that new traffic shows its rate at once. */
-function summaryOf({ total, firstUs, failures }: Tally, nowUs: Micros): LineTraffic {
+function summaryOf({ total, early, firstUs, failures }: Tally, nowUs: Micros): LineTraffic {
   const elapsedUs = total === 1 ? WINDOW_US : Math.min(WINDOW_US, Math.max(SECOND_US, nowUs - firstUs));
   const counts = [...failures].sort(([, a], [, b]) => b - a);
   return {
@@ -79,5 +88,6 @@ function summaryOf({ total, firstUs, failures }: Tally, nowUs: Micros): LineTraf
     failed: counts.reduce((sum, [, count]) => sum + count, 0),
     perSecond: Number(((total * SECOND_US) / elapsedUs).toPrecision(2)),
     failure: counts[0]?.[0] ?? '',
+    ...(early > 0 && { early }),
   };
 }
