@@ -21,6 +21,9 @@ const rewindMethods: ReadonlySet<LabMethod> = new Set([
 /** Inputs that may kill or start processes. */
 const processMethods: ReadonlySet<LabMethod> = new Set(['kill', 'restart', 'changeMachine', ...rewindMethods]);
 
+/** The worker holds its updates back while too many events are unconfirmed. */
+const eventsPerConfirmation = 8;
+
 type LabEvent = Extract<LabMessage, { event: string }>;
 type PictureEvent = Extract<LabMessage, { event: 'picture' }>;
 type ApplicationEvent = Extract<LabMessage, { event: 'application' }>;
@@ -216,7 +219,11 @@ export class LabClient {
   async #startWorker(prepare: (() => Promise<unknown>) | undefined, start: () => Promise<unknown>): Promise<void> {
     const channel = this.#nextWorker.take();
     this.#channel = channel;
-    channel.onEvent((event) => this.#receive(event));
+    let count = 0;
+    channel.onEvent((event) => {
+      if (++count % eventsPerConfirmation === 0) channel.call('confirmEvents', { count }).catch(() => undefined);
+      this.#receive(event);
+    });
     channel.onGone((reason) => this.#crash(reason));
     const running = new Promise<void>((resolve, reject) => {
       const subscription = this.onState((state) => {

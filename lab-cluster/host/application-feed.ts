@@ -7,6 +7,7 @@ import type { Looks } from '../clients/drawing/looks.ts';
 import type { DiagramBasis } from '../cluster/observe/observe-diagram.ts';
 import { hasFailedRequests, trafficAt } from '../cluster/observe/observe-traffic.ts';
 import type { Cluster, Verdicts } from '../index.ts';
+import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Cursor } from './lab-messages.ts';
 import type { Lab } from './lab.ts';
@@ -63,6 +64,7 @@ export class ApplicationFeed implements LabFeature {
 
   afterChange(cluster: Cluster): void {
     if (!this.#isOn || (this.#sent !== undefined && (this.#lab.isBooting || this.#lab.isPreparing))) return;
+    if (this.#lab.feature(Backlog).isFull) return;
     if (!this.#isOnlyForFailures || this.#mayFail(cluster)) this.#update(cluster);
   }
 

@@ -12,7 +12,7 @@ import { closeLeftClients } from './time-travel.ts';
 /** The terminal, the lists of objects, and what ends the cluster. Everything else would explain, repair or rewind for the candidate. */
 const IN_EXAM: ReadonlySet<string> = new Set([
   ...['openTerminal', 'closeTerminal', 'typeInTerminal', 'resizeTerminal', 'answerTerminal'],
-  ...['api', 'watch', 'unwatch', 'followVerdicts', 'reachServices', 'callComputer'],
+  ...['api', 'watch', 'unwatch', 'confirmEvents', 'followVerdicts', 'reachServices', 'callComputer'],
   ...['actInExam', 'startExam', 'start', 'startLesson', 'unserve', 'unkeep'],
 ]);
 /** These replace the cluster of a task, or offer one whose keys follow from its seed. */

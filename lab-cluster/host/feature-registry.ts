@@ -1,5 +1,6 @@
 // Lists the features of the lab. Each hook is called in this order.
 import { ApplicationFeed } from './application-feed.ts';
+import { Backlog } from './backlog.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { ComputerCaller } from './computer-caller.ts';
 import { Debugger } from './debugger.ts';
@@ -19,6 +20,7 @@ import { VerdictFeed } from './verdict-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
 
 export const features: readonly FeatureClass[] = [
+  Backlog,
   HttpsServing,
   LessonFeed,
   ExamFeed,

@@ -99,6 +99,22 @@ describe('a cluster controlled with messages', () => {
     await expect(lab.call('watch', { watch: 8, path: '/api/v1/nothing' })).rejects.toThrow('cannot watch');
   });
 
+  test('a client that falls behind gets no updates until it confirms, and then only the newest objects', async () => {
+    const lab = await startedLab();
+    const confirm = () => lab.call('confirmEvents', { count: lab.messages.filter((message) => 'event' in message).length }, 200);
+    await lab.call('watch', { watch: 7, path: '/api/v1/namespaces/default/pods' }, 10);
+    await lab.call('follow', { on: true }, 10);
+    await confirm();
+    for (let speed = 20; speed > 0; speed--) await lab.call('speed', { speed });
+    const { length } = lab.deltas;
+    await apply(lab, DEPLOYMENTS, deploymentManifest('web', 2), 8_000);
+    expect([lab.events('watch'), lab.deltas.slice(length)]).toEqual([[], []]);
+    await confirm();
+    const running = { type: 'ADDED', object: { status: { phase: 'Running' } } };
+    expect(lab.events('watch')).toMatchObject([{ frames: [running, running] }]);
+    expect(lab.deltas[length]?.pods?.filter(({ namespace }) => namespace === 'default')).toHaveLength(2);
+  });
+
   test('watches a custom resource, names its objects, and survives a rewind to before its definition', async () => {
     const lab = await startedLab();
     const { timeUs } = await lab.call('skip', { ms: 1000 }, 10);

@@ -4,6 +4,7 @@ import { withVerdicts } from '../cluster/view/verdict-rows.ts';
 import { type Cluster, createPictureDiffer, etcdSignature, type Micros, type Verdicts } from '../index.ts';
 import type { Platform } from './pace.ts';
 import type { Cursor, LabMessage } from './lab-messages.ts';
+import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { VerdictFeed } from './verdict-feed.ts';
@@ -53,7 +54,7 @@ export class PictureFeed implements LabFeature {
   }
 
   afterChange(cluster: Cluster): void {
-    if (!this.#on || this.#cancelLater !== undefined) return;
+    if (!this.#on || this.#cancelLater !== undefined || this.#lab.feature(Backlog).isFull) return;
     const state = `${this.#signature(cluster)} ${cluster.faults.hidesCauses}`;
     const timeUs = instantOf(this.#cursor, cluster.nowUs);
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);

@@ -1,6 +1,6 @@
 // Sends watch events to observers outside the simulation: first the present objects, then the changes of each slice.
 import { type Cluster, type KubeObject, type ObjectList, objectOf, type WatchEvent } from '../index.ts';
-import type { LabMessage } from './lab-messages.ts';
+import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 
@@ -21,12 +21,12 @@ const FRAMES_A_MESSAGE = 200;
 
 /** It reads the store, so observers put no load on the API server, and also work while that is down. */
 export class WatchFeed implements LabFeature {
-  readonly #post: (message: LabMessage) => void;
+  readonly #lab: Lab;
   readonly #open = new Map<number, OpenWatch>();
   #generation = 0;
 
-  constructor({ post }: Lab) {
-    this.#post = post;
+  constructor(lab: Lab) {
+    this.#lab = lab;
   }
 
   /** Watches a collection, in one namespace or in all. The next `afterChange` sends the first events. */
@@ -50,19 +50,20 @@ export class WatchFeed implements LabFeature {
     for (const watch of this.#open.values()) {
       watch.sentRevision = -1;
       watch.sent.clear();
-      this.#post({ event: 'watch', watch: watch.id, frames: [], closed: true });
+      this.#lab.post({ event: 'watch', watch: watch.id, frames: [], closed: true });
     }
     this.afterChange(cluster);
   }
 
   afterChange(cluster: Cluster): void {
     if (this.#open.size > 0 && cluster.parts.store.generation !== this.#generation) return this.afterReplace(cluster);
+    const { isFull } = this.#lab.feature(Backlog);
     for (const watch of this.#open.values()) {
-      if (watch.sentRevision === cluster.revision) continue;
+      if (watch.sentRevision === cluster.revision || (isFull && watch.sentRevision >= 0)) continue;
       const frames = watch.sentRevision < 0 ? this.#everything(cluster, watch) : this.#changes(cluster, watch);
       watch.sentRevision = cluster.revision;
       for (let from = 0; from < frames.length; from += FRAMES_A_MESSAGE) {
-        this.#post({ event: 'watch', watch: watch.id, frames: frames.slice(from, from + FRAMES_A_MESSAGE), closed: false });
+        this.#lab.post({ event: 'watch', watch: watch.id, frames: frames.slice(from, from + FRAMES_A_MESSAGE), closed: false });
       }
     }
   }

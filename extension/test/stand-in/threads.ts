@@ -14,7 +14,7 @@ import { workerDisk } from '../../editor/worker-disk.node.ts';
 
 export class Thread extends EventEmitter {
   readonly name: string;
-  /** The methods of all requests so far. */
+  /** The methods of all requests so far, without the confirmations of events. */
   readonly methods: string[] = [];
   hasEnded = false;
   /** How much the clock advances each time the thread reads it. With more than 0, long work pauses for messages. */
@@ -32,7 +32,7 @@ export class Thread extends EventEmitter {
   }
 
   postMessage(request: { readonly id: number; readonly method: string; readonly params: unknown }): void {
-    this.methods.push(request.method);
+    if (request.method !== 'confirmEvents') this.methods.push(request.method);
     const deliver = (): void => this.#pass(request, (copy) => this.#receive(copy as never));
     if (this.#held === undefined) deliver();
     else this.#held.push(deliver);

@@ -77,6 +77,7 @@ import { step } from './step.ts';
 import { timeline } from './timeline.ts';
 import { unkeep } from './unkeep.ts';
 import { unserve } from './unserve.ts';
+import { confirmEvents } from './confirm-events.ts';
 import { unwatch } from './unwatch.ts';
 import { verdicts } from './verdicts.ts';
 import { watch } from './watch.ts';
@@ -107,6 +108,7 @@ export const methods = [
   api,
   watch,
   unwatch,
+  confirmEvents,
   installRelease,
   uninstallRelease,
   releases,
