@@ -33,18 +33,19 @@ interface Room {
 type Head = Omit<Lane, 'x'> & { readonly key: string; readonly width: number };
 type KeyOf = (actor: Actor) => string;
 
+const ON_NODES: readonly PartKind[] = ['kubelet', 'runtime', 'proxy', 'pod'];
 const MIN_GAP = 27;
 const MAX_GAP = 190;
 const MARGIN = 5;
 /** From the roomiest. */
 const FORMS = [
   { nameWidth: 130, isStaggered: false, isMerged: false },
-  { nameWidth: 60, isStaggered: false, isMerged: false },
+  { nameWidth: 68, isStaggered: false, isMerged: false },
   { nameWidth: 100, isStaggered: true, isMerged: false },
-  { nameWidth: 60, isStaggered: true, isMerged: false },
+  { nameWidth: 68, isStaggered: true, isMerged: false },
 ] as const;
 /** The last resort: one lane for each kind of component. */
-const MERGED = { nameWidth: 60, isStaggered: true, isMerged: true } as const;
+const MERGED = { nameWidth: 54, isStaggered: true, isMerged: true } as const;
 
 export function placeLanes(kind: Flow['kind'], messages: readonly Message[], room: Room): Lanes {
   const actors = actorsOf(messages);
@@ -75,7 +76,9 @@ export function actorKey({ part, name, machine, pod }: Actor): string {
 
 /** Only a write to the API server goes on to etcd. */
 export function isStored({ revision, kind, from, to }: Message): boolean {
-  return revision !== undefined && kind === 'request' && (to.part === 'api' || (from.part === 'api' && to.part === 'etcd'));
+  return (
+    revision !== undefined && kind === 'request' && (to.part === 'api' ? from.part !== 'etcd' : from.part === 'api' && to.part === 'etcd')
+  );
 }
 
 function actorsOf(messages: readonly Message[]): readonly Actor[] {
@@ -100,25 +103,28 @@ function headsOf(actors: readonly Actor[], keyOf: KeyOf, measure: Measure, nameW
     else group.push(actor);
   }
   return [...groups].map(([key, group]) => {
-    const lines = nameLines(group, measure, nameWidth);
-    return { key, part: group[0].part, actors: group, lines, width: Math.max(24, ...lines.map((line) => widthOf(measure, line))) };
+    const [{ part }] = group;
+    const hasPlace = ON_NODES.includes(part) || (key !== part && group[0].name !== group[0].machine);
+    const lines = nameLines(group, hasPlace ? placeOf(group) : '', measure, nameWidth);
+    return { key, part, actors: group, lines, width: Math.max(24, ...lines.map((line) => widthOf(measure, line))) };
   });
 }
 
+function placeOf(actors: readonly Actor[]): string {
+  const machines = [...new Set(actors.flatMap(({ machine }) => machine ?? []))];
+  return machines.length > 1 ? `${machines.length} nodes` : (machines[0] ?? '');
+}
+
 /** Two lines: the name and where it runs, or a long name. */
-function nameLines(actors: readonly [Actor, ...Actor[]], measure: Measure, width: number): Lane['lines'] {
+function nameLines(actors: readonly [Actor, ...Actor[]], place: string, measure: Measure, width: number): Lane['lines'] {
   const [{ part }] = actors;
   const own = new Set(actors.map(ownName));
   const usual = part === 'runtime' ? 'Runtime' : part === 'pod' && actors.length > 1 ? 'Pods' : PARTS[part].names[0];
   const name = (own.size === 1 && part !== 'controllers' && part !== 'cloud' && ownName(actors[0])) || usual;
-  const machines = [...new Set(actors.flatMap(({ machine }) => machine ?? []))];
-  const isOnNode = ['kubelet', 'runtime', 'proxy', 'pod'].includes(part);
-  const place = !isOnNode ? '' : machines.length > 1 ? `${machines.length} nodes` : (machines[0] ?? '');
-  const line = (text: string, ink: 'text' | 'job' = 'text'): readonly Run[] =>
-    shortened(measure, [{ text, ink, size: 11 }], Math.max(width, 72));
+  const line = (text: string, ink: 'text' | 'job' = 'text'): readonly Run[] => shortened(measure, [{ text, ink, size: 11 }], width);
   const breaks = [...name.matchAll(/[ -](?=.)/g)].map(({ index }) => index + 1);
   const [at] = breaks.sort((a, b) => Math.abs(a - name.length / 2) - Math.abs(b - name.length / 2));
-  if (at === undefined || measure(name, 11, 'regular') <= width - 10) return [line(name), ...(place === '' ? [] : [line(place, 'job')])];
+  if (at === undefined || measure(name, 11, 'regular') <= width - 18) return [line(name), ...(place === '' ? [] : [line(place, 'job')])];
   return [line(name.slice(0, at).trimEnd()), line(name.slice(at))];
 }
 
