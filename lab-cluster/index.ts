@@ -99,6 +99,7 @@ export { type PodHealth, podHealth } from './cluster/view/pod-health.ts';
 export type * from './cluster/view/etcd-types.ts';
 export type * from './cluster/view/picture-types.ts';
 export type { ChainTable, PacketHop, PacketOrder, Reply } from './components/network/packet-walk-types.ts';
+export { flowOf } from './cluster/observe/observe-flow.ts';
 export type { CompleteWalk as PacketWalk } from './cluster/observe/observe-request.ts';
 export type * from './components/scheduler/table-types.ts';
 export { type Analogy, type Role, roleOf } from './cluster/view/roles.ts';

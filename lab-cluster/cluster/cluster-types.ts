@@ -19,6 +19,7 @@ import type { ChosenParts } from './wiring/chosen-parts.ts';
 import type { ClusterKeys, KeyRisk } from './wiring/cluster-keys.ts';
 import type { ComputerCalls, ReplyInput } from './inputs/computer-calls.ts';
 import type { ControlPlaneChange } from './wiring/control-plane-changes.ts';
+import type { SentFile } from './view/file-episode.ts';
 import type { Why } from './view/why/why.ts';
 import type { DiagramObserver } from './observe/observe-diagram.ts';
 import type { ApplicationObserver } from './observe/observe-application.ts';
@@ -277,7 +278,7 @@ export interface Cluster {
   boot(): readonly BootStep[];
   explain(what: { readonly span?: SpanId; readonly object?: string; readonly timeUs?: Micros }): Explanation;
   /** Why the object is in its state: `plural/namespace/name` or `plural/name`. Undefined if it does not exist. */
-  why(object: string): Why | undefined;
+  why(object: string, timeUs?: Micros): Why | undefined;
   /** The broken and the assumed objects at an instant (default: now). `settled`: the keys of problems that are known to have lasted. */
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts;
   /** Makes the diagram of the Application picture, and keeps the looks of workloads. */
@@ -289,6 +290,8 @@ export interface Cluster {
   /** Newest first. */
   episodes(limit: number): readonly { readonly root: SpanId; readonly title: string; readonly startUs: Micros }[];
   episode(root: SpanId, limit: number): Episode;
+  /** The file or command whose first write is `root`, if it made several. */
+  sentFile(root: SpanId): SentFile | undefined;
   spans(fromUs: Micros, toUs: Micros, limit: number, background: boolean): readonly SpanRow[];
   /** The same spans one by one, so that a long trace is never in memory as a whole. The cluster must not run meanwhile. */
   eachSpan(fromUs: Micros, toUs: Micros, background: boolean): Iterable<SpanRow>;

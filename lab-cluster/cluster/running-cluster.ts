@@ -40,7 +40,7 @@ import { type Extent, type SavedState, saveState } from './saved/saved-state.ts'
 import type { Kernel } from '../base/sim/kernel.ts';
 import type { Context, Micros, NetFault, SpanId, Stream } from '../base/sim/sim.ts';
 import { collectEpisode, episodeAround, episodeTitle } from './view/episode.ts';
-import { collectFileEpisode, fileTitle } from './view/file-episode.ts';
+import { collectFileEpisode, fileTitle, type SentFile } from './view/file-episode.ts';
 import type { ClusterPicture, Episode, Explanation, SpanRow, Verdicts } from './view/picture-types.ts';
 import type { PacketWalk } from '../components/network/packet-walk-types.ts';
 import { spanRow, storedRow } from './view/span-row.ts';
@@ -322,9 +322,9 @@ export class RunningCluster implements Cluster {
     return explain(this.#whyParts, what);
   }
 
-  why(object: string): Why | undefined {
-    const found = this.objectAt(object);
-    return found && whyOf(createWhySource(this.#whyParts), found);
+  why(object: string, timeUs?: Micros): Why | undefined {
+    const found = this.objectAt(object, timeUs);
+    return found && whyOf(createWhySource(this.#whyParts, timeUs), found);
   }
 
   verdicts(timeUs?: Micros, settled?: ReadonlySet<string>): Verdicts {
@@ -358,6 +358,10 @@ export class RunningCluster implements Cluster {
       newest.push({ root, title, startUs: record.startUs });
     }
     return newest;
+  }
+
+  sentFile(root: SpanId): SentFile | undefined {
+    return this.#roots.fileAt(root);
   }
 
   episode(root: SpanId, limit: number): Episode {

@@ -11,6 +11,11 @@ interface Registry {
 
 const registries: readonly Registry[] = [
   {
+    folder: 'lab-cluster/cluster/view/flow/cards',
+    registry: 'lab-cluster/cluster/view/flow/cards/registry.ts',
+    mark: /= defineCard\(/,
+  },
+  {
     folder: 'lab-cluster/api',
     registry: 'lab-cluster/api/registry.ts',
     mark: /= defineKind\s*[<(]/,

@@ -4,6 +4,7 @@ import { keyOf } from '../../api/shared/object/object.ts';
 import { diagramOf } from '../../clients/application/diagram/diagram.ts';
 import type { Application } from '../../clients/application/application.ts';
 import type { Diagram, FollowedRequest } from '../../clients/drawing/diagram-types.ts';
+import type { Flow } from '../../clients/drawing/flow-types.ts';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { Cluster } from '../cluster-types.ts';
@@ -19,6 +20,8 @@ const MAX_PODS = 10;
 export interface CompleteWalk extends PacketWalk {
   /** Absent if no client could send the request. */
   readonly followed?: FollowedRequest;
+  /** Its numbered steps. `completeWalk` always sets them. */
+  readonly flow?: Flow;
 }
 
 /** Only their lines are used, which depend on the model alone. */

@@ -39,7 +39,7 @@ const prefixes = kinds
 const kindsByPlural = new Map(kinds.toReversed().map((kind) => [kind.plural, kind]));
 
 /** Returns `pods/default/web` for `/registry/pods/default/web`, and undefined if the key does not belong to an object. */
-function objectOfKey(key: string): { readonly object: string; readonly plural: string } | undefined {
+export function objectOfKey(key: string): { readonly object: string; readonly plural: string } | undefined {
   if (!key.startsWith(REGISTRY)) return undefined;
   const found = prefixes.find(({ prefix }) => key.startsWith(prefix));
   if (found !== undefined) return { object: `${found.plural}/${key.slice(found.prefix.length)}`, plural: found.plural };

@@ -13,9 +13,14 @@ export interface SentFile extends FileMark {
 /** This many times the limit of steps is searched for the most telling writes. */
 const SEARCH_FACTOR = 20;
 
-/** For example "apply shop.yaml". helm names its command in the place of a file. */
-export function fileTitle({ verb }: SpanRow, { name }: FileMark): string {
-  return /^helm [a-z]+ \S+$/.test(name) ? name : `${verb} ${name}`;
+/** For example "apply shop.yaml". */
+export function fileTitle({ verb }: SpanRow, { name }: Pick<FileMark, 'name'>): string {
+  return isCommand(name) ? name : `${verb} ${name}`;
+}
+
+/** helm and `kubectl drain` name their command in the place of a file. */
+export function isCommand(name: string): boolean {
+  return /^(?:helm|kubectl) [a-z]+ \S+$/.test(name);
 }
 
 /**
@@ -66,6 +71,7 @@ function rankOf({ root, spans }: Episode): number {
 }
 
 function namingFile({ root, spans }: Episode, { name, objects }: FileMark): readonly SpanRow[] {
-  const isOwn = ({ kind, cause, did }: SpanRow): boolean => kind === 'request' && cause === root && did !== '' && objects > 1;
+  const isOwn = ({ kind, cause, did }: SpanRow): boolean =>
+    kind === 'request' && cause === root && did !== '' && objects > 1 && !name.startsWith('kubectl ');
   return spans.map((span) => (isOwn(span) ? { ...span, did: `${span.did}, one of ${objects} objects in ${name}` } : span));
 }

@@ -38,6 +38,7 @@ import { etcdKeys } from './etcd-keys.ts';
 import { etcdValue } from './etcd-value.ts';
 import { explain } from './explain.ts';
 import { fault } from './fault.ts';
+import { flow } from './flow.ts';
 import { flows } from './flows.ts';
 import { follow } from './follow.ts';
 import { followApplication } from './follow-application.ts';
@@ -185,6 +186,7 @@ export const methods = [
   picture,
   episodes,
   episode,
+  flow,
   spans,
   requests,
   flows,

@@ -60,6 +60,8 @@ export const drain = defineCommand({
   *run(ctx, line) {
     const writer = yield* createWriter(ctx, line);
     const nodes = yield* findNodes(ctx, 'drain', line.args, line.flags.selector);
+    // The number of pods is not known yet. Any count above 1 joins the writes into one episode.
+    ctx.file = { id: Math.floor(ctx.dateMs), objects: nodes.length + 1, name: `kubectl drain ${nodes.map(({ name }) => name).join(',')}` };
     for (const node of nodes) yield* markNode(writer, node, 'cordon');
     const failures = new Map<string, readonly string[]>();
     for (const { name, object } of nodes) {

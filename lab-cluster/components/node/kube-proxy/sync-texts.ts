@@ -4,7 +4,7 @@ import type { SpanEnd } from '../../../base/sim/sim.ts';
 import type { ProxyRuleset } from './proxy-ruleset.ts';
 import type { ServiceBlock } from './service-block.ts';
 
-/** Stored with a `sync` span. The inspector builds its table from the chains. */
+/** Stored with a `sync` span, as a list if several Services changed. The inspector builds its table from the chains. */
 export interface SyncDetail {
   readonly kind: 'service-chain';
   /** `namespace/name`. */
@@ -53,6 +53,7 @@ export function syncTexts(nodeName: string, before: ProxyRuleset, after: ProxyRu
       did: `changed the rules of ${changed.length} Services`,
       saw: `${changed.length} Services differ from the rules in ${nodeName}'s kernel: ${names(changed)}.`,
       decided: 'Write all their chains together.',
+      detail: changed.slice(0, MAX_NAMES).map((each) => new LazySyncDetail(each, before.block(each), after.block(each))),
       wrote: `rules of ${after.blocks.length} Services in ${nodeName}'s nat and filter tables, nothing in the API.`,
     };
   }

@@ -1,0 +1,26 @@
+// Gives the request flow its view of a cluster.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import { explainDecision } from '../../components/scheduler/explain.ts';
+import type { Cluster } from '../cluster-types.ts';
+import type { FlowSource } from '../view/flow/flow-source.ts';
+import { storedRow } from '../view/span-row.ts';
+import { objectOfKey } from './observe-store.ts';
+
+export function flowSource(cluster: Cluster): FlowSource {
+  const { store, kernel, application } = cluster.parts;
+  const objects = new Map<string, string | undefined>();
+  return {
+    catalog: store.catalog,
+    nowUs: cluster.nowUs,
+    span: (id) => storedRow(kernel.trace, id),
+    detail: (id) => kernel.trace.get(id)?.end.detail,
+    spansFrom: (fromUs, ring) => cluster.eachSpan(fromUs, cluster.nowUs, ring === 'background'),
+    objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),
+    versions: (object, revision) => store.versionsAround(object, revision),
+    objectAt: <T extends KubeObject>(object: string, timeUs: number) => store.objectAt(object, timeUs) as T | undefined,
+    listAt: (plural, timeUs) => store.listAt(plural, timeUs),
+    schedulerTable: explainDecision,
+    why: (object, timeUs) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined)),
+    isAssumed: (pod) => application.at().assumptionsOf(pod).length > 0,
+  };
+}

@@ -1,0 +1,16 @@
+// Returns the request flow of an episode, for the cluster view and the command.
+import type { SpanId } from '../../base/sim/sim.ts';
+import type { Flow } from '../../clients/drawing/flow-types.ts';
+import type { Cluster } from '../cluster-types.ts';
+import { actionFlow } from '../view/flow/action-flow.ts';
+import { flowSource } from './flow-source.ts';
+
+interface FlowOptions {
+  readonly everyMessage?: boolean | undefined;
+  /** Joins several inputs into one action. `roots` begins with the root. Default: the file that the episode came from. */
+  readonly file?: { readonly name: string; readonly roots: readonly SpanId[] };
+}
+
+export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file }: FlowOptions = {}): Flow {
+  return actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage });
+}

@@ -1,0 +1,51 @@
+// A card is one kind of step: it recognises the spans that matter, and describes those that are folded together.
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { FlowStep } from '../../../clients/drawing/flow-types.ts';
+import type { SpanRow } from '../picture-types.ts';
+import type { SpanTree, Write } from './span-tree.ts';
+
+/** One thing that a component did. */
+export interface Act {
+  readonly span: SpanRow;
+  /** Acts of one card with the same topic fold into one step. */
+  readonly topic: string;
+  readonly writes: readonly Write[];
+  /** When its result shows. Default: when its last write was stored, or the end of its span. */
+  readonly atUs?: Micros;
+  /** A flow with too many steps leaves it out. */
+  readonly isMinor?: boolean;
+}
+
+export type Acts = readonly [Act, ...Act[]];
+
+export type StepDraft = Omit<FlowStep, 'number' | 'note'> & { readonly note?: string | undefined };
+
+export interface Card {
+  /**
+   * - `loop`: an act that follows from one with the same topic begins a repetition, as in a rollout.
+   * - `follower`: it tracks the pods. After repetitions, one step shows its last state.
+   * - `aside`: it runs beside the start of the pods, and does not interrupt their steps.
+   * - `failure`: it ends the flow.
+   */
+  readonly role?: 'loop' | 'follower' | 'aside' | 'failure';
+  /** Undefined leaves an ended span to the next card. An empty list says that the span is no step. */
+  find(span: SpanRow, tree: SpanTree): readonly Act[] | undefined;
+  /** Fields that it leaves out come from the acts. */
+  describe(acts: Acts, tree: SpanTree): Pick<StepDraft, 'sentence' | 'evidence' | 'messages'> & Partial<StepDraft>;
+}
+
+export function defineCard(card: Card): Card {
+  return card;
+}
+
+export function writtenObjects(acts: readonly Act[]): readonly string[] {
+  return [...new Set(acts.flatMap(({ writes }) => writes.map(({ object }) => object)))];
+}
+
+export function lastOf(acts: Acts): Act {
+  return acts.at(-1) ?? acts[0];
+}
+
+export function resultUs({ atUs, writes, span }: Act): Micros {
+  return atUs ?? (writes.length === 0 ? span.endUs : writes.reduce((latest, { commit }) => Math.max(latest, commit.endUs), 0));
+}

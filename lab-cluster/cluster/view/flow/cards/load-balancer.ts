@@ -1,0 +1,57 @@
+// The cloud controller orders, changes or deletes the load balancer of a Service.
+import type { Service } from '../../../../api/core/service/types.ts';
+import type { SpanRow } from '../../picture-types.ts';
+import { actorOf, subjectOf } from '../actors.ts';
+import { defineCard } from '../card.ts';
+import { messageOf, watchBefore } from '../messages.ts';
+import { endOf, type SpanTree } from '../span-tree.ts';
+import { cell, code, durationText, nameOf, say, titleOfAll } from '../wording.ts';
+import { observedCells } from './observed.ts';
+
+export const loadBalancer = defineCard({
+  role: 'aside',
+  find(span, tree) {
+    const order = span.component === 'service-controller' ? orderOf(tree, span) : undefined;
+    if (order === undefined) return undefined;
+    return order.verb === 'delete' || span.did !== '' ? [{ span, topic: order.verb, writes: tree.writes(span).slice(-1) }] : [];
+  },
+  describe(acts, tree) {
+    const [{ span, topic, writes }] = acts;
+    const actor = actorOf(tree, span);
+    const order = orderOf(tree, span) ?? span;
+    const services = titleOfAll(
+      acts.map((act) => act.span.object),
+      tree.source.catalog,
+    );
+    const common = { actors: [actor, { part: 'balancer' }], name: 'Cloud' } as const;
+    if (topic === 'delete')
+      return {
+        ...common,
+        sentence: say`${subjectOf(actor)} deleted the load balancer of ${services}.`,
+        evidence: { cells: observedCells(span, '') },
+        messages: [...watchBefore(tree, span), messageOf(tree, order)],
+      };
+    const service = tree.source.objectAt<Service>(span.object, span.endUs);
+    const address = service?.status.loadBalancer.ingress?.[0]?.ip ?? 'unknown';
+    const [nodes = 'the nodes'] = /\d+ nodes?$/.exec(span.saw) ?? [];
+    const port = service?.spec.ports?.[0]?.nodePort;
+    const labels = [`Service ${nameOf(span.object)} has the address ${address}`, `address ${address}`, 'address'];
+    return {
+      ...common,
+      sentence: say`${subjectOf(actor)} got a load balancer for ${/^\d/.test(services) ? 'each of ' : ''}${services}.`,
+      evidence: {
+        cells: [
+          cell('Wanted', code('type: LoadBalancer')),
+          cell('Address', code(address)),
+          cell('Sends to', port ? `port ${port} of ${nodes}` : nodes),
+        ],
+      },
+      note: `The cloud took ${durationText(endOf(order) - order.startUs)}. The other components did not wait for it.`,
+      messages: [messageOf(tree, writes[0]?.request ?? order, ...labels)],
+    };
+  },
+});
+
+function orderOf(tree: SpanTree, span: SpanRow): SpanRow | undefined {
+  return tree.children(span, 'request').find(({ object, code }) => object.startsWith('load-balancers/') && code < 400);
+}

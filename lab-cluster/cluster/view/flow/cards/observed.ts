@@ -1,0 +1,70 @@
+// The card for all work without a card of its own: what the component observed, decided and wrote.
+import type { EvidenceCell } from '../../../../clients/drawing/flow-types.ts';
+import type { SpanRow } from '../../picture-types.ts';
+import { actorOf, subjectOf } from '../actors.ts';
+import { defineCard, writtenObjects } from '../card.ts';
+import { messageOf, watchBefore } from '../messages.ts';
+import { isWork, pluralOf } from '../span-tree.ts';
+import { brief, cell, distinct, say, titleOf, titleOfAll } from '../wording.ts';
+
+const PAST = { create: 'created', update: 'updated', delete: 'deleted' } as const;
+/** Controllers keep these for themselves, or for older clients. */
+const BOOKKEEPING = /^(?:endpoints|controllerrevisions|ipaddresses)\//;
+
+export const observed = defineCard({
+  find(span, tree) {
+    if (!isWork(span) && span.kind !== 'life') return undefined;
+    const all = tree.writes(span);
+    const main = all.filter(({ verb, object }) => verb !== 'update' && !BOOKKEEPING.test(object));
+    const [first] = main;
+    if (span.did === '' && first === undefined && span.kind !== 'life') return undefined;
+    if (first === undefined && all.some(({ object }) => BOOKKEEPING.test(object))) return undefined;
+    const deed = first ? `${first.verb} ${pluralOf(first.object)}` : `${span.verb} ${span.did.split(' ')[0]}`;
+    // An operator reports progress after each pass. Only its last report on the user's object is a step.
+    const isReport = span.did.startsWith('set the status');
+    if (isReport && (span.object !== tree.spans[0]?.object || tree.workOn(span.object).findLast(({ did }) => did !== '') !== span))
+      return [];
+    const process = pluralOf(span.component).replace(/-\d+$/, '');
+    const isMinor = span.kind === 'life' || span.did.startsWith('asked') || /^(?:root-ca|service-account|network-agent)/.test(process);
+    return [{ span, topic: `${process} ${deed}`, writes: first ? main : all, isMinor }];
+  },
+  describe(acts, tree) {
+    const { catalog } = tree.source;
+    const [{ span, writes }] = acts;
+    const [write] = writes;
+    const isUniform = write !== undefined && write.verb !== 'update';
+    const objects = isUniform
+      ? acts.flatMap((act) => act.writes.filter(({ verb }) => verb === write.verb).map(({ object }) => object))
+      : writtenObjects([acts[0]]);
+    const title = titleOfAll(objects, catalog);
+    const [own = '', ...reasons] = span.did.replace(/(?:, set the status of .*)? \(simulated\)$/, '').split(/, because |: /);
+    const isCounted = isUniform && (acts.length > 1 || own === '');
+    const did = isCounted ? `${PAST[write.verb]} ${title}` : own || plainDeed(span, titleOf(span.object, catalog));
+    const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
+    const notes = [
+      reasons.length > 0 && acts.length === 1 ? `Reason: ${brief(reasons.join(': '), 80)}.` : '',
+      others > 0 ? `This step stands for ${others + 1} similar ones.` : '',
+      span.did.endsWith('(simulated)') ? 'Simplified: this operator follows rules that imitate the real one.' : '',
+    ];
+    const labels = isUniform ? [`${write.verb} ${title}`, write.verb] : [];
+    return {
+      sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80)}.`,
+      evidence: { cells: observedCells(span, write ? `${PAST[write.verb]} ${title}` : span.wrote) },
+      note: notes.filter(Boolean).join(' '),
+      messages: [...watchBefore(tree, span), messageOf(tree, write?.request ?? span, ...labels)],
+      ...((span.code >= 400 || /^(?:could not|marked the Job as failed)/.test(span.did)) && { isFailed: true }),
+    };
+  },
+});
+
+export function observedCells({ saw, decided, host }: SpanRow, wrote: string): readonly EvidenceCell[] {
+  const texts = { Observed: saw.replace(/^\S+\/\S+: /, ''), Decided: decided.replace(/; try again.*/, ''), Wrote: wrote };
+  const firstSentence = (text: string): string => brief(text.replaceAll('node.kubernetes.io/', '').replace(/\.(?: .*|$)/, ''));
+  const cells = Object.entries(texts).flatMap(([title, text]) => (text === '' ? [] : [cell(title, firstSentence(text))]));
+  return cells.length > 0 ? cells : [cell('Machine', host)];
+}
+
+function plainDeed({ kind, verb }: SpanRow, title: string): string {
+  if (kind === 'life') return verb.endsWith('start') ? `${verb}ed` : 'stopped';
+  return `${kind === 'watch' ? 'heard about' : 'worked on'} ${title}`;
+}

@@ -1,0 +1,60 @@
+// kube-proxy writes the packet rules of a Service on each node.
+import type { Pod } from '../../../../api/core/pod/types.ts';
+import { counted, listed } from '../../../../base/text/phrases.ts';
+import type { SyncDetail } from '../../../../components/node/kube-proxy/sync-texts.ts';
+import { changedChainTable } from '../../chain-rows.ts';
+import { actorOf } from '../actors.ts';
+import { defineCard, lastOf } from '../card.ts';
+import { messageOf, watchBefore } from '../messages.ts';
+import { ruleTable } from '../rule-table.ts';
+import { distinct, nameOf, say, strong } from '../wording.ts';
+import { hasPodWork } from './endpoints.ts';
+import { observedCells } from './observed.ts';
+
+export const proxyRules = defineCard({
+  role: 'follower',
+  find(span, tree) {
+    if (span.kind !== 'sync' || !span.component.startsWith('kube-proxy/')) return undefined;
+    if (span.did === '') return [];
+    const change = span.did.startsWith('removed') ? 'removed' : /\(lost [^(]*$/.test(span.saw) ? 'fewer' : '';
+    // A pod that is still starting, or already stopping, changes no route.
+    const isIdle =
+      change === '' && (span.did.startsWith('rejects') ? !span.saw.includes('before') : span.saw.includes('its spec or the condition'));
+    return isIdle && hasPodWork(tree) ? [] : [{ span, topic: change, writes: [], isMinor: change !== '' }];
+  },
+  describe(acts, tree) {
+    const { source } = tree;
+    const { span, topic } = lastOf(acts);
+    const nodes = distinct(acts.map((act) => act.span.host)).sort();
+    const place =
+      nodes.length > 1 && nodes.length === source.listAt('nodes', span.endUs).length
+        ? 'every node'
+        : nodes.length > 2
+          ? `${nodes.length} nodes`
+          : listed(nodes);
+    const changed = servicesOf(source.detail(span.id));
+    const own = changed.filter(({ service }) => tree.workOn(`services/${service}`).length > 0);
+    const detail = own.find(({ service }) => !service.startsWith('kube-system/')) ?? own[0] ?? changed[0];
+    const table = detail && changedChainTable(detail.service, undefined, detail.after);
+    const service = detail ? `Service ${nameOf(detail.service)}` : 'the Services';
+    const count = table?.rows.length ?? 0;
+    const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
+    const labels = count > 0 ? [`${counted(count, 'endpoint')}: rewrite the rules`, counted(count, 'endpoint')] : [];
+    const watch = watchBefore(tree, span, ...labels);
+    return {
+      span: span.id,
+      actors: [actorOf(tree, span), ...newest.filter((each) => each !== span).map((each) => actorOf(tree, each))],
+      sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : 'wrote'} the rules of ${service} on ${place}.`,
+      evidence:
+        table && count > 0
+          ? ruleTable(table, source.listAt<Pod>('pods', span.endUs))
+          : { cells: observedCells({ ...span, saw: span.saw.replace(/ \(.*|, and .*/, '') }, '') },
+      note: count > 3 ? `These are the first 3 of ${count} rules.` : undefined,
+      messages: [...watch, messageOf(tree, span, `${topic === 'removed' ? 'remove' : 'write'} rules`, 'rules')],
+    };
+  },
+});
+
+function servicesOf(detail: unknown): readonly SyncDetail[] {
+  return detail === undefined ? [] : ([detail].flat() as SyncDetail[]);
+}

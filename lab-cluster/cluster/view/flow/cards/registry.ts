@@ -1,0 +1,37 @@
+// Lists the cards. The first one that recognises a span gets it.
+import type { Card } from '../card.ts';
+import { containerExit } from './container-exit.ts';
+import { deployment } from './deployment.ts';
+import { endpoints } from './endpoints.ts';
+import { eviction } from './eviction.ts';
+import { loadBalancer } from './load-balancer.ts';
+import { observed } from './observed.ts';
+import { podStart } from './pod-start.ts';
+import { podStop } from './pod-stop.ts';
+import { proxyRules } from './proxy-rules.ts';
+import { refusal } from './refusal.ts';
+import { replicas } from './replicas.ts';
+import { scheduling } from './scheduling.ts';
+import { session } from './session.ts';
+import { startFailure } from './start-failure.ts';
+import { takeover } from './takeover.ts';
+import { unschedulable } from './unschedulable.ts';
+
+export const cards: readonly Card[] = [
+  refusal,
+  eviction,
+  takeover,
+  deployment,
+  replicas,
+  scheduling,
+  unschedulable,
+  startFailure,
+  podStart,
+  podStop,
+  containerExit,
+  session,
+  loadBalancer,
+  endpoints,
+  proxyRules,
+  observed,
+];

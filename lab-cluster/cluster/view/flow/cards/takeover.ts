@@ -1,0 +1,27 @@
+// Another instance of a component takes the Lease of a leader that has stopped.
+import { actorOf, subjectOf } from '../actors.ts';
+import { defineCard } from '../card.ts';
+import { messageOf } from '../messages.ts';
+import { cell, code, durationText, nameOf, say } from '../wording.ts';
+
+export const takeover = defineCard({
+  find(span, tree) {
+    const isTakeover = span.kind === 'request' && span.object.startsWith('leases/') && tree.get(span.cause)?.kind === 'life';
+    return isTakeover ? [{ span, topic: span.object, writes: tree.writes(span) }] : undefined;
+  },
+  describe([{ span }], tree) {
+    const end = tree.get(span.cause) ?? span;
+    return {
+      sentence: say`${subjectOf(actorOf(tree, span))} on ${span.host} took over as the leader.`,
+      evidence: {
+        cells: [
+          cell('Lease', code(nameOf(span.object))),
+          cell('Without a leader', durationText(span.endUs - end.startUs)),
+          cell('New holder', span.host),
+        ],
+      },
+      note: 'Only the instance that holds the Lease does any work.',
+      messages: [messageOf(tree, span, 'take the Lease', 'Lease')],
+    };
+  },
+});

@@ -1,0 +1,20 @@
+// What a request flow is derived from: the trace, and the stored objects with their history.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Micros } from '../../../base/sim/sim.ts';
+import type { ExplainSource } from '../explain.ts';
+import type { SpanRow } from '../picture-types.ts';
+import type { Why } from '../why/why.ts';
+
+export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'detail' | 'versions' | 'schedulerTable'> {
+  readonly nowUs: Micros;
+  /** Oldest first. */
+  spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
+  /** `pods/default/web` for its key in etcd. */
+  objectOfKey(key: string): string | undefined;
+  objectAt<T extends KubeObject>(object: string, timeUs: Micros): T | undefined;
+  listAt<T extends KubeObject>(plural: string, timeUs: Micros): readonly T[];
+  /** Undefined if the object did not exist, or if a task hides causes from the learner. */
+  why(object: string, timeUs: Micros): Why | undefined;
+  /** Whether the simulation only assumes how the pod behaves. */
+  isAssumed(pod: KubeObject): boolean;
+}

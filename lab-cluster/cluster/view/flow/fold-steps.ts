@@ -1,0 +1,133 @@
+// Folds what the components did into a few steps, in the order in which their results appeared.
+import type { SpanId } from '../../../base/sim/sim.ts';
+import { actorName, actorOf } from './actors.ts';
+import { type Act, type Acts, type Card, resultUs, type StepDraft, writtenObjects } from './card.ts';
+import { podStart } from './cards/pod-start.ts';
+import { cards } from './cards/registry.ts';
+import { repetition } from './repetition.ts';
+import { isWork, type SpanTree } from './span-tree.ts';
+import { distinct, kindOf, titleOfAll } from './wording.ts';
+
+const MAX_OBJECTS = 50;
+
+interface Found {
+  readonly card: Card;
+  readonly act: Act;
+  /** The nearest act among its causes. */
+  readonly parent: Found | undefined;
+  /** The acts of loops among its causes, and its own. */
+  readonly loops: readonly string[];
+  readonly isRepeated: boolean;
+}
+
+interface Group {
+  readonly card: Pick<Card, 'role' | 'describe'>;
+  readonly acts: [Act, ...Act[]];
+  readonly parent: Group | undefined;
+  orderUs: number;
+}
+
+/** `told` are the spans of earlier steps. Minor steps are left out while there are more than `room`. */
+export function foldSteps(tree: SpanTree, told: ReadonlySet<SpanId>, room: number): readonly StepDraft[] {
+  const groups = ordered(grouped(withoutSystem(findActs(tree, told), tree)));
+  const minor = groups.filter(({ acts }) => acts.every(({ isMinor }) => isMinor));
+  const omitted = new Set(minor.slice(0, Math.max(0, groups.length - room)));
+  return groups.filter((group) => !omitted.has(group)).map(({ card, acts }) => stepOf(tree, card, acts));
+}
+
+export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts): StepDraft {
+  const { catalog } = tree.source;
+  const [{ span }] = acts;
+  const actor = actorOf(tree, span);
+  const written = writtenObjects(acts);
+  const revision = acts.flatMap(({ writes }) => writes).reduce((newest, { commit }) => Math.max(newest, commit.revision), 0);
+  const subjects = acts.map((act) => act.span).filter((each) => isWork(each) && each.object.includes('/'));
+  const titles = [titleOfAll(written, catalog), ...(written.length === 1 ? written.map((object) => kindOf(object, catalog)) : [])];
+  return {
+    span: span.id,
+    spans: distinct(acts.map((act) => act.span.id)),
+    atUs: latestUs(acts),
+    actors: [actor],
+    name: actorName(actor).replace(/ (?:controller|operator)$/, ''),
+    objects: distinct([...written, ...subjects.map(({ object }) => object)]).slice(0, MAX_OBJECTS),
+    ...(revision > 0 && { stored: { revision, titles } }),
+    ...card.describe(acts, tree),
+  };
+}
+
+function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
+  const all: Found[] = [];
+  const nearest = new Map<SpanId, Found>();
+  for (const span of tree.spans) {
+    const parent = nearest.get(span.cause);
+    if (parent !== undefined) nearest.set(span.id, parent);
+    if (span.endUs < 0 || span.kind === 'watch' || span.kind === 'commit' || span.kind === 'serve' || told.has(span.id)) continue;
+    for (const card of cards) {
+      const acts = card.find(span, tree);
+      if (acts === undefined) continue;
+      const before = parent?.loops ?? [];
+      const own = card.role === 'loop' ? acts.map(({ topic }) => `${topic} ${span.object}`) : [];
+      const isRepeated = parent?.isRepeated === true || own.some((loop) => before.includes(loop));
+      for (const act of acts) {
+        const found = { card, act, parent, isRepeated, loops: isRepeated ? before : [...before, ...own] };
+        all.push(found);
+        nearest.set(span.id, found);
+      }
+      break;
+    }
+  }
+  return all;
+}
+
+/** The picture hides system pods, so they are steps only if the action is about them or touches no other pod. */
+function withoutSystem(all: readonly Found[], { spans }: SpanTree): readonly Found[] {
+  const isSystem = (object = ''): boolean => object.includes('/kube-system/');
+  const hasOwnPods = all.some(({ act }) => act.span.object.startsWith('pods/') && !isSystem(act.span.object));
+  if (!hasOwnPods || isSystem(spans[0]?.object)) return all;
+  return all.filter(({ act: { span }, card }) => span.kind === 'request' || card.role === 'failure' || !isSystem(span.object));
+}
+
+function grouped(all: readonly Found[]): readonly Group[] {
+  const groups = new Map<string, Group>();
+  const groupOf = new Map<Found | undefined, Group>();
+  const keyOf = ({ card, act }: Found): string => `${cards.indexOf(card)} ${act.topic}`;
+  const hasRepeats = all.some(({ isRepeated }) => isRepeated);
+  const firstRound = new Set(all.filter(({ isRepeated }) => !isRepeated).map(keyOf));
+  for (const found of all) {
+    const { card, act } = found;
+    const isSummary = hasRepeats && card.role === 'follower';
+    const isRepeat = found.isRepeated && !isSummary && card.role !== 'failure' && firstRound.has(keyOf(found));
+    const key = isRepeat ? 'repetition' : isSummary ? `${cards.indexOf(card)}` : keyOf(found);
+    const known = groups.get(key);
+    const group = known ?? { card: isRepeat ? repetition : card, acts: [act], parent: groupOf.get(found.parent), orderUs: 0 };
+    known?.acts.push(act);
+    groups.set(key, group);
+    groupOf.set(found, group);
+  }
+  return [...groups.values()];
+}
+
+/** A step never comes before the one that caused it. */
+function ordered(groups: readonly Group[]): readonly Group[] {
+  for (const group of groups) group.orderUs = Math.max(latestUs(group.acts), group.parent?.orderUs ?? 0);
+  const start = groups.find(({ card }) => card === podStart);
+  const repeated = groups.find(({ card }) => card === repetition);
+  if (repeated !== undefined) {
+    // It refers to the steps of the first round.
+    for (const { acts, orderUs, card } of groups)
+      if (card.role !== 'follower' && card.role !== 'failure' && acts[0].span.startUs <= latestUs(repeated.acts))
+        repeated.orderUs = Math.max(repeated.orderUs, orderUs + 0.1);
+  }
+  for (const group of groups) {
+    const { role } = group.card;
+    if (role === 'aside' && start && group.orderUs > start.acts[0].span.startUs)
+      group.orderUs = Math.max(group.orderUs, start.orderUs + 0.1);
+    if (role === 'follower' && repeated) group.orderUs = Math.max(group.orderUs, repeated.orderUs + 0.1);
+  }
+  const rank = ({ card }: Group): number => (card.role === 'failure' ? 1 : 0);
+  return groups.toSorted((one, other) => rank(one) - rank(other) || one.orderUs - other.orderUs);
+}
+
+function latestUs(acts: Acts): number {
+  return acts.reduce((latest, act) => Math.max(latest, resultUs(act)), 0);
+}

@@ -1,0 +1,78 @@
+// Reads from the API server's record of a request what happened at each of the four gates.
+import { counted } from '../../../base/text/phrases.ts';
+import type { EvidenceCell, Gate } from '../../../clients/drawing/flow-types.ts';
+import type { ServeDetail } from '../../../components/apiserver/serve-detail.ts';
+import type { SpanRow } from '../picture-types.ts';
+import { requestVerb } from './messages.ts';
+import type { SpanTree } from './span-tree.ts';
+import { brief, cell, distinct, upperFirst } from './wording.ts';
+
+const STATUS: Readonly<Record<number, string>> = {
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  409: 'Conflict',
+  422: 'Invalid',
+  429: 'Too Many Requests',
+  500: 'Internal Error',
+  503: 'Unavailable',
+  504: 'Timeout',
+};
+const MARKS = { passed: 'passed', refused: 'failed', 'not reached': 'skipped' } as const;
+
+export function statusText({ code }: SpanRow): string {
+  return `${code} ${STATUS[code] ?? ''}`.trim();
+}
+
+/** The server's message, without the name of the object. */
+export function refusalText({ decided, code }: SpanRow): string {
+  if (code === 401) return 'The API server does not accept this token or certificate.';
+  const message = decided
+    .replace(/^(?:Refused|Rejected): (?:Internal error occurred: )?/, '')
+    .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
+    .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '');
+  return brief(message, 140);
+}
+
+export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: readonly Gate[]; readonly cells: readonly EvidenceCell[] } {
+  const detail = (tree.source.detail(serve.id) ?? {}) as Partial<ServeDetail>;
+  const { user = '', authenticate = '', authorise = '', 'schema and validation': validation = '' } = detail;
+  const admission = [detail['mutating admission'] ?? '', detail['validating admission'] ?? ''];
+  const isAccepted = serve.code < 400;
+  const who = tree.get(serve.cause)?.component === 'kubectl' ? 'You' : 'It';
+  const verb = requestVerb(tree, serve).replace(' every', '');
+  // The server decodes the body before admission, and records no stage for that.
+  const isMalformed = (serve.code === 400 || serve.code === 422) && resultOf([authorise]) === 'passed' && resultOf(admission) !== 'refused';
+  const admit = isAccepted && serve.verb.startsWith('delete') ? 'passed' : resultOf(admission);
+  const rows: readonly (readonly [Gate['name'], Gate['result'], passed: string, refused: string])[] = [
+    ['authenticate', resultOf([authenticate]), brief(user.replace(/^system:serviceaccount:[^:]+:/, ''), 32), 'Unknown user'],
+    ['authorize', resultOf([authorise]), `${who} may ${verb} it`, `${who} may not ${verb} it`],
+    ['admit', admit, admittedBy(admission, tree.children(serve, 'webhook')), refusedBy(serve.decided)],
+    ['validate', isMalformed ? 'refused' : resultOf([validation]), 'All fields valid', 'A field is invalid'],
+  ];
+  const skipped = rows.some(([, result]) => result === 'refused') ? 'Not reached' : isAccepted ? 'Nothing to check' : 'Not checked';
+  return {
+    gates: rows.map(([name, result]) => ({ name, result })),
+    cells: rows.map(([name, result, passed, refused]) =>
+      cell(upperFirst(name), { passed, refused, 'not reached': skipped }[result], MARKS[result]),
+    ),
+  };
+}
+
+function resultOf(stages: readonly string[]): Gate['result'] {
+  return stages.some((text) => text.startsWith('refused: ')) ? 'refused' : stages.join('') === '' ? 'not reached' : 'passed';
+}
+
+function admittedBy(stages: readonly string[], calls: readonly SpanRow[]): string {
+  const plugins = distinct(stages.flatMap((text) => text.split(', '))).filter((name) => /^[A-Z]\w+$/.test(name)).length;
+  const webhooks = distinct(calls.flatMap(({ webhook }) => (webhook && webhook.type !== 'conversion' ? [webhook.webhook] : []))).length;
+  if (webhooks > 0) return `${plugins > 0 ? `${counted(plugins, 'plugin')}, ` : ''}${counted(webhooks, 'webhook')}`;
+  return plugins === 0 ? 'No objection' : `${counted(plugins, 'plugin')} ${plugins === 1 ? 'allows' : 'allow'} it`;
+}
+
+function refusedBy(message: string): string {
+  if (message.includes('failed calling webhook')) return 'A webhook failed';
+  const [name = 'plugin'] = /\b(?:webhook(?= ")|quota(?=:)|PodSecurity)/.exec(message) ?? [];
+  return `${name === 'PodSecurity' ? name : `A ${name}`} refuses it`;
+}

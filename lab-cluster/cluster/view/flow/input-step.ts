@@ -1,0 +1,36 @@
+// The first step of an action that does not go through the API server, such as a fault.
+import { listed } from '../../../base/text/phrases.ts';
+import { episodeTitle } from '../episode.ts';
+import type { SpanRow } from '../picture-types.ts';
+import { deed } from '../step-actions.ts';
+import { actorName, actorOf } from './actors.ts';
+import type { StepDraft } from './card.ts';
+import { messageOf } from './messages.ts';
+import type { SpanTree } from './span-tree.ts';
+import { brief, cell, distinct, say, strong } from './wording.ts';
+
+export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
+  const { catalog } = tree.source;
+  const lives = tree.children(input, 'life').filter(({ startUs }) => startUs === input.startUs);
+  const title = episodeTitle(input, catalog);
+  const did = deed(input, catalog)
+    .replace(' Node ', ' ')
+    .replace(/ (?:Scheduler|Controller manager|Cloud controller manager|Runtime|kubelet)\b/, (name) => ` the${name.toLowerCase()}`)
+    .replace(' API server', ' the API server');
+  const started = lives.filter(({ verb }) => verb.endsWith('start'));
+  const ended = lives.filter(({ verb }) => /^(?:kill|exit|end|stop)$/.test(verb));
+  const names = (heading: string, spans: readonly SpanRow[]) =>
+    spans.length === 0 ? [] : [cell(heading, listed(distinct(spans.map((span) => actorName(actorOf(tree, span)))), 5))];
+  return {
+    span: input.id,
+    spans: [input.id, ...lives.map(({ id }) => id)],
+    atUs: input.startUs,
+    actors: [{ part: 'you' }, ...lives.map((span) => actorOf(tree, span)).filter(({ part }) => part !== 'pod')],
+    name: 'You',
+    sentence: say`${strong('You')} ${brief(did || `asked to ${title}`, 80)}.`,
+    evidence: { cells: [cell('Action', brief(title)), ...names('Stopped', ended), ...names('Started', started)] },
+    note: ended.length > started.length ? 'The other components get no message about this. They have to notice it.' : undefined,
+    messages: [messageOf(tree, input, brief(title), input.verb)],
+    objects: input.object.startsWith('nodes/') ? [input.object] : [],
+  };
+}

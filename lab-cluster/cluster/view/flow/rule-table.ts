@@ -1,0 +1,28 @@
+// Shows the rules that choose an endpoint of a Service as the evidence of a card.
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Evidence } from '../../../clients/drawing/flow-types.ts';
+import type { ChainTable } from '../../../components/network/packet-walk-types.ts';
+import { code, nameOf } from './wording.ts';
+
+/** At most three rules. The chosen one is among them. */
+export function ruleTable({ service, chain, rows }: ChainTable, pods: readonly Pod[]): Evidence {
+  const from = Math.max(0, rows.findIndex(({ chosen }) => chosen) - 2);
+  return {
+    columns: [`Rule for ${nameOf(service)}`, 'Share', 'Sends to', 'On'],
+    rows: rows.slice(from, from + 3).map(({ endpoint, probability, share, chosen }, index) => {
+      const test = probability < 1 ? `--probability ${probability.toFixed(3)}` : rows.length === 1 ? 'always' : 'all the rest';
+      const rule = chain.startsWith('KUBE-') ? test : `${from + index + 1} of ${rows.length}`;
+      const values = [
+        code(rule),
+        [`${Number((share * 100).toPrecision(2))}%`],
+        code(endpoint),
+        [podAt(pods, endpoint)?.spec.nodeName ?? ''],
+      ];
+      return { cells: values.map((value) => ({ value })), ...(chosen && { isChosen: true }) };
+    }),
+  };
+}
+
+export function podAt(pods: readonly Pod[], endpoint: string): Pod | undefined {
+  return pods.find(({ status }) => status.phase === 'Running' && endpoint.startsWith(`${status.podIP}:`));
+}

@@ -1,0 +1,109 @@
+// The spans of one action, linked by their causes, and the writes that they made.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Micros, SpanId, SpanKind } from '../../../base/sim/sim.ts';
+import type { SpanRow } from '../picture-types.ts';
+import type { FlowSource } from './flow-source.ts';
+
+/** A change that etcd has stored. */
+export interface Write {
+  readonly request: SpanRow;
+  readonly serve: SpanRow;
+  readonly commit: SpanRow;
+  /** With its generated name, and without a subresource. */
+  readonly object: string;
+  readonly verb: 'create' | 'update' | 'delete';
+}
+
+export class SpanTree {
+  readonly source: FlowSource;
+  /** Each span comes after its cause. */
+  readonly spans: SpanRow[] = [];
+  /** The instant before the user's next action, or the present. */
+  undisturbedUntilUs: Micros;
+  readonly #byId = new Map<SpanId, SpanRow>();
+  readonly #children = new Map<SpanId, SpanRow[]>();
+  readonly #work = new Map<string, SpanRow[]>();
+
+  constructor(source: FlowSource) {
+    this.source = source;
+    this.undisturbedUntilUs = source.nowUs;
+  }
+
+  add(span: SpanRow): void {
+    this.spans.push(span);
+    this.#byId.set(span.id, span);
+    addTo(this.#children, span.cause, span);
+    if (isWork(span)) addTo(this.#work, span.object, span);
+  }
+
+  get(id: SpanId): SpanRow | undefined {
+    return this.#byId.get(id);
+  }
+
+  children({ id }: SpanRow, kind: SpanKind): readonly SpanRow[] {
+    return this.#children.get(id)?.filter((child) => child.kind === kind) ?? [];
+  }
+
+  /** What components did about an object, oldest first. */
+  workOn(object: string): readonly SpanRow[] {
+    return this.#work.get(object) ?? [];
+  }
+
+  /** The writes of a request, or of all requests that a span sent. */
+  writes(span: SpanRow): readonly Write[] {
+    const writes: Write[] = [];
+    for (const request of span.kind === 'request' ? [span] : this.children(span, 'request')) {
+      const serve = this.children(request, 'serve').at(-1);
+      if (serve === undefined || serve.code >= 400) continue;
+      for (const commit of this.children(serve, 'commit')) {
+        const object = commit.revision > 0 && commit.code < 400 ? this.source.objectOfKey(commit.object) : undefined;
+        if (object !== undefined && pluralOf(object) === pluralOf(request.object))
+          writes.push({ request, serve, commit, object, verb: verbOf(serve, commit) });
+      }
+    }
+    return writes;
+  }
+
+  /** Both are undefined if compaction has removed the revision. */
+  versions<T extends KubeObject>({ object, commit }: Write): { readonly before: T | undefined; readonly after: T | undefined } {
+    return this.source.versions(object, commit.revision) as { before: T | undefined; after: T | undefined };
+  }
+
+  /** The write whose watch event caused a span. */
+  trigger(span: SpanRow): Write | undefined {
+    const commit = this.get(this.get(span.cause)?.cause ?? 0);
+    const request = commit?.kind === 'commit' ? this.get(this.get(commit.cause)?.cause ?? 0) : undefined;
+    return request && this.writes(request).find((write) => write.commit === commit);
+  }
+}
+
+function verbOf(serve: SpanRow, commit: SpanRow): Write['verb'] {
+  const subresource = serve.object.split('/')[3];
+  if (commit.verb === 'delete' || serve.verb.startsWith('delete') || subresource === 'eviction') return 'delete';
+  return (serve.code === 201 || serve.verb === 'create') && subresource === undefined ? 'create' : 'update';
+}
+
+/** A span in which a component compares, decides and acts. */
+export function isWork({ kind }: SpanRow): boolean {
+  return kind === 'reconcile' || kind === 'decide' || kind === 'sync';
+}
+
+export function isRead({ verb }: SpanRow): boolean {
+  return verb === 'get' || verb === 'list' || verb === 'watch';
+}
+
+export function pluralOf(object: string): string {
+  const slash = object.indexOf('/');
+  return slash < 0 ? object : object.slice(0, slash);
+}
+
+/** The start of a span that has not ended yet. */
+export function endOf({ startUs, endUs }: SpanRow): Micros {
+  return Math.max(startUs, endUs);
+}
+
+export function addTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [value]);
+  else list.push(value);
+}

@@ -1,0 +1,45 @@
+// The red last step of an action in which nothing failed, but whose result does not come: a probe never passes, or a component is down.
+import { isPodActive, isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Pod } from '../../../api/core/pod/types.ts';
+import type { Actor } from '../../../clients/drawing/flow-types.ts';
+import type { StepDraft } from './card.ts';
+import type { SpanTree } from './span-tree.ts';
+import { brief, cell, distinct, say, strong, titleOf, upperFirst } from './wording.ts';
+
+/** The state is judged between these times after the last step. */
+const EARLIEST_US = 3_000_000;
+const LATEST_US = 60_000_000;
+
+export function stuckStep(tree: SpanTree, steps: readonly StepDraft[]): readonly StepDraft[] {
+  const { source } = tree;
+  const last = steps.at(-1);
+  const lastUs = Math.max(...steps.map(({ atUs }) => atUs));
+  const atUs = Math.min(tree.undisturbedUntilUs, lastUs + LATEST_US);
+  if (last === undefined || last.isFailed || atUs < lastUs + EARLIEST_US) return [];
+  const isWaiting = (name: string, timeUs: number): boolean => {
+    const pod = name.startsWith('pods/') ? source.objectAt<Pod>(name, timeUs) : undefined;
+    return pod !== undefined && isPodActive(pod) && !isPodReady(pod);
+  };
+  const touched = distinct(steps.flatMap(({ objects, stored }) => (stored ? objects : [])));
+  const waiting = touched.find((name) => isWaiting(name, atUs) && isWaiting(name, tree.undisturbedUntilUs));
+  const object = waiting ?? (last.actors[0].part === 'etcd' && last.stored ? last.objects[0] : undefined);
+  const why = object === undefined ? undefined : source.why(object, atUs);
+  if (object === undefined || why?.verdict !== 'broken') return [];
+  const machine = waiting && source.objectAt<Pod>(waiting, atUs)?.spec.nodeName;
+  const actor: Actor = machine ? { part: 'pod', pod: object, machine } : { part: waiting ? 'scheduler' : 'controllers' };
+  const state = machine ? 'is not ready' : waiting ? 'still has no node' : 'is stored, but does not work yet';
+  return [
+    {
+      span: tree.workOn(object).at(-1)?.id ?? last.span,
+      spans: [],
+      atUs,
+      actors: [actor],
+      name: 'Stuck',
+      sentence: say`${strong(upperFirst(titleOf(object, source.catalog)))} ${state}.`,
+      evidence: { cells: [cell('Reason', brief(why.because, 140), 'failed')] },
+      messages: [],
+      objects: [object],
+      isFailed: true,
+    },
+  ];
+}
