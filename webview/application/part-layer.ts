@@ -41,7 +41,7 @@ export class PartLayer {
       const markup = parts.length <= maxWholeParts || part.role === 'decoration' || overlaps(part.box, sight) ? part.markup : '';
       // The painter escapes all texts.
       if ((old?.markup ?? '') !== markup) group.innerHTML = markup;
-      if (old?.part.label !== part.label || old.part.object !== part.object) describe(group, part);
+      if (old?.part.label !== part.label || old.part.object !== part.object || old.part.component !== part.component) describe(group, part);
       // The menu key opens the menu of the selected pod.
       if (part.targets.some(({ key }) => key === selected)) group.setAttribute('data-inner', selected);
       else group.removeAttribute('data-inner');
@@ -91,8 +91,9 @@ function describe(group: SVGGElement, part: Part): void {
   const attributes = {
     'data-part': key,
     'data-object': role === 'card' ? object : undefined,
+    'data-component': part.component,
     // A button would take its name from its visible texts, which include the letter of each pod.
-    role: label === '' ? undefined : 'img',
+    role: label === '' ? undefined : role === 'button' ? role : 'img',
     'aria-roledescription': label === '' ? undefined : role,
     'aria-label': label || undefined,
     'aria-hidden': label === '' ? 'true' : undefined,

@@ -16,7 +16,7 @@ export interface Style {
   readonly opacity?: number;
 }
 
-type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action';
+type DataName = 'object' | 'problem' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action' | 'edge';
 
 interface Group {
   readonly hover?: string;
@@ -112,7 +112,7 @@ export class Pen {
     this.group({ hover: target.label, data: [target.kind === 'pod' || target.kind === 'tag' ? 'object' : target.kind, target.key] }, draw);
   }
 
-  part(facts: Pick<Part, 'key' | 'role'> & Partial<Pick<Part, 'box' | 'label' | 'object' | 'problem' | 'namespace'>>): Part {
+  part(facts: Pick<Part, 'key' | 'role'> & Partial<Pick<Part, 'box' | 'label' | 'object' | 'component' | 'problem' | 'namespace'>>): Part {
     const box = facts.box ?? boundsOf([...this.solids, ...this.#texts.map((text) => text.box)]);
     return { label: '', ...facts, box, markup: this.#markup, targets: this.targets, texts: this.#texts, solids: this.solids };
   }

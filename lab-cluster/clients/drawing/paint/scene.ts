@@ -25,13 +25,14 @@ export interface Scene {
 /** Clicks find `data-object`, `data-problem`, `data-open` (the problem of a note's link) and `data-fold` in the markup. */
 export interface Part {
   readonly key: string;
-  readonly role: 'decoration' | 'frame' | 'line' | 'card' | 'cross' | 'note' | 'caption';
+  readonly role: 'decoration' | 'frame' | 'line' | 'card' | 'cross' | 'note' | 'caption' | 'button';
   /** Escaped SVG, for the inside of a `g` element. */
   readonly markup: string;
   readonly box: Box;
   /** What a screen reader says. Empty for decoration. */
   readonly label: string;
   readonly object?: string | undefined;
+  readonly component?: string | undefined;
   readonly problem?: string | undefined;
   readonly namespace?: string | undefined;
   /** What the user can choose inside the part. */

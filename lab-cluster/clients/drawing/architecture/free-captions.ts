@@ -1,0 +1,97 @@
+// The texts that stand between the components. They are painted last, each in the longest wording that finds a free place.
+import { grown, overlaps } from '../layout/boxes.ts';
+import type { Box, Point } from '../layout-types.ts';
+import { boxAt, contains, segmentsOf } from '../paint/geometry.ts';
+import { type Run, widthOf } from '../paint/words.ts';
+import { at } from './area.ts';
+import type { Arrow } from './arrows.ts';
+import { BAD, JOB, type TextLook } from './component-box.ts';
+import { isDecider } from './routes.ts';
+import type { Sheet } from './sheet.ts';
+
+/** Gives the left ends of the places to try, for a text of this width. */
+type Places = (width: number) => readonly Point[];
+
+export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
+  const { plan, cluster } = sheet;
+  const { row, balancer } = plan;
+  const said = new Set<string | undefined>();
+  const labelled = arrows.filter(({ isCurrent, labels }) => isCurrent && labels.length > 0);
+  // What a component does matters more than what it saw.
+  for (const arrow of labelled.sort((a, b) => Number(a.message.kind === 'watch') - Number(b.message.kind === 'watch'))) {
+    const { message, labels } = arrow;
+    if (said.has(labels[0])) continue;
+    const isWatch = message.kind === 'watch';
+    const look: TextLook = message.isFailed
+      ? BAD
+      : sheet.isPacket
+        ? { ink: 'trafficText', face: 'strong' }
+        : isWatch
+          ? JOB
+          : { ink: 'strong' };
+    if (addCaption(sheet, `label ${said.size}`, isWatch ? [...labels, 'watch'] : labels, look, placesBeside(sheet, arrow)))
+      said.add(labels[0]);
+  }
+  const hasOnlyWorkers = [...sheet.open, ...sheet.folded].every((machine) => !cluster.planes.includes(machine));
+  const title: TextLook = { ink: 'runText', face: 'strong', size: plan.hasTitleRow ? 12 : 11 };
+  const right = (plan.fold ?? plan.nodes.at(-1)?.frame ?? row).right;
+  addCaption(sheet, 'nodes', hasOnlyWorkers ? ['Worker nodes', 'Nodes'] : ['Nodes'], title, (width) => [at(right - 8 - width, row.y - 9)]);
+  const corner: Places = (width) => [
+    at(cluster.cloud ? row.right - 2 - width : balancer.right + 10, balancer.midY + (cluster.cloud ? 10 : 0)),
+  ];
+  const faults = cluster.outsideFaults;
+  const troubles = [faults.map(({ title }) => title).join('; '), faults.map(({ badge }) => badge).join(', '), `${faults.length} faults`];
+  if (faults.length > 0) addCaption(sheet, 'outside', troubles, BAD, corner);
+  else if (sheet.isTaught('balancer')) addCaption(sheet, 'origin', cluster.balancer.origin, JOB, corner);
+  if (plan.isSplit && !cluster.isEtcdExternal && cluster.etcd.instances.some(({ standing }) => standing === 'leader'))
+    addRaftCaption(sheet);
+}
+
+function addCaption(sheet: Sheet, key: string, wordings: readonly string[], look: TextLook, places: Places): boolean {
+  const { row, control, planes } = sheet.plan;
+  const frames = [control, ...planes.map(({ frame }) => frame)];
+  const isClear = (box: Box): boolean =>
+    !overlaps(row, box) && frames.every((frame) => contains(frame, box) || !overlaps(frame, box)) && sheet.isFree(box);
+  for (const text of wordings) {
+    const runs: readonly Run[] = [{ size: 11, ...look, text }];
+    const width = widthOf(sheet.scene.measure, runs);
+    const box = places(width)
+      .map(({ x, y }) => boxAt(x - 2, y - 6, width + 4, 12))
+      .find(isClear);
+    if (box === undefined) continue;
+    sheet.add('marks', { key: `caption ${key}`, role: 'caption', box, label: look === BAD ? (wordings[0] ?? '') : '' }, (pen) => {
+      pen.solids.push(box);
+      pen.text(runs, box.x + 2, box.y + 6);
+    });
+    return true;
+  }
+  return false;
+}
+
+function placesBeside({ plan }: Sheet, { path, message }: Arrow): Places {
+  const segments = segmentsOf(path).filter(([a, b]) => Math.abs(a.x - b.x) + Math.abs(a.y - b.y) > 10);
+  // The end at the API server is shared with other arrows, so the other end comes first.
+  if (message.from.part === 'api') segments.reverse();
+  return (width) =>
+    segments.flatMap(([a, b]) => {
+      if (a.y === b.y) return Math.abs(a.x - b.x) < width ? [] : [-9, 9].map((by) => at((a.x + b.x - width) / 2, a.y + by));
+      const crosses = (y: number): boolean => Math.min(a.y, b.y) < y && y < Math.max(a.y, b.y);
+      const y = [plan.row.y - 12, plan.row.bottom + 11].find(crosses) ?? (a.y + b.y) / 2;
+      // At the right, it may have to follow some numbers.
+      const [left, right] = [[at(a.x - 8 - width, y)], [8, 29, 50, 71].map((by) => at(a.x + by, y))];
+      if (isDecider(message.to.part)) return left;
+      return message.from.part === 'api' ? [...left, ...right] : [...right, ...left];
+    });
+}
+
+function addRaftCaption(sheet: Sheet): void {
+  const [{ etcd, frame }] = sheet.plan.planes;
+  const runs: readonly Run[] = [{ text: 'Raft log', size: 11, ...JOB }];
+  const box = boxAt(etcd.midX + 46, frame.bottom + 5, widthOf(sheet.scene.measure, runs), 12);
+  if (sheet.current) return;
+  sheet.add('marks', { key: 'caption raft', role: 'note', box }, (pen) => {
+    pen.solids.push(box);
+    pen.rect(grown(box, 4, 0), 0, { fill: 'plane' });
+    pen.text(runs, box.x, box.y + 6);
+  });
+}

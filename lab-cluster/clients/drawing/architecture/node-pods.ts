@@ -1,0 +1,166 @@
+// Paints the pods of a node in the richest form that has room: with names, as tiles, or as small cells.
+import { grown } from '../layout/boxes.ts';
+import { longestThatFits } from '../paint/marks.ts';
+import type { Pen } from '../paint/pen.ts';
+import { CELL, paintCell, paintTile, TILE } from '../paint/pod-tile.ts';
+import type { ShownMachine, ShownPod } from './architecture-types.ts';
+import { type Area, areaAt, at } from './area.ts';
+import { BAD, JOB, nameThatFits, paintBody, paintSelection, STRONG, WARNING } from './component-box.ts';
+import { timeLeft } from './countdown.ts';
+import { podCount } from './machine-frame.ts';
+import { actorsIn, type Sheet } from './sheet.ts';
+
+/** The prefix of this diagram's gradients. */
+export const GRADIENTS = 'ka';
+
+const PITCH = TILE + 3;
+const CELL_PITCH = CELL + 2;
+const MIN_NAMED_WIDTH = 130;
+
+/** The pods that take part in the replay come first, so that they are not left out. */
+export function shownPods({ cast, scene }: Sheet, pods: readonly ShownPod[], { showsAll = false } = {}): readonly ShownPod[] {
+  const others = pods.filter(({ key, isHidden }) => !cast.has(key) && (showsAll || !isHidden || key === scene.selected));
+  return [...pods.filter(({ key }) => cast.has(key)), ...others];
+}
+
+export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
+  const isOpened = sheet.scene.opened === machine.name;
+  const pods = shownPods(sheet, machine.pods, { showsAll: isOpened });
+  const rows = Math.max(1, Math.floor(room.height / PITCH));
+  const columns = Math.max(1, Math.floor((room.width - 1) / PITCH));
+  const grid = (count: number, across: number, width: number, height: number) => {
+    const top = isOpened ? room.y : room.midY - (Math.ceil(count / across) * height) / 2;
+    return (index: number): Area => areaAt(room.x + (index % across) * width, top + Math.floor(index / across) * height, width, height);
+  };
+  sheet.tiles.set(machine.name, new Map());
+  if (pods.length === 0) return addEmptyPlace(sheet, machine, room);
+  if (pods.length === 1 || pods.length <= rows * Math.floor(room.width / MIN_NAMED_WIDTH)) {
+    const across = Math.ceil(pods.length / rows);
+    const place = grid(pods.length, across, room.width / across, Math.min(32, room.height / Math.ceil(pods.length / across)));
+    for (const [index, pod] of pods.entries()) addPod(sheet, machine, pod, place(index));
+    return;
+  }
+  const isWanted = ({ key }: ShownPod): boolean => key === sheet.scene.selected || (sheet.current !== undefined && actsNow(sheet, key));
+  const places = rows * columns;
+  if (isOpened && pods.length > places) return addAllCells(sheet, machine, pods, room);
+  if (pods.length > 3 * places && !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing'))
+    return addCrowd(sheet, machine, pods, room);
+  const count = pods.length <= places ? pods.length : Math.max(1, places - (pods.length - places > 98 ? 2 : 1));
+  const isWantedLeftOut = pods.slice(count).some(isWanted);
+  const shown = (isWantedLeftOut ? [...pods.filter(isWanted), ...pods.filter((pod) => !isWanted(pod))] : pods).slice(0, count);
+  const place = grid(Math.min(pods.length, places), columns, PITCH, PITCH);
+  for (const [index, pod] of shown.entries()) addPod(sheet, machine, pod, place(index));
+  const { x, y } = place(count);
+  const rest = count < pods.length ? [`+${pods.length - count}`, '…'] : count % columns > 0 ? [podCount(count)] : [];
+  addWords(sheet, machine, areaAt(x + 4, y + 6, room.right - x - 3, 13), rest);
+}
+
+/** As many as have room, in rows. */
+export function paintCells(pen: Pen, pods: readonly ShownPod[], room: Area): void {
+  const across = Math.floor((room.width + 2) / CELL_PITCH);
+  const places = Math.max(0, across * Math.floor((room.height + 2) / CELL_PITCH));
+  for (const [index, { tile, isLost }] of pods.slice(0, places).entries()) {
+    const { x, y } = at(room.x + (index % across) * CELL_PITCH, room.y + Math.floor(index / across) * CELL_PITCH);
+    if (index === places - 1 && pods.length > places) pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
+    else paintCell(pen, at(x, y), isLost ? { state: 'failing' } : tile);
+  }
+}
+
+function actsNow({ current }: Sheet, key: string): boolean {
+  return current !== undefined && actorsIn(current).some(({ part, pod }) => part === 'pod' && pod === key);
+}
+
+function addPod(sheet: Sheet, machine: ShownMachine, pod: ShownPod, place: Area): void {
+  const { key, label, workload } = pod;
+  const { selected } = sheet.scene;
+  const tile = areaAt(place.x + 3, place.midY - TILE / 2, TILE, TILE);
+  const hasWords = place.width > 2 * TILE;
+  const box = hasWords ? place : tile;
+  sheet.tiles.get(machine.name)?.set(key, tile);
+  sheet.add('bodies', { key, role: 'card', box, label, object: key }, (pen) => {
+    pen.solids.push(box);
+    pen.hitArea(box);
+    if (actsNow(sheet, key)) {
+      const role = sheet.isPacket ? 'traffic' : 'lit';
+      const body = { fill: `${role}Bright`, stroke: sheet.current?.isFailed ? 'bad' : (`${role}Active` as const), width: 1.5 } as const;
+      paintBody(pen, hasWords ? grown(box, 1) : grown(tile, 3), 8, { body, halo: `${role}Halo` });
+    }
+    paintTile(pen, tile, pod.tile, GRADIENTS);
+    const radius = pod.tile.isOld ? TILE / 2 : 6;
+    if (pod.isLost) pen.rect(tile, radius, { stroke: 'bad', width: 2 });
+    if (selected && (selected === key || selected === workload)) paintSelection(pen, tile, radius);
+    if (pod.isAssumed) {
+      pen.disc(at(tile.right - 2, tile.y + 1), 5, { fill: 'paper' });
+      pen.icon('assumed', at(tile.right - 2, tile.y + 1), 'text', { size: 9, width: 2 });
+    }
+    if (hasWords) paintPodWords(sheet, pen, pod, areaAt(tile.right + 5, place.y, place.right - tile.right - 5, place.height));
+  });
+}
+
+function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void {
+  const due = sheet.cluster.countdowns.find(({ kind, objects }) => (kind === 'eviction' || kind === 'retry') && objects.includes(pod.key));
+  const left = due ? timeLeft(sheet, due) : '';
+  const isEvicted = due?.kind === 'eviction';
+  const retries = due ? [`${pod.notes[0]}, next try in ${left}`, `${pod.notes[0]}, ${left}`] : [];
+  const look = isEvicted ? WARNING : pod.isLost || pod.tile.state === 'failing' ? BAD : JOB;
+  const note = longestThatFits(pen.measure, isEvicted ? [`evicted in ${left}`, left] : [...retries, ...pod.notes], room.width, look);
+  const role = sheet.current && actorsIn(sheet.current).find((actor) => actor.part === 'pod' && actor.pod === pod.key)?.name;
+  const names = role && !pod.key.endsWith(`/${role}`) ? [role, ...pod.names] : pod.names;
+  if (room.width < 76) {
+    const name = longestThatFits(pen.measure, [...names, 'Pod'], room.width, STRONG);
+    pen.text(look !== JOB && note.length > 0 ? note : name, room.x, room.midY);
+    return;
+  }
+  pen.text(nameThatFits(pen, names, room.width - 1, STRONG), room.x, room.midY - (note.length > 0 ? 6 : 0));
+  pen.text(note, room.x, room.midY + 6.3);
+}
+
+function addEmptyPlace(sheet: Sheet, machine: ShownMachine, room: Area): void {
+  const box = areaAt(room.x + 4, room.midY - 10, 20, 20);
+  sheet.add('wires', { key: `no pods ${machine.name}`, role: 'decoration', box }, (pen) =>
+    pen.rect(box, 6, { stroke: 'quiet', dashes: '2 3' }),
+  );
+  const words = machine.pods.length > 0 ? ['none of your pods', 'no app pods'] : ['no pods'];
+  addWords(sheet, machine, areaAt(box.right + 6, room.midY - 6, room.right - box.right - 6, 12), words);
+}
+
+/** A click on the words opens the node. */
+function addWords(sheet: Sheet, { name, isNode }: ShownMachine, box: Area, words: readonly string[]): void {
+  const runs = longestThatFits(sheet.scene.measure, words, box.width, JOB);
+  if (runs.length === 0) return;
+  sheet.add('bodies', { key: `count ${name}`, role: 'card', box, object: isNode ? `nodes/${name}` : undefined }, (pen) => {
+    pen.solids.push(box);
+    pen.text(runs, box.x, box.midY);
+  });
+}
+
+function addCrowd(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPod[], room: Area): void {
+  const box = areaAt(room.x + 3, room.y + 2, room.width - 3, room.height - 15);
+  sheet.tiles.get(machine.name)?.set('', areaAt(box.x, box.y, TILE, room.height - 2));
+  sheet.add('bodies', { key: `crowd ${machine.name}`, role: 'card', box, object: `nodes/${machine.name}` }, (pen) => {
+    pen.solids.push(box);
+    paintCells(pen, pods, box);
+  });
+  const ready = pods.filter(({ tile }) => tile.state === 'ready').length;
+  const words = [`${podCount(pods.length)}, ${ready} ready`, podCount(pods.length), `${pods.length}`];
+  addWords(sheet, machine, areaAt(box.x, box.bottom + 1, box.width, 12), words);
+}
+
+/** In an opened node each pod can be selected, however many there are. */
+function addAllCells(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPod[], room: Area): void {
+  let pitch = PITCH;
+  while (pitch > 2 && Math.floor(room.width / pitch) * Math.floor(room.height / pitch) < pods.length) pitch--;
+  const across = Math.floor(room.width / pitch);
+  for (const [index, { key, label, tile, isLost }] of pods.entries()) {
+    const size = (CELL * pitch) / CELL_PITCH;
+    const box = areaAt(Math.round(room.x + 2) + (index % across) * pitch, room.y + Math.floor(index / across) * pitch, size, size);
+    sheet.tiles.get(machine.name)?.set(key, box);
+    sheet.add('bodies', { key, role: 'card', box, label, object: key }, (pen) => {
+      pen.solids.push(box);
+      pen.raw(`<g transform="translate(${box.x} ${box.y}) scale(${pitch / CELL_PITCH})">`);
+      paintCell(pen, at(0, 0), isLost ? { state: 'failing' } : tile);
+      pen.raw('</g>');
+      if (key === sheet.scene.selected || actsNow(sheet, key)) paintSelection(pen, box, 3);
+    });
+  }
+}

@@ -1,0 +1,126 @@
+// One painting of the diagram: it collects the parts in layers, and knows how strongly each component is drawn.
+import type { Actor, FlowStep, PartKind } from '../flow-types.ts';
+import { overlaps } from '../layout/boxes.ts';
+import type { Box } from '../layout-types.ts';
+import { boxAt, contains } from '../paint/geometry.ts';
+import type { Strength } from '../paint/marks.ts';
+import { Pen } from '../paint/pen.ts';
+import type { Part } from '../paint/scene.ts';
+import type { Architecture, ArchitectureScene, ShownMachine } from './architecture-types.ts';
+import type { Area } from './area.ts';
+import type { FloorPlan, PlanePlan } from './floor-plan.ts';
+import type { NodePlan } from './node-plan.ts';
+import { isOnNode, seat } from './seating.ts';
+
+const LAYERS = ['frames', 'wires', 'bodies', 'arrows', 'marks'] as const;
+
+type Layer = (typeof LAYERS)[number];
+
+/** The controllers that wait for these countdowns. */
+const WAITERS: Readonly<Record<string, string>> = { 'not-ready': 'Node lifecycle controller', eviction: 'Taint eviction controller' };
+
+export class Sheet {
+  readonly scene: ArchitectureScene;
+  readonly cluster: Architecture;
+  readonly plan: FloorPlan;
+  readonly open: readonly ShownMachine[];
+  readonly folded: readonly ShownMachine[];
+  /** The steps up to the current one. Empty outside a replay. */
+  readonly steps: readonly FlowStep[];
+  readonly current: FlowStep | undefined;
+  readonly isPacket: boolean;
+  /** The pods that act or get a message in any step of the replay. */
+  readonly cast: ReadonlySet<string | undefined>;
+  /** Where each pod was painted, by node and pod. */
+  readonly tiles = new Map<string, Map<string, Area>>();
+  readonly #acting: readonly Actor[];
+  readonly #involved: readonly Actor[];
+  readonly #added: (readonly [Layer, Part])[] = [];
+
+  constructor(scene: ArchitectureScene) {
+    this.scene = scene;
+    this.cluster = scene.cluster;
+    this.steps = scene.flow?.steps.slice(0, scene.step ?? 0) ?? [];
+    this.current = this.steps.at(-1);
+    this.isPacket = this.current !== undefined && scene.flow?.kind === 'packet';
+    const { plan, open, folded } = seat(scene, this.current);
+    this.plan = plan;
+    this.open = open;
+    this.folded = folded;
+    const waiter = scene.cluster.countdowns.map(({ kind }) => WAITERS[kind]).find(Boolean);
+    this.#acting = this.current?.actors ?? (waiter ? [{ part: 'controllers', name: waiter }] : []);
+    this.#involved = this.steps.flatMap(actorsIn);
+    this.cast = new Set((this.current ? (scene.flow?.steps ?? []) : []).flatMap(actorsIn).map(({ pod }) => pod));
+  }
+
+  /** From back to front. */
+  get parts(): readonly Part[] {
+    return LAYERS.flatMap((layer) => this.#added.flatMap(([own, part]) => (own === layer ? [part] : [])));
+  }
+
+  /** What the keys reach, in the order of painting, which is that of a request. */
+  get stops(): readonly Part[] {
+    return this.#added.map(([, part]) => part).filter(({ label, role }) => label !== '' && role !== 'line' && role !== 'caption');
+  }
+
+  add(layer: Layer, facts: Parameters<Pen['part']>[0], draw: (pen: Pen) => void): void {
+    const pen = new Pen(this.scene.measure);
+    pen.group({ hover: facts.label ?? '' }, () => draw(pen));
+    this.#added.push([layer, pen.part(facts)]);
+  }
+
+  /** Whether nothing has been painted there so far. */
+  isFree(box: Box): boolean {
+    const isTaken = this.#added.some(([, { solids }]) => solids.some((solid) => overlaps(solid, box)));
+    return !isTaken && contains(boxAt(0, 0, this.plan.width, this.plan.height), box);
+  }
+
+  actingAs(part: PartKind, machine?: string): Actor | undefined {
+    return this.#acting.find((actor) => this.#matches(actor, part, machine));
+  }
+
+  /** The last one of that kind that took part, up to the current step. */
+  involvedAs(part: PartKind, machine?: string): Actor | undefined {
+    return this.#involved.findLast((actor) => this.#matches(actor, part, machine));
+  }
+
+  isTaught(part: PartKind): boolean {
+    return part === 'you' || (this.scene.taught?.includes(part) ?? true);
+  }
+
+  strengthOf(part: PartKind, machine?: string): Strength {
+    if (this.actingAs(part, machine)) return 'acting';
+    if (this.involvedAs(part, machine)) return 'normal';
+    if (!this.isTaught(part)) return 'faint';
+    return this.current ? 'calm' : 'normal';
+  }
+
+  nodeOf(machine: string | undefined): NodePlan | undefined {
+    return this.plan.nodes[this.open.findIndex(({ name }) => name === machine)];
+  }
+
+  cellOf(machine: string | undefined): Area | undefined {
+    return this.plan.cells[this.folded.findIndex(({ name }) => name === machine)];
+  }
+
+  planeOf(actor: Actor): PlanePlan {
+    const machine = this.machineOf(actor);
+    return this.plan.planes[this.cluster.planes.findIndex(({ name }) => name === machine)] ?? this.plan.planes[0];
+  }
+
+  /** An actor of the control plane that names no machine is the leader. */
+  machineOf({ part, machine, pod }: Actor): string | undefined {
+    if (machine !== undefined) return machine;
+    if (part === 'api' || part === 'etcd' || part === 'controllers' || part === 'scheduler') return this.cluster[part].machine;
+    return isOnNode(part) ? [...this.open, ...this.folded].find(({ pods }) => pods.some(({ key }) => key === pod))?.name : undefined;
+  }
+
+  #matches(actor: Actor, part: PartKind, machine: string | undefined): boolean {
+    return actor.part === part && (machine === undefined || this.machineOf(actor) === machine);
+  }
+}
+
+export function actorsIn({ actors, messages }: FlowStep): readonly Actor[] {
+  const stores = messages.some(({ revision }) => revision !== undefined);
+  return [...messages.flatMap(({ from, to }) => [from, to]), ...actors, ...(stores ? [{ part: 'etcd' } as const] : [])];
+}

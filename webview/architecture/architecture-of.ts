@@ -1,0 +1,139 @@
+// Turns the view's picture into what the architecture diagram shows.
+import type { Architecture, Process, ShownMachine } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
+import type { FaultMark, MachineRow, NodeRow } from '../../lab-cluster/index.ts';
+import { withFaults } from '../store/faults.ts';
+import { percent } from '../store/format.ts';
+import { apiLoadBalancer } from '../store/instances.ts';
+import { loopObject, ownLook } from '../store/loops.ts';
+import { compareNames, type Picture, podsOn } from '../store/picture.ts';
+import { type PodChoice, podsToShow } from './shown-pods.ts';
+import { Processes } from './shown-processes.ts';
+
+export interface ArchitectureChoice extends PodChoice {
+  /** The number of faint nodes before a cluster exists. */
+  readonly workers?: number | undefined;
+}
+
+const RUNTIMES = ['containerd', 'crio', 'cri-dockerd'];
+const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
+  unplug: 'cut',
+  'cut-link': 'cut',
+  'slow-link': 'weak',
+  'lose-packets': 'weak',
+};
+
+export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}): Architecture {
+  const hidesCauses = choice.hidesCauses === true;
+  const processes = new Processes(picture, { hidesCauses });
+  const { faults } = processes;
+  const marked = withFaults(picture, faults);
+  const machines = machinesOf(picture, choice.workers ?? 3);
+  const named = (...roles: MachineRow['role'][]): string[] => machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
+  const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
+  const hubs = named('control-plane', 'api-balancer');
+  const shown = (name: string): ShownMachine => ({
+    ...machineOf(name, nodes.get(name), processes, hubs),
+    pods: podsToShow(podsOn(marked, name), faults, choice),
+  });
+  const hasCloud = named('router').length === 0;
+  return {
+    planes: named('control-plane').map(shown),
+    workers: named('worker').sort(compareNames).map(shown),
+    kubectl: { ...processes.withMachine('kubectl'), state: 'up' },
+    api: processes.api(),
+    etcd: processes.etcd(),
+    controllers: processes.component('kube-controller-manager'),
+    scheduler: processes.component('kube-scheduler'),
+    cloud: hasCloud ? processes.component('cloud-controller-manager') : undefined,
+    apiBalancer: processes.has(apiLoadBalancer) ? processes.withMachine(apiLoadBalancer) : undefined,
+    isEtcdExternal: named('etcd').length > 0,
+    balancer: balancerOf(picture, processes.withMachine(hasCloud ? 'cloud' : 'router')),
+    waiting: podsToShow(podsOn(picture, ''), faults, choice),
+    links: faults.flatMap(({ fault, machines: ends, title }) =>
+      ends.length === 2 && !ends.some((end) => hubs.includes(end)) ? [{ machines: ends, title, isCut: LINK_FAULTS[fault] === 'cut' }] : [],
+    ),
+    outsideFaults: faults.filter((fault) => !hasPlace(fault, picture)),
+    countdowns: hidesCauses ? [] : (picture.due ?? []),
+    looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
+    hidesCauses,
+  };
+}
+
+/** A process such as the storage driver has neither a box nor a pod. */
+function hasPlace({ machines, processes }: FaultMark, { components }: Picture): boolean {
+  const isDrawn = (name: string): boolean =>
+    /^(?:kube|etcd|cloud|router|api-)|\//.test(name) || !components.some((row) => row.name === name);
+  return machines.length > 0 || processes.some(isDrawn);
+}
+
+/** A Node can outlive its machine, and the user can create one that never had a machine. */
+function machinesOf({ machines = [], nodes }: Picture, workers: number): readonly MachineRow[] {
+  const known = new Set(machines.map(({ name }) => name));
+  const planned = Array.from({ length: machines.length + nodes.length === 0 ? workers : 0 }, (_, index) => `node-${index + 1}`);
+  const others = [...planned, ...nodes.map(({ name }) => name).filter((name) => !known.has(name))];
+  return [...machines, ...others.map((name) => ({ name, role: 'worker' as const }))];
+}
+
+function machineOf(name: string, node: NodeRow | undefined, processes: Processes, hubs: readonly string[]): Omit<ShownMachine, 'pods'> {
+  const agent = (program: string): Process => processes.one(`${program}/${name}`, name, { isExpected: node !== undefined });
+  const kubelet = agent('kubelet');
+  const runtime = agent(RUNTIMES.find((each) => processes.has(`${each}/${name}`)) ?? node?.runtime ?? 'containerd');
+  const proxy = agent('kube-proxy');
+  const agents = [kubelet.key, runtime.key, proxy.key, `network-agent/${name}`];
+  const faults = processes.faults.filter((each) => each.machines.includes(name));
+  const toHub = faults
+    .filter(({ machines }) => machines.every((end) => end === name || hubs.includes(end)))
+    .map(({ fault }) => LINK_FAULTS[fault]);
+  const outage = processes.isOff(name) ? 'off' : (['cut', 'weak'] as const).find((kind) => toHub.includes(kind));
+  const hasKubelet = node !== undefined || processes.has(kubelet.key);
+  const isAgentHit =
+    processes.faults.some((each) => each.processes.some((key) => agents.includes(key))) ||
+    [kubelet, runtime].some(({ state }) => state === 'down');
+  const badge = outage === 'off' ? 'Off' : faults.at(-1)?.badge;
+  const states = node?.state.split(', ') ?? (hasKubelet ? ['not joined'] : []);
+  const isLost = node !== undefined && node.ready !== 'True' && !node.lacksNetwork;
+  const hasWarning = badge !== undefined || isAgentHit || (node !== undefined && node.state !== 'Ready');
+  // NotReady matters more than its cause, and a cause more than Ready.
+  const main = (isLost ? states[0] : (badge ?? states[1])) ?? states[0];
+  const whole =
+    badge && node?.ready === 'True' && states.length === 1
+      ? `${badge}, still Ready`
+      : [...states, badge?.toLowerCase()].filter(Boolean).join(', ');
+  return {
+    name,
+    isNode: node !== undefined,
+    hasKubelet,
+    status: main === undefined ? [] : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : (states[0] ?? '')] : [])],
+    tone: outage === 'off' || outage === 'cut' || isLost ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
+    outage,
+    kubelet: outage === 'off' ? { ...kubelet, trouble: 'silent' } : kubelet,
+    runtime,
+    proxy,
+    requestedPercent: {
+      cpu: percent(node?.cpuMilli.requested ?? 0, node?.cpuMilli.allocatable ?? 0),
+      memory: percent(node?.memoryBytes.requested ?? 0, node?.memoryBytes.allocatable ?? 0),
+    },
+  };
+}
+
+function balancerOf({ services, components }: Picture, process: Process): Architecture['balancer'] {
+  const wanted = services.filter(({ type }) => type === 'LoadBalancer');
+  const served = wanted.filter(({ externalIp }) => /^\d/.test(externalIp));
+  const [first] = served;
+  const isCloud = process.key === 'cloud';
+  const hasMetalLb = components.some(({ name }) => name.startsWith('metallb-'));
+  const none = wanted.length > 0 ? ['address pending', 'pending'] : isCloud ? ['none yet'] : ['no address'];
+  const one = first ? [`${first.externalIp}:${first.ports[0]?.port}`, first.externalIp] : none;
+  const fromCloud = first ? ['ordered by the cloud controller', 'ordered from the cloud'] : [];
+  const own = hasMetalLb
+    ? ['MetalLB announces the addresses', 'addresses by MetalLB', 'MetalLB']
+    : ['no cloud, so no load balancer', 'no load balancer'];
+  return {
+    ...process,
+    key: isCloud ? 'load-balancer' : 'router',
+    name: isCloud ? 'Load balancer' : 'Router',
+    state: process.trouble !== '' ? process.state : first ? 'up' : 'absent',
+    addresses: served.length > 1 ? [`${served.length} addresses`] : one,
+    origin: isCloud ? fromCloud : own,
+  };
+}

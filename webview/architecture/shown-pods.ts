@@ -1,0 +1,52 @@
+// Turns the rows of pods into the tiles and words of the diagram.
+import type { ShownPod } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
+import type { FaultMark, PodRow } from '../../lab-cluster/index.ts';
+import { tileOf } from '../elements/pod-tile.ts';
+import { nameOf } from '../store/format.ts';
+import { isOwn, isSystem } from '../store/loops.ts';
+import { podLabel, podObject, podShortWords, podWords } from '../store/pods.ts';
+import { withShortNames } from '../store/short-names.ts';
+
+export interface PodChoice {
+  readonly showsSystemPods?: boolean | undefined;
+  /** Empty for all. */
+  readonly namespace?: string | undefined;
+  readonly hidesCauses?: boolean | undefined;
+}
+
+/** A row is replaced only when its pod changes, so a rollout computes few of them again. */
+const known = new WeakMap<PodRow, ShownPod>();
+
+export function podsToShow(rows: readonly PodRow[], faults: readonly FaultMark[], choice: PodChoice): readonly ShownPod[] {
+  const failing: ShownPod[] = [];
+  const others: ShownPod[] = [];
+  for (const row of rows) {
+    const usual = known.get(row) ?? podOf(row);
+    known.set(row, usual);
+    const fault = faults.findLast(({ processes }) => processes.some((name) => name.endsWith(`/${row.name}`)));
+    const pod = fault ? { ...usual, isLost: true, notes: [fault.badge], label: `${usual.label}, ${fault.title}` } : usual;
+    const fails = fault !== undefined || pod.tile.state === 'failing';
+    const isAsked = choice.namespace ? row.namespace === choice.namespace : isOwn(row);
+    const isShown = isAsked || (isSystem(row) && (choice.showsSystemPods || (fails && !choice.hidesCauses)));
+    (fails ? failing : others).push(isShown ? pod : { ...pod, isHidden: true });
+  }
+  return [...failing, ...others];
+}
+
+function podOf(row: PodRow): ShownPod {
+  const name = withShortNames(row.name);
+  const owner = nameOf(row.workload) || row.name;
+  const words = podWords(row);
+  const healthy = row.version ? [`${row.ip}, ${row.version} version`, `${row.version} version`] : [row.ip];
+  return {
+    key: podObject(row),
+    workload: row.workload,
+    names: [`Pod ${name}`, name, ...(row.workload.startsWith('nodes/') ? [] : [`Pod ${owner}`, owner])],
+    notes: (words === '' ? healthy : [words, podShortWords(row)]).filter(Boolean),
+    label: `Pod ${podLabel(row)}`,
+    tile: tileOf(row),
+    isLost: row.lost !== undefined,
+    isAssumed: row.isAssumed === true,
+    isHidden: false,
+  };
+}
