@@ -28,6 +28,7 @@ export interface RunArguments extends SourceArguments {
   readonly preset: string;
   readonly runtime: RuntimeName;
   readonly tracePath: string | undefined;
+  readonly sequencePath: string | undefined;
   /** A terminal gets every step, as a pipe does. */
   readonly showsAll: boolean;
   readonly images: string | undefined;
@@ -129,6 +130,7 @@ const VALUE_FLAGS = {
     '--runtime',
     '--images',
     '--trace',
+    '--sequence',
     ...CHART_FLAGS,
   ]),
   check: new Set(['--format', '--unchecked', '--ignore', '--images', '--kubeconfig', '--context', ...CHART_FLAGS]),
@@ -293,6 +295,7 @@ function runArguments(sources: SourceArguments, values: Values, { seed, nodes, r
     preset: values.get('--preset') ?? DEFAULT_PRESET.name,
     runtime,
     tracePath: values.get('--trace'),
+    sequencePath: values.get('--sequence'),
     showsAll: values.has('--all'),
     images: values.get('--images'),
   };

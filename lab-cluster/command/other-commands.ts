@@ -1,5 +1,5 @@
 // Runs the commands that `kubelab run` does not need. They have a bundle of their own, so that it starts sooner.
-// The library needs the same host, so it is in this bundle too.
+// The library needs the same host, so it is in this bundle too. So is the sequence diagram, which few runs draw.
 import type { Arguments } from './arguments.ts';
 import { check } from './check.ts';
 import { checkBesideCluster } from './check-cluster.ts';
@@ -12,6 +12,7 @@ import { checkLessons } from './lesson.ts';
 import { buildPage } from './page/page.ts';
 import { runRehearsal } from './rehearsal.ts';
 import { startCluster } from './library/library-cluster.ts';
+import { sequenceOfRun } from './run-sequence.ts';
 import { serve } from './serve.ts';
 import { runOnServedCluster } from './served-cluster.ts';
 import { runSessionCommand } from './session-commands.ts';
@@ -20,7 +21,7 @@ import type { Output } from '../host/node/terminal-output.ts';
 
 type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
 
-export const commands = { run: runOtherCommand, startCluster };
+export const commands = { run: runOtherCommand, startCluster, sequenceOfRun };
 
 /** Returns the exit code. */
 async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {

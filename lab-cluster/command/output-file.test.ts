@@ -47,6 +47,7 @@ async function kubelab(line: string): Promise<{ readonly code: number; readonly 
 }
 
 test.each([
+  ['run --sequence @a.yaml @b.yaml', 'a.yaml'],
   ['run --trace @a.yaml @b.yaml', 'a.yaml'],
   ['test --junit @a.yaml @b.yaml', 'a.yaml'],
   ['test --junit @a.yaml @missing.yaml', 'a.yaml'],

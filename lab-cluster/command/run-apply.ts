@@ -9,7 +9,7 @@ import { overlayCommand } from '../clients/sources/places.ts';
 import { releaseNameOf } from '../clients/sources/source-of.ts';
 import type { ChartSource, SourceProblem } from '../clients/sources/source-types.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { type Cluster, ClusterApi, type ImageCatalogue, type KubeObject } from '../index.ts';
+import { type Cluster, ClusterApi, type ImageCatalogue, type KubeObject, type SpanId } from '../index.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { syntaxLines } from './check-file.ts';
 import { type NamedSource, shownPath } from './named-sources.ts';
@@ -20,6 +20,8 @@ export interface Applied {
   readonly ok: boolean;
   /** The objects as the server returned them. */
   readonly objects: readonly KubeObject[];
+  /** The first span of each write. */
+  readonly roots: readonly SpanId[];
 }
 
 interface Result {
@@ -61,9 +63,10 @@ export class Applier {
       this.#output.out(`$ kubectl create namespace ${this.#namespace}`);
       await this.#apply([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.#namespace } }], '--namespace');
     }
+    const { length } = this.#api.inputs;
     for (const input of inputs) results.push(await ('rendered' in input ? this.#applySource(input) : this.#applyFile(input)));
     const objects = results.flatMap(({ outcomes }) => outcomes.flatMap(({ after }) => after ?? []));
-    return { ok: results.every(({ ok }) => ok), objects };
+    return { ok: results.every(({ ok }) => ok), objects, roots: this.#api.inputs.slice(length) };
   }
 
   get #namespaceFlag(): string {

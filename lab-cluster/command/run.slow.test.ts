@@ -1,5 +1,5 @@
 // Tests the output and the exit codes of `kubelab run`.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -179,6 +179,23 @@ describe('kubelab run', () => {
     expect(code).toBe(1);
     expect(err).toMatch(/cannot be written: its folder does not exist/);
     expect(out).toEqual([]);
+  });
+
+  test('--sequence draws the steps of all files, and changes neither the output nor the history', async () => {
+    const [other, svg] = [path.join(folder, 'other.yaml'), path.join(folder, 'flow.svg')];
+    writeFileSync(other, deployment);
+    expect(await kubelab(configMap('a'), other, '--sequence', svg)).toEqual(await kubelab(configMap('a'), other));
+    const drawn = readFileSync(svg, 'utf8');
+    expect(drawn).toMatch(/apply file.yaml and other.yaml[^]*etcd[^]*ReplicaSet controller[^]*Scheduler[^]*kubelet[^]*<\/desc>/);
+    expect(drawn).not.toContain(folder);
+  });
+
+  test('--sequence draws a refusal, and says so if nothing was sent', async () => {
+    const svg = path.join(folder, 'refused.svg');
+    expect((await kubelab(configMap('Not_Valid'), '--sequence', svg)).code).toBe(1);
+    expect(readFileSync(svg, 'utf8')).toMatch(/422.*\(failed\)/);
+    const { err } = await kubelab('{ apiVersion: v1, kind: Boat, metadata: { name: a } }', '--sequence', svg);
+    expect(err).toContain('no sequence diagram was written');
   });
 
   test('says why an applied object has no effect', async () => {

@@ -17,6 +17,7 @@ import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
 import { type Until, parseCondition } from './condition.ts';
 import { readImageFolder } from './image-folder.ts';
+import { loadOtherCommands } from './load-other-commands.ts';
 import { Applier } from './run-apply.ts';
 import { readRunInputs } from './run-inputs.ts';
 import { RunProgress } from './run-progress.ts';
@@ -51,7 +52,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   }
   const prepared = attempt(output, () => prepare(args));
   if (prepared === undefined) return 1;
-  const { images, trace } = prepared;
+  const { images, trace, sequence } = prepared;
   const cluster = createCluster({
     seed: args.seed,
     workers: args.nodes,
@@ -81,7 +82,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const say = (line: string, tone?: Tone): void => (screen === undefined ? output.out(line) : screen.say(line, tone));
   say(`cluster ready at ${seconds(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`, 'faint');
   const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
-  const { ok: applied, objects } = await new Applier(cluster, args, options).applyAll(inputs);
+  const { ok: applied, objects, roots } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
   const end = outcome(cluster, until, reached);
   const { fail } = args;
@@ -99,16 +100,25 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   for (const line of outsideLines(outsidePorts(cluster.parts))) say(line);
   say(end, reached ? 'plain' : 'bad');
   for (const line of failure) say(line);
-  const written = trace === undefined || attempt(output, () => writeTrace(cluster, trace)) === true;
+  const drawn = (): string => loadOtherCommands().sequenceOfRun(cluster, { files: args.files, roots, hasFailedNode: failure.length > 0 });
+  const written = [writeOutput(output, trace, () => traceText(cluster)), writeOutput(output, sequence, drawn)].every(Boolean);
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');
   return applied && reached && written ? 0 : 1;
 }
 
-function prepare(args: RunArguments): { readonly images: readonly ImageDefinition[]; readonly trace: OutputFile | undefined } {
-  const { images, tracePath, files, chart } = args;
+interface Prepared {
+  readonly images: readonly ImageDefinition[];
+  readonly trace: OutputFile | undefined;
+  readonly sequence: OutputFile | undefined;
+}
+
+function prepare(args: RunArguments): Prepared {
+  const { images, tracePath, sequencePath, files, chart } = args;
+  const inputs = [...files, ...(chart?.valueFiles ?? [])];
   return {
-    trace: tracePath === undefined ? undefined : checkOutput(tracePath, 'trace', [...files, ...(chart?.valueFiles ?? [])]),
+    trace: tracePath === undefined ? undefined : checkOutput(tracePath, 'trace', inputs),
+    sequence: sequencePath === undefined ? undefined : checkOutput(sequencePath, 'svg', inputs),
     images: images === undefined ? [] : readImageFolder(images),
   };
 }
@@ -169,10 +179,18 @@ function outcome(cluster: Cluster, until: Until | undefined, reached: boolean): 
   return `${until.text} not reached within 10 virtual minutes${missing}, at ${at}`;
 }
 
-function writeTrace(cluster: Cluster, file: OutputFile): true {
+/** Returns false after an error. */
+function writeOutput(output: Output, file: OutputFile | undefined, content: () => string): boolean {
+  const write = (): true => {
+    file?.write(content());
+    return true;
+  };
+  return attempt(output, write) === true;
+}
+
+function traceText(cluster: Cluster): string {
   const spans = cluster.spans(0, cluster.nowUs, Number.POSITIVE_INFINITY, false);
-  file.write(`${JSON.stringify({ traceHash: cluster.traceHash, inputs: cluster.inputs, spans }, undefined, 1)}\n`);
-  return true;
+  return `${JSON.stringify({ traceHash: cluster.traceHash, inputs: cluster.inputs, spans }, undefined, 1)}\n`;
 }
 
 function seconds(us: number): string {

@@ -40,7 +40,7 @@ kubelab COMMAND --help has the details. kubelab --version prints the version.`;
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
-  [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--all]
+  [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--sequence FILE] [--all]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
@@ -68,6 +68,7 @@ ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
   --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
   --trace FILE       write every step to FILE as JSON
+  --sequence FILE    write a sequence diagram of the main steps to FILE as SVG
   --all              print every step with what it saw, decided and wrote. Without it, a terminal gets only the steps that
                      matter, in colour unless NO_COLOR is set. A pipe or a file always gets all
   --values FILE      values on top of the chart's own; short: -f FILE. Repeat it for several files

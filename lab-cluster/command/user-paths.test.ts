@@ -30,7 +30,7 @@ beforeEach(() => {
 
 describe('the home folder', () => {
   test.each([
-    'run ~/x --images ~/x --trace=~/x',
+    'run ~/x --images ~/x --trace=~/x --sequence=~/x',
     'serve --kubeconfig=~/x --data ~/x --images ~/x --audit-log ~/x --import ~/x',
     'serve --session ~/x',
     'check ~/x',

@@ -37,10 +37,14 @@ const ON_NODES: readonly PartKind[] = ['kubelet', 'runtime', 'proxy', 'pod'];
 const MIN_GAP = 27;
 const MAX_GAP = 190;
 const MARGIN = 5;
+const NARROW_NAME = 62;
+/** The room for a label such as "create ReplicaSet" above the arrow of the first controller. */
+const LABEL_ROOM = 122;
 /** From the roomiest. */
 const FORMS = [
   { nameWidth: 130, isStaggered: false, isMerged: false },
   { nameWidth: 68, isStaggered: false, isMerged: false },
+  { nameWidth: NARROW_NAME, isStaggered: false, isMerged: false },
   { nameWidth: 100, isStaggered: true, isMerged: false },
   { nameWidth: 68, isStaggered: true, isMerged: false },
 ] as const;
@@ -104,7 +108,7 @@ function headsOf(actors: readonly Actor[], keyOf: KeyOf, measure: Measure, nameW
   }
   return [...groups].map(([key, group]) => {
     const [{ part }] = group;
-    const hasPlace = ON_NODES.includes(part) || (key !== part && group[0].name !== group[0].machine);
+    const hasPlace = ON_NODES.includes(part) || (key !== part && group.some(({ name }) => name === undefined));
     const lines = nameLines(group, hasPlace ? placeOf(group) : '', measure, nameWidth);
     return { key, part, actors: group, lines, width: Math.max(24, ...lines.map((line) => widthOf(measure, line))) };
   });
@@ -119,7 +123,9 @@ function placeOf(actors: readonly Actor[]): string {
 function nameLines(actors: readonly [Actor, ...Actor[]], place: string, measure: Measure, width: number): Lane['lines'] {
   const [{ part }] = actors;
   const own = new Set(actors.map(ownName));
-  const usual = part === 'runtime' ? 'Runtime' : part === 'pod' && actors.length > 1 ? 'Pods' : PARTS[part].names[0];
+  const [long, short = long] = PARTS[part].names;
+  const isShort = part === 'runtime' || (part === 'cloud' && width <= NARROW_NAME);
+  const usual = part === 'pod' && actors.length > 1 ? 'Pods' : isShort ? short : long;
   const name = (own.size === 1 && part !== 'controllers' && part !== 'cloud' && ownName(actors[0])) || usual;
   const line = (text: string, ink: 'text' | 'job' = 'text'): readonly Run[] => shortened(measure, [{ text, ink, size: 11 }], width);
   const breaks = [...name.matchAll(/[ -](?=.)/g)].map(({ index }) => index + 1);
@@ -151,10 +157,15 @@ function placesOf(
   const needed = Math.ceil(Math.max(0, ...heads.map((head, index) => (packed[index] ?? 0) + head.width / 2)) + MARGIN);
   // The last share is a margin for the labels of the last lane.
   const shares = heads.map(({ part }, index): number => (index === 0 ? 0.1 : part === 'api' || part === 'etcd' ? 0.3 : 1));
-  const extra = Math.min(MAX_GAP, Math.max(0, width - needed) / shares.reduce((sum, share) => sum + share, 0.6));
+  const spare = Math.max(0, width - needed);
+  const api = heads.findIndex(({ part }) => part === 'api');
+  const watcher = api < 0 ? -1 : heads.findIndex(({ part }, index) => index > api && PARTS[part].role !== 'human');
+  const bonus = watcher < 0 ? 0 : Math.min(spare, Math.max(0, LABEL_ROOM - (packed[watcher] ?? 0) + (packed[api] ?? 0)));
+  const extra = Math.min(MAX_GAP, (spare - bonus) / shares.reduce((sum, share) => sum + share, 0.6));
   let shift = 0;
-  return {
-    places: packed.map((x, index) => Math.floor(x + (shift += extra * (shares[index] ?? 0))) + 0.5),
-    width: Math.max(width, needed),
-  };
+  const places = packed.map((x, index) => {
+    shift += extra * (shares[index] ?? 0) + (index > api && index <= watcher ? bonus / (watcher - api) : 0);
+    return Math.floor(x + shift) + 0.5;
+  });
+  return { places, width: Math.max(width, needed) };
 }

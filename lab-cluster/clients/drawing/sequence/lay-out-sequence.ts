@@ -42,7 +42,7 @@ export interface SequenceWish {
   readonly showsEveryMessage?: boolean | undefined;
 }
 
-const MIN_ROW = 20;
+const MIN_ROW = 19;
 const MAX_ROW = 32;
 /** The smallest target for a pointer. */
 const MIN_BAND = 24;

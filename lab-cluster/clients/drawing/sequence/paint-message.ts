@@ -28,6 +28,7 @@ type Stretch = readonly [number, number];
 
 const PADDING = 10;
 const MARK_WIDTH = 14;
+const BAR_ROOM = 4;
 
 export function paintMessage(row: Row): void {
   const { pen, layout, band, message, middle } = row;
@@ -38,7 +39,7 @@ export function paintMessage(row: Row): void {
   if (isStored(message)) paintRevision(row);
   if (from === to) {
     const gates = message.to.part === 'api' ? band.step?.gates : undefined;
-    if (gates === undefined || !paintGates(row, gates, from + 12)) paintWords(row, [from, to], middle);
+    if (gates === undefined || !paintGates(row, gates, from)) paintWords(row, [from, to], middle);
     pen.rect(boxAt(from - 4, middle - 8, 8, 16), 3, { fill: ink });
     return;
   }
@@ -54,7 +55,7 @@ export function paintMessage(row: Row): void {
   });
   if (message.from.part === 'api') return;
   // A bar joins what an actor receives to what it sends next.
-  if (reacts(row) && (from < start - 4 || from > end + 4))
+  if (reacts(row) && (from <= start - BAR_ROOM || from >= end + BAR_ROOM))
     pen.rect(boxAt(from - 3, y - layout.rowHeight - 3, 6, layout.rowHeight + 6), 3, { fill: ink });
   else pen.disc({ x: from, y }, 3, { fill: ink });
 }
@@ -87,13 +88,16 @@ function paintRevision(row: Row): void {
   pen.text([{ text: `rev ${message.revision}`, ink: 'job', size: 11 }], (api + etcd) / 2 + 1, middle - 3, 'middle');
 }
 
-/** Returns false if they do not fit. */
-function paintGates({ pen, layout, middle, face }: Row, gates: readonly Gate[], left: number): boolean {
-  const width = gates.reduce((sum, { name }) => sum + pen.measure(name, 11, 'regular') + MARK_WIDTH + PADDING, 0);
-  if (left + width > layout.width) return false;
-  pen.rect(boxAt(left - 2, middle - 8, width - PADDING + 4, 16), 0, { fill: face });
-  let x = left;
-  for (const { name, result } of gates) {
+/** The gates that have no room after the lifeline stand before it. Returns false if that does not fit either. */
+function paintGates({ pen, layout, middle, face }: Row, gates: readonly Gate[], lane: number): boolean {
+  const widthOfGates = (start: number, end?: number): number =>
+    gates.slice(start, end).reduce((sum, { name }) => sum + pen.measure(name, 11, 'regular') + MARK_WIDTH + PADDING, 0);
+  const before = gates.findIndex((_, index) => lane + 12 + widthOfGates(index) <= layout.width);
+  let x = lane - widthOfGates(0, before);
+  if (before < 0 || x < layout.timeRight + 4) return false;
+  for (const [index, { name, result }] of gates.entries()) {
+    if (index === before) x = lane + 12;
+    pen.rect(boxAt(x - 4, middle - 8, widthOfGates(index, index + 1) - 1, 16), 0, { fill: face });
     const centre = { x: x + 5, y: middle };
     if (result === 'not reached') pen.disc(centre, 3, { stroke: 'edge' });
     else pen.icon(result === 'passed' ? 'tick' : 'cross', centre, result === 'passed' ? 'ok' : 'bad', { size: 12, width: 2.2 });
@@ -103,7 +107,7 @@ function paintGates({ pen, layout, middle, face }: Row, gates: readonly Gate[], 
   return true;
 }
 
-/** Paints the label and the actor's name, and returns the stretch that covers the arrow. All is measured in bold, as in the current step. */
+/** Paints the label and the actor's name, and returns the stretch that covers the arrow. */
 function paintWords(row: Row, [left, right]: Stretch, y: number): Stretch {
   const { pen, layout, message, middle } = row;
   const { measure } = pen;
@@ -115,16 +119,16 @@ function paintWords(row: Row, [left, right]: Stretch, y: number): Stretch {
   const name = shortened(measure, nameOf(row), (max - min) * 0.6);
   const nameWidth = name.length === 0 ? 0 : widthOf(measure, name) + PADDING;
   const mark = message.isFailed ? MARK_WIDTH : 0;
-  const label = wordingOf(row, right - left - PADDING - mark, max - min - nameWidth - mark);
-  const width = mark + widthOf(measure, label);
-  const x = Math.min(left + PADDING, max - width - nameWidth);
+  const arrow = right - left - PADDING - mark - BAR_ROOM;
+  const label = wordingOf(row, arrow, max - min - nameWidth - mark);
   const look = lookOf(row, message.isFailed ? 'badText' : message.kind === 'watch' ? 'job' : 'text');
-  const end = paintCovering(
-    row,
-    label.map(({ text }) => ({ text, ...look })),
-    x + mark,
-    y,
-  );
+  const styled = label.map(({ text }): Run => ({ text, ...look }));
+  const plain = styled.map((run): Run => ({ ...run, face: 'regular' }));
+  // Bold letters must not push a label into the bar at the end of its arrow.
+  const runs = reacts(row) && widthOf(measure, plain) <= arrow && widthOf(measure, styled) > arrow ? plain : styled;
+  const width = mark + widthOf(measure, runs);
+  const x = Math.min(left + PADDING, max - width - nameWidth);
+  const end = paintCovering(row, runs, x + mark, y);
   if (message.isFailed) pen.icon('cross', { x: x + 5, y }, 'bad', { size: 12, width: 2.2 });
   if (name.length === 0) return [x, end];
   const beside = Math.max(right, x + width);
@@ -133,11 +137,11 @@ function paintWords(row: Row, [left, right]: Stretch, y: number): Stretch {
   return [x, end];
 }
 
-/** Prefers a wording that stays above its arrow, unless that leaves a single word. */
+/** Prefers a wording that stays above its arrow, unless that leaves a single word. It must fit the room in bold too. */
 function wordingOf({ pen: { measure }, message: { labels } }: Row, arrow: number, room: number): readonly Run[] {
   const look = { size: 11, face: 'strong' } as const;
-  const phrases = labels.filter((label) => label.includes(' '));
-  const choices = [longestThatFits(measure, phrases, Math.min(arrow, room), look), longestThatFits(measure, labels, room, look)];
+  const phrases = labels.filter((label) => label.includes(' ') && measure(label, 11, 'regular') <= arrow);
+  const choices = [longestThatFits(measure, phrases, room, look), longestThatFits(measure, labels, room, look)];
   return choices.find((runs) => runs.length > 0) ?? shortened(measure, [{ text: labels.at(-1) ?? '', ...look }], room);
 }
 
