@@ -12,6 +12,7 @@ import { controllers } from '../components/controllers/registry.ts';
 import { createMachines, type Machines } from './wiring/machines.ts';
 import { LOAD_BALANCER } from '../components/network/api-load-balancer.ts';
 import { startInternet } from '../components/network/internet/internet.ts';
+import { NewestEntries } from './newest-entries.ts';
 import { RequestLog } from '../components/network/request-log.ts';
 import { startRouter } from '../components/network/router.ts';
 import { ImageCatalogue } from '../components/node/images/image-catalogue.ts';
@@ -77,7 +78,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
   const addons = options.addons === false ? [] : preset.addons;
-  const packets: PacketLog = { listener: undefined, requests: new RequestLog() };
+  const packets: PacketLog = { listener: undefined, requests: new RequestLog(), walks: new NewestEntries(200) };
   const sources: NetworkSources = { kernel, machines, packets };
   setUpPki(sources, signing);
   const computerCalls = new ComputerCalls(kernel);

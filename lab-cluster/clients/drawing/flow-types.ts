@@ -85,13 +85,14 @@ export interface FlowStep {
   readonly sentence: Phrase;
   readonly evidence: Evidence;
   readonly note?: string;
+  /** In the order of time. Steps that ran in parallel overlap. */
   readonly messages: readonly Message[];
   /** As `plural/namespace/name`, the most important first. */
   readonly objects: readonly string[];
   readonly gates?: readonly Gate[];
   /** What etcd shows. `titles` are wordings, the longest first. */
   readonly stored?: { readonly revision: number; readonly titles: readonly string[] };
-  /** The scheduler's result. A node that a filter rejected has no score. */
+  /** The scheduler's result. A node that a filter rejected has no score, and neither has the only candidate. */
   readonly scores?: readonly { readonly node: string; readonly score?: number; readonly isChosen?: true }[];
   readonly isFailed?: true;
 }
@@ -105,6 +106,6 @@ export interface Flow {
   readonly steps: readonly FlowStep[];
   /** In the order of time, with nothing folded. Only on request. `step` is 0 for a message outside the numbered steps. */
   readonly everyMessage?: readonly (Message & { readonly step: number })[];
-  /** Spans are missing, because the trace has dropped them or there are too many. */
+  /** The trace has dropped the action, or `everyMessage` has only the first messages. Steps are never cut. */
   readonly isTruncated: boolean;
 }

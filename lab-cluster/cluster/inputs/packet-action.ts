@@ -27,6 +27,7 @@ export function packetAction(sent: PacketOrder): Action<PacketWalk> {
             const call = { from: planned.request.from, origin: 'user', service: sent.service } as const;
             new RequestWatch(parts.packets.requests, sim.clock, call).sent(recorded, network);
           }
+          parts.packets.walks.push(recorded);
           parts.packets.recorder?.(recorded);
           answer(recorded);
         })(),

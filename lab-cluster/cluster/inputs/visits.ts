@@ -16,7 +16,7 @@ import type { Context, Sim, Stream, Task } from '../../base/sim/sim.ts';
 import type { Connection } from '../../unix/network.ts';
 import type { Attempt } from '../../unix/open-file.ts';
 import { awaken } from '../../unix/sockets/machine-sockets.ts';
-import { clusterNetwork, type NetworkSources, reportPacket } from '../wiring/cluster-network.ts';
+import { clusterNetwork, type NetworkSources, reportPacket, reportReply } from '../wiring/cluster-network.ts';
 import { openSessionAt } from './kubectl-process.ts';
 import type { StoreObserver } from '../observe/observe-store.ts';
 import type { SessionHandlers } from './session-handlers.ts';
@@ -93,7 +93,7 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const watch = new RequestWatch(sources.packets.requests, sim.clock, { from: request.from, origin: 'user', service: sent.sent?.service });
   watch.sent(sent, network);
   reportPacket(sources.packets, awaitingReply(sent));
-  const report = (result: PacketWalk): void => sources.packets.listener?.(result);
+  const report = (result: PacketWalk): void => reportReply(sources.packets, result);
   const opened = delivery && (yield* openDelivered(delivery, to, watch));
   if (opened?.ok !== true) {
     if (opened !== undefined) report(withoutConnection(sent));

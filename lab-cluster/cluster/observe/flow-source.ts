@@ -16,11 +16,16 @@ export function flowSource(cluster: Cluster): FlowSource {
     detail: (id) => kernel.trace.get(id)?.end.detail,
     spansFrom: (fromUs, ring) => cluster.eachSpan(fromUs, cluster.nowUs, ring === 'background'),
     objectOfKey: (key) => objects.get(key) ?? objects.set(key, objectOfKey(key)?.object).get(key),
+    machineOf: (process) => kernel.processes().find(({ name }) => name === process)?.machine.name,
     versions: (object, revision) => store.versionsAround(object, revision),
     objectAt: <T extends KubeObject>(object: string, timeUs: number) => store.objectAt(object, timeUs) as T | undefined,
     listAt: (plural, timeUs) => store.listAt(plural, timeUs),
     schedulerTable: explainDecision,
     why: (object, timeUs) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined)),
-    isAssumed: (pod) => application.at().assumptionsOf(pod).length > 0,
+    isAssumed: (pod) =>
+      application
+        .at()
+        .assumptionsOf(pod)
+        .some(({ about }) => about === 'image'),
   };
 }

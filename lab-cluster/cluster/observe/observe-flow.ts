@@ -4,6 +4,7 @@ import type { Flow } from '../../clients/drawing/flow-types.ts';
 import type { Cluster } from '../cluster-types.ts';
 import { actionFlow } from '../view/flow/action-flow.ts';
 import { flowSource } from './flow-source.ts';
+import { completeWalk } from './observe-request.ts';
 
 interface FlowOptions {
   readonly everyMessage?: boolean | undefined;
@@ -12,5 +13,8 @@ interface FlowOptions {
 }
 
 export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file }: FlowOptions = {}): Flow {
-  return actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage });
+  const { packets, kernel } = cluster.parts;
+  const walk = [...packets.walks.newestFirst()].find(({ span }) => span === root || kernel.trace.get(span)?.cause === root);
+  const ofPacket = walk && kernel.trace.get(walk.span)?.kind === 'packet' ? completeWalk(cluster, walk).flow : undefined;
+  return ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage });
 }

@@ -8,8 +8,10 @@ import type { Flow } from '../../clients/drawing/flow-types.ts';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { Cluster } from '../cluster-types.ts';
+import { packetFlow } from '../view/flow/packet/packet-flow.ts';
 import { assumedTexts } from '../view/verdict-rows.ts';
 import type { Why } from '../view/why/why.ts';
+import { flowSource } from './flow-source.ts';
 import { callsBehind, endOf, followedRequest } from './requests/followed-request.ts';
 import { RequestEnds } from './requests/request-ends.ts';
 import { RequestLines } from './requests/request-lines.ts';
@@ -28,8 +30,8 @@ export interface CompleteWalk extends PacketWalk {
 const diagrams = new WeakMap<Application, Diagram>();
 
 export function completeWalk(cluster: Cluster, walk: PacketWalk): CompleteWalk {
-  const request = cluster.parts.packets.requests.newest(({ span }) => span === walk.span);
-  return request === undefined || walk.span === 0 ? walk : withRequest(cluster, walk, request);
+  const request = walk.span === 0 ? undefined : cluster.parts.packets.requests.newest(({ span }) => span === walk.span);
+  return request === undefined ? { ...walk, flow: packetFlow(flowSource(cluster), walk, undefined) } : withRequest(cluster, walk, request);
 }
 
 /** The request of steady traffic that has failed at this very instant. */
@@ -61,10 +63,11 @@ function withRequest(cluster: Cluster, walk: PacketWalk, request: LoggedRequest)
     .slice(0, MAX_PODS)
     .map((pod) => assumedTexts(model.assumptionsOf(pod), whyOf(pod)));
   const assumed = { texts: [...new Set(ofPods.flatMap(({ texts }) => texts))], next: ofPods.find(({ next }) => next !== '')?.next ?? '' };
-  return {
+  const complete = {
     ...walk,
     followed,
     ...(walk.reply?.result === 'failed' && lost !== undefined && { reply: { ...walk.reply, behind: endOf(lost) } }),
     ...(assumed.texts.length > 0 && { assumed }),
   };
+  return { ...complete, flow: packetFlow(flowSource(cluster), complete, request) };
 }

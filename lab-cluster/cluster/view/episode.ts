@@ -102,6 +102,7 @@ export function episodeTitle({ verb, object }: SpanRow, catalog: Catalog): strin
   if (object === '') return verb;
   const { plural, name, subresource } = parseObject(object, catalog);
   if (subresource === 'eviction' || subresource === 'binding') return `${subresource === 'eviction' ? 'evict' : 'bind'} Pod ${name}`;
+  if (subresource === 'scale' && (verb === 'patch' || verb === 'update')) return `scale ${objectTitle(object, catalog)}`;
   if (verb === 'connect' && plural === 'pods') return `${SESSIONS[subresource] ?? 'connect to'} Pod ${name}`;
   return verb === 'send' ? `send a packet to ${objectTitle(object, catalog)}` : `${verb} ${objectTitle(object, catalog)}`;
 }

@@ -6,6 +6,7 @@ import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { isOut } from '../../base/sim/outages.ts';
 import { idlePortAt, isListeningAt, isLoopbackOnlyAt } from '../../unix/sockets/machine-sockets.ts';
+import type { NewestEntries } from '../newest-entries.ts';
 import type { PacketWalk } from '../../components/network/packet-walk-types.ts';
 import type { RequestLog } from '../../components/network/request-log.ts';
 import { instanceName, type Machines } from './machines.ts';
@@ -24,11 +25,19 @@ export interface PacketLog {
   recorder?: (walk: PacketWalk) => void;
   /** All requests, also those of the pods' own programs. */
   readonly requests: RequestLog;
+  /** The user's newest packets, for replays. */
+  readonly walks: NewestEntries<PacketWalk>;
 }
 
-export function reportPacket({ listener, recorder }: PacketLog, walk: PacketWalk): void {
+export function reportPacket(log: PacketLog, walk: PacketWalk): void {
+  reportReply(log, walk);
+  log.recorder?.(walk);
+}
+
+/** Reports a packet again, with what its client got. */
+export function reportReply({ listener, walks }: PacketLog, walk: PacketWalk): void {
+  walks.push(walk);
   listener?.(walk);
-  recorder?.(walk);
 }
 
 const API_SERVER_PORT = 6443;

@@ -3,7 +3,7 @@ import { PodNetwork } from '../../components/network/pod-network.ts';
 import { containersOf, containerTable } from '../../components/node/runtime/container-table.ts';
 import type { CriSandbox } from '../../components/node/runtime/cri.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
-import { clusterNetwork, type NetworkSources, reportPacket } from './cluster-network.ts';
+import { clusterNetwork, type NetworkSources, reportPacket, reportReply } from './cluster-network.ts';
 import { withListeners } from '../../components/node/kernel/listeners.ts';
 
 const FOREGROUND_US = 60_000_000;
@@ -34,7 +34,7 @@ export function podNetwork(
     client,
     requests: sources.packets.requests,
     onClientPacket: (walk) => reportPacket(sources.packets, walk),
-    onClientReply: (walk) => sources.packets.listener?.(walk),
+    onClientReply: (walk) => reportReply(sources.packets, walk),
     cause: () => {
       const container = containersOf(containerTable(sim.machine), id).at(-1);
       if (container === undefined) return sim.startedBy;

@@ -95,7 +95,8 @@ function didText(group: readonly PacketHop[], next: PacketHop | undefined, { cha
   if (first.direction === 'back') return next === undefined ? '' : `passes the answer on to the ${laneOf(next)}`;
   if (first.place === 'coredns') return `answers the lookup: ${first.text}`;
   if (isServer(first)) return outcome === 'answered' ? 'answers the request' : first.text;
-  const server = hops.findLast((hop) => hop.direction === 'out' && isServer(hop));
+  // The sender may be a pod too, so only later hops count.
+  const server = hops.slice(hops.indexOf(first)).findLast((hop) => hop.direction === 'out' && isServer(hop));
   if (server !== undefined && chain !== undefined && group.some(({ title }) => title === chain.chain)) {
     const among = chain.rows.length === 1 ? 'the only ready pod' : `one of ${chain.rows.length} ready pods`;
     return `picks ${server.place}, ${among} of Service ${chain.service}`;

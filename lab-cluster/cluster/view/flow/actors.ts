@@ -47,7 +47,8 @@ export function actorOf(tree: SpanTree, span: SpanRow): Actor {
   const [head = ''] = component.split('/');
   if (head === 'outside') return { part: 'you' };
   if (head === 'kubectl') return clientOf(tree, span);
-  if (/^etcd(?:-|$)/.test(head)) return { part: 'etcd', machine, ...(span.kind !== 'commit' && { name: head }) };
+  if (/^etcd(?:-|$)/.test(head))
+    return { part: 'etcd', machine, ...((span.kind !== 'commit' || tree.children(span, 'replicate').length > 0) && { name: head }) };
   if (head === 'cloud' && span.object.startsWith('load-balancers/')) return { part: 'balancer' };
   const [, part, name] = PARTS.find(([pattern]) => pattern.test(head)) ?? [];
   if (part !== undefined) return { part, machine, ...(name !== undefined && { name }) };

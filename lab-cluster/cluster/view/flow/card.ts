@@ -14,6 +14,8 @@ export interface Act {
   readonly atUs?: Micros;
   /** A flow with too many steps leaves it out. */
   readonly isMinor?: boolean;
+  /** It begins a repetition, although no earlier act is among its causes. */
+  readonly isRepeated?: boolean;
 }
 
 export type Acts = readonly [Act, ...Act[]];
@@ -48,4 +50,8 @@ export function lastOf(acts: Acts): Act {
 
 export function resultUs({ atUs, writes, span }: Act): Micros {
   return atUs ?? (writes.length === 0 ? span.endUs : writes.reduce((latest, { commit }) => Math.max(latest, commit.endUs), 0));
+}
+
+export function latestUs(acts: Acts): number {
+  return acts.reduce((latest, act) => Math.max(latest, resultUs(act)), 0);
 }

@@ -11,6 +11,7 @@ export interface FlowSource extends Pick<ExplainSource, 'catalog' | 'span' | 'de
   spansFrom(fromUs: Micros, ring: 'foreground' | 'background'): Iterable<SpanRow>;
   /** `pods/default/web` for its key in etcd. */
   objectOfKey(key: string): string | undefined;
+  machineOf(process: string): string | undefined;
   objectAt<T extends KubeObject>(object: string, timeUs: Micros): T | undefined;
   listAt<T extends KubeObject>(plural: string, timeUs: Micros): readonly T[];
   /** Undefined if the object did not exist, or if a task hides causes from the learner. */

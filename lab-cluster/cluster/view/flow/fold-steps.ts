@@ -1,8 +1,9 @@
 // Folds what the components did into a few steps, in the order in which their results appeared.
 import type { SpanId } from '../../../base/sim/sim.ts';
 import { actorName, actorOf } from './actors.ts';
-import { type Act, type Acts, type Card, resultUs, type StepDraft, writtenObjects } from './card.ts';
+import { type Act, type Acts, type Card, latestUs, type StepDraft, writtenObjects } from './card.ts';
 import { podStart } from './cards/pod-start.ts';
+import { podStop } from './cards/pod-stop.ts';
 import { cards } from './cards/registry.ts';
 import { repetition } from './repetition.ts';
 import { isWork, type SpanTree } from './span-tree.ts';
@@ -67,7 +68,7 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
       if (acts === undefined) continue;
       const before = parent?.loops ?? [];
       const own = card.role === 'loop' ? acts.map(({ topic }) => `${topic} ${span.object}`) : [];
-      const isRepeated = parent?.isRepeated === true || own.some((loop) => before.includes(loop));
+      const isRepeated = parent?.isRepeated === true || acts.some((act) => act.isRepeated) || own.some((loop) => before.includes(loop));
       for (const act of acts) {
         const found = { card, act, parent, isRepeated, loops: isRepeated ? before : [...before, ...own] };
         all.push(found);
@@ -107,7 +108,7 @@ function grouped(all: readonly Found[]): readonly Group[] {
   return [...groups.values()];
 }
 
-/** A step never comes before the one that caused it. */
+/** A step never comes before the one that caused it. A fraction of a microsecond puts a step right beside another. */
 function ordered(groups: readonly Group[]): readonly Group[] {
   for (const group of groups) group.orderUs = Math.max(latestUs(group.acts), group.parent?.orderUs ?? 0);
   const start = groups.find(({ card }) => card === podStart);
@@ -122,12 +123,11 @@ function ordered(groups: readonly Group[]): readonly Group[] {
     const { role } = group.card;
     if (role === 'aside' && start && group.orderUs > start.acts[0].span.startUs)
       group.orderUs = Math.max(group.orderUs, start.orderUs + 0.1);
+    // The kubelet reports a stop and a later start in the same second.
+    if (group.card === podStop && start && group.acts.every(({ span }) => span.endUs < start.acts[0].span.endUs))
+      group.orderUs = Math.min(group.orderUs, start.orderUs - 0.1);
     if (role === 'follower' && repeated) group.orderUs = Math.max(group.orderUs, repeated.orderUs + 0.1);
   }
   const rank = ({ card }: Group): number => (card.role === 'failure' ? 1 : 0);
   return groups.toSorted((one, other) => rank(one) - rank(other) || one.orderUs - other.orderUs);
-}
-
-function latestUs(acts: Acts): number {
-  return acts.reduce((latest, act) => Math.max(latest, resultUs(act)), 0);
 }

@@ -32,7 +32,7 @@ export function refusalText({ decided, code }: SpanRow): string {
     .replace(/^(?:Refused|Rejected): (?:Internal error occurred: )?/, '')
     .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
     .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '');
-  return brief(message, 140);
+  return brief(message.replace(/ \((?:pod or )?containers? [^)]*\)/g, ''), 140);
 }
 
 export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: readonly Gate[]; readonly cells: readonly EvidenceCell[] } {
@@ -49,9 +49,20 @@ export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: reado
     ['authenticate', resultOf([authenticate]), brief(user.replace(/^system:serviceaccount:[^:]+:/, ''), 32), 'Unknown user'],
     ['authorize', resultOf([authorise]), `${who} may ${verb} it`, `${who} may not ${verb} it`],
     ['admit', admit, admittedBy(admission, tree.children(serve, 'webhook')), refusedBy(serve.decided)],
-    ['validate', isMalformed ? 'refused' : resultOf([validation]), 'All fields valid', 'A field is invalid'],
+    [
+      'validate',
+      isMalformed ? 'refused' : resultOf([validation]),
+      admit === 'refused' ? 'Valid, checked earlier' : 'All fields valid',
+      'A field is invalid',
+    ],
   ];
-  const skipped = rows.some(([, result]) => result === 'refused') ? 'Not reached' : isAccepted ? 'Nothing to check' : 'Not checked';
+  const skipped = rows.some(([, result]) => result === 'refused')
+    ? 'Not reached'
+    : authenticate === ''
+      ? 'Not recorded'
+      : isAccepted
+        ? 'Nothing to check'
+        : 'Not checked';
   return {
     gates: rows.map(([name, result]) => ({ name, result })),
     cells: rows.map(([name, result, passed, refused]) =>

@@ -4,7 +4,7 @@ import type { Actor, Message } from '../../../clients/drawing/flow-types.ts';
 import type { SpanRow } from '../picture-types.ts';
 import { parseObject } from '../titles.ts';
 import { actorOf } from './actors.ts';
-import { isWork, type SpanTree } from './span-tree.ts';
+import { isWork, pluralOf, type SpanTree } from './span-tree.ts';
 import { brief, distinct, kindOf, nameOf, titleOf } from './wording.ts';
 
 type Arrow = Omit<Message, 'span' | 'timeUs'>;
@@ -44,8 +44,10 @@ export function hasArrow(tree: SpanTree, span: SpanRow): boolean {
 }
 
 /** What a request asks for: `create`, `scale`, `evict`. */
-export function requestVerb({ source }: SpanTree, { verb, object }: SpanRow): string {
+export function requestVerb({ source }: SpanTree, { verb, object, code }: SpanRow): string {
   const { subresource } = parseObject(object, source.catalog);
+  // A server-side apply creates an object with PATCH.
+  if (code === 201 && subresource === '') return 'create';
   if (verb === 'get' && (subresource === 'scale' || subresource === 'status')) return verb;
   return SUBRESOURCES[subresource] ?? (verb === 'patch' ? 'update' : verb.replace('collection', ' every'));
 }
@@ -67,6 +69,7 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
       return { kind: 'request', from: own, to: serve ? actorOf(tree, serve) : { part: 'api' }, labels, ...(revision && { revision }) };
     }
     case 'watch':
+      if (verb === 'list') return { kind: 'watch', from: { part: 'api' }, to: own, labels: [`all ${pluralOf(object)}`, 'list'] };
       return { kind: 'watch', from: { part: 'api' }, to: own, labels: [...about(EVENTS[verb] ?? verb), 'watch'] };
     case 'runtime': {
       const kubelet: Actor = { part: 'kubelet', machine: span.host };
@@ -82,7 +85,10 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
     case 'commit':
     case 'replicate': {
       const labels = span.kind === 'commit' ? [verb] : [`copy to ${span.component}`, 'copy'];
-      return { kind: 'request', from: cause ? actorOf(tree, cause) : own, to: own, labels };
+      // The member that took the write may be a follower, which passes it to the leader.
+      const [, name = ''] = /from the leader (\S+)\.$/.exec(span.saw) ?? [];
+      const machine = name && tree.source.machineOf(name);
+      return { kind: 'request', from: machine ? { part: 'etcd', name, machine } : cause ? actorOf(tree, cause) : own, to: own, labels };
     }
     default: {
       const isFromMember = own.part === 'etcd' && cause?.kind === 'sync' && cause.component.startsWith('etcd');

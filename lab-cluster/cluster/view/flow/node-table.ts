@@ -3,9 +3,8 @@ import type { EvidenceRow } from '../../../clients/drawing/flow-types.ts';
 import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { StepDraft } from './card.ts';
-import { observedCells } from './cards/observed.ts';
 import type { SpanTree } from './span-tree.ts';
-import { brief } from './wording.ts';
+import { brief, cell } from './wording.ts';
 
 type Candidate = SchedulerTable['nodes'][number];
 
@@ -21,8 +20,10 @@ const DRAWBACKS: Readonly<Record<string, string>> = {
 };
 
 export function nodeTable({ source }: SpanTree, decision: SpanRow): Pick<StepDraft, 'evidence' | 'scores'> {
-  const { nodes = [], chosen = '' } = source.schedulerTable(source.detail(decision.id)) ?? {};
-  if (nodes.length === 0) return { evidence: { cells: observedCells(decision, '') } };
+  const { nodes: all = [], chosen = '', message = '' } = source.schedulerTable(source.detail(decision.id)) ?? {};
+  // The scheduler looks at only some nodes of a large cluster, and at one for a DaemonSet's pod.
+  const nodes = all.filter(({ verdicts }) => verdicts.some(({ phase }) => phase === 'Filter'));
+  if (nodes.length === 0) return { evidence: { cells: [cell('Result', brief(message.replace(/\. .*/, '') || decision.decided, 140))] } };
   const best = nodes.find(({ node }) => node === chosen);
   const rank = (each: Candidate): number => (each === best ? 1e9 : each.feasible ? each.total : reasonOf(each).includes('taint') ? -2 : -1);
   const shown = nodes.toSorted((one, other) => rank(other) - rank(one)).slice(0, 3);
@@ -56,7 +57,7 @@ export function nodeTable({ source }: SpanTree, decision: SpanRow): Pick<StepDra
 }
 
 function reasonOf({ verdicts }: Candidate): string {
-  const reason = verdicts.find(({ passed }) => passed === false)?.reason ?? 'not considered';
+  const reason = verdicts.find(({ passed }) => passed === false)?.reason ?? '';
   return reason
     .replace('node(s) were unschedulable', 'cordoned')
     .replace(/^node\(s\) had untolerated taint.*/, 'untolerated taint')

@@ -1,7 +1,7 @@
 // The step that stands for all later rounds of a loop, such as the rest of a rollout.
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { actorOf, subjectOf } from './actors.ts';
-import { type Card, lastOf, resultUs } from './card.ts';
+import { type Card, latestUs } from './card.ts';
 import { messageOf } from './messages.ts';
 import type { Write } from './span-tree.ts';
 import { cell, countCell, distinct, durationText, say } from './wording.ts';
@@ -24,7 +24,7 @@ export const repetition: Pick<Card, 'describe'> = {
       evidence: {
         cells: [
           ...verbs.map((verb) => countCell(verb === 'create' ? 'Created' : 'Deleted', count(verb), 'more pod')),
-          cell('Time', durationText(resultUs(lastOf(acts)) - span.startUs)),
+          cell('Time', durationText(latestUs(acts) - span.startUs)),
         ],
       },
       note: helpers.length === 0 ? undefined : `Each round went through ${listed(helpers)} again.`,

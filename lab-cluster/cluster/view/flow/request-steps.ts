@@ -45,11 +45,15 @@ export function requestSteps(tree: SpanTree, request: SpanRow, batch: Batch = {}
 
 export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
   const step = gateStep(tree, request, serve);
+  const isAtGate = step.gates?.some(({ result }) => result === 'refused') === true;
+  const cells = [cell('Sent by', actorName(actorOf(tree, request))), cell('Answer', statusText(serve), 'failed')];
   return {
     ...step,
     atUs: endOf(serve),
-    sentence: say`The ${strong('API server')} ${serve.code >= 500 ? 'failed' : 'refused'} the request: ${statusText(serve)}.`,
+    sentence: say`The ${strong('API server')} ${serve.code >= 500 ? 'could not finish' : 'refused'} the request: ${statusText(serve)}.`,
+    ...(!isAtGate && { evidence: { cells } }),
     note: refusalText(serve),
+    messages: step.messages.map((message) => ({ ...message, timeUs: endOf(serve) })),
     isFailed: true,
   };
 }
@@ -60,7 +64,9 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Bat
   const { plural, namespace, name, subresource } = parseObject(request.object, catalog);
   const verb = requestVerb(tree, request);
   const isOwn = actor.part === 'kubectl';
-  const path = [namespace, plural.split('.')[0], verb === 'create' && plural !== '' ? '' : name, subresource].filter(Boolean).join('/');
+  const path = [namespace, plural.split('.')[0], request.verb === 'create' && subresource === '' && plural !== '' ? '' : name, subresource]
+    .filter(Boolean)
+    .join('/');
   const { revision: _revision, isFailed: _isFailed, ...message } = messageOf(tree, request);
   const title = titleOf(request.object, catalog);
   const rest = others.filter((other) => requestVerb(tree, other) !== 'evict' && other.object !== request.object);
@@ -83,7 +89,7 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Bat
       ],
     },
     note: objects.length === 0 ? undefined : otherRequests(objects.length, titleOfAll(objects, catalog)),
-    messages: [message],
+    messages: [wish.startsWith('cordon') ? { ...message, labels: [wish, 'cordon'] } : message],
     objects: [[plural, namespace, name].filter(Boolean).join('/')],
   };
 }

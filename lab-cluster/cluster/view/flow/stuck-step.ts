@@ -21,12 +21,14 @@ export function stuckStep(tree: SpanTree, steps: readonly StepDraft[]): readonly
     return pod !== undefined && isPodActive(pod) && !isPodReady(pod);
   };
   const touched = distinct(steps.flatMap(({ objects, stored }) => (stored ? objects : [])));
-  const waiting = touched.find((name) => isWaiting(name, atUs) && isWaiting(name, tree.undisturbedUntilUs));
+  const isShown = (name: string): boolean => !name.includes('/kube-system/') || tree.spans[0]?.object.includes('/kube-system/') === true;
+  const waiting = touched.find((name) => isShown(name) && isWaiting(name, atUs) && isWaiting(name, tree.undisturbedUntilUs));
   const object = waiting ?? (last.actors[0].part === 'etcd' && last.stored ? last.objects[0] : undefined);
   const why = object === undefined ? undefined : source.why(object, atUs);
   if (object === undefined || why?.verdict !== 'broken') return [];
   const machine = waiting && source.objectAt<Pod>(waiting, atUs)?.spec.nodeName;
   const actor: Actor = machine ? { part: 'pod', pod: object, machine } : { part: waiting ? 'scheduler' : 'controllers' };
+  const [symptom = '', cause] = why.because.split('; the cause is that ');
   const state = machine ? 'is not ready' : waiting ? 'still has no node' : 'is stored, but does not work yet';
   return [
     {
@@ -36,7 +38,9 @@ export function stuckStep(tree: SpanTree, steps: readonly StepDraft[]): readonly
       actors: [actor],
       name: 'Stuck',
       sentence: say`${strong(upperFirst(titleOf(object, source.catalog)))} ${state}.`,
-      evidence: { cells: [cell('Reason', brief(why.because, 140), 'failed')] },
+      evidence: {
+        cells: [cell('Reason', brief(symptom, cause ? 64 : 140), 'failed'), ...(cause ? [cell('Cause', brief(cause, 80))] : [])],
+      },
       messages: [],
       objects: [object],
       isFailed: true,

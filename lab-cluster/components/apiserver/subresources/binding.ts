@@ -57,7 +57,12 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
   const body: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 };
   return {
     response: { code: 201, body },
-    end: { wrote: `spec.nodeName ${binding.target?.name} into Pod ${name}, revision ${revision}.`, code: 201, revision },
+    end: {
+      wrote: `spec.nodeName ${binding.target?.name} into Pod ${name}, revision ${revision}.`,
+      code: 201,
+      revision,
+      detail: call.detail,
+    },
   };
 }
 

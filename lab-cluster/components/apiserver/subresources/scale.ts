@@ -136,7 +136,7 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
   const { replicas = 0 } = (scaleFor(kind, object) as Scalable).spec;
   const wrote = `${replicasPath.join('.')} ${replicas} into ${object.kind} ${object.metadata.name}, revision ${revision}.`;
   const body = shownScale(call, server, object, form.value);
-  return { response: { code: 200, body }, end: { wrote, code: 200, revision } };
+  return { response: { code: 200, body }, end: { wrote, code: 200, revision, detail: call.detail } };
 }
 
 function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {

@@ -6,7 +6,7 @@ import { actorOf, subjectOf } from '../actors.ts';
 import { defineCard, lastOf, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import type { SpanTree } from '../span-tree.ts';
-import { brief, cell, code, countCell, distinct, nameOf, say } from '../wording.ts';
+import { cell, code, countCell, distinct, nameOf, say } from '../wording.ts';
 
 export const endpoints = defineCard({
   role: 'follower',
@@ -56,11 +56,17 @@ export const endpoints = defineCard({
       evidence: { cells: cells.length > 0 ? cells : [cell('Service', nameOf(span.object)), countCell('Ready', 0, 'pod')] },
       note: isTracking
         ? `It changed the list ${own.length} times, as pods came and went.`
-        : brief(`Service ${nameOf(span.object)} uses the ready pods with ${selector.join(', ') || 'its labels'}.`, 90),
+        : `Service ${nameOf(span.object)} uses the ready pods ${selector.length === 1 ? `with the label ${selector[0]}` : 'that match its selector'}.`,
       messages: [
         ...(report && isReport ? [messageOf(tree, report, 'pod is ready', 'ready')] : []),
         ...watchBefore(tree, span, ...(isReport ? ['ready pod', 'watch'] : [])),
-        messageOf(tree, writes[0]?.request ?? span, `list ${counted(ready.length, 'ready endpoint')}`, 'update'),
+        messageOf(
+          tree,
+          writes[0]?.request ?? span,
+          `list ${counted(ready.length, 'ready endpoint')}`,
+          `list ${counted(ready.length, 'endpoint')}`,
+          'update',
+        ),
       ],
     };
   },

@@ -2,14 +2,16 @@
 import type { EvidenceCell } from '../../../../clients/drawing/flow-types.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
-import { defineCard, writtenObjects } from '../card.ts';
+import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isWork, pluralOf } from '../span-tree.ts';
-import { brief, cell, distinct, say, titleOf, titleOfAll } from '../wording.ts';
+import { brief, cell, distinct, kindOf, say, titleOf, titleOfAll } from '../wording.ts';
 
 const PAST = { create: 'created', update: 'updated', delete: 'deleted' } as const;
 /** Controllers keep these for themselves, or for older clients. */
 const BOOKKEEPING = /^(?:endpoints|controllerrevisions|ipaddresses)\//;
+
+const MAX_PASSES = 12;
 
 export const observed = defineCard({
   find(span, tree) {
@@ -26,7 +28,9 @@ export const observed = defineCard({
       return [];
     const process = pluralOf(span.component).replace(/-\d+$/, '');
     const isMinor = span.kind === 'life' || span.did.startsWith('asked') || /^(?:root-ca|service-account|network-agent)/.test(process);
-    return [{ span, topic: `${process} ${deed}`, writes: first ? main : all, isMinor }];
+    // An operator works in stages, so each of its first passes over an object is a step.
+    const stage = process === 'operator' ? tree.workOn(span.object).slice(0, MAX_PASSES).indexOf(span) : 0;
+    return [{ span, topic: `${process} ${deed} ${stage}`, writes: first ? main : all, isMinor }];
   },
   describe(acts, tree) {
     const { catalog } = tree.source;
@@ -35,20 +39,24 @@ export const observed = defineCard({
     const isUniform = write !== undefined && write.verb !== 'update';
     const objects = isUniform
       ? acts.flatMap((act) => act.writes.filter(({ verb }) => verb === write.verb).map(({ object }) => object))
-      : writtenObjects([acts[0]]);
+      : writes.slice(0, 1).map(({ object }) => object);
     const title = titleOfAll(objects, catalog);
     const [own = '', ...reasons] = span.did.replace(/(?:, set the status of .*)? \(simulated\)$/, '').split(/, because |: /);
     const isCounted = isUniform && (acts.length > 1 || own === '');
     const did = isCounted ? `${PAST[write.verb]} ${title}` : own || plainDeed(span, titleOf(span.object, catalog));
     const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
     const notes = [
-      reasons.length > 0 && acts.length === 1 ? `Reason: ${brief(reasons.join(': '), 80)}.` : '',
-      others > 0 ? `This step stands for ${others + 1} similar ones.` : '',
+      reasons.length > 0 && acts.length === 1 && !span.saw.includes('its owner') ? `Reason: ${brief(reasons.join(': '), 80)}.` : '',
+      others > 0 ? `The same happened ${others === 1 ? 'once more' : `${others} more times`}.` : '',
       span.did.endsWith('(simulated)') ? 'Simplified: this operator follows rules that imitate the real one.' : '',
     ];
-    const labels = isUniform ? [`${write.verb} ${title}`, write.verb] : [];
+    const labels = isUniform
+      ? [`${write.verb} ${title}`, `${write.verb} ${objects.length > 1 ? title : kindOf(write.object, catalog)}`, write.verb]
+      : write
+        ? asOrder(own)
+        : [];
     return {
-      sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80)}.`,
+      sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80).replace(/([^…])$/, '$1.')}`,
       evidence: { cells: observedCells(span, write ? `${PAST[write.verb]} ${title}` : span.wrote) },
       note: notes.filter(Boolean).join(' '),
       messages: [...watchBefore(tree, span), messageOf(tree, write?.request ?? span, ...labels)],
@@ -58,10 +66,20 @@ export const observed = defineCard({
 });
 
 export function observedCells({ saw, decided, host }: SpanRow, wrote: string): readonly EvidenceCell[] {
-  const texts = { Observed: saw.replace(/^\S+\/\S+: /, ''), Decided: decided.replace(/; try again.*/, ''), Wrote: wrote };
+  const texts = {
+    Observed: saw.replace(/^\S+\/\S+: /, ''),
+    Decided: decided.replace(/; try again.*|^(?:keep its|follow the rules) .*/, ''),
+    Wrote: wrote,
+  };
   const firstSentence = (text: string): string => brief(text.replaceAll('node.kubernetes.io/', '').replace(/\.(?: .*|$)/, ''));
   const cells = Object.entries(texts).flatMap(([title, text]) => (text === '' ? [] : [cell(title, firstSentence(text))]));
   return cells.length > 0 ? cells : [cell('Machine', host)];
+}
+
+/** Wordings of an arrow that say more than `update Node`. */
+function asOrder(did: string): readonly string[] {
+  const [, verb, rest = ''] = /^(mark|taint|attach)ed ([^,]*)/.exec(did) ?? [];
+  return verb === undefined ? [] : [brief(`${verb} ${rest}`, 40), verb];
 }
 
 function plainDeed({ kind, verb }: SpanRow, title: string): string {

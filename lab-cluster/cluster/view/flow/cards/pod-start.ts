@@ -4,7 +4,7 @@ import { subjectOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isPodSync, kubeletAndRuntime, otherPods, reportedUs, runtimeCells } from '../pod-work.ts';
-import { distinct, say, strong } from '../wording.ts';
+import { distinct, nameOf, say, strong } from '../wording.ts';
 
 export const podStart = defineCard({
   find(span, tree) {
@@ -32,7 +32,7 @@ export const podStart = defineCard({
     const labels = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
     return {
       actors,
-      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${topic === 'start' ? 'start the pod' : 'restart the container'}.`,
+      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${topic === 'start' ? `start pod ${nameOf(span.object)}` : 'restart the container'}.`,
       evidence: { cells: runtimeCells(calls) },
       note: `${assumed} ${otherPods(acts)}`.trim(),
       messages: [

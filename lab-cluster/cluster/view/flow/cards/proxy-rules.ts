@@ -5,7 +5,7 @@ import type { SyncDetail } from '../../../../components/node/kube-proxy/sync-tex
 import { changedChainTable } from '../../chain-rows.ts';
 import { actorOf } from '../actors.ts';
 import { defineCard, lastOf } from '../card.ts';
-import { messageOf, watchBefore } from '../messages.ts';
+import { messageOf } from '../messages.ts';
 import { ruleTable } from '../rule-table.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 import { hasPodWork } from './endpoints.ts';
@@ -39,18 +39,26 @@ export const proxyRules = defineCard({
     const service = detail ? `Service ${nameOf(detail.service)}` : 'the Services';
     const count = table?.rows.length ?? 0;
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
-    const labels = count > 0 ? [`${counted(count, 'endpoint')}: rewrite the rules`, counted(count, 'endpoint')] : [];
-    const watch = watchBefore(tree, span, ...labels);
+    const labels =
+      count > 0
+        ? [`${counted(count, 'endpoint')}: rewrite the rules`, counted(count, 'endpoint')]
+        : [topic === 'removed' ? 'Service is gone: remove the rules' : 'no endpoints: reject connections', 'rules'];
+    // One sync covers all events since the last one. Its cause is the oldest, and the rules follow the newest.
+    const event = tree.spans.findLast(
+      ({ kind, component, startUs }) => kind === 'watch' && component === span.component && startUs <= span.startUs,
+    );
     return {
       span: span.id,
       actors: [actorOf(tree, span), ...newest.filter((each) => each !== span).map((each) => actorOf(tree, each))],
-      sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : 'wrote'} the rules of ${service} on ${place}.`,
+      sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : detail?.before === undefined ? 'wrote' : 'updated'} the rules of ${service} on ${place}.`,
       evidence:
         table && count > 0
           ? ruleTable(table, source.listAt<Pod>('pods', span.endUs))
           : { cells: observedCells({ ...span, saw: span.saw.replace(/ \(.*|, and .*/, '') }, '') },
       note: count > 3 ? `These are the first 3 of ${count} rules.` : undefined,
-      messages: [...watch, messageOf(tree, span, `${topic === 'removed' ? 'remove' : 'write'} rules`, 'rules')],
+      messages: event
+        ? [messageOf(tree, event, ...labels)]
+        : [messageOf(tree, span, `${topic === 'removed' ? 'remove' : 'write'} rules`, 'rules')],
     };
   },
 });

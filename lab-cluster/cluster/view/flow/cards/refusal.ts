@@ -1,12 +1,11 @@
 // The API server refuses a write of a controller, or one of the user's several writes. A refusal that a retry has overcome is no step.
 import type { SpanRow } from '../../picture-types.ts';
-import { actorName, actorOf } from '../actors.ts';
+import { actorOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
-import { statusText } from '../gates.ts';
 import { messageOf, requestVerb } from '../messages.ts';
 import { refusalStep } from '../request-steps.ts';
 import { isRead, type SpanTree } from '../span-tree.ts';
-import { cell, say, strong, titleOf } from '../wording.ts';
+import { say, strong, titleOf } from '../wording.ts';
 
 /** Controllers expect conflicts and missing objects, and retry while the API server is down. */
 const LASTING: ReadonlySet<number> = new Set([400, 403, 422, 429, 500]);
@@ -31,13 +30,10 @@ export const refusal = defineCard({
     const sender = actorOf(tree, span);
     const title = titleOf(span.object, tree.source.catalog);
     const what = `${requestVerb(tree, span)} ${title.includes(' ') ? '' : 'a new '}${title}${acts.length > 1 ? ` and ${acts.length - 1} more` : ''}`;
-    const isAtGate = step.gates?.some(({ result }) => result === 'refused') === true;
-    const cells = [cell('Sent by', actorName(sender)), cell('Answer', statusText(serve), 'failed')];
     return {
       ...step,
       actors: [step.actors[0], sender],
       sentence: say`The ${strong('API server')} refused to ${what}.`,
-      ...(!isAtGate && { evidence: { cells } }),
       messages: [messageOf(tree, span), ...tree.children(serve, 'webhook').map((call) => messageOf(tree, call)), ...step.messages],
     };
   },

@@ -1,7 +1,9 @@
 // Lists the cards. The first one that recognises a span gets it.
 import type { Card } from '../card.ts';
 import { containerExit } from './container-exit.ts';
+import { cronRun } from './cron-run.ts';
 import { deployment } from './deployment.ts';
+import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
 import { loadBalancer } from './load-balancer.ts';
@@ -21,6 +23,8 @@ export const cards: readonly Card[] = [
   refusal,
   eviction,
   takeover,
+  election,
+  cronRun,
   deployment,
   replicas,
   scheduling,

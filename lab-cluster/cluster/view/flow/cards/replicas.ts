@@ -34,7 +34,12 @@ export const replicas = defineCard({
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} ${verb}d ${pods}${withClaims}.`,
       evidence: { cells: [...comparison(acts), countCell(`So it ${verb}s`, length, 'pod')] },
-      note: verb === 'create' ? created : 'A deleted pod is Terminating until its kubelet has stopped it.',
+      note:
+        span.object.startsWith('statefulsets/') && length === 1
+          ? 'A StatefulSet’s pods keep their names and their claims.'
+          : verb === 'create'
+            ? created
+            : 'A deleted pod is Terminating until its kubelet has stopped it.',
       messages: [
         ...watchBefore(tree, span),
         ...claims.slice(0, 1).map((claim) => messageOf(tree, claim.request, `create claim ${nameOf(claim.object)}`, 'create')),
@@ -50,5 +55,7 @@ function comparison(acts: Acts): readonly EvidenceCell[] {
   const seen = [...firstOfOwner.values()];
   const sum = (index: number): number => seen.reduce((total, match) => total + Number(match?.[index]), 0);
   const explainsCount = Math.abs(sum(1) - sum(2)) >= writtenObjects(acts).length;
-  return explainsCount ? [countCell('Wanted', sum(1), 'pod'), countCell('Have', sum(2), 'pod')] : observedCells(acts[0].span, '');
+  return explainsCount
+    ? [countCell('Wanted', sum(1), 'pod'), countCell('Have', sum(2), 'pod')]
+    : observedCells(acts[0].span, '').slice(0, 1);
 }

@@ -19,7 +19,7 @@ export const session = defineCard({
       actors: [runtime, kubelet],
       sentence: say`${subjectOf(runtime)} ${DEEDS[span.verb] ?? ''} pod ${nameOf(pod)}.`,
       evidence: { cells: observedCells(span, span.wrote) },
-      messages: [call],
+      messages: [{ ...call, span: span.cause, from: { part: 'api' }, to: kubelet }, call],
       objects: [pod],
     };
   },
