@@ -11,6 +11,8 @@ import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
 import type { ClusterPicture } from '../view/picture-types.ts';
 import { withoutCauses } from '../view/symptoms.ts';
 import { trafficAt } from './observe-traffic.ts';
+import { createEarlyCallTest } from './requests/early-calls.ts';
+import { RequestEnds } from './requests/request-ends.ts';
 
 let lab: ClusterClient;
 beforeAll(() => {
@@ -226,6 +228,12 @@ test('calls before the first ready pod stop counting as failures once it is read
   };
   expect(after(9)).toEqual([true, false]);
   expect(after(15)).toEqual([false, true]);
+  const { store, packets } = lab.cluster.parts;
+  const isEarly = createEarlyCallTest(store, new RequestEnds(store, undefined), diagramIn('early'));
+  const refused = packets.requests.newest(({ verdict }) => verdict.includes('early/web'));
+  // The same refusal is a failure at a wrong port, while a pod is ready, or for the user's own request.
+  const changes = [{}, { port: 81 }, { startUs: lab.cluster.nowUs }, { origin: 'user' as const }];
+  expect(changes.map((change) => refused && isEarly({ ...refused, ...change }))).toEqual([true, false, false, false]);
   setImage('early', 'nginx:1.26');
   expect(after(25)).toEqual([true, true]);
   expect(
