@@ -103,7 +103,9 @@ function paintTiles(pen: Pen, workload: Workload): void {
   const count: Run = { text: facts.count, ink: 'muted' };
   const isDescribed = box.height >= DESCRIBED.card;
   const kind = card.kind === 'Pod' && card.presence === 'planned' ? muted(card.kind) : before({ text: card.kind, ink: 'muted' }, count);
-  const usual = isDescribed ? podCounts(card, facts) : [kind];
+  // A long image gets the whole line, so that its tag can be read.
+  const hasBoth = isDescribed && pen.measure(kindAndImage(card), 12, 'regular') <= box.width - 18;
+  const usual = hasBoth ? podCounts(card, facts) : [kind];
   const status = statusOf(card, facts);
 
   // The start of a reason says more than none.
@@ -118,9 +120,10 @@ function paintTiles(pen: Pen, workload: Workload): void {
     : status && !reason && !foot.includes(status)
       ? [[status]]
       : [];
-  if (!isDescribed && foot !== kind) asides.push(muted(card.kind));
+  if (!hasBoth && foot !== kind) asides.push(muted(card.kind));
   paintHead(pen, card, boxAt(box.x + 9, box.y + 3, box.width - 19, 23), { iconInk: `line${hueOf(card)}`, asides });
-  if (isDescribed) pen.text(shortened(pen.measure, muted(kindAndImage(card)), box.width - 18), box.x + 10, box.y + 33);
+  if (isDescribed)
+    pen.text(shortened(pen.measure, muted(hasBoth ? kindAndImage(card) : imageText(card)), box.width - 18), box.x + 10, box.y + 33);
 }
 
 /** Longest first: `3/3 pods ready`, `3/3 ready`. */

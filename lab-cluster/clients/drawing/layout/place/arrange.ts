@@ -43,8 +43,8 @@ interface Plan {
 
 /** With more cards, only one folding is tried. */
 const MAX_CARDS_TO_COMPARE = 120;
-/** The share of its width that the average card may lose. */
-const MAX_CUT = 0.12;
+/** The share of its width that the average card may lose. It may lose more where the only other choice is to pan. */
+const MAX_CUT = { usual: 0.12, tightest: 0.25 } as const;
 const MAX_ALIKE = 3;
 /** In such a panel, calls may also run downwards. */
 const UPRIGHT = { mostWidth: 720, leastHeight: 300 } as const;
@@ -124,7 +124,7 @@ function mayFit(sizing: Sizing, wish: LayoutWish): boolean {
     named++;
     cut += 1 - width / formOf(card, unlimited).width;
   }
-  return cut <= named * MAX_CUT;
+  return cut <= named * (sizing.spacing.cutsNames ? MAX_CUT.tightest : MAX_CUT.usual);
 }
 
 function plansOf(shown: Shown, wish: LayoutWish): Plan[] {
