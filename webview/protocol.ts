@@ -71,6 +71,11 @@ export interface Preview {
   readonly notice?: string | undefined;
 }
 
+export interface SavedPicture {
+  readonly kind: 'application' | 'architecture' | 'sequence';
+  readonly svg: string;
+}
+
 /** The two pictures of the view. */
 export type Tab = 'application' | 'cluster';
 
@@ -143,7 +148,7 @@ export type FromView =
   | { readonly type: 'applyPreview' | 'closePreview' }
   /** Opens a file of the preview. */
   | { readonly type: 'openFile'; readonly file: string; readonly line: number }
-  | { readonly type: 'savePicture'; readonly svg: string }
+  | { readonly type: 'savePicture'; readonly pictures: readonly SavedPicture[] }
   /** The user selected an object in a picture. */
   | { readonly type: 'selected'; readonly object: string }
   /** A replay has begun or ended. Its instants are none that the user has chosen. */

@@ -1,20 +1,29 @@
-// Saves the Application picture as an SVG file. The cluster view draws it, and passes it to this command.
+// Saves what the cluster view shows as an SVG file: the application, the architecture diagram or the sequence diagram.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
+import type { SavedPicture } from '../../webview/protocol.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand } from './command.ts';
+
+const labels = { application: 'Application', architecture: 'Architecture diagram', sequence: 'Sequence diagram' };
 
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
-  async run({ clusterView, lab }, svg) {
-    if (typeof svg !== 'string') {
+  async run({ clusterView, lab }, drawn) {
+    // The view draws the pictures, and runs this command again with them.
+    if (!Array.isArray(drawn)) {
       if (lab.isRunning || clusterView.hasPreview) clusterView.askPicture();
       else void showInformation('There is no picture yet. Apply a manifest, or choose Preview Application.');
       return;
     }
+    const items = (drawn as readonly SavedPicture[]).map((picture) => ({ label: labels[picture.kind], picture }));
+    const picked =
+      items.length > 1 ? await vscode.window.showQuickPick(items, { title: 'Save Picture', placeHolder: 'Which diagram?' }) : items[0];
+    if (picked === undefined) return;
+    const { kind, svg } = picked.picture;
     const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
-    const defaultUri = vscode.Uri.joinPath(folder, 'application.svg');
+    const defaultUri = vscode.Uri.joinPath(folder, `${kind}.svg`);
     const uri = await vscode.window.showSaveDialog({ title: 'Save the picture', defaultUri, filters: { 'SVG pictures': ['svg'] } });
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(svg));

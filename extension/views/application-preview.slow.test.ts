@@ -85,8 +85,11 @@ scenario(
     await seesPicture(user);
     await user.runs('savePicture');
     user.answers(user.uri('picture.svg').fsPath);
-    await sends(user, { type: 'savePicture', svg: '<svg/>' });
+    await sends(user, { type: 'savePicture', pictures: [{ kind: 'application', svg: '<svg/>' }] });
     expect(user.read('picture.svg')).toBe('<svg/>');
+    user.answers('Sequence diagram', user.uri('picture.svg').fsPath);
+    await sends(user, { type: 'savePicture', pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })) });
+    expect(user.read('picture.svg')).toBe('sequence');
     await sends(user, { type: 'closePreview' });
     await user.replaces('app: web', 'app: wbe');
     await seesPicture(user);

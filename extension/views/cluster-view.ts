@@ -422,7 +422,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         this.endPreview();
         return;
       case 'savePicture':
-        await vscode.commands.executeCommand('kubelab.savePicture', message.svg);
+        await vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
         return;
       case 'selected':
         this.#selections.fire(message.object);

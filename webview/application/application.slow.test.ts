@@ -238,7 +238,7 @@ describe('the picture', () => {
     await view.receive({ type: 'askPicture' });
     await import('../../lab-cluster/clients/drawing/svg-file.ts');
     await pass();
-    const [svg = ''] = view.sent().map((message) => (message.type === 'savePicture' ? message.svg : ''));
+    const [svg = ''] = view.sent().map((message) => (message.type === 'savePicture' ? message.pictures[0]?.svg : ''));
     expect(['mailer', 'web'].map((name) => svg.includes(`>${name}<`))).toEqual([true, false]);
   });
 });

@@ -1,8 +1,10 @@
 // Tests the mouse, the keys and the scrolling of the sequence diagram.
 import { expect, test } from 'vitest';
 import { randomFlow } from '../../lab-cluster/clients/drawing/sequence/testing.ts';
+import { emptyPicture } from '../store/picture.ts';
 import { button, click, find, fire, openBrowser, pass, texts, values } from '../testing/browser.ts';
 import type { SequenceElement } from './sequence-element.ts';
+import { shownDiagrams } from './shown-diagrams.ts';
 
 /** Returns the details of the events that the element sends. */
 async function show(properties: Partial<SequenceElement>): Promise<readonly unknown[]> {
@@ -29,6 +31,13 @@ test('a click or a key selects a step, and Enter asks why', async () => {
   for (const key of ['ArrowDown', 'ArrowUp', 'End', 'ArrowRight', 'Enter']) await fire('[role=listbox]', 'keydown', { key });
   await click(button('Show every message'));
   expect(events).toEqual([...[4, 3, 1, 5].map((number) => ({ number })), { span: flow.steps[1]?.span, step: 2 }, { isShown: true }]);
+});
+
+test('Save Picture gets each diagram that is on screen', async () => {
+  await show({ flow: randomFlow(1, 5), showsEveryMessage: true });
+  expect(shownDiagrams(emptyPicture)).toEqual([{ kind: 'sequence', svg: expect.stringMatching(/\d messages in /) }]);
+  document.body.append(document.createElement('kl-architecture'));
+  expect(shownDiagrams(emptyPicture).map(({ kind }) => kind)).toEqual(['architecture', 'sequence']);
 });
 
 test('of thousands of messages, it scrolls to the selected one and paints only those around it', async () => {

@@ -157,7 +157,7 @@ export class Conductor implements UserActions {
   readonly openFile = (file: string, line: number): void => this.#host.send({ type: 'openFile', file, line });
   readonly savePicture = (): void => {
     savedPicture(this.#store.state, this.#host)
-      .then((svg) => this.#host.send({ type: 'savePicture', svg }))
+      .then((pictures) => this.#host.send({ type: 'savePicture', pictures }))
       .catch(this.#fail);
   };
 

@@ -1,24 +1,28 @@
-// Draws what the Application picture shows as an SVG file. From the Cluster picture, it saves the application of the same instant.
+// Draws what the view shows as SVG files: one for each picture on screen.
+import type { SavedPicture } from '../protocol.ts';
 import { shownApplication } from './application.ts';
 import { foldedNamespaces } from './drawing-choices.ts';
 import type { HostLink } from './host-link.ts';
+import { shownTab } from './tabs.ts';
 import type { ViewData } from './view-data.ts';
 
-export async function savedPicture(view: ViewData, host: HostLink): Promise<string> {
+export async function savedPicture(view: ViewData, host: HostLink): Promise<readonly SavedPicture[]> {
   const { preview, goal, drawing, lesson } = view;
   if (preview === undefined && view.lab?.phase !== 'running')
     throw new Error('There is no picture to save. Start a cluster, or preview a file.');
   if (lesson?.hidesCauses === true) throw new Error('A saved picture shows the causes. You can save it when the drill has ended.');
+  if (shownTab(view) === 'cluster' && view.hasPicture) return (await import('../sequence/shown-diagrams.ts')).shownDiagrams(view.picture);
   const { diagram, traffic } =
     preview === undefined
       ? (shownApplication(view) ?? (await host.call('application', goal.at === 'past' ? { timeUs: goal.timeUs } : {})))
       : { diagram: preview.diagram, traffic: {} };
   const { svgFile } = await import('../../lab-cluster/clients/drawing/svg-file.ts');
-  return svgFile(diagram, {
+  const svg = svgFile(diagram, {
     traffic,
     folded: foldedNamespaces(diagram, drawing.toggled),
     ...(preview !== undefined && { title: preview.title }),
     ...(drawing.level !== 'fit' && { level: drawing.level }),
     ...(diagram.cards.some(({ key }) => key === drawing.focus) && { focus: drawing.focus }),
   });
+  return [{ kind: 'application', svg }];
 }

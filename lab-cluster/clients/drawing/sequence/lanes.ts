@@ -52,7 +52,10 @@ const FORMS = [
 const MERGED = { nameWidth: 54, isStaggered: true, isMerged: true } as const;
 
 export function placeLanes(kind: Flow['kind'], messages: readonly Message[], room: Room): Lanes {
-  const actors = actorsOf(messages);
+  // The kernel forwards packets. kube-proxy only writes its rules.
+  const actors = actorsOf(messages).map((actor) =>
+    kind === 'packet' && actor.part === 'proxy' ? { name: 'kube-proxy’s rules', ...actor } : actor,
+  );
   const ownKey = laneKeys(messages);
   const attempt = ({ nameWidth, isStaggered, isMerged }: (typeof FORMS)[number] | typeof MERGED): Lanes => {
     const keyOf: KeyOf = isMerged ? ({ part }) => part : ownKey;

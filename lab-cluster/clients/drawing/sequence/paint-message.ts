@@ -28,6 +28,7 @@ type Stretch = readonly [number, number];
 
 const PADDING = 10;
 const MARK_WIDTH = 14;
+const MAX_TIGHT_ROW = 24;
 const BAR_ROOM = 4;
 
 export function paintMessage(row: Row): void {
@@ -46,7 +47,7 @@ export function paintMessage(row: Row): void {
   const [start, end] = paintWords(
     row,
     message.from.part === 'api' && message.to.part === 'etcd' ? [from, from] : [Math.min(from, to), Math.max(from, to)],
-    middle - 3,
+    labelY(row),
   );
   paintLine(row, [from, to], {
     ink,
@@ -58,6 +59,10 @@ export function paintMessage(row: Row): void {
   if (reacts(row) && (from <= start - BAR_ROOM || from >= end + BAR_ROOM))
     pen.rect(boxAt(from - 3, y - layout.rowHeight - 3, 6, layout.rowHeight + 6), 3, { fill: ink });
   else pen.disc({ x: from, y }, 3, { fill: ink });
+}
+
+function labelY({ layout, middle }: Row): number {
+  return middle - (layout.rowHeight > MAX_TIGHT_ROW ? 5 : 3);
 }
 
 function inkOf({ layout, message: { isFailed, kind, from, to } }: Row): Ink {
@@ -77,15 +82,15 @@ function reacts({ band, row, message }: Row): boolean {
 function paintLine({ pen, layout, middle, isCurrent }: Row, [from, to]: Stretch, style: ArrowStyle): void {
   const direction = Math.sign(to - from);
   const path = [from + 2 * direction, to - 3 * direction].map((x) => ({ x, y: middle + 6 }));
-  paintArrow(pen, path, { ...(isCurrent && layout.rowHeight > 24 && { width: 2.4, head: 7 }), ...style });
+  paintArrow(pen, path, { ...(isCurrent && layout.rowHeight > MAX_TIGHT_ROW && { width: 2.4, head: 7 }), ...style });
 }
 
 function paintRevision(row: Row): void {
-  const { pen, layout, message, middle } = row;
+  const { pen, layout, message } = row;
   const api = layout.lanes.of({ part: 'api' }).x;
   const etcd = layout.lanes.all.findLast(({ part }) => part === 'etcd')?.x ?? api;
   if (message.to.part === 'api') paintLine(row, [api - 1, etcd], { ink: 'store' });
-  pen.text([{ text: `rev ${message.revision}`, ink: 'job', size: 11 }], (api + etcd) / 2 + 1, middle - 3, 'middle');
+  pen.text([{ text: `rev ${message.revision}`, ink: 'job', size: 11 }], (api + etcd) / 2 + 1, labelY(row), 'middle');
 }
 
 /** The gates that have no room after the lifeline stand before it. Returns false if that does not fit either. */

@@ -5,11 +5,12 @@ import { PARTS } from '../part-table.ts';
 
 export const TRUNCATED_TEXT = 'Some messages are missing: they are too old, or there are too many.';
 
+const TEMPLATE_HASH = /-[4-9bcdf]{6,10}(?=-\w{5}$)/;
 const KIND_NAMES = { request: 'request', reply: 'reply', watch: 'watch event', traffic: 'traffic' } as const;
 
 /** Undefined if the actor has only the name of its kind. */
 export function ownName({ part, name, pod }: Actor): string | undefined {
-  return name ?? (part === 'pod' ? pod?.slice(pod.lastIndexOf('/') + 1) : undefined);
+  return name ?? (part === 'pod' ? pod?.slice(pod.lastIndexOf('/') + 1).replace(TEMPLATE_HASH, '-…') : undefined);
 }
 
 export function actorText(actor: Actor): string {
