@@ -65,3 +65,8 @@ test('a failing workload loses its tint', () => {
   const isTinted = (card: string) => paint(shop).some(({ object, markup }) => object === card && markup.includes('kf-face'));
   expect([isTinted(KEYS.web), isTinted(KEYS.mailer)]).toEqual([true, false]);
 });
+
+test('with a wide font, a low panel cuts names and keeps all cards in view', () => {
+  const layout = layOut(diagramFor(BOUTIQUE), { ...wishFor(510, 240), measure: (...text) => 1.14 * tableMeasure(...text) });
+  expect([layout.width, layout.height]).toEqual([510, 240]);
+});

@@ -44,7 +44,7 @@ interface Plan {
 /** With more cards, only one folding is tried. */
 const MAX_CARDS_TO_COMPARE = 120;
 /** The share of its width that the average card may lose. It may lose more where the only other choice is to pan. */
-const MAX_CUT = { usual: 0.12, tightest: 0.25 } as const;
+const MAX_CUT = { usual: 0.12, tightest: 0.2 } as const;
 const MAX_ALIKE = 3;
 /** In such a panel, calls may also run downwards. */
 const UPRIGHT = { mostWidth: 720, leastHeight: 300 } as const;

@@ -129,7 +129,7 @@ function workloadForm(card: Card, { spacing, measure, shown }: Sizing): PlacedCa
     const width = Math.max(
       isPod ? 72 : 96,
       isDescribed ? measure(card.kind, 12, 'regular') + (isPod ? 44 : 68) : 0,
-      name + 40 + (isDescribed ? 2 : !isPod && room > (spacing.widest > 146 ? 1 : 2) ? 22 : 0),
+      name + 40 + (isDescribed ? 2 : !isPod && room > (spacing.cutsNames ? 2 : 1) ? 22 : 0),
       24 * card.tags.length + 36,
     );
     // A controller in a frame of its own widens no column of the application.
