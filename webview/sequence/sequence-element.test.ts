@@ -30,7 +30,11 @@ test('a click or a key selects a step, and Enter asks why', async () => {
   await click('#sequence-row-3');
   for (const key of ['ArrowDown', 'ArrowUp', 'End', 'ArrowRight', 'Enter']) await fire('[role=listbox]', 'keydown', { key });
   await click(button('Show every message'));
-  expect(events).toEqual([...[4, 3, 1, 5].map((number) => ({ number })), { span: flow.steps[1]?.span, step: 2 }, { isShown: true }]);
+  expect(events).toEqual([
+    ...[4, 3, 1, 5].map((number) => ({ number })),
+    { span: (flow.steps[1]?.messages.at(-1) ?? flow.steps[1])?.span, step: 2 },
+    { isShown: true },
+  ]);
 });
 
 test('Save Picture gets each diagram that is on screen', async () => {
