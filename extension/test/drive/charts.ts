@@ -40,10 +40,9 @@ export const charts: readonly Step[] = [
       await clickLens(page, 'Install release greeter', waitsFor(page, /Upgrade\srelease\sgreeter/));
       const view = await clusterPage(page);
       await returnToLive(view);
-      await clickLens(page, 'Why?', (timeout) => page.getByRole('button', { name: 'Open values.yaml, line 7' }).waitFor({ timeout }));
-      await takeScreenshots(context, '31-chart-why');
-      await page.getByRole('button', { name: 'Open values.yaml, line 7' }).click();
+      await clickLens(page, 'Why?', (timeout) => page.getByRole('button', { name: 'Open values.yaml, line 7' }).click({ timeout }));
       await statusItem(page, 'Ln 7,').waitFor();
+      await takeScreenshots(context, '31-chart-why');
       await clickLens(page, 'Delete', (timeout) => page.getByRole('button', { name: /^Delete \d Objects/ }).click({ timeout }));
       await codeLens(page, /not\sinstalled/).waitFor();
       await page.keyboard.press('Control+s');
