@@ -121,7 +121,7 @@ function paintWords(row: Row, [left, right]: Stretch, y: number): Stretch {
   // Work inside a component has its mark on the lifeline, so the words take the wider side of it.
   const isBefore = left === right && left - first > last - left;
   const [min, max] = left !== right ? [first, last] : isBefore ? [first, left - PADDING] : [left + PADDING, last];
-  const name = shortened(measure, nameOf(row), (max - min) * 0.6);
+  const name = fittedName(row, (max - min) * 0.6);
   const nameWidth = name.length === 0 ? 0 : widthOf(measure, name) + PADDING;
   const mark = message.isFailed ? MARK_WIDTH : 0;
   const arrow = right - left - PADDING - mark - BAR_ROOM;
@@ -154,6 +154,13 @@ function wordingOf({ pen: { measure }, message: { labels } }: Row, arrow: number
 function paintCovering({ pen, face }: Row, runs: readonly Run[], x: number, y: number): number {
   pen.rect(boxAt(x - 2, y - 6, widthOf(pen.measure, runs) + 4, 13), 2, { fill: face });
   return x + pen.text(runs, x, y);
+}
+
+function fittedName(row: Row, room: number): readonly Run[] {
+  const { measure } = row.pen;
+  const name = nameOf(row);
+  const shorter = name.map((run) => ({ ...run, text: run.text.replace(/ controller$/, '') }));
+  return widthOf(measure, name) <= room ? name : shortened(measure, shorter, room);
 }
 
 /** What the head of the lane does not say about the actor. Consecutive messages of one actor name it once, in their last row. */

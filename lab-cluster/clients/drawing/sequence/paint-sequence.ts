@@ -56,7 +56,7 @@ export function paintBand(layout: SequenceLayout, band: Band, { index, step, isC
   pen.rect(box, 6, { fill: face });
   for (const { part, x } of lanes.all) {
     const thickness = part === 'api' ? 4 : 1;
-    pen.rect(boxAt(x - thickness / 2, 0, thickness, height), 0, { fill: PARTS[part].role, opacity: part === 'api' ? 0.55 : 0.3 });
+    pen.rect(boxAt(x - thickness / 2, 0, thickness, height), 0, { fill: part === 'api' ? 'storeLine' : `${PARTS[part].role}Low` });
   }
   const top = (height - messages.length * rowHeight) / 2;
   if (number > 0 && (isCurrent || layout.bands[index - 1]?.number !== number)) {
