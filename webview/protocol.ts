@@ -25,10 +25,11 @@ export type ViewMethod =
   | 'episode'
   | 'spans'
   | 'requests'
+  | 'flow'
   | 'flows'
   | 'explain'
   | 'packet'
-  | 'activity'
+  | 'etcdKeys'
   | 'timeline'
   | 'kill'
   | 'restart';
@@ -192,7 +193,7 @@ export type ToView =
   | { readonly type: 'result'; readonly id: number; readonly result: unknown }
   | { readonly type: 'error'; readonly id: number; readonly error: string }
   /** The extension asks the view to show a request, an object or a packet, after a command or a click in the editor. */
-  | { readonly type: 'showEpisode'; readonly episode: Episode; readonly isFirst?: true }
+  | { readonly type: 'showEpisode'; readonly episode: Episode; readonly isFirst?: true; readonly isAsked?: true }
   | { readonly type: 'select'; readonly object: string; readonly explanation: Explanation }
   | { readonly type: 'showRequests'; readonly search: string }
   | { readonly type: 'showPacket'; readonly walk: PacketWalk }

@@ -8,6 +8,6 @@ export const showTrace = defineCommand({
   async run(app) {
     if (!(await app.ensureCluster())) return;
     app.clusterView.show();
-    await app.clusterView.showNewestEpisode();
+    await app.clusterView.showNewestEpisode({ isAsked: true });
   },
 });

@@ -241,7 +241,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   }
 
   /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Cluster tab. */
-  async showNewestEpisode(options: { readonly isFirst?: true } = {}): Promise<void> {
+  async showNewestEpisode(options: { readonly isFirst?: true; readonly isAsked?: true } = {}): Promise<void> {
     const [newest] = await this.#lab.call('episodes', { limit: 1 });
     if (newest === undefined) return;
     this.#deliver({ type: 'showEpisode', episode: await this.#lab.call('episode', { root: newest.root, limit: maxSpans }), ...options });

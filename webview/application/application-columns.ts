@@ -1,9 +1,9 @@
 // The explanation of the live cluster in the Application tab: the current problem with its file and its effects, or the state at rest.
 import { nothing } from 'lit';
-import { objectActions } from '../elements/about-object.ts';
-import { explainedColumns } from '../elements/explained-columns.ts';
-import { commandPart } from '../elements/inspector-parts.ts';
-import { keysPart, overview } from '../elements/overview-part.ts';
+import { objectActions } from '../explanation/about-object.ts';
+import { explainedColumns } from '../explanation/explained-columns.ts';
+import { commandPart } from '../explanation/inspector-parts.ts';
+import { keysPart, overview } from '../explanation/overview-part.ts';
 import { noteOf, shownApplication } from '../store/application.ts';
 import { affectedCalls, failingCalls } from '../store/calls.ts';
 import type { Problem } from '../store/problems.ts';

@@ -19,7 +19,7 @@ async function open(scene: Scene, width = 1400): Promise<View> {
   return view;
 }
 
-const answer = () => texts('.answer>p')[0];
+const answer = () => texts('.card-sentence')[0];
 const card = (object: string) => find<SVGElement>(`g[data-part][data-object="${object}"]`);
 const cards = () => values('g[data-part][data-object]', 'data-object').toSorted((a, b) => String(a).localeCompare(String(b)));
 const excerpt = { firstLine: 8, lines: ['  selector:', '    app: bd'], start: 9, end: 11 };

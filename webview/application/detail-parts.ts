@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Card, Diagram, Problem } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import { isCall } from '../../lab-cluster/clients/drawing/line-key.ts';
-import { type Part, section, withNames } from '../elements/inspector-parts.ts';
+import { type Part, section, withNames } from '../explanation/inspector-parts.ts';
 import { callText, type FailingCall, failureText, withServices } from '../store/calls.ts';
 import { plural } from '../store/format.ts';
 import type { Application } from '../store/view-data.ts';

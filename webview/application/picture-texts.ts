@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Description } from '../../lab-cluster/clients/drawing/describe.ts';
 import type { FollowedRequest } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { Box, Measure } from '../../lab-cluster/clients/drawing/layout-types.ts';
-import { marked } from '../elements/answer-part.ts';
+import { marked } from '../explanation/inspector-parts.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { isPast, type ViewData } from '../store/view-data.ts';
 import { addStyles } from '../theme/styles.ts';

@@ -18,7 +18,7 @@ export function sizesOnPage() {
   const texts = [...document.querySelectorAll('kl-cluster-view *')]
     .filter((element) => hasText(element) && isShown(element))
     .map((element) => ({ name: nameOf(element), size: Number.parseFloat(getComputedStyle(element.assignedSlot ?? element).fontSize) }));
-  const targets = [...document.querySelectorAll('button, input, summary, vscode-button, vscode-radio, vscode-dropdown, [role=slider]')]
+  const targets = [...document.querySelectorAll('button, input, summary, vscode-button, vscode-radio, select, [role=slider]')]
     .filter(isShown)
     .map((/** @type {HTMLElement} */ element) => ({ name: nameOf(element), width: element.offsetWidth, height: element.offsetHeight }));
   return { texts, targets };
@@ -26,11 +26,7 @@ export function sizesOnPage() {
 
 /** Runs in the page. Returns the texts that overlap, or that are outside the panel. */
 export function overlapsOnPage() {
-  const leaves = [
-    ...document.querySelectorAll(
-      '.map *, .upright *, .lanes *, .transport *, .answer *, .trace-line *, .stage-head *, .loops *, .picture-tools *, .legs *',
-    ),
-  ].filter(
+  const leaves = [...document.querySelectorAll('.top-bar *, .card *, .timeline *, .preview-files *, .picture-tools *, .legs *')].filter(
     (element) =>
       [...element.children].every((child) => child.matches('.left-out')) &&
       element.textContent.trim() !== '' &&
@@ -41,18 +37,19 @@ export function overlapsOnPage() {
   for (const element of leaves) {
     const range = document.createRange();
     range.selectNodeContents(element);
-    const own = range.getBoundingClientRect();
-    const clip = element.closest('.ellipsis, .pod-state, .name, .pod-tray, .answer p, .answer dd')?.getBoundingClientRect();
+    const own = range.getClientRects()[0] ?? range.getBoundingClientRect();
+    const clip = element.closest('.ellipsis, .card-sentence')?.getBoundingClientRect();
     const right = clip ? Math.min(own.right, clip.right) : own.right;
     const bottom = clip ? Math.min(own.bottom, clip.bottom) : own.bottom;
     // Texts that are scrolled out of sight do not overlap other parts.
-    const view = element.closest('.lanes, .inspector.opened, .legs')?.getBoundingClientRect();
+    const view = element.closest('.legs')?.getBoundingClientRect();
     if (view && (own.bottom > view.bottom + 1 || own.top < view.top - 1)) continue;
     if (own.width > 0) boxes.push({ left: own.left, right, top: own.top, bottom, text: element.textContent.trim().slice(0, 28) });
-    if (own.right > innerWidth + 1 && !clip && !element.closest('.loops'))
-      boxes.push({ bad: `outside: ${element.textContent.trim().slice(0, 28)}` });
+    if (own.right > innerWidth + 1 && !clip) boxes.push({ bad: `outside: ${element.textContent.trim().slice(0, 28)}` });
   }
   const found = boxes.filter((box) => box.bad).map((box) => box.bad);
+  const card = document.querySelector('.card');
+  if (card && (card.scrollHeight > card.clientHeight + 1 || card.scrollWidth > card.clientWidth)) found.push('the card is clipped');
   const real = boxes.filter((box) => !box.bad);
   for (let a = 0; a < real.length; a++) {
     for (let b = a + 1; b < real.length; b++) {

@@ -7,13 +7,12 @@ import { createLiveLab, perform } from './live-lab.ts';
 import { manyWorkloads, runWorkloads } from './many-workloads.ts';
 import { rollPods } from './roll.ts';
 import { levels } from '../store/drawing-choices.ts';
-import { spanLimit } from '../store/episodes.ts';
-import { shownSteps } from '../store/numbered-steps.ts';
 import type { Scene } from './scene.ts';
 import { applyTheme } from './themes.ts';
 // The toolkit reads its colours when the page has loaded. Import it here, because the view may be imported later.
 import '../theme/toolkit-elements.ts';
 import * as written from './written.ts';
+import { show, type Wish } from './show.ts';
 
 const hash = new URLSearchParams(location.hash.slice(1));
 const state = hash.get('state') ?? 'ordinary';
@@ -61,30 +60,16 @@ const conductor = view.conductor;
 if (hash.has('level')) {
   conductor.setDrawing({ level: levels.find((level) => level === hash.get('level')) ?? 'fit' });
 }
-if (hash.has('all')) {
-  conductor.setDetail('all');
-}
-const step = Number(hash.get('step') ?? (state === 'past' ? '3' : state === 'follow' ? '99' : '0'));
-if (step > 0) {
-  // On a busy computer, the trace of the last action can arrive late.
-  for (let polls = 0; polls < 300 && !(await hasNewestTrace()); polls++) await new Promise((resolve) => setTimeout(resolve, 100));
-  conductor.goToStep(Math.min(step, shownSteps(view.store.state).length));
-}
-if (hash.has('open')) {
-  conductor.why();
-}
-if (hash.has('trace')) {
-  conductor.setTraceOpen(true);
-}
-const at = hash.get('at');
-if (at !== null) {
-  conductor.lookAt(Number(at));
-}
-const select = hash.get('select');
-if (select !== null) {
-  const isObject = select.includes('/') && !/^(kubelet|containerd|kube-proxy)\//.test(select);
-  conductor.select(isObject ? { kind: 'object', object: select } : { kind: 'component', component: select });
-}
+await show(view, live, {
+  tab: hash.get('tab') === 'application' ? 'application' : 'cluster',
+  step: Number(hash.get('step') ?? (state === 'past' ? '3' : state === 'follow' ? '99' : '0')),
+  select: hash.get('select') ?? undefined,
+  atUs: hash.has('at') ? Number(hash.get('at')) : undefined,
+  packet: true,
+  open: hash.has('open'),
+  sequence: hash.has('sequence'),
+  text: state === 'text',
+});
 if (state === 'packet' && scene.walk !== undefined) {
   editor.send({ type: 'showPacket', walk: scene.walk });
 }
@@ -95,21 +80,16 @@ if (preview !== null) {
 if (state === 'workloads') {
   runWorkloads(editor);
 }
-if (state === 'text') {
-  conductor.setTextView(true);
-}
 if (state === 'roll') {
   rollPods(scene, editor);
 }
 // Last, because tests begin as soon as `view` exists.
 const playLesson = async (folder: Record<string, string>) => live && (await import('./play-lesson.ts')).playLesson(live, folder);
-Object.assign(globalThis, { view, live, applyTheme, playLesson, perform: (words: readonly string[]) => live && perform(live, words) });
-
-/** Asks the cluster itself, because the view's copy of its state can be late too. */
-async function hasNewestTrace(): Promise<boolean> {
-  const [newest] = (await live?.call('episodes', { limit: 1 })) ?? [];
-  if (live === undefined || newest === undefined) return true;
-  const { spans } = await live.call('episode', { root: newest.root, limit: spanLimit });
-  const { trace } = view.store.state;
-  return trace?.root === newest.root && trace.spanCount >= spans.length;
-}
+Object.assign(globalThis, {
+  view,
+  live,
+  applyTheme,
+  playLesson,
+  show: (wish: Wish) => show(view, live, wish),
+  perform: (words: readonly string[]) => live && perform(live, words),
+});

@@ -1,5 +1,5 @@
 // Replaces the extension on the development page: answers requests, and sends the pictures of a scene.
-import type { ClusterPicture, Explanation, SpanRow } from '../../lab-cluster/index.ts';
+import type { ClusterPicture, Explanation } from '../../lab-cluster/index.ts';
 import type { Cursor, LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { FromView, ToView } from '../protocol.ts';
 import type { EditorApi } from '../store/host-link.ts';
@@ -42,10 +42,10 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
       case 'requests':
       case 'flows':
         return [];
-      case 'spans':
-        return scene.spans ?? [];
-      case 'activity':
-        return activityOf(scene.spans ?? [], message.params as LabMethods['activity']['params']);
+      case 'flow':
+        return scene.flow;
+      case 'etcdKeys':
+        return { rows: [], more: 0 };
       case 'explain':
         return explanationOf(scene, message.params as LabMethods['explain']['params']);
       case 'followApplication':
@@ -89,18 +89,4 @@ function pictureAt(scene: Scene, cursor: Cursor): ClusterPicture | undefined {
 function explanationOf({ explanations }: Scene, { span, object }: LabMethods['explain']['params']): Explanation {
   const key = span === undefined ? `object ${object ?? ''}` : `span ${span}`;
   return explanations[key] ?? { ...nothing, saw: 'Nothing recorded of this in the scene.' };
-}
-
-/** Counts the spans of a scene as the lab does. The last bin ends with the newest span. */
-function activityOf(spans: readonly SpanRow[], { binUs, binCount }: LabMethods['activity']['params']): LabMethods['activity']['result'] {
-  const toUs = spans.reduce((newest, { startUs }) => Math.max(newest, startUs), 0) + 1;
-  const rows = new Map<string, number[]>();
-  for (const { component, startUs } of spans) {
-    const bin = Math.floor((startUs - toUs + binUs * binCount) / binUs);
-    if (bin < 0) continue;
-    const bins = rows.get(component) ?? new Array<number>(binCount).fill(0);
-    bins[bin] = (bins[bin] ?? 0) + 1;
-    rows.set(component, bins);
-  }
-  return { toUs, rows: [...rows].map(([component, bins]) => ({ component, bins })) };
 }

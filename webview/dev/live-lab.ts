@@ -55,6 +55,8 @@ export function createLiveLab(workerUrl: string): LiveLab {
         send({ type: 'state', state });
       } else if (message.type === 'startCluster') {
         void call('start', { workers: 3 });
+      } else if (message.type === 'applyFault') {
+        void call('fault', { action: 'apply', fault: 'kill', ...message.wish }).then(() => send({ type: 'showFault' }));
       } else if (message.type === 'enter') {
         commands.push(`${message.command} ${message.object}`);
       } else if (message.type === 'call') {
@@ -202,7 +204,8 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
         await lab.call('skip', { ms: Number(argument) });
         break;
       case 'pause':
-        await lab.call('pause', null);
+      case 'resume':
+        await lab.call(verb, null);
         break;
       case 'speed':
         await lab.call('speed', { speed: argument === 'max' ? 'max' : Number(argument) });
@@ -219,9 +222,9 @@ export async function perform(lab: LiveLab, words: readonly string[]): Promise<v
       case 'packet':
         lab.send({ type: 'showPacket', walk: await lab.call('packet', { service: `default/${argument || 'web'}` }) });
         break;
-      case 'follow': {
+      case 'introduce': {
         const [newest] = await lab.call('episodes', { limit: 1 });
-        lab.send({ type: 'showEpisode', episode: await lab.call('episode', { root: newest?.root ?? 0 }) });
+        lab.send({ type: 'showEpisode', isFirst: true, episode: await lab.call('episode', { root: newest?.root ?? 0 }) });
         break;
       }
       case 'wait':

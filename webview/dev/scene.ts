@@ -1,7 +1,8 @@
 // The data that the development page shows instead of a cluster: pictures, a request and explanations, hand-written or recorded.
-import type { ClusterPicture, Episode, Explanation, Micros, PacketWalk, SpanRow } from '../../lab-cluster/index.ts';
+import type { ClusterPicture, Episode, Explanation, Micros, PacketWalk } from '../../lab-cluster/index.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import type { Application, Timeline } from '../store/view-data.ts';
+import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
 
 export interface Scene {
   readonly lab: LabState | null;
@@ -14,8 +15,7 @@ export interface Scene {
   readonly explanations: Readonly<Record<string, Explanation>>;
   readonly application?: Omit<Application, 'isPast'>;
   readonly walk?: PacketWalk;
-  /** For the activity of many pods. */
-  readonly spans?: readonly SpanRow[];
+  readonly flow?: Flow;
 }
 
 export function labState(part: Partial<LabState>): LabState {

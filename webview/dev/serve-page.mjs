@@ -19,6 +19,7 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
   const lab = path.join(here, '../../lab-cluster/host/web.ts');
   await build({ ...options, entryPoints: [lab], format: 'iife', outfile: path.join(work, 'lab.js') });
   copyFileSync(path.join(here, 'shop.yaml'), path.join(work, 'shop.yaml'));
+  copyFileSync(path.join(here, '../../walkthroughs/samples/first-app.yaml'), path.join(work, 'first-app.yaml'));
   const folders = { '.html': here, '.json': out, '.js': work, '.yaml': work };
   const server = createServer((request, response) => {
     const name = path.basename(new URL(request.url ?? '/', 'http://localhost').pathname);
@@ -36,8 +37,8 @@ export async function servePage(out, executablePath = process.env.CHROMIUM ?? '/
     /** The action `file~NAME` then applies this text. The name must end with `.yaml`. */
     addFile: (name, text) => writeFileSync(path.join(work, name), text),
     /** `hash` selects the state (dev.ts, exam-states.ts). `errors` collects the errors of the page. */
-    async open(hash, viewport) {
-      const page = await browser.newPage({ viewport });
+    async open(hash, viewport, deviceScaleFactor = 1) {
+      const page = await browser.newPage({ viewport, deviceScaleFactor });
       page.setDefaultTimeout(120_000);
       const errors = [];
       page.on('pageerror', (error) => errors.push(String(error)));

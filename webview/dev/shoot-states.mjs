@@ -25,7 +25,7 @@ const small = '530x400';
 /** One cluster goes through the states of a story. `do` has the actions of live-lab.ts. */
 const stories = [
   [
-    { name: 'replay', sizes: [small], do: ['file~web.yaml', 'skip~20000', 'follow'], tab: 'cluster', step: 4 },
+    { name: 'replay', sizes: [small], do: ['file~web.yaml', 'skip~20000'], tab: 'cluster', step: 4 },
     {
       name: 'noservice',
       sizes: [small],

@@ -2,6 +2,7 @@
 import type { ClusterPicture, Episode, Explanation, LoopRow, PacketWalk, PodRow, SpanRow } from '../../lab-cluster/index.ts';
 import { components, lookOf, member, members, node, nothing, origin, pod, span } from './rows.ts';
 import { labState, type Scene } from './scene.ts';
+import { packetFlow, scalingFlow } from './written-flows.ts';
 
 const names = ['node-1', 'node-2', 'node-3'];
 const web = (suffix: string, on: string, ip: string, part: Parameters<typeof pod>[2] = {}) =>
@@ -332,6 +333,7 @@ export const ordinary: Scene = {
   lab,
   live: picture,
   episode,
+  flow: scalingFlow,
   timeline,
   explanations,
   pasts: [origin - 1000, ...stops].sort((a, b) => a - b).map((timeUs) => ({ timeUs, picture: pictureAt(revisionAt(timeUs), timeUs) })),
@@ -435,6 +437,7 @@ export const quorum: Scene = {
 
 const walk: PacketWalk = {
   span: 900,
+  flow: packetFlow,
   title: 'GET / from an internet client',
   outcome: 'answered',
   verdict: 'web-x2kqp on node-2 answered 200.',
@@ -499,17 +502,6 @@ export function manyScene(nodeCount: number, podsPerNode: number): Scene {
     }),
   );
   const now = 4_967_310_000;
-  const kinds = [
-    'kube-apiserver',
-    'etcd-0',
-    'deployment-controller',
-    'replicaset-controller',
-    'kube-scheduler',
-    'node-lifecycle-controller',
-    'endpointslice-controller',
-    'kubelet/node-1',
-    'kube-proxy/node-1',
-  ];
   return {
     ...ordinary,
     episode: undefined,
@@ -533,12 +525,6 @@ export function manyScene(nodeCount: number, podsPerNode: number): Scene {
       }),
     },
     pasts: [],
-    spans: Array.from({ length: 6000 }, (_, index) =>
-      span(index, 0, 'reconcile', kinds[Math.floor(random() * kinds.length)] ?? '', 'reconcile', '', 0, 0, {
-        startUs: now - Math.floor(random() * 60_000_000),
-        endUs: now,
-      }),
-    ),
   };
 }
 

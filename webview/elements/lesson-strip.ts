@@ -1,4 +1,4 @@
-// The strip under the transport bar while a lesson runs: the progress, the current task, and its question while the lesson page is hidden.
+// The strip under the top bar while a lesson runs: the progress, the current task, and its question while the lesson page is hidden.
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { LessonStrip } from '../protocol.ts';
@@ -17,9 +17,9 @@ export function lessonStrip(strip: LessonStrip | undefined, conductor: Conductor
     ${question === undefined ? nothing : keyed(place, questionForm(question, conductor))}</section>`;
 }
 
-/** Stands in place of the explanation during a drill. */
-export function hiddenCauses(isAtSide: boolean): TemplateResult {
-  return html`<p class="hidden-causes" .style=${isAtSide ? 'grid-column:2;grid-row:2/-1' : ''}>${icon('clock')}
+/** Stands in place of the card during a drill. */
+export function hiddenCauses(): TemplateResult {
+  return html`<p class="hidden-causes">${icon('clock')}
     <span>During a drill the picture shows the state, not the causes. They open when the drill ends.</span></p>`;
 }
 
@@ -28,7 +28,7 @@ function questionForm({ ask, choices }: NonNullable<LessonStrip['question']>, co
     event.preventDefault();
     conductor.answerLesson(Number(new FormData(event.target as HTMLFormElement).get('choice')));
   };
-  // The arrow keys choose an answer here, and move through the trace elsewhere.
+  // The arrow keys choose an answer here, and move through the steps elsewhere.
   return html`<form @submit=${submit} @keydown=${(event: Event) => event.stopPropagation()}><fieldset><legend>${withCode(ask)}</legend>
     ${choices.map((text, index) => html`<label><input type="radio" name="choice" value=${index} required><span>${withCode(text)}</span></label>`)}
     <button>Check answer</button></fieldset></form>`;
@@ -51,5 +51,5 @@ addStyles(`
 .lesson-strip input{flex:none;appearance:none;width:12px;height:12px;margin:0;border:1px solid var(--mute);border-radius:50%}
 .lesson-strip input:checked{border:4px solid var(--acc)}
 .lesson-strip form button{align-self:end;height:26px;margin-left:auto;padding:0 10px;border:1px solid var(--bd);border-radius:4px;background:var(--vscode-button-background);color:var(--vscode-button-foreground)}
-.hidden-causes{display:flex;gap:8px;margin:0;padding:10px 12px;overflow:hidden;border-bottom:1px solid var(--line)}
+.hidden-causes{display:flex;gap:8px;margin:0;height:100%;align-items:center;color:var(--mute)}
 `);

@@ -49,10 +49,7 @@ function drawn(tile: Tile, isAssumed: boolean): TemplateResult {
   return html`<span class=${classes} aria-hidden="true">${unsafeHTML(isCell ? podCellSvg(tile) : podTileSvg(tile))}${mark}</span>`;
 }
 
-const colours = [0, 1, 2, 3, 4, 5, 6].map((hue) => `.colour-${hue}{--chip:var(--kl-chip${hue});--rim:var(--kl-rim${hue})}`);
-
-addStyles(`${pictureStyles}${colours.join('')}
+addStyles(`${pictureStyles}
 .pod-tile{position:relative;flex:none;width:22px;height:22px;display:inline-grid;place-items:center;vertical-align:top;pointer-events:none}
 .pod-tile .icon.waves{position:absolute;right:-6px;top:-3px;width:10px;height:10px;border-radius:50%;background:var(--bg);color:var(--fg);stroke-width:2}
-.created{background:var(--chip);box-shadow:inset 0 0 0 1px var(--rim);color:var(--kl-strong);border-radius:7px;font-weight:400}
 `);

@@ -1,4 +1,4 @@
-// The list of past requests with its search field. A click on a request opens its trace.
+// The list of past requests with its search field. A click on a request opens its replay.
 import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { PastRequest } from '../../lab-cluster/index.ts';
@@ -81,7 +81,7 @@ export class RequestList extends ViewElement {
     const origin = firstCause === '' ? `As ${user || 'an unknown user'}` : html`First cause: ${shortNamesIn(firstCause)}`;
     // Without this note, the kubelet would seem to be the one that wanted the pod gone.
     const note = verb === 'delete' && who.startsWith('kubelet') ? 'Removes the stopped pod. ' : '';
-    return html`<li><button tabindex=${index === 0 ? 0 : -1} title="Open the trace" @click=${() => this.conductor.showTrace(span)}>
+    return html`<li><button tabindex=${index === 0 ? 0 : -1} title="Open its replay" @click=${() => this.conductor.showTrace(span)}>
       <span class="request-text"><b>${who}</b>: ${verb} ${title}${place}</span>
       <span class="request-result">${result === 'rejected' ? icon('warning', 'size-14 bad') : nothing}${results[result]} ${code || ''}</span>
       <span class="muted">${note}${origin}</span>
@@ -115,7 +115,7 @@ function summary(amount: number): string {
 }
 
 addStyles(`
-kl-requests{display:block;grid-column:1/-1;grid-row:2/-1}
+kl-requests{display:block}
 .requests{height:100%;max-width:960px;display:flex;flex-direction:column;font-size:var(--body);line-height:1.35}
 .requests-head{display:flex;gap:12px;align-items:center;padding:10px 8px 6px 12px}
 .requests h2{font-size:inherit;font-weight:600;margin:0;white-space:nowrap}

@@ -4,7 +4,7 @@ import { nameOf } from '../store/format.ts';
 import { type ShortName, shortName } from '../store/short-names.ts';
 import { addStyles } from '../theme/styles.ts';
 
-export function nameParts({ start, leftOut, end }: ShortName): unknown {
+function nameParts({ start, leftOut, end }: ShortName): unknown {
   return leftOut === '' ? start + end : html`${start}<span class="left-out">${leftOut}</span>${end}`;
 }
 

@@ -3,13 +3,13 @@ import { html } from 'lit';
 import { expect, test } from 'vitest';
 import { node } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
-import { buildTrace } from '../store/build-trace.ts';
 import { pictureOf } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { button, click, draw, find, fire, pass, texts } from '../testing/browser.ts';
 import { connect, type View } from '../testing/open-view.ts';
 import { Story } from '../testing/outline.ts';
 import * as the from '../testing/pictures.ts';
+import { scalingFlow } from '../dev/written-flows.ts';
 
 const show = ({ conductor }: View, state: ViewState) => draw(html`<kl-text .conductor=${conductor} .state=${state}></kl-text>`);
 
@@ -36,10 +36,10 @@ test('has everything that the picture shows', async () => {
   const step = { kind: 'step', number: 2, timeUs: 0, walk: undefined } as const;
   const scenes: Record<string, ViewState> = {
     calm: the.stateWith(),
-    'a step of a request': the.stateWith({}, { ...the.inThePast, subject: step, trace: the.scalingTrace }),
-    'failures, a rejected request and a client that waits': the.stateWith(troubled, { lab, trace: buildTrace(rejected) }),
-    'the same in the past': the.stateWith(troubled, { lab, trace: buildTrace(rejected), ...the.inThePast }),
-    'no answer': the.stateWith(troubled, { lab, trace: buildTrace({ ...rejected, spans: rejected.spans.slice(0, 2) }) }),
+    'a step of a request': the.stateWith({}, { ...the.inThePast, subject: step, episode: the.scaling, flow: scalingFlow }),
+    'failures, a rejected request and a client that waits': the.stateWith(troubled, { lab, episode: rejected }),
+    'the same in the past': the.stateWith(troubled, { lab, episode: rejected, ...the.inThePast }),
+    'no answer': the.stateWith(troubled, { lab, episode: { ...rejected, spans: rejected.spans.slice(0, 2) } }),
     'a packet, and an alarm': the.stateWith(
       { etcdStatus: { ...the.small.etcdStatus, alarms: ['NOSPACE'] } },
       { subject: { kind: 'packet', walk: { ...walk, hops } } },
@@ -56,7 +56,7 @@ test('has everything that the picture shows', async () => {
 test('a click on a step shows it', async () => {
   const view = await connect(the.smallScene);
   await show(view, view.state);
-  await click(button('Scheduler.'));
+  await click(button('Scheduler chose'));
   expect(pictureOf(view.state).step).toBe(4);
 });
 

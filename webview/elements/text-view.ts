@@ -5,25 +5,24 @@ import type { LoopRow, NodeRow, ServiceRow } from '../../lab-cluster/index.ts';
 import { overviewText } from '../store/attention.ts';
 import type { Conductor } from '../store/conductor.ts';
 import { etcdText, memberText } from '../store/etcd.ts';
-import { factTitles } from '../store/facts.ts';
 import { standingOf } from '../store/instances.ts';
-import { placeOf } from '../store/places.ts';
+import { partOf, placeOf } from '../store/places.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
 import { podLabel, podLook, podObject, rollouts } from '../store/pods.ts';
-import { shownSteps } from '../store/numbered-steps.ts';
 import { lastRefusal, stateText, waitingClients } from '../store/cluster-state.ts';
-import { actionText, actorOf } from '../store/step-text.ts';
-import type { RequestStep } from '../store/request-steps.ts';
-import { pictureOf } from '../store/subject.ts';
+import { pictureOf, shownFlow } from '../store/subject.ts';
 import { brokenLinks, linkText, ownAssumptions, withBrokenLinks } from '../store/verdicts.ts';
-import { bookmarksOf, isPast, shownClock } from '../store/view-data.ts';
+import { bookmarksOf, dueOf, isPast, nowOf, shownClock } from '../store/view-data.ts';
 import type { ViewState } from '../store/view-state.ts';
-import { begun, count, nameOf, percent, plural, sentence } from '../store/format.ts';
+import { count, countdown, nameOf, percent, plural, sentence } from '../store/format.ts';
 import { addStyles } from '../theme/styles.ts';
 import { podTile, workloadTile } from './pod-tile.ts';
 import { ScrollMemory } from './scroll-memory.ts';
 import { ViewElement } from './view-element.ts';
 import { loopObject } from '../store/loops.ts';
+import type { Evidence, EvidenceCell } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import { PARTS } from '../../lab-cluster/clients/drawing/part-table.ts';
+import { plainText } from '../store/steps.ts';
 
 const maxPods = 40;
 
@@ -50,7 +49,7 @@ export class TextView extends ViewElement {
     const rolling = rollouts(picture.pods.values());
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
     return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster in words" @scroll=${keepScroll}>
-      ${now(state)}${isPast(state) ? nothing : requests(state)}${verdicts(state)}${this.#steps()}${packet(state)}
+      ${now(state)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps()}${packet(state)}
       <h2>Workloads</h2>
       <ul>${withBrokenLinks(picture.loops, brokenLinks(state)).map((loop) => workload(loop, rolling.get(loop.key)))}</ul>
       <h2>Services</h2>
@@ -62,19 +61,16 @@ export class TextView extends ViewElement {
     </div>`;
   }
 
-  /** The steps of the request in the trace. */
   #steps() {
-    const { trace } = this.state;
-    const current = pictureOf(this.state).step;
-    const steps = shownSteps(this.state);
-    if (trace === undefined || steps.length === 0) {
-      return nothing;
-    }
-    const items = steps.map((step) => {
-      const button = html`<button @click=${() => this.conductor.goToStep(step.number)}><b>${actorOf(step)}.</b>${stepWords(step)}</button>`;
-      return html`<li aria-current=${step.number === current ? 'step' : nothing}>${button}</li>`;
-    });
-    return html`<h2>Request “${trace.title}”, ${plural(steps.length, 'step')}</h2><ol>${items}</ol>`;
+    const flow = shownFlow(this.state);
+    if (flow === undefined || flow.steps.length === 0) return nothing;
+    const items = flow.steps.map(
+      ({ number, sentence: text, evidence, note = '' }) =>
+        html`<li aria-current=${number === pictureOf(this.state).step ? 'step' : nothing}>
+        <button @click=${() => this.conductor.goToStep(number)}>${plainText(text)}</button>
+        <p class="muted">${evidenceText(evidence)} ${note}</p></li>`,
+    );
+    return html`<h2>Replay “${flow.title}”, ${plural(items.length, 'step')}</h2><ol>${items}</ol>`;
   }
 }
 
@@ -105,8 +101,6 @@ function verdicts(state: ViewState): TemplateResult {
   const assumed = ownAssumptions(state.picture).map(
     ({ object, title, texts }) => html`<li>${objectLink(object)} (${title.split(' ')[0]}): ${texts.join(' ')}</li>`,
   );
-  const list = (title: string, items: readonly TemplateResult[]) =>
-    items.length === 0 ? nothing : html`<h2>${title}</h2><ul>${items}</ul>`;
   return html`${list('Broken links', links)}${list('Assumed', assumed)}`;
 }
 
@@ -122,20 +116,41 @@ function requests(state: ViewState): TemplateResult {
   return html`${waiting}<p>The last request, ${title}, ${outcome} (${code}): ${sentence(why)}</p>`;
 }
 
-function stepWords(step: RequestStep): string {
-  const { saw, decided, wrote, code } = step.span;
-  const facts = [
-    factWords(factTitles.saw, saw, step),
-    factWords(factTitles.decided, decided, step),
-    factWords(factTitles.wrote, wrote, step),
-  ];
-  const hasFacts = saw !== '' || decided !== '' || wrote !== '';
-  const action = hasFacts ? '' : ` ${begun(actionText(step).replace(/^:? /, ''), [])}`;
-  return `${facts.join('')}${action}${code < 400 ? '' : ` Refused with ${code}.`}`;
+function evidenceText(evidence: Evidence): string {
+  const fact = ({ title, count: amount, value, mark }: EvidenceCell) =>
+    [title && `${title}:`, amount ?? '', plainText(value), mark === undefined ? '' : `(${mark})`].filter((word) => word !== '').join(' ');
+  const facts =
+    'cells' in evidence
+      ? evidence.cells.map(fact)
+      : evidence.rows.map(({ cells, isChosen }) =>
+          [...cells.map((cell, index) => fact({ ...cell, title: evidence.columns[index] ?? '' })), ...(isChosen ? ['chosen'] : [])].join(
+            ', ',
+          ),
+        );
+  return facts.map(sentence).join(' ');
 }
 
-function factWords(title: string, text: string, step: RequestStep): string {
-  return text === '' ? '' : ` ${title}: ${sentence(begun(text, step.objects))}`;
+/** The active faults, and what will happen unless something changes. */
+function due(state: ViewState): TemplateResult {
+  const faults = state.lesson?.hidesCauses === true ? [] : (state.picture.faults ?? []);
+  const rows = dueOf(state)
+    .slice(0, maxPods)
+    .map(({ title, atUs, effect, objects, node }) => {
+      const place = objects.length > 1 ? `${plural(objects.length, 'pod')} on ${node}` : nameOf(objects[0] ?? 'a fault');
+      return html`<li>${title} in ${countdown(atUs - nowOf(state))}, for ${place}. ${sentence(effect)}</li>`;
+    });
+  const active = faults.map(({ title }) => html`<li>${sentence(title)}</li>`);
+  return html`${list('Faults', active)}${list('Due', rows)}`;
+}
+
+function list(title: string, items: readonly TemplateResult[]) {
+  return items.length === 0 ? nothing : html`<h2>${title}</h2><ul>${items}</ul>`;
+}
+
+/** Follows the name of a component. */
+function jobOf(component: string): string {
+  const part = partOf(component);
+  return part === undefined || part === 'pod' ? '' : ` (${PARTS[part].jobs[0]})`;
 }
 
 function packet(state: ViewState): TemplateResult | typeof nothing {
@@ -193,7 +208,7 @@ function node(
 }
 
 function componentLink(component: string, title: string): TemplateResult {
-  return html`<button class="link" data-component=${component}>${title}</button>`;
+  return html`<button class="link" data-component=${component}>${title}</button>${jobOf(component)}`;
 }
 
 function downOn(picture: Picture, node: string): string {

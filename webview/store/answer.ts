@@ -1,17 +1,26 @@
-// The answer: one sentence about what happened, its place among its neighbours, and what the user can do from there.
+// The answer, which the card shows: one sentence about what happened, its evidence, and what the user can do from there.
 import type { PacketOrder, SpanId } from '../../lab-cluster/index.ts';
-import type { ObjectCommand, Source } from '../protocol.ts';
+import type { FaultWish, ObjectCommand, Source } from '../protocol.ts';
 import type { IconName } from '../theme/icons.ts';
+import type { Evidence, EvidenceCell, Flow, PartKind } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { Switches } from './view-data.ts';
 
 export interface Answer {
   readonly icon: IconName;
   readonly tone: 'ok' | 'bad' | '';
   /** Names are between two asterisks. */
   readonly text: string;
-  /** `Step 4 of 5`, `Problem 1 of 2`, `Now`; or empty. */
-  readonly place: string;
-  readonly previous: Move | undefined;
-  readonly next: Move | undefined;
+  /** A component's hexagon replaces the icon. */
+  readonly badge?: PartKind | 'power' | 'bolt' | undefined;
+  /** So does the number of a step. */
+  readonly step?: { readonly number: number; readonly of: number; readonly kind: Flow['kind'] };
+  /** Its place among the problems. The index counts from 0. */
+  readonly problem?: { readonly index: number; readonly of: number };
+  /** Without it, the three facts are the evidence. */
+  readonly evidence?: CardEvidence | undefined;
+  readonly note?: string | undefined;
+  /** Further buttons. */
+  readonly links?: readonly Offer[];
   readonly saw: string;
   readonly decided: string;
   readonly wrote: string;
@@ -25,8 +34,15 @@ export interface Answer {
   readonly offer?: Offer | undefined;
 }
 
-/** The parts of an answer that need room. */
-export type AnswerTexts = Pick<Answer, 'text' | 'saw' | 'decided' | 'wrote' | 'repair' | 'page'>;
+export type CardEvidence = Exclude<Evidence, { readonly cells: unknown }> | { readonly cells: readonly Cell[] };
+
+export interface Cell extends EvidenceCell {
+  readonly badge?: PartKind;
+  /** Follows the title: `0:18 ago`, `in 0:32`. */
+  readonly time?: { readonly text: string; readonly isDue: boolean };
+  /** The cell is a button. */
+  readonly button?: { readonly icon: IconName; readonly deed: Deed };
+}
 
 export interface Page {
   /** `services/namespace/name` */
@@ -35,17 +51,32 @@ export interface Page {
   readonly address: string;
 }
 
-export type Offer =
-  | { readonly label: string; readonly packet: PacketOrder }
-  /** `open` is a Service that the browser of the user's computer reaches. */
-  | { readonly label: string; readonly open: Page }
-  /** `trace` is a step that the view shows with its causes and effects. */
-  | { readonly label: string; readonly trace: SpanId }
-  | { readonly label: string; readonly command: ObjectCommand; readonly object: string }
+export type Offer = Deed & { readonly label: string };
+
+/** What a button does. */
+export type Deed =
+  | { readonly packet: PacketOrder }
+  /** Sends a packet and plays its steps. */
+  | { readonly tour: PacketOrder }
+  /** A Service that the browser of the user's computer reaches. */
+  | { readonly open: Page }
+  /** Opens the replay that has this span, at its step. */
+  | { readonly trace: SpanId }
+  /** Plays an action. */
+  | { readonly replay: SpanId }
+  | { readonly command: ObjectCommand; readonly object: string }
   /** Shows the Cluster picture for as long as the subject lasts. */
-  | { readonly label: string; readonly tab: 'cluster' }
-  /** `restart` is the name of a process. */
-  | { readonly label: string; readonly restart: string };
+  | { readonly tab: 'cluster' }
+  | { readonly manifest: Repair }
+  | { readonly fault: FaultWish }
+  /** These two take the id of a fault. */
+  | { readonly repair: number | 'all' }
+  | { readonly report: number }
+  | { readonly switches: Switches }
+  | { readonly run: 'why' | 'openSample' }
+  /** These two take the name of a process. */
+  | { readonly stop: string }
+  | { readonly restart: string };
 
 export interface Repair {
   readonly object: string;
@@ -55,13 +86,8 @@ export interface Repair {
   readonly line: number;
 }
 
-export type Move =
-  | { readonly to: 'step'; readonly number: number }
-  | { readonly to: 'problem'; readonly index: number }
-  | { readonly to: 'live' };
-
-/** An answer without neighbours and facts. */
-export const plainAnswer = { tone: '', place: '', previous: undefined, next: undefined, saw: '', decided: '', wrote: '' } as const;
+/** An answer without facts. */
+export const plainAnswer = { tone: '', saw: '', decided: '', wrote: '' } as const;
 
 /** Offers to restart a process that is down. */
 export function restartOffer(process: string): Offer {

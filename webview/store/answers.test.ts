@@ -6,16 +6,26 @@ import { labState } from '../dev/scene.ts';
 import { Story } from '../testing/outline.ts';
 import * as the from '../testing/pictures.ts';
 import { needsAttention, overviewText } from './attention.ts';
-import { buildTrace } from './build-trace.ts';
 import { lastRefusal, stateText, waitingClients } from './cluster-state.ts';
 import { etcdText, etcdVerdict } from './etcd.ts';
 import { outcomeAnswer } from './outcome.ts';
 import { problemsOf } from './problems.ts';
-import { answerOf, hasFacts, neighbours } from './subject.ts';
+import { answerOf } from './subject.ts';
 import type { ViewState } from './view-state.ts';
+import { scalingFlow } from '../dev/written-flows.ts';
+
+/** A flow with one step, which tells the last deed among the spans. */
+function lastStepOf({ spans }: Episode): typeof scalingFlow {
+  const last = spans.findLast(({ did }) => did !== '');
+  const told = {
+    sentence: [{ strong: last?.kind === 'serve' ? 'etcd' : (last?.component ?? '') }, ` ${last?.did}.`],
+    ...(last?.code === 400 && { isFailed: true as const }),
+  };
+  return { ...scalingFlow, steps: scalingFlow.steps.slice(0, last ? 1 : 0).map((step) => ({ ...step, ...told })) };
+}
 
 const after = (episode: Episode, rows: Partial<ClusterPicture> = {}, lab: Parameters<typeof labState>[0] = {}) =>
-  the.stateWith(rows, { trace: buildTrace(episode), lab: labState({ newest: 1, timeUs: origin + 6_000_000, ...lab }) });
+  the.stateWith(rows, { episode, flow: lastStepOf(episode), lab: labState({ newest: 1, timeUs: origin + 6_000_000, ...lab }) });
 const down = (...names: string[]) => ({ components: the.nodes(2, names).components });
 const machine = ['kubelet/node-2', 'containerd/node-2', 'kube-proxy/node-2'];
 const lost = { nodes: [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)] };
@@ -139,9 +149,6 @@ test('without a problem, the answer says what the newest request led to, or how 
         span(6, 5, 'reconcile', 'horizontal-pod-autoscaler', 'reconcile', 'horizontalpodautoscalers/shop/api', 900, 5000),
       ),
     ),
-    'a component only reads afterwards': after(
-      request('restart', ['nodes/node-1'], span(5, 1, 'request', 'kubelet/node-1', 'list', 'services', 11, 12, { code: 200 })),
-    ),
     'a custom object is stored': after(
       request('apply', [site], span(5, 1, 'serve', 'kube-apiserver', 'create', site, 1, 9, { code: 201, did: 'stored Website a' })),
       { assumptions: [{ object: site, title: 'Website a', texts: ['No controller is known.'], next: '' }] },
@@ -197,8 +204,8 @@ test('a client that waits comes before all problems, and says why it waits', () 
   expect([{ paused: true }, { speed: 0.1 }, { speed: 1 }, { speed: 'max' as const }].map((lab) => answerOf(waits(lab)).text)).toEqual([
     '**helm** waits for the answer to GET /a from b. The cluster is paused.',
     '**helm** waits for the answer to GET /a from b. The cluster runs slowly.',
-    'You killed **Scheduler**: new pods get no node.',
-    'You killed **Scheduler**: new pods get no node.',
+    'You stopped **Scheduler**: new pods get no node.',
+    'You stopped **Scheduler**: new pods get no node.',
   ]);
   expect(waitingClients(waits({ paused: true, waiting: ['GET /a'] }))).toEqual([{ client: 'A client', request: 'GET /a' }]);
   expect([waitingClients({ lab: null }), waitingClients({ lab: undefined })]).toEqual([[], []]);
@@ -215,26 +222,11 @@ test('problems lead to each other, a solved one gives way to the last, and the t
   ];
   const state = after(request('kill', [the.WEB], ...spans), { ...lost, ...down('kube-scheduler', 'kube-apiserver') });
   const at = (problem: number) => answerOf({ ...state, subject: { kind: 'cluster-now', problem } });
-  expect([0, 1, 7].map(at).map(({ place, previous, next, wrote: result }) => [place, previous, next, result])).toEqual([
-    ['Problem 1 of 3', undefined, { to: 'problem', index: 1 }, 'A taint.'],
-    ['Problem 2 of 3', { to: 'problem', index: 0 }, { to: 'problem', index: 2 }, ''],
-    ['Problem 3 of 3', { to: 'problem', index: 1 }, undefined, ''],
+  expect([0, 1, 7].map(at).map(({ problem, wrote: result }) => [problem?.index, result])).toEqual([
+    [0, 'A taint.'],
+    [1, ''],
+    [2, ''],
   ]);
-  expect([neighbours(state), neighbours(the.stateWith())]).toEqual([[0, 1, 2].map(at), [answerOf(the.stateWith())]]);
-});
-
-test('steps, causes, packets and problems have facts, and other subjects have none', () => {
-  const scene = { kind: 'cluster-now', problem: 0 } as const;
-  const subjects: readonly ViewState['subject'][] = [
-    { kind: 'step', number: 1, timeUs: 0, walk: undefined },
-    { kind: 'cause', span: 1, text: '', scene },
-    { kind: 'packet', walk: the.walkOf([]) },
-    scene,
-    the.inThePast.subject,
-    { kind: 'object', object: '', scene },
-    { kind: 'component', component: '', scene },
-  ];
-  expect(subjects.map((subject) => hasFacts({ ...after(the.scaling), subject }))).toEqual([true, true, true, false, false, false, false]);
 });
 
 test.each([

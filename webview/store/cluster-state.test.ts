@@ -4,7 +4,6 @@ import { labState } from '../dev/scene.ts';
 import { origin, span } from '../dev/rows.ts';
 import { ordinary } from '../dev/written.ts';
 import { overviewText } from './attention.ts';
-import { buildTrace } from './build-trace.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
 import { lastRefusal, stateText, waitingClients } from './cluster-state.ts';
 import { initialData, type ViewData } from './view-data.ts';
@@ -24,7 +23,7 @@ function episodeOf(code: number, served = true) {
 function stateWith(part: Partial<ViewData>): ViewData {
   const { live } = ordinary;
   const picture = live === undefined ? emptyPicture : applyDelta(emptyPicture, { ...live, reset: true });
-  return { ...initialData, lab: labState({ newest: 1 }), picture, hasPicture: true, trace: buildTrace(episodeOf(200)), ...part };
+  return { ...initialData, lab: labState({ newest: 1 }), picture, hasPicture: true, episode: episodeOf(200), ...part };
 }
 
 const idle = 'Desired state reached; controllers are idle.';
@@ -39,17 +38,17 @@ describe('the state of the cluster in words', () => {
   });
 
   it('names the component that refused the last request, and its reason', () => {
-    const state = stateWith({ trace: buildTrace(episodeOf(422)) });
+    const state = stateWith({ episode: episodeOf(422) });
     expect(stateText(state)).toBe('Desired state reached.');
-    expect(lastRefusal(state)).toMatchObject({ title: 'apply Deployment web', by: 'API server', why, code: 422, step: 2 });
+    expect(lastRefusal(state)).toMatchObject({ title: 'apply Deployment web', by: 'API server', why, code: 422, span: 3 });
   });
 
   it('names no component for a request without an answer', () => {
-    expect(lastRefusal(stateWith({ trace: buildTrace(episodeOf(503, false)) }))).toMatchObject({ by: '', why, code: 503, step: 1 });
+    expect(lastRefusal(stateWith({ episode: episodeOf(503, false) }))).toMatchObject({ by: '', why, code: 503, span: 2 });
   });
 
   it('says nothing about the newest request until its trace has arrived', () => {
-    const state = stateWith({ lab: labState({ newest: 9 }), trace: buildTrace(episodeOf(422)) });
+    const state = stateWith({ lab: labState({ newest: 9 }), episode: episodeOf(422) });
     expect(lastRefusal(state)).toBeUndefined();
     expect(stateText(state)).toBe('Desired state reached.');
   });
@@ -64,9 +63,9 @@ describe('the state of the cluster in words', () => {
   it('names the components that work', () => {
     const { episode } = ordinary;
     const spans = episode?.spans.map((row) => (row.kind === 'decide' ? { ...row, endUs: -1 } : row)) ?? [];
-    const trace = buildTrace({ root: 1, title: '', startUs: origin, truncated: false, spans });
-    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), trace }))).toBe('Scheduler is at work.');
-    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), trace: undefined }))).toBe('Work is still pending.');
+    const open = { root: 1, title: '', startUs: origin, truncated: false, spans };
+    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: open }))).toBe('Scheduler is at work.');
+    expect(stateText(stateWith({ lab: labState({ newest: 1, idle: false }), episode: undefined }))).toBe('Work is still pending.');
   });
 
   it('uses the past tense in the past, and names no component that works', () => {

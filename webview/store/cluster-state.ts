@@ -1,9 +1,9 @@
 // Describes the state of the cluster: clients that wait, components that work, and the newest request if it was refused.
-import type { Micros } from '../../lab-cluster/index.ts';
+import type { Episode, Micros, SpanId } from '../../lab-cluster/index.ts';
 import { needsAttention } from './attention.ts';
 import { placeOf } from './places.ts';
-import type { TraceModel } from './trace-model.ts';
 import { isPast, type ViewData } from './view-data.ts';
+import { sentRequests } from './episodes.ts';
 
 /** A sentence that follows the numbers of ready nodes and pods, or empty. */
 export function stateText(state: ViewData): string {
@@ -16,19 +16,20 @@ export function stateText(state: ViewData): string {
     return '';
   }
   if (!lab.idle) {
-    return lab.paused ? 'Time is paused in the middle of work.' : workText(state.trace);
+    return lab.paused ? 'Time is paused in the middle of work.' : workText(state.episode);
   }
   if (!calm) {
     return '';
   }
-  const nothingElse = lab.newest === 0 || (lab.newest === state.trace?.root && lastRefusal(state) === undefined);
+  const nothingElse = lab.newest === 0 || (lab.newest === state.episode?.root && lastRefusal(state) === undefined);
   return nothingElse ? 'Desired state reached; controllers are idle.' : 'Desired state reached.';
 }
 
 const maxNamed = 2;
 
-function workText(trace: TraceModel | undefined): string {
-  const titles = new Set(trace?.steps.flatMap((step) => (step.endUs < 0 && step.spans[0] ? [placeOf(step.spans[0].component).title] : [])));
+function workText(episode: Episode | undefined): string {
+  const open = episode?.spans.filter(({ endUs, kind }) => endUs < 0 && kind !== 'input' && kind !== 'watch');
+  const titles = new Set(open?.map(({ component }) => placeOf(component).title));
   const named = [...titles].slice(0, maxNamed);
   const others = titles.size - named.length;
   if (named.length === 0) {
@@ -63,8 +64,7 @@ export interface Refusal {
   readonly why: string;
   readonly code: number;
   readonly atUs: Micros;
-  /** Number of the step in the trace. */
-  readonly step: number;
+  readonly span: SpanId;
 }
 
 export function refusedBy({ by }: Refusal): string {
@@ -72,26 +72,20 @@ export function refusedBy({ by }: Refusal): string {
 }
 
 /** Undefined if the newest request was accepted or has no answer yet. */
-export function lastRefusal({ trace, lab }: Pick<ViewData, 'trace' | 'lab'>): Refusal | undefined {
-  if (trace === undefined || trace.root !== lab?.newest) {
-    return undefined;
-  }
-  const sent = trace.steps.filter((step) => step.trigger === 'start');
+export function lastRefusal({ episode, lab }: Pick<ViewData, 'episode' | 'lab'>): Refusal | undefined {
+  if (episode === undefined || episode.root !== lab?.newest) return undefined;
+  const sent = sentRequests(episode);
   // A file has a request for each object. A later request for the same object is a retry.
-  const newest = [...new Map(sent.map((step) => [step.requests.at(-1)?.object, step])).values()];
-  const asked = trace.writes === undefined ? sent.at(-1) : newest.find(({ failed }) => failed);
-  const request = asked?.requests.at(-1);
-  if (asked === undefined || request === undefined || request.endUs < 0 || request.code < 400) {
-    return undefined;
-  }
-  const refusing = trace.steps.find((step) => step.spans.some((span) => span.kind === 'serve' && span.cause === request.id));
-  const words = refusing?.spans[0]?.decided || request.saw;
+  const newest = [...new Map(sent.map((span) => [span.object, span])).values()];
+  const request = episode.writes === undefined ? sent.at(-1) : newest.find(({ code }) => code >= 400);
+  if (request === undefined || request.endUs < 0 || request.code < 400) return undefined;
+  const refusing = episode.spans.find(({ kind, cause }) => kind === 'serve' && cause === request.id);
   return {
-    title: trace.writes?.find(({ root }) => root === request.cause)?.title ?? trace.title,
-    by: refusing === undefined ? '' : placeOf(refusing.spans[0]?.component ?? '').title,
-    why: words.replace(/^(Refused|the server refused \(\d+\)): /, ''),
+    title: episode.writes?.find(({ root }) => root === request.cause)?.title ?? episode.title,
+    by: refusing === undefined ? '' : placeOf(refusing.component).title,
+    why: (refusing?.decided || request.saw).replace(/^(Refused|the server refused \(\d+\)): /, ''),
     code: request.code,
     atUs: request.endUs,
-    step: refusing?.number ?? asked.number,
+    span: (refusing ?? request).id,
   };
 }

@@ -5,8 +5,9 @@ import { nothing, origin, span } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
 import { pass } from '../testing/browser.ts';
 import { type Answers, connect, type View } from '../testing/open-view.ts';
-import { episodeOf, NEW_POD, rejected, scaling, small, smallScene, WEB, walkOf } from '../testing/pictures.ts';
+import { NEW_POD, rejected, scaling, small, smallScene, WEB, walkOf } from '../testing/pictures.ts';
 import { pictureOf, selectedName } from './subject.ts';
+import { scalingFlow } from '../dev/written-flows.ts';
 
 const NOW = small.timeUs;
 const mark = (id: number, timeUs: number, isHere = true): BookmarkRow => ({
@@ -45,18 +46,10 @@ describe('steps', () => {
   test('go back from the last one to the first, and forward to the live cluster', async () => {
     const view = await open();
     const { stepBack, stepForward, goToStep } = view.conductor;
-    const seen = await after(
-      view,
-      stepBack,
-      stepBack,
-      stepForward,
-      stepForward,
-      () => goToStep(1),
-      stepBack,
-      () => goToStep(6),
-    );
-    expect([seen, view.asked()]).toEqual([['step 5', 'step 4', 'step 5', 'cluster-now', 'step 1', 'step 1', 'step 1'], []]);
-    expect(await after(view, () => view.conductor.lookAt(1), stepForward)).toEqual(['cluster-past', 'cluster-now']);
+    const seen = await after(view, stepBack, stepBack, stepForward, stepForward, () => goToStep(1), stepBack);
+    expect([seen, view.asked()]).toEqual([['step 5', 'step 4', 'step 5', 'cluster-now', 'step 1', 'step 1'], []]);
+    expect(await after(view, () => view.conductor.lookAt(1), stepForward)).toEqual(['cluster-past', 'cluster-past']);
+    expect(view.state.goal).toEqual({ at: 'past', timeUs: smallScene.timeline.revisions[0]?.timeUs });
   });
 
   test('tell the extension when their replay begins and ends', async () => {
@@ -67,54 +60,16 @@ describe('steps', () => {
 
   test('do not exist without a request', async () => {
     const view = await withoutRequest();
-    expect(await after(view, view.conductor.stepBack, view.conductor.replay)).toEqual(['cluster-now', 'cluster-now']);
+    expect(await after(view, view.conductor.stepBack, view.conductor.replay)).toEqual(['cluster-past', 'cluster-past']);
     expect(view.asked('episode')).toEqual([]);
-  });
-
-  test('are announced once, and only at a speed that leaves time to listen', async () => {
-    const view = await open();
-    view.conductor.goToStep(3);
-    expect(view.state.announcement).toBe('Step 3 of 5. ReplicaSet controller created 1 pod, because 1 was missing.');
-    await view.lab({ speed: 10 });
-    view.conductor.goToStep(2);
-    await view.lab({ speed: 'max' });
-    view.conductor.goToStep(1);
-    await view.lab({ speed: 1 });
-    view.conductor.goToStep(1);
-    expect(view.state.announcement).toMatch(/^Step 3 /);
-  });
-
-  test('that do not matter make the view number all steps', async () => {
-    const view = await open();
-    view.conductor.goToTraceStep(8);
-    expect([view.state.detail, shown(view)]).toEqual(['story', 'step 5']);
-    view.conductor.goToTraceStep(11);
-    expect([view.state.detail, shown(view)]).toEqual(['all', 'step 11']);
-  });
-
-  test.each([
-    [-1, 'cluster-past'],
-    [0, 'step 1'],
-    [29_999, 'step 1'],
-    [30_000, 'step 2'],
-    [5_291_000, 'step 5'],
-    [5_291_001, 'cluster-past'],
-    [NOW - origin, 'cluster-now'],
-  ])('the instant %i µs after the request shows %s', async (us, expected) => {
-    const view = await open();
-    view.conductor.lookAt(origin + us);
-    expect([shown(view), view.state.goal]).toEqual([
-      expected,
-      expected === 'cluster-now' ? { at: 'live' } : { at: 'past', timeUs: origin + us },
-    ]);
   });
 });
 
 describe('a replay', () => {
-  test('shows a step every 1.6 s, pauses, continues from the current step, and ends in the live cluster', async () => {
+  test('shows a step every 2.5 s, pauses, continues from the current step, and ends in the live cluster', async () => {
     const view = await open();
     const { replay, playOrPause, goToStep } = view.conductor;
-    const wait = () => pass(1600);
+    const wait = () => pass(2500);
     expect(
       await after(
         view,
@@ -126,7 +81,7 @@ describe('a replay', () => {
         wait,
         () => goToStep(5),
         replay,
-        () => pass(8000),
+        () => pass(12_500),
       ),
     ).toEqual([
       'step 1 playing',
@@ -145,10 +100,11 @@ describe('a replay', () => {
     ['a click on a step', ({ conductor }) => conductor.goToStep(3), 'step 3'],
     ['the next step', ({ conductor }) => conductor.stepForward(), 'step 2'],
     ['the step before', ({ conductor }) => conductor.stepBack(), 'step 1'],
-    ['an instant', ({ conductor }) => conductor.lookAt(origin), 'step 1'],
+    ['an instant', ({ conductor }) => conductor.lookAt(origin), 'cluster-past'],
+    ['the explanation', ({ conductor }) => conductor.why(), 'step 1'],
     ['the list of requests', ({ conductor }) => conductor.showRequests(), 'step 1'],
     ['the trace of a step', ({ conductor }) => conductor.showTrace(1), 'step 1'],
-    ['the live cluster', ({ conductor }) => conductor.goTo({ to: 'live' }), 'cluster-now'],
+    ['the live cluster', ({ conductor }) => conductor.returnToLive(), 'cluster-now'],
     ['Escape', ({ conductor }) => conductor.clear(), 'cluster-now'],
     ['an instant of a lesson', (view) => view.receive({ type: 'showPast', timeUs: 1 }), 'cluster-past'],
     ['a packet', (view) => view.receive({ type: 'showPacket', walk }), 'packet'],
@@ -160,48 +116,47 @@ describe('a replay', () => {
       await after(
         view,
         () => act(view),
-        () => pass(2000),
+        () => pass(3000),
       ),
     ).toEqual([expected, expected]);
   });
 
-  test('begins when the extension shows a request, with the steps that matter', async () => {
+  test('begins when the user asks for it, but not after every action', async () => {
     const view = await open();
-    view.conductor.setDetail('all');
-    await view.receive({ type: 'showEpisode', episode: scaling });
-    expect([shown(view), view.state.detail]).toEqual(['step 1 playing', 'story']);
+    const show = (part: object) => () => view.receive({ type: 'showEpisode', episode: scaling, ...part });
+    expect(await after(view, show({ isAsked: true }), show({}))).toEqual(['step 1 playing', 'cluster-now']);
   });
 
-  const busy = { idle: false };
-  const upTo = (spans: number, isOpen = false) => ({
-    ...scaling,
-    spans: scaling.spans.slice(0, spans).map((row) => (isOpen && row.kind === 'sync' ? { ...row, endUs: -1 } : row)),
+  const busy = { ...smallScene.lab, idle: false };
+
+  test('of the first action begins in the Cluster tab once all its steps are there', async () => {
+    let steps = 3;
+    const flow = () => ({ ...scalingFlow, steps: scalingFlow.steps.slice(0, steps) });
+    const view = await connect({ ...smallScene, lab: busy }, { tab: 'none', answers: { flow } });
+    await view.receive({ type: 'showEpisode', episode: scaling, isFirst: true });
+    await pass(9000);
+    expect([shown(view), view.state.tabs.tab]).toEqual(['cluster-now', 'cluster']);
+    steps = 5;
+    await view.lab({ timeUs: NOW + 2_000_000 });
+    expect([shown(view), view.state.flow?.steps.length]).toEqual(['step 1 playing', 5]);
   });
 
-  test.each([
-    ['waits at the scheduler while the cluster works', upTo(19), busy, 'step 4 playing'],
-    ['waits at a kubelet whose step has not ended', upTo(22, true), busy, 'step 5 playing'],
-    ['ends at a kubelet whose step has ended', upTo(22), busy, 'cluster-now'],
-    ['ends if the cluster is idle', upTo(19), {}, 'cluster-now'],
-    ['ends if the cluster is paused', upTo(19), { ...busy, paused: true }, 'cluster-now'],
-  ])('%s', async (_name, episode, lab, expected) => {
-    const view = await connect({ ...smallScene, episode, lab: { ...smallScene.lab, ...lab } });
-    view.conductor.replay();
-    await pass(12_000);
-    expect(shown(view)).toBe(expected);
-    await view.lab({ idle: true });
-    await pass(1600);
-    expect(shown(view)).toBe('cluster-now');
+  test('waits at its last step while the cluster works on the action', async () => {
+    const view = await open({}, busy);
+    const seen = await after(
+      view,
+      view.conductor.replay,
+      () => pass(20_000),
+      () => view.lab({ idle: true }),
+      () => pass(2500),
+    );
+    expect(seen).toEqual(['step 1 playing', 'step 5 playing', 'step 5 playing', 'cluster-now']);
   });
 
-  test('shows how far the cluster has come with the last step', async () => {
-    const view = await connect({ ...smallScene, episode: upTo(19), lab: labState({ timeUs: origin + 50_000, idle: false }) });
-    view.conductor.replay();
-    await pass(7000);
-    expect(view.state.goal).toEqual({ at: 'past', timeUs: origin + 50_000 });
-    await view.lab({ timeUs: origin + 52_000 });
-    await pass(1600);
-    expect(view.state.goal).toEqual({ at: 'past', timeUs: origin + 52_000 });
+  test('does not open if the user has moved on before it arrives', async () => {
+    const view = await open();
+    view.conductor.replays.play(1);
+    expect(await after(view, () => view.conductor.lookAt(1))).toEqual(['cluster-past']);
   });
 });
 
@@ -266,11 +221,11 @@ describe('the cluster', () => {
   test('is loaded anew after a restart, also with the same revision', async () => {
     const view = await open();
     await view.lab({ phase: 'starting' });
-    expect([view.state.trace, view.state.hasPicture, view.state.picture.revision]).toEqual([undefined, false, 421]);
+    expect([view.state.episode, view.state.hasPicture, view.state.picture.revision]).toEqual([undefined, false, 421]);
     view.asked();
     await view.lab({ phase: 'running' });
     await pass(1000);
-    expect([view.state.trace?.root, view.state.hasPicture, view.asked('timeline')]).toEqual([1, true, ['timeline {"since":0}']]);
+    expect([view.state.episode?.root, view.state.hasPicture, view.asked('timeline')]).toEqual([1, true, ['timeline {"since":0}']]);
   });
 });
 
@@ -337,37 +292,39 @@ describe('following', () => {
   const other = { ...rejected('no'), root: 50, spans: [span(50, 0, 'request', 'kubectl', 'create', `${NEW_POD}x`, 0, 1)] };
   const binding = { ...other, root: 60, spans: [span(60, 0, 'request', 'kubectl', 'create', 'pods/shop/a/binding', 0, 1)] };
   const all = [other, binding, scaling];
-  const answers: Answers = { episodes: ({ limit }) => all.slice(0, limit), episode: ({ root }) => all.find((each) => each.root === root) };
+  const answers: Answers = {
+    flow: ({ root }) => ({ ...scalingFlow, root }),
+    episodes: ({ limit }) => all.slice(0, limit),
+    episode: ({ root }) => all.find((each) => each.root === root),
+  };
 
   test.each([
     [NEW_POD, 1, 'step 5'],
-    ['pods/shop/a', 60, 'step 1'],
+    ['pods/shop/a', 60, 'step 5'],
     ['nodes/node-9', 50, 'object'],
   ])('%s shows the last step of the newest request that touched it', async (object, root, expected) => {
     const view = await open(answers);
     view.conductor.selectObject(object);
-    expect([await after(view, view.conductor.followSelection), view.state.trace?.root]).toEqual([[expected], root]);
+    expect([await after(view, view.conductor.followSelection), view.state.flow?.root]).toEqual([[expected], root]);
     expect(view.state.announcement === 'No request in the trace touched it').toBe(expected === 'object');
   });
 
   test.each([
-    ['the work of a component', 16, 'story', 'step 4'],
-    ['a request of a component', 12, 'story', 'step 3'],
-    ['the API server, which shows the sender', 3, 'story', 'step 1'],
-    ['a watch event, which shows its cause', 10, 'story', 'step 2'],
-    ['a step that does not matter', 32, 'all', 'step 11'],
-    ['a span that is in no step', 1, 'story', 'step 1'],
-  ])('the trace of a span opens at its step: %s', async (_name, root, detail, expected) => {
+    ['the work of a component', 16, 'step 4'],
+    ['a request of a component', 12, 'step 3'],
+    ['the API server, which shows the sender', 3, 'step 1'],
+    ['a watch event, which shows its cause', 10, 'step 2'],
+    ['a span that is in no step', 1, 'step 1'],
+  ])('the trace of a span opens at its step: %s', async (_name, root, expected) => {
     const view = await open({ episode: (params) => ({ ...scaling, root: params.root }) });
-    view.conductor.setDetail('all');
     await view.receive({ type: 'showStep', span: root });
-    expect([view.state.detail, shown(view)]).toEqual([detail, expected]);
+    expect(shown(view)).toBe(expected);
   });
 
   test('a span that the trace has dropped gives an error', async () => {
-    const view = await withoutRequest({ episode: () => episodeOf('', []) });
+    const view = await withoutRequest({ flow: () => ({ ...scalingFlow, steps: [], isTruncated: true }) });
     await after(view, () => view.conductor.showTrace(9));
-    expect([shown(view), view.state.problem]).toEqual(['cluster-now', 'The trace no longer contains this step.']);
+    expect([shown(view), view.state.problem]).toEqual(['cluster-now', 'The trace no longer contains these steps.']);
   });
 });
 
@@ -394,7 +351,7 @@ describe('messages of the extension', () => {
     await view.receive({ type: 'select', object: WEB, explanation });
     expect([selectedName(view.state), view.state.explanation]).toEqual([WEB, explanation]);
     view.conductor.openYaml(WEB);
-    expect(view.sent()).toEqual([{ type: 'openYaml', object: WEB, timeUs: origin + 30_000 }]);
+    expect(view.sent()).toEqual([{ type: 'openYaml', object: WEB, timeUs: origin + 26_000 }]);
     expect(await after(view, view.conductor.clear, view.conductor.clear)).toEqual(['step 2', 'cluster-now']);
   });
 
@@ -461,9 +418,9 @@ test('the writes of components are requested at most every 2 s', async () => {
 });
 
 test('a reloaded page shows the same step of the same request, though there is a newer one', async () => {
-  const saved = { goal: { at: 'past', timeUs: origin + 30_000 }, step: 2, detail: 'story', root: 1, textView: true };
+  const saved = { goal: { at: 'past', timeUs: origin + 26_000 }, flowStep: 2, root: 1, textView: true };
   const view = await connect(smallScene, { saved, answers: { episodes: () => [{ root: 77 }] } });
-  expect([shown(view), view.state.textView, view.asked('episode')]).toEqual(['step 2', true, ['episode {"root":1,"limit":600}']]);
+  expect([shown(view), view.state.textView, view.asked('flow')]).toEqual(['step 2', true, ['flow {"root":1}']]);
 });
 
 test('the first change is saved at once, and later ones after 0.3 s', async () => {

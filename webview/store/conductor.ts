@@ -1,39 +1,36 @@
 // The only place with effects: turns the user's actions into requests to the cluster, and its answers into changes of the state.
-import type { Analogy, Episode, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
+import type { Analogy, Micros, PacketOrder, PacketWalk, PastRequest, SpanId } from '../../lab-cluster/index.ts';
 import type { BookmarkRow, LabState, Speed } from '../../lab-cluster/host/protocol.ts';
 import type { Problem as Note } from '../../lab-cluster/clients/drawing/diagram-types.ts';
-import type { Level } from '../layout/level.ts';
 import type { Selection } from '../subjects/registry.ts';
 import type { FaultWish, ObjectCommand, Tab, ToView } from '../protocol.ts';
 import { isInPicture } from './application.ts';
 import { applicationFeed, clusterFeed, CursorMover } from './cursor-mover.ts';
 import { createFlowLoader } from './data-flow.ts';
-import { episodeAbout, spanLimit, stepOfRoot } from './episodes.ts';
 import { createExplainer } from './explainer.ts';
 import { bookmark, continueFromHere, goToBookmark, type History, undo } from './history.ts';
 import type { HostLink } from './host-link.ts';
-import { createPlayer } from './player.ts';
 import { Poller } from './poller.ts';
-import type { Move, Offer, Repair } from './answer.ts';
+import type { Deed, Repair } from './answer.ts';
 import { overviewText, verdictCounts } from './attention.ts';
 import { clusterNow } from './reduce.ts';
 import { loadSaved, saveChanges } from './saved-view.ts';
-import { shownSteps, stepNumbered, stepsThatMatter } from './numbered-steps.ts';
-import { actionText, actorOf } from './step-text.ts';
-import { shownStep } from './request-steps.ts';
 import { savedPicture } from './saved-picture.ts';
-import { pictureOf, sceneOf, selectionOf } from './subject.ts';
+import { sceneOf, selectionOf } from './subject.ts';
 import { mayReplayVisit } from './tabs.ts';
 import type { UserActions } from './user-actions.ts';
-import { bookmarksOf, isPast, type Scroll, type ViewData } from './view-data.ts';
+import { bookmarksOf, dueOf, type Scroll, type Switches, type ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
+import { Replays } from './replays.ts';
+
+const reactionMs = 500;
 
 export class Conductor implements UserActions {
   readonly #store: ViewStore;
   readonly #host: HostLink;
   readonly #explainer: ReturnType<typeof createExplainer>;
   readonly #poller: Poller;
-  readonly #player: ReturnType<typeof createPlayer>;
+  readonly replays: Replays;
   readonly #cursor: CursorMover;
   readonly #application: CursorMover;
   #phase = '';
@@ -49,7 +46,7 @@ export class Conductor implements UserActions {
     this.#host = host;
     this.#explainer = createExplainer(store, host);
     this.#poller = new Poller(store, host);
-    this.#player = createPlayer(store, (step) => this.#showStep(step), this.returnToLive);
+    this.replays = new Replays(store, host, this.#fail);
     this.#cursor = new CursorMover(store, clusterFeed(host), this.#fail);
     this.#application = new CursorMover(store, applicationFeed(host), this.#fail);
     this.loadFlows = createFlowLoader(host, (flows) => store.dispatch({ do: 'flows', flows }));
@@ -58,6 +55,7 @@ export class Conductor implements UserActions {
       this.#cursor.refresh();
       this.#explainer.refresh();
       this.#application.refresh();
+      this.#poller.wake();
       if (this.#hasPreview && store.state.preview === undefined) {
         this.#hasPreview = false;
         host.send({ type: 'closePreview' });
@@ -87,11 +85,14 @@ export class Conductor implements UserActions {
       case 'state':
         return this.#takeLab(message.state);
       case 'picture':
-        this.#store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
-        return this.#poller.wake();
+        return this.#store.dispatch({ do: 'picture', delta: message.delta, cursor: message.cursor });
       case 'showEpisode':
-        this.#follow(message.episode, true);
-        return this.#visitIf(mayReplayVisit(this.#store.state.tabs) && this.#store.state.playing);
+        if (message.isAsked === true) return this.replays.play(message.episode.root);
+        this.returnToLive();
+        return message.isFirst && this.replays.introduce(message.episode.root);
+      case 'showFault':
+        this.returnToLive();
+        return this.#visitIf(mayReplayVisit(this.#store.state.tabs));
       case 'application':
         return this.#store.dispatch({ do: 'application', news: message });
       case 'preview':
@@ -120,7 +121,7 @@ export class Conductor implements UserActions {
       case 'showStep':
         return this.showTrace(message.span);
       case 'showPast':
-        this.#player.stop();
+        this.replays.stop();
         return this.#store.dispatch({ do: 'scene', scene: { kind: 'cluster-past', timeUs: message.timeUs } });
       case 'showApplication':
         this.returnToLive();
@@ -146,10 +147,7 @@ export class Conductor implements UserActions {
     this.#application.setVisible(visible);
   }
 
-  readonly chooseTab = (tab: Tab): void => {
-    this.#store.dispatch({ do: 'tab', tab });
-    this.#poller.wake();
-  };
+  readonly chooseTab = (tab: Tab): void => this.#store.dispatch({ do: 'tab', tab });
 
   readonly setDrawing = (part: Partial<ViewData['drawing']>): void => this.#store.dispatch({ do: 'drawing', part });
   readonly applyPreview = (): void => this.#host.send({ type: 'applyPreview' });
@@ -198,70 +196,24 @@ export class Conductor implements UserActions {
     if (isNeeded) this.#store.dispatch({ do: 'visit' });
   }
 
-  readonly goToStep = (step: number): void => {
-    this.#player.stop();
-    this.#showStep(step);
-  };
+  readonly goToStep = (step: number): void => this.replays.goToStep(step);
+  readonly returnToLive = (): void => this.replays.returnToLive();
+  readonly lookAt = (timeUs: Micros): void => this.replays.lookAt(timeUs);
+  readonly replay = (): void => this.replays.playOrPause();
+  readonly showTrace = (span: SpanId): void => this.replays.showSpan(span);
+  readonly followSelection = (): void => void this.replays.followSelection().catch(this.#fail);
+  readonly stepBack = (): void => this.replays.move(-1);
 
-  readonly returnToLive = (): void => {
-    this.#player.stop();
-    this.#store.dispatch({ do: 'live' });
-  };
-
-  /** Shows a step by its number in the whole trace. If it is not among the steps that matter, the view numbers all steps. */
-  readonly goToTraceStep = (traceStep: number): void => {
-    const { trace } = this.#store.state;
-    const mainStep = stepsThatMatter(trace).find(({ steps }) => steps.includes(traceStep));
-    if (mainStep === undefined) {
-      this.setDetail('all');
-    }
-    this.goToStep(shownStep(shownSteps(this.#store.state), traceStep)?.number ?? 1);
-  };
-
-  /** Numbers the steps that matter, or all steps. */
-  readonly setDetail = (detail: ViewData['detail']): void => this.#store.dispatch({ do: 'detail', detail });
-
-  /** Shows an instant, and the step that a component worked on at that time. */
-  readonly lookAt = (timeUs: Micros): void => {
-    this.#player.stop();
-    const { state } = this.#store;
-    if (state.lab && timeUs >= state.lab.timeUs) {
-      return this.returnToLive();
-    }
-    const steps = state.trace !== undefined && timeUs <= state.trace.endUs ? shownSteps(state) : [];
-    const step = steps.findLast(({ atUs }) => atUs <= timeUs) ?? steps.find(({ span }) => span.startUs <= timeUs);
-    this.#store.dispatch(
-      step === undefined ? { do: 'scene', scene: { kind: 'cluster-past', timeUs } } : { do: 'step', step: step.number, timeUs },
-    );
-  };
-
+  /** In the live cluster it runs one event. */
   readonly stepForward = (): void => {
-    const { state } = this.#store;
-    this.#player.stop();
-    const { at, step } = pictureOf(state);
-    if (at.at === 'live') {
-      return this.#lab(this.#host.call('step', null));
-    }
-    if (step > 0 && step < shownSteps(state).length) {
-      return this.#showStep(step + 1);
-    }
-    this.returnToLive();
-  };
-
-  readonly stepBack = (): void => {
-    const { state } = this.#store;
-    this.#player.stop();
-    const last = shownSteps(state).length;
-    if (last > 0) {
-      const { step } = pictureOf(state);
-      this.#showStep(step > 0 ? Math.max(1, step - 1) : last);
-    }
+    if (this.#store.state.goal.at === 'past') this.replays.move(1);
+    else this.#lab(this.#host.call('step', null));
   };
 
   /** In the past this plays and pauses the replay, otherwise the cluster. */
   readonly playOrPause = (): void => {
     const { lab } = this.#store.state;
-    if (isPast(this.#store.state)) {
+    if (this.#store.state.goal.at === 'past') {
       return this.replay();
     }
     if (lab) {
@@ -269,27 +221,13 @@ export class Conductor implements UserActions {
     }
   };
 
-  /** Plays the numbered steps from the current one, or from the first. Stops a replay that runs. */
-  readonly replay = (): void => {
-    const { state } = this.#store;
-    const last = shownSteps(state).length;
-    if (state.playing || last === 0) {
-      return this.#player.stop();
-    }
-    const { step } = pictureOf(state);
-    this.#showStep(step === 0 || step >= last ? 1 : step);
-    this.#player.start();
-  };
+  /** Runs until the components have acted on a deadline. */
+  readonly skipTo = (atUs: Micros): void =>
+    this.skip(Math.ceil(Math.max(0, atUs - (this.#store.state.lab?.timeUs ?? atUs)) / 1000) + reactionMs);
 
-  readonly goTo = (move: Move): void => {
-    switch (move.to) {
-      case 'live':
-        return this.returnToLive();
-      case 'problem':
-        return this.showProblem(move.index);
-      case 'step':
-        return this.goToStep(move.number);
-    }
+  readonly skipAhead = (): void => {
+    const [next] = dueOf(this.#store.state);
+    if (next !== undefined) this.skipTo(next.atUs);
   };
 
   readonly skip = (ms: number): void => {
@@ -301,6 +239,7 @@ export class Conductor implements UserActions {
   readonly setSpeed = (speed: Speed): void => this.#lab(this.#host.call('speed', { speed }));
 
   readonly select = (selection: Selection | undefined): void => {
+    this.replays.stop();
     this.#store.dispatch({ do: 'select', selection });
   };
 
@@ -313,7 +252,7 @@ export class Conductor implements UserActions {
 
   /** Closes the selection, or else returns to the live cluster. */
   readonly clear = (): void => {
-    this.#player.stop();
+    this.replays.stop();
     if (selectionOf(this.#store.state) === undefined && this.#store.state.preview === undefined) {
       this.#store.dispatch({ do: 'scene', scene: clusterNow });
     } else {
@@ -338,33 +277,8 @@ export class Conductor implements UserActions {
     }
   };
 
-  /** Shows the newest request that touched the selected object. Without a selected object, it is the request in the trace. */
-  readonly followSelection = (): void => {
-    const selection = selectionOf(this.#store.state);
-    if (selection?.kind !== 'object') {
-      return this.goToStep(shownSteps(this.#store.state).length);
-    }
-    episodeAbout(this.#host, selection.object)
-      .then((episode) => (episode === undefined ? this.#announce('No request in the trace touched it') : this.#follow(episode, false)))
-      .catch(this.#fail);
-  };
-
-  readonly showTrace = (root: SpanId): void => {
-    this.#host
-      .call('episode', { root, limit: spanLimit })
-      .then((episode) => {
-        if (episode.spans.length === 0) throw new Error('The trace no longer contains this step.');
-        this.setDetail('story');
-        this.#follow(episode, false);
-        const { trace } = this.#store.state;
-        if (trace !== undefined) this.goToTraceStep(stepOfRoot(episode, trace));
-        this.#visitIf(mayReplayVisit(this.#store.state.tabs));
-      })
-      .catch(this.#fail);
-  };
-
   readonly showRequests = (search?: string): void => {
-    this.#player.stop();
+    this.replays.stop();
     this.closePreview();
     this.#store.dispatch({ do: 'requests', isOpen: true, search });
   };
@@ -378,40 +292,43 @@ export class Conductor implements UserActions {
   };
 
   /** Opens and closes the explanation. */
-  readonly why = (): void => this.#store.dispatch({ do: 'explain', on: !this.#store.state.isExplained });
-
-  readonly setTraceOpen = (on: boolean): void => this.#store.dispatch({ do: 'traceOpen', on });
+  readonly why = (): void => {
+    this.replays.stop();
+    this.#store.dispatch({ do: 'explain', on: !this.#store.state.isExplained });
+  };
 
   readonly sendPacket = (order: PacketOrder): void => {
     this.#host.call('packet', order).then(this.#showPacket).catch(this.#fail);
   };
 
-  readonly accept = (offer: Offer): void => {
-    if ('packet' in offer) {
-      this.sendPacket(offer.packet);
-    } else if ('trace' in offer) {
-      this.showTrace(offer.trace);
-    } else if ('command' in offer) {
-      this.enter(offer.object, offer.command);
-    } else if ('tab' in offer) {
-      this.#visitIf(true);
-    } else if ('open' in offer) {
-      this.enter(offer.open.object, 'openService');
-    } else {
-      this.restart(offer.restart);
-    }
+  readonly accept = (offer: Deed): void => {
+    if ('packet' in offer) this.sendPacket(offer.packet);
+    else if ('tour' in offer) this.#host.call('packet', offer.tour).then(this.#showPacket).then(this.replay).catch(this.#fail);
+    else if ('trace' in offer) this.showTrace(offer.trace);
+    else if ('replay' in offer) this.replays.play(offer.replay);
+    else if ('command' in offer) this.enter(offer.object, offer.command);
+    else if ('tab' in offer) this.#visitIf(true);
+    else if ('open' in offer) this.enter(offer.open.object, 'openService');
+    else if ('manifest' in offer) this.repair(offer.manifest);
+    else if ('fault' in offer) this.applyFault(offer.fault);
+    else if ('repair' in offer) this.repairFault(offer.repair);
+    else if ('report' in offer) this.reportFault(offer.report);
+    else if ('switches' in offer) this.setSwitches(offer.switches);
+    else if ('run' in offer) this[offer.run]();
+    else if ('stop' in offer) this.kill(offer.stop);
+    else this.restart(offer.restart);
   };
 
   readonly #showPacket = (walk: PacketWalk): void => {
-    this.#player.stop();
+    this.replays.stop();
     this.#store.dispatch({ do: 'scene', scene: { kind: 'packet', walk } });
     this.#visitIf((walk.followed?.legs.length ?? 0) === 0);
   };
 
   readonly kill = (process: string): void => this.#lab(this.#host.call('kill', { process }));
   readonly restart = (process: string): void => this.#lab(this.#host.call('restart', { process }));
-  readonly setLevel = (level: Level): void => this.#store.dispatch({ do: 'level', level });
-  readonly setPrefersUpright = (on: boolean): void => this.#store.dispatch({ do: 'prefersUpright', on });
+  readonly setSwitches = (part: Switches): void => this.#store.dispatch({ do: 'switch', part });
+  readonly openKeys = (prefix: string): void => this.#store.dispatch({ do: 'keys', keys: { prefix } });
   readonly setTextView = (on: boolean): void => this.#store.dispatch({ do: 'textView', on });
   readonly scrolled = (place: keyof Scroll, key: string, top: number): void => this.#store.dispatch({ do: 'scroll', place, key, top });
   readonly setTelling = (telling: Analogy): void => {
@@ -459,7 +376,7 @@ export class Conductor implements UserActions {
     const before = this.#store.state.lab;
     this.#store.dispatch({ do: 'lab', state });
     if (before?.phase === 'running' && state?.phase === 'running' && before.past?.timeline !== state.past?.timeline) {
-      this.#player.stop();
+      this.replays.stop();
       this.#poller.forget();
       this.#store.dispatch({ do: 'rewound' });
       this.#cursor.renew();
@@ -469,40 +386,15 @@ export class Conductor implements UserActions {
     if (phase !== this.#phase) {
       this.#phase = phase;
       if (phase !== 'running') {
+        this.replays.stop();
         this.#poller.forget();
       }
     }
-    this.#poller.wake();
     if (state?.phase === 'running' && before?.idle === false && state.idle && this.#store.state.goal.at === 'live') {
       const view = this.#store.state;
       // A new cluster can settle before its first picture arrives.
       const counts = view.picture.nodes.length === 0 ? '' : ` ${overviewText(view.picture)}${verdictCounts(view)}`;
       this.#announce(`Settled at revision ${state.revision}.${counts}`);
-    }
-  }
-
-  #showStep(number: number): void {
-    const { state } = this.#store;
-    const step = stepNumbered(state, number);
-    if (step === undefined || !state.lab) {
-      return;
-    }
-    const isNew = number !== pictureOf(state).step;
-    this.#store.dispatch({ do: 'step', step: number });
-    if (isNew && state.lab.speed !== 'max' && state.lab.speed <= 1) {
-      this.#announce(`Step ${number} of ${shownSteps(state).length}. ${actorOf(step)}${actionText(step)}`);
-    }
-  }
-
-  #follow(episode: Episode, play: boolean): void {
-    this.#player.stop();
-    if (play) {
-      this.setDetail('story');
-    }
-    this.#store.dispatch({ do: 'episode', episode });
-    this.#showStep(play ? 1 : shownSteps(this.#store.state).length);
-    if (play) {
-      this.#player.start();
     }
   }
 

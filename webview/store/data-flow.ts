@@ -42,7 +42,7 @@ export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, 
   }
   const isOwn = (name: string) => {
     const place = placeOf(name);
-    return place.key === key || ((component === manager || component === 'more') && place.kind === 'controller');
+    return place.key === key || (component === manager && place.kind === 'controller');
   };
   const watched = watchers(picture).flatMap(({ name, watches }) => (isOwn(name) ? watches : []));
   const own = flows.filter((row) => isOwn(row.component));

@@ -1,7 +1,8 @@
-// Chooses the request that the view shows, and the step of it.
-import type { Episode, SpanId } from '../../lab-cluster/index.ts';
+// Reads the spans of an action: what the user sent, when it ended, and which step has a span.
+import type { Episode, Micros, SpanId, SpanRow } from '../../lab-cluster/index.ts';
 import type { HostLink } from './host-link.ts';
-import type { TraceModel } from './trace-model.ts';
+import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import { placeOf } from './places.ts';
 
 /** A request with more spans is cut short, because users cannot follow so many steps and they take time in the extension host. */
 export const spanLimit = 600;
@@ -20,14 +21,34 @@ export async function episodeAbout(host: HostLink, object: string): Promise<Epis
 }
 
 /** The number of the step that the root of the episode belongs to. For a request, it is the step of its sender. */
-export function stepOfRoot({ root, spans }: Episode, { steps }: TraceModel): number {
+export function stepOfRoot({ root, spans }: Episode, { steps }: Flow): number {
   const byId = new Map(spans.map((span) => [span.id, span]));
   const first = byId.get(root);
   for (let id: SpanId | undefined = first?.kind === 'serve' ? first.cause : root; id !== undefined; id = byId.get(id)?.cause) {
-    const step = steps.find((each) => [...each.spans, ...each.requests].some((span) => span.id === id));
+    const step = steps.find((each) => each.spans.some((span) => span === id));
     if (step !== undefined) {
       return step.number;
     }
   }
   return 1;
+}
+
+/** The requests of the user's own client. */
+export function sentRequests({ spans }: Episode): readonly SpanRow[] {
+  const inputs = new Set(spans.filter(({ kind }) => kind === 'input').map(({ id }) => id));
+  return spans.filter(
+    ({ kind, cause, component }) => kind === 'request' && (cause === 0 || inputs.has(cause)) && placeOf(component).kind !== 'kubelet',
+  );
+}
+
+export function isPacket({ spans }: Episode): boolean {
+  return spans.some(({ kind }) => kind === 'packet') && spans.every(({ kind }) => kind !== 'webhook');
+}
+
+export function isOpen({ spans }: Episode): boolean {
+  return spans.some(({ endUs, background }) => endUs < 0 && !background);
+}
+
+export function endOf({ spans, startUs }: Episode): Micros {
+  return spans.reduce((latest, span) => (span.background ? latest : Math.max(latest, span.startUs, span.endUs)), startUs);
 }

@@ -1,8 +1,7 @@
 // Says in words what state etcd and its members are in.
-import type { EtcdMemberRow, SpanRow } from '../../lab-cluster/index.ts';
+import type { EtcdMemberRow } from '../../lab-cluster/index.ts';
 import { count, plural } from './format.ts';
 import type { Picture } from './picture.ts';
-import { placeOf } from './places.ts';
 
 type Etcd = Pick<Picture, 'etcd' | 'etcdStatus'>;
 
@@ -11,7 +10,7 @@ export function hasLostQuorum({ etcdStatus }: Etcd): boolean {
 }
 
 /** A leader that is cut off keeps its role for a moment, but leads no majority. */
-function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
+export function leaderOf({ etcd }: Etcd): EtcdMemberRow | undefined {
   return etcd.filter(({ role, absence }) => role === 'leader' && absence === undefined).sort((a, b) => b.term - a.term)[0];
 }
 
@@ -57,14 +56,4 @@ export function etcdText(picture: Etcd): string {
       ? `${available === picture.etcdStatus.voters ? 'One' : 'One more'} failure stops all writes.`
       : `etcd can lose ${plural(available - quorum, 'member')}.`;
   return `**${leader.name}** leads in term ${leader.term}, and ${availableText(picture)}. ${spare}`;
-}
-
-/** A step that one member takes by itself: a part of an election, or the loading of a snapshot. */
-export function isMemberStep({ kind, component }: SpanRow): boolean {
-  return kind === 'sync' && placeOf(component).kind === 'etcd';
-}
-
-/** The member that takes this step by itself, or empty. */
-export function actingMember(span: SpanRow | undefined): string {
-  return span !== undefined && isMemberStep(span) ? span.component : '';
 }

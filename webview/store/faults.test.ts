@@ -5,7 +5,17 @@ import { withFaults } from './faults.ts';
 import { emptyPicture, type Picture, podsOn } from './picture.ts';
 import { podWords } from './pods.ts';
 
-const off: FaultMark = { id: 1, fault: 'switch-off', title: '', badge: 'off', repair: '', machines: ['node-1'], processes: [] };
+const off: FaultMark = {
+  id: 1,
+  fault: 'switch-off',
+  title: '',
+  badge: 'off',
+  repair: '',
+  machines: ['node-1'],
+  processes: [],
+  beganUs: 0,
+  forecast: [],
+};
 
 function pictureOf(isReady: boolean): Picture {
   const node = { name: 'node-1', ready: isReady ? 'True' : 'Unknown', state: isReady ? 'Ready' : 'NotReady' } as NodeRow;

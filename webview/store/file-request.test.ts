@@ -5,8 +5,6 @@ import type { Cluster } from '../../lab-cluster/index.ts';
 import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
 import { viewOf } from '../dev/cluster-state.ts';
-import { shownSteps } from './numbered-steps.ts';
-import { stepText } from './step-text.ts';
 import { answerOf } from './subject.ts';
 
 type Write = readonly [path: string, body: unknown];
@@ -42,7 +40,7 @@ describe('a file with several objects', () => {
     expect(answerOf(viewOf(cluster)).text).toMatch(/^\*\*web\*\* is ready\. All 3 pods run/);
   });
 
-  it('is one request, whose replay leads to a container even if the file causes more steps than the view takes', () => {
+  it('is one request, even if the file causes more steps than the view takes', () => {
     applyFile('web.yaml', [service('web'), deployment('web')]);
     applyFile('shop.yaml', [
       ...names('settings', 11).map(configMap),
@@ -50,11 +48,7 @@ describe('a file with several objects', () => {
     ]);
     expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['apply shop.yaml', 'apply web.yaml']);
     const view = viewOf(cluster, 500);
-    expect(view.trace).toMatchObject({ title: 'apply shop.yaml', truncated: true });
-    expect(view.trace?.spanCount).toBeLessThanOrEqual(500);
-    const steps = shownSteps(view).map(stepText);
-    expect(steps[0]).toBe('**You** applied Deployment shop-0, one of 35 objects in shop.yaml.');
-    expect(steps.at(-1)).toMatch(/kubelet.* started/i);
+    expect(view.episode).toMatchObject({ title: 'apply shop.yaml', truncated: true });
     expect(answerOf(view).text).toMatch(/^All \*\*13 workloads\*\* are ready/);
   });
 

@@ -1,14 +1,8 @@
 // Tests the formats of numbers, durations and names.
 import { describe, expect, it } from 'vitest';
-import { placeOf } from './places.ts';
-import { begun, count, forkMeans, shortAction, shorten, span, withWholeKind } from './format.ts';
+import { begun, count, countdown, forkMeans, span } from './format.ts';
 
 describe('words', () => {
-  it('shortens a name in the middle, so that similar names stay different', () => {
-    expect(shorten('log-agent-q5x7d', 10)).toBe('log-…q5x7d');
-    expect(shorten('web-x2kqp', 10)).toBe('web-x2kqp');
-  });
-
   it('says how many revisions the bookmark of a fork keeps', () => {
     expect(forkMeans(56, 98)).toContain('with its 42 later revisions');
     expect(forkMeans(98, 98)).toContain('keeps the present timeline.');
@@ -40,16 +34,7 @@ describe('words', () => {
     ]);
   });
 
-  it('writes a request as verb and short resource', () => {
-    expect(shortAction('create', 'pods/default/web-1/binding')).toBe('bind pod');
-    expect(shortAction('patch', 'pods/default/web-1/status')).toBe('patch status');
-    expect(shortAction('update', 'replicasets/default/web-1')).toBe('update rs');
-    expect(['update rs', 'bind pod', 'patch status'].map(withWholeKind)).toEqual(['update ReplicaSet', 'bind pod', 'patch status']);
-  });
-
-  it('finds the place of each process in the picture', () => {
-    expect(placeOf('kubelet/node-2')).toMatchObject({ kind: 'kubelet', node: 'node-2', lane: 'kubelet node-2' });
-    expect(placeOf('kube-proxy/node-1').laneKey).toBe(placeOf('kube-proxy/node-3').laneKey);
-    expect(placeOf('endpointslice-controller').lane).toBe('EndpointSlice ctrl');
+  it('writes a countdown that reaches 0:00 only at the deadline', () => {
+    expect([0, 1, 32_000_000, 600_000_000, 3_723_000_000].map(countdown)).toEqual(['0:00', '0:01', '0:32', '10:00', '1:02:03']);
   });
 });

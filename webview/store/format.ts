@@ -1,6 +1,6 @@
 // Formats numbers, durations, verbs and names.
 import type { Micros } from '../../lab-cluster/index.ts';
-import { kindWord } from './kind-words.ts';
+import { clockText } from '../protocol.ts';
 
 /** Narrow, and no line breaks at it. */
 const thinSpace = '\u202f';
@@ -54,48 +54,16 @@ export function allWorkloads(amount: number): string {
   return amount === 2 ? 'Both **workloads**' : `All **${amount} workloads**`;
 }
 
-const shortKinds: Readonly<Record<string, string>> = {
-  deployments: 'deploy',
-  replicasets: 'rs',
-  endpointslices: 'slice',
-  services: 'svc',
-  serviceaccounts: 'account',
-  configmaps: 'config',
-  customresourcedefinitions: 'crd',
-  namespaces: 'ns',
-  endpoints: 'endpoints',
-  leases: 'lease',
-};
-
-/** `pods` → `pod`, `replicasets` → `rs`. */
-export function shortKind(resource: string): string {
-  const [plural = ''] = resource.split('.');
-  return shortKinds[plural] ?? (plural.endsWith('s') ? plural.slice(0, -1) : plural);
+/** `0:32`, `5:00`, `1:02:03`. */
+export function minutes(us: Micros): string {
+  return clockText(Math.max(0, us))
+    .replace(/^00:/, '')
+    .replace(/^0(?=\d)/, '');
 }
 
-/** The short name of a watched resource. */
-export function watchWord(plural: string): string {
-  return plural === 'endpointslices' ? 'slices' : (plural.split('.')[0] ?? '');
-}
-
-/** The verb and the short name of the resource, for the text beside a port: `bind pod`, `patch status`. */
-export function shortAction(verb: string, object: string): string {
-  const parts = object.split('/');
-  const plural = parts[0] ?? '';
-  const subresource = parts.length > 3 ? (parts[3] ?? '') : '';
-  if (subresource === 'binding' || verb === 'bind') {
-    return 'bind pod';
-  }
-  if (subresource === 'status' || verb.endsWith('status')) {
-    return `${verb.split(/[ /]/)[0] ?? verb} status`;
-  }
-  return plural === '' ? verb : `${verb.split('/')[0] ?? verb} ${shortKind(plural)}`;
-}
-
-/** `update rs` becomes `update ReplicaSet`. */
-export function withWholeKind(action: string): string {
-  const [plural] = Object.entries(shortKinds).find(([, short]) => action.endsWith(` ${short}`)) ?? [];
-  return plural === undefined ? action : `${action.slice(0, action.lastIndexOf(' '))} ${kindWord(plural)}`;
+/** It reaches 0:00 only at the deadline. */
+export function countdown(us: Micros): string {
+  return minutes(us + 999_999);
 }
 
 /** The percentage of `part` in `whole`, as an integer. */
@@ -122,10 +90,4 @@ export function nameOf(object: string): string {
 export function forkMeans(revision: number, head: number): string {
   const later = Math.max(0, head - revision);
   return `The cluster goes back to revision ${count(revision)} and goes on from there. A bookmark keeps the present timeline${later === 0 ? '' : `, with its ${plural(later, 'later revision')}`}.`;
-}
-
-/** Shortens a name in the middle, so that the end still distinguishes it from similar names. */
-export function shorten(name: string, characters: number): string {
-  const end = 5;
-  return name.length <= characters || characters < end + 2 ? name : `${name.slice(0, characters - end - 1)}…${name.slice(-end)}`;
 }

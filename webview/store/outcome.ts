@@ -1,13 +1,12 @@
 // The answer while the cluster has no problem: what the newest request led to, or the state of all workloads.
-import type { LoopRow, SpanRow } from '../../lab-cluster/index.ts';
+import type { Episode, LoopRow, SpanRow } from '../../lab-cluster/index.ts';
 import { type Answer, plainAnswer } from './answer.ts';
 import { calmText, doubtText } from './application-answer.ts';
 import { isOwn, isSystem, loopObject } from './loops.ts';
 import type { Picture } from './picture.ts';
 import { podLook, podObject, rollouts } from './pods.ts';
-import { stepsThatMatter } from './numbered-steps.ts';
-import { stepText } from './step-text.ts';
-import type { TraceModel } from './trace-model.ts';
+import { endOf, isOpen, sentRequests } from './episodes.ts';
+import { markedText } from './steps.ts';
 import { asAssumed, ownAssumptions } from './verdicts.ts';
 import type { ViewData } from './view-data.ts';
 import { allWorkloads, nameOf, plural, span } from './format.ts';
@@ -16,34 +15,37 @@ import { allWorkloads, nameOf, plural, span } from './format.ts';
 const newsUs = 60_000_000;
 
 export function outcomeAnswer(view: ViewData): Answer {
-  const { lab, picture, trace, lesson } = view;
+  const { picture, episode, lesson } = view;
   const own = picture.loops.filter(isOwn);
   const waiting = own.find(({ health }) => health === 'waiting');
   const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) => own.some(({ key }) => key === workload));
   if (rollout !== undefined && (waiting === undefined || waiting.key === rollout[0])) {
     const text = `**${nameOf(rollout[0])}** is in a rollout: ${rollout[1]}. Pods of the old version are round.`;
-    return { ...plainAnswer, icon: 'clock', text, place: 'Now' };
+    return { ...plainAnswer, icon: 'clock', text };
   }
   if (waiting !== undefined) {
-    return { ...plainAnswer, icon: 'clock', text: progressText(waiting.name, waiting.actual, waiting.desired), place: 'Now' };
+    return { ...plainAnswer, icon: 'clock', text: progressText(waiting.name, waiting.actual, waiting.desired) };
   }
   // The next object of a file may still repair it, so it is no problem yet. But nothing may say "ready" meanwhile.
   const unsettled = lesson?.hidesCauses === true ? undefined : picture.problems?.[0];
   if (unsettled !== undefined) {
-    return { ...plainAnswer, icon: 'clock', text: `So far, **${unsettled.title}** ${unsettled.state}.`, place: 'Now' };
+    return { ...plainAnswer, icon: 'clock', text: `So far, **${unsettled.title}** ${unsettled.state}.` };
   }
   const doubt = doubtText(view);
-  if (doubt !== undefined) return { ...plainAnswer, icon: 'warning', text: doubt, place: 'Now' };
-  const isNews = trace !== undefined && trace.root === lab?.newest && (trace.open || lab.timeUs - trace.endUs < newsUs);
-  const outcome = isNews ? outcomeOf(picture, trace) : undefined;
-  if (outcome === undefined || trace === undefined) {
+  if (doubt !== undefined) return { ...plainAnswer, icon: 'warning', text: doubt };
+  const outcome = episode !== undefined && hasNews(view) ? outcomeOf(view, episode) : undefined;
+  if (outcome === undefined || episode === undefined) {
     return summary(view, own);
   }
-  const written = new Set(trace.steps.filter(({ trigger }) => trigger === 'start').map(({ spans }) => spans[0]?.object));
+  const written = new Set(sentRequests(episode).map(({ object }) => object));
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
-  // The API server has really stored the object.
-  const isStored = outcome.text.startsWith('**API server** stored ');
+  // etcd has really stored the object.
+  const isStored = outcome.text.startsWith('**etcd** stored ');
   return isAssumed ? asAssumed(outcome, isStored ? 'Its effect' : 'This') : outcome;
+}
+
+export function hasNews({ episode, lab }: ViewData): boolean {
+  return episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs);
 }
 
 /** All of the user's workloads are ready. The tick also needs endpoints for every Service, and a result without assumptions. */
@@ -56,16 +58,16 @@ function summary(view: ViewData, own: readonly LoopRow[]): Answer {
     ...(empty[0] === undefined ? [] : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
     ...(others[0] === undefined ? [] : [`${named(others[0].title, others.length, 'is', 'are')} only assumed to work.`]),
   ];
-  const calm = lab?.idle === true ? 'Desired state reached; controllers are idle.' : 'The cluster is at work.';
+  const calm = lab?.idle === true ? 'The cluster has what you asked for.' : 'The cluster is at work.';
   const usual = own.length > 0 ? calm : lesson === undefined ? 'Apply a file to see what happens.' : '';
   const inApplication = calmText(view, own, assumed);
   const text = (inApplication === undefined ? [readyText(own, assumed), notes.join(' ') || usual] : [inApplication, ...notes])
     .join(' ')
     .trim();
   if (assumed > 0 || others.length > 0) {
-    return { ...plainAnswer, icon: 'assumed', text, place: 'Now' };
+    return { ...plainAnswer, icon: 'assumed', text };
   }
-  return { ...plainAnswer, ...(empty.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }), text, place: 'Now' };
+  return { ...plainAnswer, ...(empty.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }), text };
 }
 
 function readyText(own: readonly LoopRow[], assumed: number): string {
@@ -88,30 +90,29 @@ function progressText(name: string, actual: number, desired: number): string {
 }
 
 /** What the newest request led to. */
-function outcomeOf(picture: Picture, trace: TraceModel): Answer | undefined {
+function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | undefined {
   // The title begins with what the user did.
-  if (trace.title.startsWith('dry-run ')) {
+  if (episode.title.startsWith('dry-run ')) {
     const text = 'The API server would accept this. It was a dry run, so nothing changed.';
-    return { ...plainAnswer, icon: 'check', text, place: 'Now' };
+    return { ...plainAnswer, icon: 'check', text };
   }
   // The state of all workloads and calls says what traffic does.
-  if (/^(?:send|stop|stop all) traffic/.test(trace.title)) return undefined;
-  const objects = trace.steps.filter(({ trigger }) => trigger === 'start').map(({ spans }) => spans[0]?.object);
+  if (/^(?:send|stop|stop all) traffic/.test(episode.title)) return undefined;
+  const objects = sentRequests(episode).map(({ object }) => object);
   const workloads = picture.loops.map(loopObject).filter((workload) => objects.includes(workload));
   // No single workload is the result of a file with several.
-  if (trace.writes !== undefined && (workloads.length > 1 || trace.truncated)) {
+  if (episode.writes !== undefined && (workloads.length > 1 || episode.truncated)) {
     return undefined;
   }
-  const object = (trace.writes && workloads[0]) ?? trace.steps[0]?.spans[0]?.object ?? '';
+  const object = (episode.writes && workloads[0]) ?? objects[0] ?? episode.spans[0]?.object ?? '';
   const outcome =
-    workloadOutcome(picture, trace, object.replace(/^((?:[^/]+\/){2}[^/]+)\/scale$/, '$1')) ??
+    workloadOutcome(picture, episode, object.replace(/^((?:[^/]+\/){2}[^/]+)\/scale$/, '$1')) ??
     serviceOutcome(picture, object) ??
-    replacementOutcome(picture, trace, object);
+    replacementOutcome(picture, episode, object);
   if (outcome !== undefined) {
     return outcome;
   }
-  // A read is no result.
-  const last = stepsThatMatter(trace).findLast(({ span: main, verb }) => main.did !== '' || !/^(?:get|list|watch)$/.test(verb));
+  const last = flow?.root === episode.root ? flow.steps.at(-1) : undefined;
   if (last === undefined) {
     return undefined;
   }
@@ -120,51 +121,51 @@ function outcomeOf(picture: Picture, trace: TraceModel): Answer | undefined {
     (pod) => podObject(pod) === object && podLook(pod) !== 'ready' && podLook(pod) !== 'ended',
   );
   const unfailed = isStarting ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
-  const look = hasFailed(last.span) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
-  return { ...plainAnswer, ...look, text: stepText(last), place: 'Now' };
+  const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
+  return { ...plainAnswer, ...look, text: markedText(last.sentence) };
 }
 
-/** The code of a runtime's step is the exit code of a process, that of others an HTTP status. */
-function hasFailed({ kind, code }: SpanRow): boolean {
-  return kind === 'runtime' ? code > 0 : code >= 400;
+/** The code of a runtime's step is the exit code of a process. */
+function isFailedCommand({ kind, verb, code }: SpanRow): boolean {
+  return kind === 'runtime' && verb === 'exec' && code > 0;
 }
 
-function workloadOutcome({ loops }: Picture, trace: TraceModel, object: string): Answer | undefined {
+function workloadOutcome({ loops }: Picture, episode: Episode, object: string): Answer | undefined {
   const loop = loops.find((row) => loopObject(row) === object);
   if (loop === undefined) {
     return undefined;
   }
   const { name, desired } = loop;
   const pods = desired === 1 ? 'Its pod runs' : desired === 2 ? 'Both pods run' : `All ${plural(desired, 'pod')} run`;
-  const later = delayText(trace, loop);
+  const later = delayText(episode, loop);
   const texts: Readonly<Record<string, string>> = {
     Job: `Job **${name}** is complete${later}.`,
     CronJob: `CronJob **${name}** is stored. It creates Jobs by its schedule.`,
   };
   const text = texts[loop.kind] ?? (desired === 0 ? `**${name}** wants no pods, and has none.` : `**${name}** is ready. ${pods}${later}.`);
-  return { ...plainAnswer, icon: 'check', tone: 'ok', text, place: 'Now' };
+  return { ...plainAnswer, icon: 'check', tone: 'ok', text };
 }
 
 /** The time until the last step about a pod of the workload. Empty if the request left its pods alone. */
-function delayText({ steps, startUs }: TraceModel, { namespace, name }: LoopRow): string {
-  const ends = steps
-    .flatMap(({ spans, requests }) => [...spans, ...requests])
+function delayText({ spans, startUs }: Episode, { namespace, name }: LoopRow): string {
+  const ends = spans
+    .filter(({ kind, background }) => !background && kind !== 'watch')
     .flatMap(({ object, endUs }) => (object.startsWith(`pods/${namespace}/${name}-`) && endUs >= 0 ? [endUs] : []));
   return ends.length === 0 ? '' : `, ${span(Math.max(...ends) - startUs)} after your request`;
 }
 
 /** After the user deleted a pod, its controller creates another one. */
-function replacementOutcome({ pods }: Picture, trace: TraceModel, object: string): Answer | undefined {
-  if (!trace.title.startsWith('delete ') || !object.startsWith('pods/')) {
+function replacementOutcome({ pods }: Picture, episode: Episode, object: string): Answer | undefined {
+  if (!episode.title.startsWith('delete ') || !object.startsWith('pods/')) {
     return undefined;
   }
-  const scheduled = trace.steps.flatMap((step) => step.spans).find((span) => span.kind === 'decide' && span.object !== object);
+  const scheduled = episode.spans.find((span) => span.kind === 'decide' && span.object !== object);
   const pod = [...pods.values()].find((row) => podObject(row) === scheduled?.object);
   if (pod === undefined) {
     return undefined;
   }
   const text = `You deleted **${nameOf(object)}**. A controller created **${pod.name}** in its place.`;
-  return { ...plainAnswer, icon: 'pod', tone: pod.ready ? 'ok' : '', text, place: 'Now' };
+  return { ...plainAnswer, icon: 'pod', tone: pod.ready ? 'ok' : '', text };
 }
 
 function serviceOutcome({ services }: Picture, object: string): Answer | undefined {
@@ -180,7 +181,6 @@ function serviceOutcome({ services }: Picture, object: string): Answer | undefin
     icon: 'balancer',
     tone: readyEndpoints > 0 && !isPending ? 'ok' : '',
     text: `**Service ${name}** ${text}${isPending ? ' It has no external address yet.' : ''}`,
-    place: 'Now',
-    offer: { label: 'Send a packet', packet: { service: `${namespace}/${name}` } },
+    offer: { label: 'Send a request', packet: { service: `${namespace}/${name}` } },
   };
 }

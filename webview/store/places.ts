@@ -1,4 +1,5 @@
-// Finds the place of a component in the picture, with its title, icon and lane.
+// Finds the place of a component in the picture, with its title and its kind.
+import type { PartKind } from '../../lab-cluster/clients/drawing/flow-types.ts';
 
 export type PlaceKind =
   | 'client'
@@ -11,7 +12,6 @@ export type PlaceKind =
   | 'kubelet'
   | 'runtime'
   | 'proxy'
-  | 'packet'
   | 'webhook'
   | 'operator'
   | 'other';
@@ -24,9 +24,6 @@ export interface Place {
   readonly node: string;
   /** For sentences and titles. */
   readonly title: string;
-  /** The lane in the trace. All kube-proxies have one lane. */
-  readonly laneKey: string;
-  readonly lane: string;
 }
 
 const agents: Readonly<Record<string, { readonly kind: PlaceKind; readonly title: string }>> = {
@@ -136,8 +133,6 @@ function computePlace(component: string): Place {
       kind: agent.kind,
       node: tail,
       title: shared ? agent.title : `${agent.title} on ${tail}`,
-      laneKey: shared ? 'kube-proxy' : component,
-      lane: shared ? 'kube-proxy' : `${agent.title} ${tail}`,
     };
   }
   const guest = guestPlace(head, tail);
@@ -146,22 +141,21 @@ function computePlace(component: string): Place {
   }
   const podTitle = inPods[head];
   if (podTitle !== undefined) {
-    return { key: component, kind: 'other', node: '', title: podTitle, laneKey: head, lane: podTitle };
+    return { key: component, kind: 'other', node: '', title: podTitle };
   }
   const process = processes[component];
   if (process !== undefined) {
     const key = process.kind === 'client' ? 'kubectl' : component;
-    return { key, kind: process.kind, node: '', title: process.title, laneKey: key, lane: shortLane(process.title) };
+    return { key, kind: process.kind, node: '', title: process.title };
   }
-  // The instances of a component share a row. The API servers also share a lane.
+  // The instances of a component share a place.
   const first = processes[head];
   if (first !== undefined && tail.startsWith('control-plane')) {
     const title = `${first.title} on ${tail}`;
-    const lane = first.kind === 'apiserver' ? { laneKey: head, lane: first.title } : { laneKey: component, lane: title };
-    return { key: head, kind: first.kind, node: '', title, ...lane };
+    return { key: head, kind: first.kind, node: '', title };
   }
   if (head === 'etcd' || head.startsWith('etcd-')) {
-    return { key: 'etcd', kind: 'etcd', node: '', title: 'etcd', laneKey: 'etcd', lane: 'etcd' };
+    return { key: 'etcd', kind: 'etcd', node: '', title: 'etcd' };
   }
   const name = tail === '' ? head : tail;
   if (cloudControllers.has(name)) {
@@ -170,15 +164,13 @@ function computePlace(component: string): Place {
       kind: 'cloud',
       node: '',
       title: 'Cloud controller manager',
-      laneKey: name,
-      lane: `Cloud: ${controllerTitle(name)}`,
     };
   }
   const isController = name.endsWith('-controller') || name.replace('-controller', '') in controllerTitles;
   const title = controllerTitle(name.replace(/^generic-/, ''));
   return isController
-    ? { key: name, kind: 'controller', node: '', title: `${title} controller`, laneKey: name, lane: `${title} ctrl` }
-    : { key: component, kind: 'other', node: '', title, laneKey: component, lane: title };
+    ? { key: name, kind: 'controller', node: '', title: `${title} controller` }
+    : { key: component, kind: 'other', node: '', title };
 }
 
 /** Controllers that run in pods. An operator has the name of its workload. */
@@ -187,22 +179,12 @@ const operators: Readonly<Record<string, string>> = { operator: '', 'metallb-con
 function guestPlace(head: string, name: string): Place | undefined {
   const key = `${head}/${name}`;
   if (head === 'webhook') {
-    return { key, kind: 'webhook', node: '', title: `Webhook ${name}`.trim(), laneKey: key, lane: name.split('.')[0] || 'Webhook' };
+    return { key, kind: 'webhook', node: '', title: `Webhook ${name}`.trim() };
   }
   const known = operators[head];
-  const lane = known || name.replace(/(?:-[bcdf-hj-np-tv-xz0-9]{6,10})?-[bcdf-hj-np-tv-xz2456789]{5}\b.*$/, '');
-  const title = known ? `${known} controller` : `Operator ${lane} (simulated)`;
-  return known === undefined ? undefined : { key, kind: 'operator', node: '', title, laneKey: key, lane };
-}
-
-/** A webhook or an operator has a place in the picture only while it takes part in the shown request. */
-export function isGuest(place: string): boolean {
-  const { kind } = placeOf(place);
-  return kind === 'webhook' || kind === 'operator';
-}
-
-function shortLane(title: string): string {
-  return title === 'Cloud controller manager' ? 'Cloud controller' : title;
+  const workload = name.replace(/(?:-[bcdf-hj-np-tv-xz0-9]{6,10})?-[bcdf-hj-np-tv-xz2456789]{5}\b.*$/, '');
+  const title = known ? `${known} controller` : `Operator ${workload} (simulated)`;
+  return known === undefined ? undefined : { key, kind: 'operator', node: '', title };
 }
 
 /** `node-lifecycle-controller` → `Node lifecycle`. */
@@ -216,34 +198,22 @@ export function controllerTitle(name: string): string {
   return words.slice(0, 1).toUpperCase() + words.slice(1);
 }
 
-export function placeIcon(
-  kind: PlaceKind,
-): 'terminal' | 'scheduler' | 'gear' | 'cloud' | 'api' | 'store' | 'node' | 'balancer' | 'globe' | 'hook' | 'pod' {
-  switch (kind) {
-    case 'client':
-      return 'terminal';
-    case 'scheduler':
-      return 'scheduler';
-    case 'cloud':
-      return 'cloud';
-    case 'apiserver':
-      return 'api';
-    case 'etcd':
-      return 'store';
-    case 'kubelet':
-    case 'runtime':
-      return 'node';
-    case 'proxy':
-      return 'balancer';
-    case 'packet':
-      return 'globe';
-    case 'webhook':
-      return 'hook';
-    case 'operator':
-      return 'pod';
-    case 'manager':
-    case 'controller':
-    case 'other':
-      return 'gear';
-  }
+const parts: Readonly<Partial<Record<PlaceKind, PartKind>>> = {
+  client: 'kubectl',
+  apiserver: 'api',
+  etcd: 'etcd',
+  manager: 'controllers',
+  controller: 'controllers',
+  scheduler: 'scheduler',
+  cloud: 'cloud',
+  kubelet: 'kubelet',
+  runtime: 'runtime',
+  proxy: 'proxy',
+  webhook: 'pod',
+  operator: 'pod',
+};
+
+/** The part of the architecture diagram that stands for a component. */
+export function partOf(component: string): PartKind | undefined {
+  return parts[placeOf(component).kind];
 }

@@ -1,65 +1,49 @@
-// Replays the numbered steps of a request, slowly enough for the user, at any speed of the cluster.
-import type { Speed } from '../../lab-cluster/host/protocol.ts';
-import { placeOf } from './places.ts';
-import { shownSteps } from './numbered-steps.ts';
-import { currentStep, pictureOf } from './subject.ts';
-import type { ViewState } from './view-state.ts';
+// Plays the numbered steps of a flow, slowly enough for the user, at any speed of the cluster.
+import type { SpanId } from '../../lab-cluster/index.ts';
+import { endOf, isOpen } from './episodes.ts';
+import { isOwn } from './loops.ts';
+import { pictureOf, shownFlow } from './subject.ts';
+import type { ViewData } from './view-data.ts';
 import type { ViewStore } from './view-store.ts';
 
-const stepMs = { story: 1600, all: 800 } as const;
+const stepMs = 2500;
+/** Longer than kube-proxy waits between two updates of its rules. */
+const quietUs = 1_500_000;
+/** Some actions never settle, such as a pod that keeps crashing. */
+const patienceUs = 20_000_000;
 
-/** Duration of a message's movement. With 0, nothing moves. */
-export function messageMs(speed: Speed): number {
-  return speed === 'max' || speed >= 60 ? 0 : speed >= 10 ? 240 : speed >= 1 ? 480 : 960;
-}
-
-export function createPlayer(store: ViewStore, goToStep: (step: number) => void, atEnd: () => void) {
+export function createPlayer(store: ViewStore) {
   let timer: ReturnType<typeof setTimeout> | undefined;
-
-  function stop(): void {
-    clearTimeout(timer);
-    timer = undefined;
-    if (store.state.playing) {
-      store.dispatch({ do: 'playing', playing: false });
-    }
-  }
-
-  function schedule(): void {
-    timer = setTimeout(next, stepMs[store.state.detail]);
-  }
 
   function next(): void {
     const { state } = store;
+    if (!state.playing) return;
     const { step } = pictureOf(state);
-    if (step < shownSteps(state).length) {
-      goToStep(step + 1);
-      return schedule();
-    }
-    if (isGoingOn(state)) {
-      // While the cluster works on the last step, the picture shows its progress.
-      goToStep(step);
-      return schedule();
-    }
-    atEnd();
+    const flow = shownFlow(state);
+    if (step < (flow?.steps.length ?? 0)) store.dispatch({ do: 'step', step: step + 1 });
+    else if (flow?.kind !== 'action' || flow.root !== state.lab?.newest || state.lab.paused || hasSettled(state, flow.root))
+      return store.dispatch({ do: 'live' });
+    timer = setTimeout(next, stepMs);
   }
 
   return {
     start(): void {
       clearTimeout(timer);
+      if (pictureOf(store.state).step === 0) return;
       store.dispatch({ do: 'playing', playing: true });
-      schedule();
+      timer = setTimeout(next, stepMs);
     },
-    stop,
+    stop(): void {
+      clearTimeout(timer);
+      if (store.state.playing) store.dispatch({ do: 'playing', playing: false });
+    },
   };
 }
 
-/** True if the last step has not ended, or if the control plane can still act on it. */
-function isGoingOn(state: ViewState): boolean {
-  const { lab, trace } = state;
-  const current = currentStep(state);
-  if (lab?.phase !== 'running' || lab.paused || lab.idle || trace === undefined || current === undefined) {
-    return false;
-  }
-  const isOpen = current.steps.some((number) => (trace.steps[number - 1]?.endUs ?? 0) < 0);
-  return isOpen || placeOf(current.component).node === '';
+/** Whether the newest action has all its steps. The cluster may still work on other things, such as its own start. */
+export function hasSettled({ lab, episode, picture }: ViewData, root: SpanId): boolean {
+  if (lab?.newest !== root || episode?.root !== root) return false;
+  if (lab.idle || lab.timeUs - episode.startUs > patienceUs) return true;
+  const isStarting = picture.loops.some((loop) => isOwn(loop) && loop.health === 'waiting');
+  return !isStarting && !isOpen(episode) && lab.timeUs - endOf(episode) > quietUs;
 }

@@ -18,9 +18,9 @@ function bench() {
     timeline: { ...ordinary.timeline, traceHash: '' },
   };
   const host: HostLink = {
-    call: (method) => {
+    call: (method, params) => {
       asked.push(method);
-      return Promise.resolve(answers[method] as never);
+      return Promise.resolve((method === 'flow' ? { ...ordinary.flow, ...(params as object) } : answers[method]) as never);
     },
     send: () => undefined,
     take: () => false,
@@ -44,10 +44,10 @@ describe('the poller', () => {
     const { lab, asked } = bench();
     lab({ revision: 5 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(asked).toEqual(['episodes', 'episode', 'timeline']);
+    expect(asked).toEqual(['episodes', 'episode', 'flow', 'timeline']);
     lab({ revision: 5, timeUs: 99 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(asked).toHaveLength(3);
+    expect(asked).toHaveLength(4);
   });
 
   it('requests them again after an action without a new revision, such as a killed process or a dry run', async () => {
@@ -68,11 +68,11 @@ describe('the poller', () => {
     newer(3);
     lab({ revision: 5, newest: 3 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(store.state).toMatchObject({ subject: { kind: 'step', number: 5 }, trace: { root: 1 } });
+    expect(store.state).toMatchObject({ subject: { kind: 'step', number: 5 }, flow: { root: 1 } });
     store.dispatch({ do: 'live' });
     lab({ revision: 6, newest: 3 });
     await vi.advanceTimersByTimeAsync(3000);
-    expect(store.state).toMatchObject({ subject: { kind: 'cluster-now' }, trace: { root: 3 } });
+    expect(store.state).toMatchObject({ subject: { kind: 'cluster-now' }, flow: { root: 3 } });
   });
 
   it('sends at most four requests a second while the cluster works', async () => {

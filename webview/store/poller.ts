@@ -1,16 +1,17 @@
-// Updates trace and timeline when the cluster has changed, at most four times a second, and never while it is paused or the view is hidden.
+// Updates steps and timeline when the cluster has changed, at most four times a second, and never while it is paused or the view is hidden.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { SpanId } from '../../lab-cluster/index.ts';
-import { binCount, binUs, lanesOfActivity } from './activity.ts';
 import type { HostLink } from './host-link.ts';
-import { pictureOf } from './subject.ts';
-import { shownTab } from './tabs.ts';
+import { pictureOf, selectedName } from './subject.ts';
 import type { ViewStore } from './view-store.ts';
-import { spanLimit } from './episodes.ts';
+import { isOpen, spanLimit } from './episodes.ts';
+import { placeOf } from './places.ts';
 
 const shortestPauseMs = 250;
-/** Timeline and activity are longer lists that change little, so they are updated less often. */
+/** The revisions, and the steps of a large action, cost more and change little, so they are updated less often. */
 const longPauseMs = 1000;
+const maxActions = 40;
+const maxKeys = 200;
 
 export class Poller {
   readonly #store: ViewStore;
@@ -78,36 +79,43 @@ export class Poller {
 
   /** Stays the same while there is nothing new. */
   #mark(): string {
-    const { lab, picture, cursor, level } = this.#store.state;
-    // With tiles, the two pictures need different data.
-    const tab = level === 'tiles' ? shownTab(this.#store.state) : '';
+    const { lab, picture, cursor, showsEveryMessage } = this.#store.state;
+    const wishes = `${this.#followed() || lab?.newest} ${showsEveryMessage} ${this.#folder()}`;
     const revision = Math.max(lab?.revision ?? 0, cursor.at === 'live' ? picture.revision : 0);
-    return `${revision} ${lab?.newest ?? 0} ${lab?.idle === true} ${lab?.paused === true ? lab.timeUs : ''} ${tab}`;
+    return `${revision} ${lab?.newest ?? 0} ${lab?.idle === true} ${lab?.paused === true ? lab.timeUs : ''} ${wishes}`;
+  }
+
+  /** The action whose steps the user looks at, or 0. */
+  #followed(): SpanId {
+    const { state } = this.#store;
+    const { step, walk } = pictureOf(state);
+    return step > 0 && walk === undefined ? (state.flow?.root ?? this.#restored) : 0;
+  }
+
+  #folder(): string | undefined {
+    const { state } = this.#store;
+    return placeOf(selectedName(state)).kind === 'etcd' ? state.keys.prefix : undefined;
   }
 
   async #poll(): Promise<void> {
     this.#busy = true;
     const mark = this.#mark();
     try {
-      const { state } = this.#store;
-      const tiles = shownTab(state) === 'cluster' && state.level === 'tiles' && pictureOf(state).step === 0;
-      const longDue = performance.now() >= this.#lastTimeline + longPauseMs;
-      if (!tiles && mark !== this.#seenTrace) {
-        this.#seenTrace = mark;
-        this.#lastPoll = performance.now();
-        await this.#pollEpisode();
-      }
-      if (longDue) {
-        this.#seenTrace = mark;
+      const isLongDue = performance.now() >= this.#lastTimeline + longPauseMs;
+      const hasChanged = mark !== this.#seenTrace;
+      this.#seenTrace = mark;
+      if (isLongDue) {
         this.#seenTimeline = mark;
         this.#lastTimeline = performance.now();
-        await this.#pollTimeline();
-        if (tiles) {
-          await this.#pollActivity();
-        }
-      } else if (tiles) {
-        this.#seenTrace = mark;
       }
+      if (hasChanged) {
+        this.#lastPoll = performance.now();
+        await this.#pollKeys();
+        await this.#pollEpisode();
+      }
+      const { episode, flow } = this.#store.state;
+      if (episode?.truncated === true && flow?.root === episode.root ? isLongDue : hasChanged) await this.#pollFlow();
+      if (isLongDue) await this.#pollTimeline();
     } catch {
       // The cluster may have stopped. Its next state says so.
     } finally {
@@ -117,30 +125,33 @@ export class Poller {
   }
 
   async #pollEpisode(): Promise<void> {
-    const [first] = await this.#host.call('episodes', { limit: 1 });
-    const newest = first?.root ?? 0;
-    const before = this.#store.state;
-    // While the user looks at its steps, a request stays in the trace. Otherwise the trace shows the newest one.
-    const followed = pictureOf(before).step > 0 ? (before.trace?.root ?? this.#restored) : 0;
-    const root = followed || newest;
-    if (root === 0) {
-      return;
-    }
-    // If a long request is cut short and the shown part has ended, it no longer changes.
-    const shown = before.trace;
-    if (shown?.root === root && shown.spanCount >= spanLimit && !shown.open) {
-      return;
-    }
+    const epoch = this.#epoch;
+    const actions = (await this.#host.call('episodes', { limit: maxActions })).toReversed();
+    if (epoch !== this.#epoch) return;
+    if (differ(actions, this.#store.state.actions)) this.#store.dispatch({ do: 'actions', actions });
+    const root = actions.at(-1)?.root;
+    const known = this.#store.state.episode;
+    const ended = known !== undefined && known.root === root && !isOpen(known) ? known.spans.length : -1;
+    // If a long action is cut short and the known part has ended, that part no longer changes.
+    if (root === undefined || ended >= spanLimit) return;
     const episode = await this.#host.call('episode', { root, limit: spanLimit });
-    const { trace } = this.#store.state;
-    if (trace === undefined || trace.root !== root || trace.spanCount !== episode.spans.length || trace.open) {
-      this.#store.dispatch({ do: 'episode', episode });
-    }
+    if (epoch === this.#epoch && episode.spans.length !== ended) this.#store.dispatch({ do: 'episode', episode });
   }
 
-  async #pollActivity(): Promise<void> {
-    const { rows, toUs } = await this.#host.call('activity', { binUs, binCount });
-    this.#store.dispatch({ do: 'activity', activity: lanesOfActivity(rows, toUs, this.#store.state.picture.nodes.length) });
+  async #pollFlow(): Promise<void> {
+    const epoch = this.#epoch;
+    const { actions, showsEveryMessage } = this.#store.state;
+    const root = this.#followed() || actions.at(-1)?.root;
+    if (root === undefined) return;
+    const flow = await this.#host.call('flow', { root, ...(showsEveryMessage && { everyMessage: true }) });
+    if (epoch === this.#epoch && differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
+  }
+
+  async #pollKeys(): Promise<void> {
+    const prefix = this.#folder();
+    if (prefix === undefined) return;
+    const listing = await this.#host.call('etcdKeys', { prefix, limit: maxKeys });
+    if (prefix === this.#folder()) this.#store.dispatch({ do: 'keys', keys: { prefix, listing } });
   }
 
   async #pollTimeline(): Promise<void> {
@@ -158,4 +169,9 @@ export class Poller {
     this.#revisions = isValid ? this.#revisions.concat(timeline.revisions) : timeline.revisions;
     this.#store.dispatch({ do: 'timeline', timeline: { ...timeline, revisions: this.#revisions } });
   }
+}
+
+/** Equal data keeps its identity, so that nothing is painted again. */
+function differ(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) !== JSON.stringify(b);
 }

@@ -1,11 +1,11 @@
-// Tests when the view asks again for the trace, the timeline, the activity and an explanation.
+// Tests when the view asks again for the trace, the timeline and an explanation.
 import { describe, expect, test } from 'vitest';
 import { nothing, origin, span } from '../dev/rows.ts';
 import { pass } from '../testing/browser.ts';
 import { connect, type View } from '../testing/open-view.ts';
 import { episodeOf, scaling, small, smallScene, threeMembers, WEB } from '../testing/pictures.ts';
 
-const polled = (view: View) => view.asked('episodes', 'timeline', 'activity').map((text) => text.split(' ')[0]);
+const polled = (view: View) => view.asked('episodes', 'timeline').map((text) => text.split(' ')[0]);
 
 describe('the trace', () => {
   test.each<[string, (view: View) => Promise<unknown>, boolean]>([
@@ -62,11 +62,11 @@ describe('the trace', () => {
     let episode = scaling;
     const view = await connect(smallScene, { answers: { episodes: () => [episode], episode: () => episode } });
     const changes = async (next: typeof episode) => {
-      const before = view.state.trace;
+      const before = view.state.episode;
       episode = next;
       await view.lab({ revision: (view.state.lab?.revision ?? 0) + 1 });
       await pass(2000);
-      return view.state.trace !== before;
+      return view.state.episode !== before;
     };
     const spans = (length: number, endUs: number) =>
       Array.from({ length }, (_, id) => span(id + 1, 0, 'input', 'outside', 'kill', '', 0, 1, { endUs }));
@@ -84,20 +84,14 @@ describe('the trace', () => {
     isStopped = false;
     await view.lab({ revision: 500 });
     await pass(300);
-    expect([view.state.trace?.root, view.state.problem]).toEqual([1, '']);
+    expect([view.state.episode?.root, view.state.problem]).toEqual([1, '']);
   });
 
-  test('gives way to the activity among tiles, except during a step', async () => {
+  test('has every message only while the user wants them', async () => {
     const view = await connect(smallScene);
-    view.conductor.setLevel('tiles');
-    view.asked();
-    await view.lab({ revision: 500 });
-    await pass(2000);
-    expect([polled(view), view.state.activity?.lanes]).toEqual([['timeline', 'activity'], []]);
-    view.conductor.goToStep(1);
-    await view.lab({ revision: 501 });
-    await pass(2000);
-    expect(polled(view)).toEqual(['episodes', 'timeline']);
+    view.conductor.setSwitches({ showsEveryMessage: true });
+    await pass(300);
+    expect(view.asked('flow')).toEqual(['flow {"root":1}', 'flow {"root":1,"everyMessage":true}']);
   });
 });
 
@@ -139,13 +133,13 @@ describe('an explanation', () => {
   const delta = (part: object) =>
     ({ type: 'picture', delta: { revision: 421, timeUs: 0, reset: false, ...part }, cursor: { at: 'live' } }) as const;
 
-  test('is about the newest step of a component up to the instant on screen, or else about the component', async () => {
+  test('is about a component at the instant on screen', async () => {
     const view = await connect(smallScene);
     const ask = (component: string) => (view.conductor.selectComponent(component), explained(view).at(-1));
-    const live = ['kubelet/node-2', 'kubelet/node-1', 'etcd-0', 'internet'].map(ask);
-    expect(live).toEqual(['{"span":27}', '{"object":"kubelet/node-1"}', '{"object":"etcd-0"}', undefined]);
-    const past = [62_000, 61_999].map((us) => (view.conductor.lookAt(origin + us), ask('kubelet/node-2')));
-    expect(past).toEqual(['{"span":21}', `{"object":"kubelet/node-2","timeUs":${origin + 61_999}}`]);
+    const live = ['kubelet/node-1', 'etcd-0', 'internet'].map(ask);
+    expect(live).toEqual(['{"object":"kubelet/node-1"}', '{"object":"etcd-0"}', undefined]);
+    const past = [61_999].map((us) => (view.conductor.lookAt(origin + us), ask('kubelet/node-2')));
+    expect(past).toEqual([`{"object":"kubelet/node-2","timeUs":${origin + 61_999}}`]);
   });
 
   test('of etcd is requested again when its members change, and that of another object is not', async () => {

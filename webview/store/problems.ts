@@ -1,7 +1,7 @@
 // The problems of the cluster, one sentence each, the most important first.
 import { faultyField, type SourceLines } from '../protocol.ts';
 import type { Problem as Note } from '../../lab-cluster/clients/drawing/diagram-types.ts';
-import type { LoopRow, NodeRow, PodRow, ProblemRow } from '../../lab-cluster/index.ts';
+import type { FaultMark, LoopRow, NodeRow, PodRow, ProblemRow } from '../../lab-cluster/index.ts';
 import { noteOf, shownApplication } from './application.ts';
 import { type Place, type PlaceKind, placeOf } from './places.ts';
 import { apiLoadBalancer, isComponentDown, isStaticInstance } from './instances.ts';
@@ -12,7 +12,7 @@ import { availableText, etcdText, hasLostQuorum } from './etcd.ts';
 import { rejection } from './facts.ts';
 import { lastRefusal } from './cluster-state.ts';
 import { isPast, type ViewData } from './view-data.ts';
-import { sentence, someOrNo } from './format.ts';
+import { nameOf, sentence, someOrNo } from './format.ts';
 import { isShortFor } from './short-names.ts';
 import { unfitText } from './unfit-reasons.ts';
 import { brokenLinks, linkText, noteText } from './verdicts.ts';
@@ -38,8 +38,12 @@ export interface Problem {
   readonly link?: { readonly field: string; readonly repair: string; readonly row?: ProblemRow; readonly note?: Note };
   /** The API server rejected the user's request. */
   readonly isRefusal?: boolean;
-  /** The process that is down, or empty. */
+  /** The process that has the problem. */
+  readonly component?: string;
+  /** The process that the user can restart, or empty. */
   readonly process: string;
+  /** The active fault that it describes. */
+  readonly fault?: FaultMark;
 }
 
 export function problemsOf(state: ViewData): readonly Problem[] {
@@ -51,16 +55,48 @@ export function problemsOf(state: ViewData): readonly Problem[] {
   const effects = new Set(shownApplication(state)?.diagram.problems.flatMap((note) => note.effects ?? []));
   // Several fields may name the same missing object.
   const firsts = new Set(new Map(links.toReversed().map((link) => [`${link.object} ${linkText(link)}`, link])).values());
+  const faults = state.lesson?.hidesCauses === true ? [] : (picture.faults ?? []).toReversed();
+  const machinery = [...nodeProblems(picture), ...memberProblems(picture), ...processProblems(picture)];
+  const ofFaults = faults.map((fault) =>
+    faultProblem(
+      fault,
+      machinery.find((problem) => isEffectOf(fault, problem, picture)),
+    ),
+  );
+  // The card tells of the newest event, so a fault gives way to the problems of a later action.
+  const isFaultNewest = (faults[0]?.beganUs ?? 0) + sameActionUs >= (state.actions.at(-1)?.startUs ?? 0);
   const known = [
     ...refusals(state),
     ...etcdProblems(picture),
-    ...nodeProblems(picture),
-    ...memberProblems(picture),
-    ...processProblems(picture),
+    ...(isFaultNewest ? ofFaults : []),
+    ...machinery.filter((problem) => !faults.some((fault) => isEffectOf(fault, problem, picture))),
     ...links.filter((link) => firsts.has(link)).map(linkProblem),
     ...[...workloadProblems(picture), ...podProblems(picture)].filter((problem) => isOther(problem) && !effects.has(problem.manifest)),
   ];
-  return [...known, ...otherNotes(state, known)];
+  return [...known, ...otherNotes(state, known), ...(isFaultNewest ? [] : ofFaults)];
+}
+
+const sameActionUs = 1000;
+
+/** `effect` is the first problem that the fault explains. */
+function faultProblem(fault: FaultMark, effect: Problem | undefined): Problem {
+  return {
+    saw: '',
+    decided: '',
+    wrote: '',
+    manifest: '',
+    process: '',
+    object: effect?.object ?? '',
+    text: `**${sentence(fault.title)}**`,
+    fault,
+  };
+}
+
+/** A slow link or a full disk does not explain a process that is down. */
+function isEffectOf({ fault, machines, processes }: FaultMark, { object, component = object }: Problem, { components }: Picture): boolean {
+  if (object.startsWith('nodes/')) return machines.includes(nameOf(object)) || processes.includes(`kubelet/${nameOf(object)}`);
+  const host = components.find(({ name }) => name === component)?.host ?? '';
+  return processes.includes(component) || (fault === 'switch-off' && machines.includes(host));
 }
 
 /** Every cross in the Application picture has an answer, also if only the diagram knows its problem. */
@@ -199,12 +235,13 @@ function processProblems({ components, nodes, etcd }: Picture): readonly Problem
     .filter((row) => !isLeftOut(row))
     .map((row) => ({
       object: '',
+      component: row.name,
       text:
         row.problem !== undefined
           ? `**${placeOf(row.name).title}** ${sentence(row.problem)}`
           : isOff(row.host, components) && nodes.some(({ name }) => name === row.host)
             ? `You switched off **${row.host}**. That also stopped ${placeOf(row.name).title}.`
-            : (instanceText(row, components) ?? processText(placeOf(row.name), !isOff(row.host, components))),
+            : (instanceText(row, components) ?? processText(placeOf(row.name))),
       saw: row.up ? '' : 'Its process has ended',
       decided: '',
       wrote: '',
@@ -238,9 +275,9 @@ const consequences: Readonly<Partial<Record<PlaceKind, string>>> = {
 };
 
 /** Processes of the simulation end only when a user stops them, or their whole machine. */
-function processText({ title, kind }: Place, isMachineUp: boolean): string {
+function processText({ title, kind }: Place): string {
   const consequence = consequences[kind];
-  return `You ${isMachineUp ? 'killed' : 'stopped'} **${title}**${consequence === undefined ? '' : `: ${consequence}`}.`;
+  return `You stopped **${title}**${consequence === undefined ? '' : `: ${consequence}`}.`;
 }
 
 function workloadProblems(picture: Picture): readonly Problem[] {

@@ -8,6 +8,7 @@ import { reduce } from './reduce.ts';
 import { pictureOf } from './subject.ts';
 import { isPast } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
+import { scalingFlow as flow } from '../dev/written-flows.ts';
 
 const episode = ordinary.episode ?? never();
 const live = ordinary.live ?? never();
@@ -16,7 +17,7 @@ const full = { ...live, reset: true };
 const running = (): ViewState => {
   const withLab = reduce(initialState, { do: 'lab', state: labState({ revision: 421 }) });
   const withPicture = reduce(withLab, { do: 'picture', delta: full, cursor: { at: 'live' } });
-  return reduce(withPicture, { do: 'episode', episode });
+  return { ...withPicture, episode, flow };
 };
 
 describe('pictures', () => {
@@ -45,20 +46,15 @@ describe('the subject', () => {
   const pod = { kind: 'object', object: 'pods/shop/web-1' } as const;
   const stepOf = (state: ViewState) => pictureOf(state).step;
 
-  it('is the live cluster although the newest request is in the trace', () => {
-    const state = running();
-    expect([state.subject.kind, state.trace?.steps.length]).toEqual(['cluster-now', 12]);
-  });
-
   it('is always a step that exists', () => {
     expect(stepOf(reduce(running(), { do: 'step', step: 99 }))).toBe(5);
     expect(stepOf(reduce(running(), { do: 'step', step: -3 }))).toBe(1);
   });
 
-  it('stays the same step while its request continues', () => {
-    const shorter = reduce(running(), { do: 'episode', episode: { ...episode, spans: episode.spans.slice(0, 20) } });
-    const at = reduce(shorter, { do: 'step', step: 3 });
-    expect(stepOf(reduce(at, { do: 'episode', episode }))).toBe(3);
+  it('stays the same step when an earlier one arrives', () => {
+    const steps = flow.steps.slice(1).map((step, index) => ({ ...step, number: index + 1 }));
+    const at = reduce(running(), { do: 'replay', flow: { ...flow, steps }, step: 3 });
+    expect(stepOf(reduce(at, { do: 'flow', flow }))).toBe(4);
   });
 
   it('decides which instant the picture shows', () => {
@@ -83,7 +79,7 @@ describe('a packet', () => {
 
   it('is the subject until the trace of another request arrives', () => {
     expect(traced.subject).toEqual({ kind: 'packet', walk });
-    expect(reduce(traced, { do: 'episode', episode: { ...episode, root: 950 } }).subject.kind).toBe('cluster-now');
+    expect(reduce(traced, { do: 'episode', episode: { ...episode, root: 950, startUs: live.timeUs } }).subject.kind).toBe('cluster-now');
   });
 
   it('replaces a selected object when the user sends it from a shell', () => {
@@ -103,7 +99,7 @@ describe('without a lab', () => {
     const reading = reduce(reduce(running(), { do: 'textView', on: true }), { do: 'telling', telling: 'office' });
     expect(reduce(reading, { do: 'lab', state: null })).toMatchObject({
       hasPicture: false,
-      trace: undefined,
+      flow: undefined,
       textView: true,
       telling: 'office',
     });

@@ -1,32 +1,31 @@
 // Computes the next state of the view from an action.
-import type { Analogy, Episode, Explanation, Micros, PacketWalk, PictureDelta } from '../../lab-cluster/index.ts';
+import type { Analogy, Episode, Explanation, PacketWalk, PictureDelta } from '../../lab-cluster/index.ts';
 import { patched } from '../../lab-cluster/clients/drawing/diagram-delta.ts';
 import type { Cursor, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { LessonStrip, Preview, Tab, ToView } from '../protocol.ts';
 import type { Scene, Selection, Subject } from '../subjects/registry.ts';
-import type { Level } from '../layout/level.ts';
-import type { Activity } from './activity.ts';
-import { buildTrace } from './build-trace.ts';
 import { applyDelta, emptyPicture } from './picture.ts';
-import { shownSteps, stepNumbered } from './numbered-steps.ts';
-import { shownStep } from './request-steps.ts';
-import { pictureOf, sceneOf } from './subject.ts';
+import { pictureOf, sceneOf, shownFlow } from './subject.ts';
 import { isMachinery, needsDiagram, withLesson } from './tabs.ts';
-import type { TraceModel } from './trace-model.ts';
-import type { Scroll, Timeline } from './view-data.ts';
+import type { Scroll, Switches, Timeline } from './view-data.ts';
 import { initialState, type ViewState } from './view-state.ts';
+import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import { isPacket } from './episodes.ts';
 
 export type Action =
   | { readonly do: 'lab'; readonly state: LabState | null }
   | { readonly do: 'picture'; readonly delta: PictureDelta; readonly cursor: Cursor }
   | { readonly do: 'episode'; readonly episode: Episode }
+  | { readonly do: 'actions'; readonly actions: ViewState['actions'] }
+  | { readonly do: 'flow'; readonly flow: Flow }
+  /** Shows a step of another action. */
+  | { readonly do: 'replay'; readonly flow: Flow; readonly step: number }
   /** Shows a scene and closes the selection. */
   | { readonly do: 'scene'; readonly scene: Scene }
-  /** Shows a numbered step at the instant of its result, or at `timeUs`. */
-  | { readonly do: 'step'; readonly step: number; readonly timeUs?: Micros }
+  /** Shows a numbered step at the instant of its result. */
+  | { readonly do: 'step'; readonly step: number }
   /** Shows the live cluster. After the steps of a packet, it shows the packet again. */
   | { readonly do: 'live' }
-  | { readonly do: 'detail'; readonly detail: ViewState['detail'] }
   | { readonly do: 'playing'; readonly playing: boolean }
   /** Without a selection, the scene is the subject again. */
   | { readonly do: 'select'; readonly selection: Selection | undefined }
@@ -34,14 +33,12 @@ export type Action =
   | { readonly do: 'timeline'; readonly timeline: Timeline }
   /** A cluster of another timeline has replaced the running one. The trace no longer exists. */
   | { readonly do: 'rewound' }
-  | { readonly do: 'level'; readonly level: Level }
-  | { readonly do: 'activity'; readonly activity: Activity }
+  | { readonly do: 'keys'; readonly keys: ViewState['keys'] }
   | { readonly do: 'flows'; readonly flows: ViewState['flows'] }
   | { readonly do: 'requests'; readonly isOpen: boolean; readonly search?: string | undefined }
-  | { readonly do: 'prefersUpright'; readonly on: boolean }
+  | { readonly do: 'switch'; readonly part: Switches }
   | { readonly do: 'textView'; readonly on: boolean }
   | { readonly do: 'explain'; readonly on: boolean }
-  | { readonly do: 'traceOpen'; readonly on: boolean }
   | { readonly do: 'lesson'; readonly strip: LessonStrip | undefined }
   | { readonly do: 'telling'; readonly telling: Analogy }
   | { readonly do: 'scroll'; readonly place: keyof Scroll; readonly key: string; readonly top: number }
@@ -76,15 +73,19 @@ function applyAction(state: ViewState, action: Action): ViewState {
     case 'picture':
       return { ...state, picture: applyDelta(state.picture, action.delta), hasPicture: true, cursor: action.cursor };
     case 'episode':
-      return applyEpisode(state, buildTrace(action.episode));
+      return applyEpisode(state, action.episode);
+    case 'actions':
+      return { ...state, actions: action.actions };
+    case 'flow':
+      return applyFlow(state, action.flow);
+    case 'replay':
+      return applyStep({ ...withoutRequests(state), flow: action.flow, subject: clusterNow }, action.step);
     case 'scene':
       return withSubject(withoutRequests(state), action.scene);
     case 'step':
-      return applyStep(withoutRequests(state), action.step, action.timeUs);
+      return applyStep(withoutRequests(state), action.step);
     case 'live':
       return withSubject(state, liveScene(state));
-    case 'detail':
-      return changeDetail(state, action.detail);
     case 'playing':
       return { ...state, playing: action.playing };
     case 'select':
@@ -94,11 +95,12 @@ function applyAction(state: ViewState, action: Action): ViewState {
     case 'timeline':
       return { ...state, timeline: action.timeline };
     case 'rewound':
-      return withSubject({ ...state, trace: undefined }, state.preview === undefined ? clusterNow : state.subject);
-    case 'level':
-      return state.level === action.level ? state : { ...state, level: action.level };
-    case 'activity':
-      return { ...state, activity: action.activity };
+      return withSubject(
+        { ...state, actions: [], episode: undefined, flow: undefined },
+        state.preview === undefined ? clusterNow : state.subject,
+      );
+    case 'keys':
+      return { ...state, keys: action.keys };
     case 'flows':
       return { ...state, flows: action.flows };
     case 'requests':
@@ -111,14 +113,12 @@ function applyAction(state: ViewState, action: Action): ViewState {
       return { ...state, faultyLines: action.lines };
     case 'packetSeen':
       return isShowingNow(state) ? withSubject(state, { kind: 'packet', walk: action.walk }) : state;
-    case 'prefersUpright':
-      return { ...state, prefersUpright: action.on };
+    case 'switch':
+      return { ...state, ...action.part };
     case 'textView':
       return { ...withoutRequests(state), textView: action.on };
     case 'explain':
       return { ...state, isExplained: action.on };
-    case 'traceOpen':
-      return { ...state, isTraceOpen: action.on };
     case 'telling':
       return { ...state, telling: action.telling };
     case 'scroll':
@@ -244,10 +244,9 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       endedClusters: state.endedClusters + Number(hasEnded),
       ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
       textView: state.textView,
-      prefersUpright: state.prefersUpright,
+      showsSystemPods: state.showsSystemPods,
       telling: state.telling,
       lesson: state.lesson,
-      detail: state.detail,
       picture: lab === null ? emptyPicture : state.picture,
     };
   }
@@ -255,48 +254,34 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
   return { ...state, lab, problem };
 }
 
-function applyEpisode(state: ViewState, trace: TraceModel): ViewState {
-  const next = { ...state, trace };
+/** A new action replaces the card of a packet or of an older problem. A replay and a selection stay. */
+function applyEpisode(state: ViewState, episode: Episode): ViewState {
+  const next = { ...state, episode };
+  const isNew = state.episode !== undefined && state.episode.root !== episode.root && !isPacket(episode);
+  // A command that sent a packet began before it.
+  const isLater = episode.startUs > (pictureOf(state).walk?.flow?.startUs ?? -1);
+  return isNew && isLater && isShowingNow(state) ? withScene(next, clusterNow) : next;
+}
+
+/** While the cluster works on an action, new steps may come before the current one. */
+function applyFlow(state: ViewState, flow: Flow): ViewState {
   const scene = sceneOf(state.subject);
-  const isSame = state.trace === undefined || state.trace.root === trace.root;
-  if (scene.kind === 'step') {
-    const last = shownSteps(next).length;
-    return withScene(
-      next,
-      isSame && last > 0 ? { ...scene, number: Math.min(scene.number, last) } : { kind: 'cluster-past', timeUs: scene.timeUs },
-    );
-  }
-  // A packet stays the subject until the trace of another request arrives.
-  const isOver = scene.kind === 'packet' && !isSame && !isPacketTrace(trace);
-  return isOver ? withScene(next, clusterNow) : next;
+  if (scene.kind !== 'step' || scene.walk !== undefined) return { ...state, flow };
+  // The user has opened another replay since the view asked.
+  if (state.flow !== undefined && state.flow.root !== flow.root) return state;
+  const span = state.flow?.steps[scene.number - 1]?.span;
+  const step = flow.steps.find((each) => each.span === span) ?? flow.steps[scene.number - 1] ?? flow.steps.at(-1);
+  return withScene(
+    { ...state, flow },
+    step === undefined ? { kind: 'cluster-past', timeUs: scene.timeUs } : { ...scene, number: step.number, timeUs: step.atUs },
+  );
 }
 
-/** Keeps the current step, which may have another number in the other list. */
-function changeDetail(state: ViewState, detail: ViewState['detail']): ViewState {
-  const next = { ...state, detail };
-  const scene = sceneOf(state.subject);
-  const current = scene.kind === 'step' ? stepNumbered(state, scene.number) : undefined;
-  return scene.kind !== 'step' || current === undefined
-    ? next
-    : withScene(next, { ...scene, number: shownStep(shownSteps(next), current.step)?.number ?? 1 });
-}
-
-function isPacketTrace(trace: TraceModel | undefined): boolean {
-  return trace?.steps.some((step) => step.spans.some((span) => span.kind === 'packet')) ?? false;
-}
-
-function applyStep(state: ViewState, wanted: number, timeUs: Micros | undefined): ViewState {
-  const steps = shownSteps(state);
-  const number = Math.max(1, Math.min(steps.length, wanted));
-  const step = steps[number - 1];
-  if (step === undefined) {
-    return state;
-  }
-  const { walk } = pictureOf(state);
-  return withSubject(state, {
-    kind: 'step',
-    number,
-    timeUs: timeUs ?? Math.min(step.atUs, state.lab?.timeUs ?? step.atUs),
-    walk: isPacketTrace(state.trace) ? walk : undefined,
-  });
+function applyStep(state: ViewState, wanted: number): ViewState {
+  const steps = shownFlow(state)?.steps ?? [];
+  const step = steps[Math.max(1, Math.min(steps.length, wanted)) - 1];
+  return withSubject(
+    state,
+    step === undefined ? state.subject : { kind: 'step', number: step.number, timeUs: step.atUs, walk: pictureOf(state).walk },
+  );
 }

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { origin, span } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
-import { episodeOf, rejected, scaling, scalingTrace, stateWith, walkOf } from '../testing/pictures.ts';
+import { episodeOf, scaling, stateWith, walkOf } from '../testing/pictures.ts';
 import { type Action, reduce } from './reduce.ts';
 import { loadSaved, toSaved } from './saved-view.ts';
 import { answerOf } from './subject.ts';
+import { packetFlow, scalingFlow } from '../dev/written-flows.ts';
 
 const goal = { at: 'past', timeUs: 5 };
 const now = { kind: 'cluster-now', problem: 0 } as const;
@@ -19,13 +20,10 @@ test.each<[unknown, object, number?]>([
   [{ goal: { at: 'live', timeUs: 5 } }, {}],
   [{ goal: { at: 'past', timeUs: '5' } }, {}],
   [{ goal, step: 0, detail: 'story', root: 1 }, { subject: past }],
-  [{ goal, step: '2', detail: 'story' }, { subject: past }],
+  [{ goal, flowStep: '2' }, { subject: past }],
   [{ goal, step: 2, followed: false }, { subject: past }],
-  [
-    { goal, step: 2, followed: true, root: '1' },
-    { subject: step, detail: 'all' },
-  ],
-  [{ goal, step: 2, detail: 'story', root: 1 }, { subject: step, detail: 'story' }, 1],
+  [{ goal, flowStep: 2, root: '1' }, { subject: step }],
+  [{ goal, flowStep: 2, root: 1, showsSequence: true }, { subject: step, showsSequence: true }, 1],
   [{ selection: { kind: 'object', object: 7, component: 'a' } }, {}],
   [{ selection: { kind: 'component', component: 7, object: 'a' } }, {}],
   [{ selection: { kind: 'component', component: 'a' } }, { subject: { kind: 'component', component: 'a', scene: now } }],
@@ -44,35 +42,31 @@ test.each<[unknown, object, number?]>([
 
 test('the view saves its instant, its step, its request and its preferences', () => {
   const { scroll, tabs, drawing } = stateWith();
-  const usual = { goal: { at: 'live' }, step: 0, detail: 'story', textView: false, telling: 'plain', scroll, tabs, drawing };
+  const usual = { goal: { at: 'live' }, flowStep: 0, textView: false, telling: 'plain', scroll, tabs, drawing };
   expect(toSaved(stateWith())).toStrictEqual(usual);
-  expect(toSaved(stateWith({}, { subject: step, trace: scalingTrace }))).toStrictEqual({ ...usual, step: 2, root: 1 });
+  expect(toSaved(stateWith({}, { subject: step, episode: scaling, flow: scalingFlow }))).toStrictEqual({ ...usual, flowStep: 2, root: 1 });
 });
 
-const walk = walkOf(['client']);
+const walk = walkOf(['client'], { flow: packetFlow });
 const packet = { kind: 'packet', walk } as const;
 const packetTrace = episodeOf('packet', [span(7, 0, 'packet', 'Client', 'send', '', 0, 1)], { root: 7 });
+const shortened = (steps: number): Action => ({ do: 'flow', flow: { ...scalingFlow, steps: scalingFlow.steps.slice(0, steps) } });
 const trace = (episode: typeof scaling): Action => ({ do: 'episode', episode });
 
 test.each<[string, readonly Action[], object]>([
-  ['a step stays within a shorter trace', [{ do: 'step', step: 5 }, trace(rejected('no'))], { kind: 'step', number: 2 }],
-  ['a step gives way to its instant if its trace has none', [{ do: 'step', step: 2, timeUs: 5 }, trace(episodeOf('', []))], past],
+  ['a step stays within a shorter trace', [{ do: 'step', step: 5 }, shortened(2)], { kind: 'step', number: 2 }],
+  ['a step gives way to its instant if its trace has none', [{ do: 'step', step: 2 }, shortened(0)], { kind: 'cluster-past' }],
   ['a step number is at least 1', [{ do: 'step', step: -3 }], { kind: 'step', number: 1 }],
   ['a step number is at most the last one', [{ do: 'step', step: 9 }], { kind: 'step', number: 5 }],
   ['there is no step without a trace', [{ do: 'rewound' }, { do: 'step', step: 1 }], now],
-  [
-    'a selection stays when the steps are numbered anew',
-    [
-      { do: 'step', step: 2 },
-      { do: 'select', selection: { kind: 'object', object: 'a' } },
-      { do: 'detail', detail: 'all' },
-    ],
-    { object: 'a', scene: { number: 4 } },
-  ],
   ['a packet stays while the same trace grows', [{ do: 'scene', scene: packet }, trace(scaling)], packet],
   ['a packet stays when its own trace arrives', [{ do: 'scene', scene: packet }, trace(packetTrace)], packet],
-  ['a packet ends with the next request', [{ do: 'scene', scene: packet }, trace({ ...scaling, root: 9 })], now],
-  ['the steps of another request have no packet', [{ do: 'scene', scene: packet }, { do: 'step', step: 1 }, { do: 'live' }], now],
+  ['a packet ends with the next request', [{ do: 'scene', scene: packet }, trace({ ...scaling, root: 9, startUs: origin + 1 })], now],
+  [
+    'the steps of another request have no packet',
+    [{ do: 'scene', scene: packet }, { do: 'replay', flow: scalingFlow, step: 1 }, { do: 'live' }],
+    now,
+  ],
   [
     'the steps of a packet lead back to it',
     [{ do: 'scene', scene: packet }, trace(packetTrace), { do: 'step', step: 1 }, { do: 'live' }],
@@ -93,7 +87,7 @@ test.each<[string, readonly Action[], object]>([
   ],
   ['the past stays when another request arrives', [{ do: 'scene', scene: past }, trace({ ...scaling, root: 9 })], past],
 ])('%s', (_name, actions, subject) => {
-  expect(actions.reduce(reduce, stateWith({}, { trace: scalingTrace })).subject).toMatchObject(subject);
+  expect(actions.reduce(reduce, stateWith({}, { episode: scaling, flow: scalingFlow })).subject).toMatchObject(subject);
 });
 
 test('the answer describes the instant on screen until the trace of a step or the live picture has arrived', () => {
@@ -106,9 +100,4 @@ test('the answer describes the instant on screen until the trace of a step or th
 test('a cluster that starts keeps the last picture, and without a cluster it is empty', () => {
   const nodes = [labState({ phase: 'starting' }), null].map((state) => reduce(stateWith(), { do: 'lab', state }).picture.nodes.length);
   expect(nodes).toEqual([2, 0]);
-});
-
-test('the same level of detail changes nothing, so that the view does not render again', () => {
-  const state = stateWith();
-  expect(reduce(state, { do: 'level', level: 'names' })).toBe(state);
 });

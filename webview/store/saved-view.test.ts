@@ -17,10 +17,9 @@ describe('the saved view', () => {
     expect(loadSaved(JSON.parse(JSON.stringify(toSaved(state)))).part).toMatchObject({ subject, scroll });
   });
 
-  it('restores the step of an earlier version, which numbered all steps', () => {
-    expect(loadSaved({ step: 6, followed: true, root: 4, goal })).toMatchObject({
-      part: { subject: { kind: 'step', number: 6, timeUs: 5 }, detail: 'all' },
-      root: 4,
+  it('restores the instant of an earlier version, which numbered other steps', () => {
+    expect(loadSaved({ step: 6, detail: 'story', prefersUpright: true, root: 4, goal })).toEqual({
+      part: { subject: { kind: 'cluster-past', timeUs: 5 } },
     });
     expect(loadSaved({ step: 0, followed: false, root: 4 })).toEqual({ part: {} });
   });

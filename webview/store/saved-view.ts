@@ -4,7 +4,7 @@ import { analogies } from '../lesson/protocol.ts';
 import type { Scene, Subject } from '../subjects/registry.ts';
 import { areChoices } from './drawing-choices.ts';
 import type { HostLink } from './host-link.ts';
-import { pictureOf, selectionOf } from './subject.ts';
+import { pictureOf, selectionOf, shownFlow } from './subject.ts';
 import type { Scroll, ViewData } from './view-data.ts';
 import type { ViewState } from './view-state.ts';
 import type { ViewStore } from './view-store.ts';
@@ -13,15 +13,13 @@ interface SavedView {
   readonly selection?: { readonly kind: 'object'; readonly object: string } | { readonly kind: 'component'; readonly component: string };
   /** The instant of the picture. */
   readonly goal?: ViewData['goal'];
-  /** Number of the highlighted step, or 0. */
-  readonly step?: number;
-  readonly detail?: ViewData['detail'];
-  /** Only earlier versions save this. They numbered all steps. */
-  readonly followed?: boolean;
-  /** The request in the trace. */
+  /** Number of the highlighted step, or 0. Earlier versions saved `step`, which counted other steps, so only their instant is restored. */
+  readonly flowStep?: number;
+  /** The action of the replay. */
   readonly root?: SpanId;
   readonly textView?: boolean;
-  readonly prefersUpright?: true;
+  readonly showsSequence?: true;
+  readonly showsSystemPods?: true;
   readonly telling?: Analogy;
   readonly scroll?: Scroll;
   readonly tabs?: ViewData['tabs'];
@@ -30,15 +28,16 @@ interface SavedView {
 
 export function toSaved(state: ViewState): SavedView {
   const selection = selectionOf(state);
+  const flow = shownFlow(state);
   return {
     ...(selection?.kind === 'object' ? { selection: { kind: 'object', object: selection.object } } : {}),
     ...(selection?.kind === 'component' ? { selection: { kind: 'component', component: selection.component } } : {}),
     goal: state.goal,
-    step: pictureOf(state).step,
-    detail: state.detail,
-    ...(state.trace === undefined ? {} : { root: state.trace.root }),
+    flowStep: pictureOf(state).step,
+    ...(flow !== undefined && { root: flow.root }),
     textView: state.textView,
-    ...(state.prefersUpright && { prefersUpright: true }),
+    ...(state.showsSequence && { showsSequence: true }),
+    ...(state.showsSystemPods && { showsSystemPods: true }),
     telling: state.telling,
     scroll: state.scroll,
     tabs: state.tabs,
@@ -57,8 +56,8 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
   const subject = subjectOf(saved, scene);
   const part = {
     ...(subject === undefined ? {} : { subject }),
-    ...(isStep ? { detail: saved.detail === 'story' ? ('story' as const) : ('all' as const) } : {}),
-    ...(saved.prefersUpright === true ? { prefersUpright: true } : {}),
+    ...(saved.showsSequence === true && { showsSequence: true }),
+    ...(saved.showsSystemPods === true && { showsSystemPods: true }),
     ...(typeof saved.textView === 'boolean' ? { textView: saved.textView } : {}),
     ...(saved.telling !== undefined && saved.telling !== 'plain' && analogies.includes(saved.telling) ? { telling: saved.telling } : {}),
     ...(isScrolled(saved.scroll?.inspector) && isScrolled(saved.scroll?.text) ? { scroll: saved.scroll } : {}),
@@ -69,12 +68,12 @@ export function loadSaved(value: unknown): { readonly part: Partial<ViewState>; 
 }
 
 /** Undefined if the view was live. */
-function sceneOf({ goal, step, detail, followed }: SavedView): Scene | undefined {
+function sceneOf({ goal, flowStep: step }: SavedView): Scene | undefined {
   if (goal?.at !== 'past' || typeof goal.timeUs !== 'number') {
     return undefined;
   }
   const { timeUs } = goal;
-  const isStep = typeof step === 'number' && step > 0 && (detail !== undefined || followed === true);
+  const isStep = typeof step === 'number' && step > 0;
   return isStep ? { kind: 'step', number: step, timeUs, walk: undefined } : { kind: 'cluster-past', timeUs };
 }
 

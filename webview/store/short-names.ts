@@ -10,7 +10,6 @@ export interface ShortName {
 
 /** The hash of a ReplicaSet, or the time of a CronJob's run, before the random end of a pod's name. */
 const hash = /(?<=[a-z0-9]-)[bcdf-hj-np-tv-xz0-9]{6,10}(?=-[bcdf-hj-np-tv-xz2456789]{5}\b)/g;
-const randomEnd = /-[bcdf-hj-np-tv-xz2456789]{5}$/;
 
 /** `web-7d9f8c6b5-x2kqp` becomes `web-…-x2kqp`. */
 export function withShortNames(text: string): string {
@@ -27,28 +26,9 @@ export function shortName(name: string): ShortName {
   return found === undefined ? cut(name, name.length, name.length) : cut(name, found.index, found.index + found[0].length);
 }
 
-export function shownText({ start, leftOut, end }: ShortName): string {
-  return leftOut === '' ? start + end : `${start}…${end}`;
-}
-
 /** True if the user typed the name as the view shows it, with or without its "…". */
 export function isShortFor(typed: string, name: string): boolean {
   return typed !== name && typed.replace(/(?:…|\.{3})-/, '') === withShortNames(name).replace('…-', '');
-}
-
-/** The longest form that fits. The end stays as long as possible, unless the pod is the `only` one of its workload. */
-export function fittedName(name: string, among: 'only' | 'several', fits: (text: string) => boolean): ShortName {
-  const usual = shortName(name);
-  if (fits(shownText(usual))) return usual;
-  const own = usual.leftOut === '' ? name.replace(randomEnd, '-').length : usual.start.length;
-  const endAt = name.lastIndexOf('-');
-  const keepsEnd = among === 'several' && endAt > 0 && name.length - endAt <= 6;
-  for (const [to, least] of keepsEnd ? [[endAt, 2] as const, [name.length, 1] as const] : [[name.length, 1] as const]) {
-    for (let from = Math.min(own, to - 1); from >= least; from--) {
-      if (fits(shownText(cut(name, from, to)))) return cut(name, from, to);
-    }
-  }
-  return cut(name, 1, name.length);
 }
 
 function cut(name: string, from: number, to: number): ShortName {

@@ -1,4 +1,4 @@
-// Tests the answers in a real simulated cluster: for steps, for the result of a request, and for problems.
+// Tests the answers in a real simulated cluster: for the result of a request, and for problems.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, PacketWalk } from '../../lab-cluster/index.ts';
 import { packetAction } from '../../lab-cluster/cluster/inputs/packet-action.ts';
@@ -6,8 +6,7 @@ import { bootedCluster } from '../../lab-cluster/testing/fixtures/boot.ts';
 import { deploymentManifest, serviceManifest } from '../../lab-cluster/testing/fixtures/manifests.ts';
 import { viewOf } from '../dev/cluster-state.ts';
 import { reduce } from './reduce.ts';
-import { shownSteps } from './numbered-steps.ts';
-import { answerOf, hasFacts } from './subject.ts';
+import { answerOf } from './subject.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 
@@ -31,23 +30,8 @@ describe('the answer', () => {
     cluster.runToIdle(60_000_000);
   });
 
-  it('names the actor of each step that matters, its action and the reason', () => {
-    const state = viewOf(cluster);
-    const answers = shownSteps(state).map(({ number }) => answerOf(reduce(state, { do: 'step', step: number })));
-    expect(answers.map(({ text }) => text.replace(/web-\w+-\w{5}/, 'POD').replaceAll(/node-\d/g, 'NODE'))).toEqual([
-      '**You** created Deployment web.',
-      '**Deployment controller** created a ReplicaSet for this version of web.',
-      '**ReplicaSet controller** created 3 pods, because 3 were missing.',
-      '**Scheduler** put POD on NODE, picked at random from 3 equally good nodes.',
-      '**kubelet on NODE** started the container of POD.',
-    ]);
-    expect(answers.map(({ place }) => place)).toEqual(['Step 1 of 5', 'Step 2 of 5', 'Step 3 of 5', 'Step 4 of 5', 'Step 5 of 5']);
-    expect(answers.at(-1)?.next).toEqual({ to: 'live' });
-  });
-
   it('says what the request led to', () => {
     expect(answerOf(viewOf(cluster))).toMatchObject({
-      place: 'Now',
       tone: 'ok',
       text: expect.stringMatching(/^\*\*web\*\* is ready\. All 3 pods run/),
     });
@@ -60,10 +44,6 @@ describe('the answer', () => {
     tried.runToIdle(60_000_000);
     const state = viewOf(tried);
     expect(answerOf(state).text).toBe('The API server would accept this. It was a dry run, so nothing changed.');
-    expect(shownSteps(state).map(({ number }) => answerOf(reduce(state, { do: 'step', step: number })).text)).toEqual([
-      '**You** sent a dry run of Deployment trial.',
-      '**API server** checked Deployment trial and stored nothing, because this was a dry run.',
-    ]);
   });
 
   it('offers to send a packet to a Service, and to send the same one again', async () => {
@@ -71,7 +51,7 @@ describe('the answer', () => {
     served.apply({ type: 'api', request: { method: 'POST', path: '/api/v1/namespaces/default/services', body: serviceManifest('shop') } });
     served.runToIdle(60_000_000);
     const order = { service: 'default/shop' };
-    expect(answerOf(viewOf(served)).offer).toEqual({ label: 'Send a packet', packet: order });
+    expect(answerOf(viewOf(served)).offer).toEqual({ label: 'Send a request', packet: order });
     const walk = await new Promise<PacketWalk>((resolve) => {
       served.act(packetAction(order), resolve);
       served.runToIdle(60_000_000);
@@ -116,7 +96,7 @@ describe('the answer', () => {
     broken.runToIdle(60_000_000);
     const state = viewOf(broken);
     const offer = { label: 'Restart', restart: 'kube-scheduler' };
-    expect(answerOf(state)).toMatchObject({ text: 'You killed **Scheduler**: new pods get no node.', offer });
+    expect(answerOf(state)).toMatchObject({ text: 'You stopped **Scheduler**: new pods get no node.', offer });
     const selection = { kind: 'component', component: 'kube-scheduler' } as const;
     expect(answerOf(reduce(state, { do: 'select', selection })).offer).toEqual(offer);
   });
@@ -125,10 +105,9 @@ describe('the answer', () => {
     const state = viewOf(withUnknownImage());
     expect(answerOf(state)).toMatchObject({
       tone: 'bad',
-      place: 'Problem 1 of 1',
+      problem: { index: 0, of: 1 },
       text: '**typo** cannot start: image **ngnix:1.27** does not exist or needs a login.',
     });
-    expect(hasFacts(state)).toBe(true);
   });
 
   it('names the pod that replaces a deleted one', () => {
@@ -157,6 +136,6 @@ describe('the answer', () => {
     failing.runToIdle(60_000_000);
     const answer = answerOf(viewOf(failing));
     expect(answer.text).toMatch(/^\*\*API server\*\* refused \*\*Deployment Web\*\*: metadata\.name “Web” is invalid: a lowercase/);
-    expect(answer.place).toBe('Problem 1 of 2');
+    expect(answer.problem).toEqual({ index: 0, of: 2 });
   });
 });

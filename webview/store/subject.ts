@@ -2,10 +2,10 @@
 import type { Explanation } from '../../lab-cluster/index.ts';
 import { type Scene, sceneKind, type Selection, selectionKind, type Subject, subjectKind } from '../subjects/registry.ts';
 import type { Columns, ExplanationContext, PictureSubject, Question } from '../subjects/subject-kind.ts';
-import type { Answer, AnswerTexts } from './answer.ts';
-import { stepNumbered } from './numbered-steps.ts';
-import type { RequestStep } from './request-steps.ts';
+import type { Answer } from './answer.ts';
 import type { ViewState } from './view-state.ts';
+import type { Flow, FlowStep } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import { flowFor } from './steps.ts';
 
 /** The subject without a selection: what the picture shows. */
 export function sceneOf(subject: Subject): Scene {
@@ -27,13 +27,17 @@ export function selectedName(state: Pick<ViewState, 'subject'>): string {
   return selection === undefined ? '' : selectionKind(selection).selected(selection);
 }
 
-/** Undefined if no step is highlighted, or until its trace has arrived. */
-export function currentStep(state: Pick<ViewState, 'subject' | 'trace' | 'detail'>): RequestStep | undefined {
-  return stepNumbered(state, pictureOf(state).step);
+export function shownFlow(state: Pick<ViewState, 'subject' | 'flow'>): Flow | undefined {
+  return flowFor(pictureOf(state).walk, state);
+}
+
+/** Undefined if no step is highlighted, or until the steps have arrived. */
+export function currentStep(state: Pick<ViewState, 'subject' | 'flow'>): FlowStep | undefined {
+  return shownFlow(state)?.steps[pictureOf(state).step - 1];
 }
 
 /**
- * The subject of the texts. Until the trace of a step or the picture of the live cluster has arrived, they describe the instant
+ * The subject of the texts. Until the flow of a step or the picture of the live cluster has arrived, they describe the instant
  * that is on screen.
  */
 function describedSubject(state: ViewState): Subject {
@@ -62,18 +66,6 @@ function explanationOf(state: ViewState): Explanation | undefined {
 export function answerOf(state: ViewState): Answer {
   const subject = describedSubject(state);
   return subjectKind(subject).answer(subject, state, explanationOf(state));
-}
-
-/** All answers that the buttons "Previous" and "Next" lead to, this one included. */
-export function neighbours(state: ViewState): readonly AnswerTexts[] {
-  const subject = describedSubject(state);
-  return subjectKind(subject).neighbours?.(subject, state) ?? [answerOf(state)];
-}
-
-/** Depends on the subject and not on the texts, so that the picture keeps its size between steps. */
-export function hasFacts(state: ViewState): boolean {
-  const subject = describedSubject(state);
-  return subjectKind(subject).hasFacts(subject, state);
 }
 
 export function canClose({ subject }: ViewState): boolean {

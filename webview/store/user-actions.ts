@@ -16,9 +16,7 @@ export interface UserActions {
   selectComponent(component: string): void;
   /** Explains a step from a list of causes. `text` says what happened in it. */
   selectCause(span: SpanId, text: string): void;
-  /** Shows a step by its number in the whole trace. */
-  goToTraceStep(number: number): void;
-  /** Shows a step with its causes and effects in the trace. */
+  /** Opens the replay that has this span, at its step. */
   showTrace(span: SpanId): void;
   /** Opens the list of past requests. Without a search, it keeps the last one. */
   showRequests(search?: string): void;
@@ -33,6 +31,8 @@ export interface UserActions {
   repairFault(id: number | 'all'): void;
   reportFault(id: number): void;
   openSample(): void;
+  /** Lists a folder of etcd. */
+  openKeys(prefix: string): void;
   lookAt(timeUs: Micros): void;
   forkHere(): void;
   restoreHere(): void;

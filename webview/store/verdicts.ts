@@ -36,28 +36,6 @@ export function withBrokenLinks(loops: readonly LoopRow[], links: readonly Probl
   });
 }
 
-/** The strip of workloads also shows the other objects with a broken link, so that these stay in sight beside a step or a selection. */
-export function brokenOthers(loops: readonly LoopRow[], links: readonly ProblemRow[]): readonly LoopRow[] {
-  const workloads = new Set(links.length === 0 ? [] : loops.map(({ key }) => key));
-  const others = new Map(
-    links
-      .filter(({ object }) => !workloads.has(object))
-      .toReversed()
-      .map((link) => [link.object, link]),
-  );
-  return [...others.values()].toReversed().map(({ object: key, title: name, state }) => ({
-    key,
-    kind: '',
-    namespace: '',
-    name,
-    desired: 0,
-    actual: 0,
-    health: 'broken',
-    healthReason: state,
-    reason: '',
-  }));
-}
-
 /** The assumptions about the user's objects. */
 export function ownAssumptions({ assumptions = [] }: Picture): readonly AssumptionRow[] {
   return assumptions.filter(({ object }) => !/^[^/]+\/kube-[^/]*\//.test(object));

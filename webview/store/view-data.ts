@@ -1,14 +1,12 @@
 // What the view knows apart from its subject. Subjects read it; view-state.ts adds the subject.
-import type { Analogy, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
+import type { Analogy, DueRow, Episode, Explanation, FlowRow, Micros } from '../../lab-cluster/index.ts';
 import type { Diagram, Traffic } from '../../lab-cluster/clients/drawing/diagram-types.ts';
-import type { BookmarkRow, Cursor, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
+import type { BookmarkRow, Cursor, LabMethods, LabState, ServicePort } from '../../lab-cluster/host/protocol.ts';
 import { clockText, labClock, type FaultyLines, type LessonStrip, type Preview, type Source } from '../protocol.ts';
-import type { Level } from '../layout/level.ts';
-import type { Activity } from './activity.ts';
 import { type DrawingChoices, firstChoices } from './drawing-choices.ts';
 import { firstTabs, type Tabs } from './tabs.ts';
 import { emptyPicture, type Picture } from './picture.ts';
-import type { TraceModel } from './trace-model.ts';
+import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
 
 export interface Timeline {
   readonly fromUs: Micros;
@@ -46,29 +44,33 @@ export interface ViewData {
   readonly cursor: Cursor;
   /** The instant that the subject needs. It differs from `cursor` until that picture has arrived. */
   readonly goal: Cursor;
-  readonly trace: TraceModel | undefined;
-  /** Which steps of the trace are numbered: those that matter, or all. */
-  readonly detail: 'story' | 'all';
+  /** What the user has done, oldest first. */
+  readonly actions: LabMethods['episodes']['result'];
+  /** The spans of the newest action. */
+  readonly episode: Episode | undefined;
+  /** The steps of the action that the user replays, or else of the newest one. Read it with `shownFlow`. */
+  readonly flow: Flow | undefined;
   /** True while a replay shows one step after the other. */
   readonly playing: boolean;
   readonly explanation: Explanation | undefined;
   /** The key of the subject that the explanation belongs to. The view ignores an explanation of another subject. */
   readonly explained: string;
   readonly timeline: Timeline;
-  /** Level of detail on screen. With tiles, the trace shows the activity of all components instead of one request. */
-  readonly level: Level;
-  readonly activity: Activity | undefined;
+  /** A folder of etcd. It is loaded while etcd is selected. */
+  readonly keys: { readonly prefix: string; readonly listing?: LabMethods['etcdKeys']['result'] };
   /** What components have written. It is loaded when the user asks for a data flow. */
   readonly flows: readonly FlowRow[];
   readonly textView: boolean;
-  /** The user chose the upright Cluster picture also for large panels. */
-  readonly prefersUpright: boolean;
+  /** The sequence diagram replaces the architecture diagram, in a panel that has room for only one. */
+  readonly showsSequence: boolean;
+  readonly showsEveryMessage: boolean;
+  readonly showsSystemPods: boolean;
+  /** Also the parts that the lesson has not taught yet. */
+  readonly showsAllParts: boolean;
   /** The list of past requests replaces the picture. Its search stays while it is closed. */
   readonly requests: { readonly isOpen: boolean; readonly search: string };
   /** The user opened the explanation: causes, tables and the command. */
   readonly isExplained: boolean;
-  /** The user opened the trace, in a panel that shows it as one line otherwise. */
-  readonly isTraceOpen: boolean;
   readonly telling: Analogy;
   readonly lesson: LessonStrip | undefined;
   /** Files that objects were applied from. */
@@ -87,6 +89,8 @@ export interface ViewData {
   readonly problem: string;
 }
 
+export type Switches = Partial<Pick<ViewData, 'showsSequence' | 'showsEveryMessage' | 'showsSystemPods' | 'showsAllParts'>>;
+
 export const live: Cursor = { at: 'live' };
 
 export const initialData: ViewData = {
@@ -100,20 +104,22 @@ export const initialData: ViewData = {
   hasPicture: false,
   cursor: live,
   goal: live,
-  trace: undefined,
-  detail: 'story',
+  actions: [],
+  episode: undefined,
+  flow: undefined,
   playing: false,
   explanation: undefined,
   explained: '',
   timeline: { fromUs: 0, toUs: 0, revisions: [] },
-  level: 'names',
-  activity: undefined,
+  keys: { prefix: '/registry/' },
   flows: [],
   textView: false,
-  prefersUpright: false,
+  showsSequence: false,
+  showsEveryMessage: false,
+  showsSystemPods: false,
+  showsAllParts: false,
   requests: { isOpen: false, search: '' },
   isExplained: false,
-  isTraceOpen: false,
   telling: 'plain',
   lesson: undefined,
   sources: [],
@@ -131,7 +137,7 @@ export function isPast({ goal, cursor }: Pick<ViewData, 'goal' | 'cursor'>): boo
   return goal.at === 'past' || cursor.at === 'past';
 }
 
-/** The instant on screen, as the bar above the picture writes it. */
+/** The instant on screen. */
 export function shownClock({ goal, lab }: Pick<ViewData, 'goal' | 'lab'>): string {
   return goal.at === 'past' ? clockText(goal.timeUs, true) : lab ? labClock(lab) : '';
 }
@@ -140,4 +146,14 @@ const noBookmarks: readonly BookmarkRow[] = [];
 
 export function bookmarksOf({ lab }: Pick<ViewData, 'lab'>): readonly BookmarkRow[] {
   return lab?.past?.bookmarks ?? noBookmarks;
+}
+
+/** The clock of all countdowns. */
+export function nowOf({ lab, picture, cursor }: Pick<ViewData, 'lab' | 'picture' | 'cursor'>): Micros {
+  return cursor.at === 'past' ? picture.timeUs : Math.max(picture.timeUs, lab?.timeUs ?? 0);
+}
+
+/** What lies ahead, the earliest first. It would give the cause of a drill away. */
+export function dueOf(view: ViewData): readonly DueRow[] {
+  return view.lesson?.hidesCauses === true ? [] : (view.picture.due ?? []).filter(({ atUs }) => atUs > nowOf(view));
 }

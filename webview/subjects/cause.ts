@@ -1,6 +1,6 @@
 // A step that the user opened from a list of causes. It may belong to an earlier request than the one that the view traces.
 import type { SpanId } from '../../lab-cluster/index.ts';
-import { explainedColumns, waitingPart } from '../elements/explained-columns.ts';
+import { explainedColumns, waitingPart } from '../explanation/explained-columns.ts';
 import { plainAnswer } from '../store/answer.ts';
 import { factText } from '../store/facts.ts';
 import { sentence } from '../store/format.ts';
@@ -21,12 +21,11 @@ export const cause = defineSelection<CauseSubject>({
   answer: ({ text, span }, _, explanation) => ({
     ...plainAnswer,
     icon: 'clock',
-    offer: { label: 'Show its trace', trace: span },
+    offer: { label: 'Show in its replay', trace: span },
     text: sentence(text),
     saw: factText(explanation?.saw ?? '', []),
     decided: factText(explanation?.decided ?? '', []),
     wrote: factText(explanation?.wrote ?? '', []),
   }),
-  hasFacts: () => true,
   explanation: (_, view, context) => explainedColumns(view, context, [waitingPart(context.isWaiting)]),
 });

@@ -1,9 +1,9 @@
 // The live cluster: a client that waits, else its problems one by one, else what the newest request led to.
 import { applicationColumns } from '../application/application-columns.ts';
-import { objectActions } from '../elements/about-object.ts';
-import { etcdColumns } from '../elements/about-etcd.ts';
-import { explainedColumns } from '../elements/explained-columns.ts';
-import { keysPart, overview } from '../elements/overview-part.ts';
+import { objectActions } from '../explanation/about-object.ts';
+import { etcdColumns } from '../explanation/about-etcd.ts';
+import { explainedColumns } from '../explanation/explained-columns.ts';
+import { forecastPart, keysPart, overview } from '../explanation/overview-part.ts';
 import { type Answer, plainAnswer, type Repair, restartOffer } from '../store/answer.ts';
 import { withApplication, withFailingCalls } from '../store/application-answer.ts';
 import { factText } from '../store/facts.ts';
@@ -11,9 +11,11 @@ import { outcomeAnswer } from '../store/outcome.ts';
 import { placeOf } from '../store/places.ts';
 import { type Problem, problemsOf } from '../store/problems.ts';
 import { waitingClients } from '../store/cluster-state.ts';
-import type { TraceModel } from '../store/trace-model.ts';
 import { live, type ViewData } from '../store/view-data.ts';
 import { defineScene } from './subject-kind.ts';
+import type { Episode, Explanation } from '../../lab-cluster/index.ts';
+import { withForecast } from '../card/forecast.ts';
+import { restingAnswer } from '../card/resting-answer.ts';
 
 export interface ClusterNowSubject {
   readonly kind: 'cluster-now';
@@ -34,11 +36,6 @@ export const clusterNow = defineScene<ClusterNowSubject>({
     return object === '' ? undefined : { object };
   },
   answer: answerOf,
-  neighbours(_, view) {
-    const problems = problemsOf(view);
-    return problems.length === 0 ? [outcomeOrWaiting(view)] : problems.map((_problem, index) => answerOf({ problem: index }, view));
-  },
-  hasFacts: (_, view) => problemsOf(view).length > 0,
   explanation(subject, view, context) {
     const { actions, canExplain } = context;
     const ofApplication = applicationColumns(view, shownProblem(subject, view), context);
@@ -47,15 +44,23 @@ export const clusterNow = defineScene<ClusterNowSubject>({
     }
     const object = problemObject(subject, view);
     const rest = overview(view, answerOf(subject, view).text, actions);
+    const { problems, index } = shownProblem(subject, view);
+    const forecast = forecastPart(problems[index]?.fault);
     if (object === '') {
-      return [[rest], [keysPart(canExplain)]];
+      return [[forecast, rest], [keysPart(canExplain)]];
     }
     if (placeOf(object).kind === 'etcd') {
       const [first, second] = etcdColumns(view, object, context);
-      return [first, [...second, rest]];
+      return [
+        [forecast, ...first],
+        [...second, rest],
+      ];
     }
     const [first, second] = explainedColumns(view, context, [objectActions(view, object, actions)], true);
-    return [first, [...second, rest]];
+    return [
+      [forecast, ...first],
+      [...second, rest],
+    ];
   },
 });
 
@@ -72,22 +77,33 @@ function problemObject(subject: ProblemNumber, view: ViewData): string {
   return problems[index]?.object ?? '';
 }
 
-function answerOf(subject: ProblemNumber, view: ViewData): Answer {
+function answerOf(subject: ProblemNumber, view: ViewData, explanation?: Explanation): Answer {
   const { problems, index } = shownProblem(subject, view);
   const problem = problems[index];
   return waitingClients(view).length > 0 || problem === undefined
     ? outcomeOrWaiting(view)
-    : withApplication(view, problem, problemAnswer(view, problem, index, problems.length));
+    : withForecast(
+        view,
+        problem,
+        withApplication(view, problem, withAdvice(problemAnswer(view, problem, index, problems.length), explanation)),
+      );
+}
+
+/** The repair matters more than what the component decided. A broken link has its own. */
+function withAdvice(answer: Answer, explanation: Explanation | undefined): Answer {
+  const next = explanation?.why?.next ?? '';
+  if (next === '' || answer.factTitles !== undefined) return answer;
+  return { ...answer, factTitles: ['To do', 'Observed'], saw: factText(next, []), decided: answer.saw };
 }
 
 function outcomeOrWaiting(view: ViewData): Answer {
   const [waiter] = waitingClients(view);
   if (waiter === undefined) {
-    return withFailingCalls(view, outcomeAnswer(view));
+    return restingAnswer(view, withFailingCalls(view, outcomeAnswer(view)));
   }
   const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster runs slowly.';
   const text = `**${waiter.client}** waits for the answer to ${waiter.request}. ${reason}`;
-  return { ...plainAnswer, icon: 'clock', text, place: 'Now' };
+  return { ...plainAnswer, icon: 'clock', text };
 }
 
 function problemAnswer(view: ViewData, problem: Problem, index: number, count: number): Answer {
@@ -96,17 +112,18 @@ function problemAnswer(view: ViewData, problem: Problem, index: number, count: n
     icon: 'warning',
     tone: 'bad',
     text: problem.text,
-    place: `Problem ${index + 1} of ${count}`,
-    previous: index > 0 ? { to: 'problem', index: index - 1 } : undefined,
-    next: index < count - 1 ? { to: 'problem', index: index + 1 } : undefined,
+    problem: { index, of: count },
     saw: factText(problem.saw, []),
     decided: factText(problem.decided, []),
-    wrote: factText(problem.wrote || lastResult(view.trace, object), [object]),
+    wrote: factText(problem.wrote || lastResult(view.episode, object), [object]),
     repair: repairOf(view, problem),
   };
   if (problem.link !== undefined) {
     return { ...answer, factTitles: ['Field', 'To do'], saw: `\`${problem.link.field}\``, decided: problem.link.repair, wrote: '' };
   }
+  const refused =
+    problem.isRefusal === true && view.flow?.root === view.episode?.root ? view.flow?.steps.find(({ isFailed }) => isFailed) : undefined;
+  if (refused !== undefined) return { ...answer, evidence: refused.evidence, note: refused.note };
   return process === '' ? answer : { ...answer, offer: restartOffer(process) };
 }
 
@@ -125,7 +142,9 @@ function repairOf({ sources, faultyLines }: ViewData, { manifest, field, cause =
 }
 
 /** The last result of a component's work on the object, if the newest request led to it. */
-function lastResult(trace: TraceModel | undefined, object: string): string {
-  const spans = object === '' ? [] : (trace?.steps.flatMap((step) => step.spans) ?? []);
-  return spans.findLast((span) => span.object === object && span.wrote !== '' && span.kind !== 'runtime')?.wrote ?? '';
+function lastResult(episode: Episode | undefined, object: string): string {
+  const spans = object === '' ? [] : (episode?.spans ?? []);
+  return (
+    spans.findLast((span) => span.object === object && span.wrote !== '' && /^(?:reconcile|decide|sync)$/.test(span.kind))?.wrote ?? ''
+  );
 }

@@ -1,11 +1,12 @@
 // The cluster at an instant in the past, without a step of a request. It needs no explanation from the cluster.
 import type { Micros } from '../../lab-cluster/index.ts';
-import { overview, pastPart } from '../elements/overview-part.ts';
-import { plainAnswer } from '../store/answer.ts';
+import { overview, pastPart } from '../explanation/overview-part.ts';
+import { type Cell, plainAnswer } from '../store/answer.ts';
 import type { ViewData } from '../store/view-data.ts';
 import { plural, span } from '../store/format.ts';
 import { brokenLinks, linkText } from '../store/verdicts.ts';
 import { defineScene } from './subject-kind.ts';
+import { overviewText } from '../store/attention.ts';
 
 export interface ClusterPastSubject {
   readonly kind: 'cluster-past';
@@ -18,8 +19,13 @@ export const clusterPast = defineScene<ClusterPastSubject>({
   picture: ({ timeUs }) => ({ at: { at: 'past', timeUs }, step: 0, walk: undefined }),
   key: () => '',
   question: () => undefined,
-  answer: ({ timeUs }, view) => ({ ...plainAnswer, icon: 'clock', text: textOf(timeUs, view), place: 'Past', next: { to: 'live' } }),
-  hasFacts: () => false,
+  answer: ({ timeUs }, view) => ({
+    ...plainAnswer,
+    icon: 'clock',
+    text: textOf(timeUs, view),
+    evidence: { cells: cellsAt(timeUs, view) },
+    note: 'Looking changes nothing. “Continue from here” makes this moment the present.',
+  }),
   explanation: ({ timeUs }, view, { actions }) => [[overview(view, textOf(timeUs, view), actions)], [pastPart(view, timeUs, actions)]],
 });
 
@@ -29,4 +35,13 @@ function textOf(timeUs: Micros, view: ViewData): string {
   const broken = links[0] === undefined ? '' : ` It had ${plural(links.length, 'broken link')}. ${linkText(links[0])}`;
   const ago = span(Math.max(0, (lab?.timeUs ?? 0) - timeUs));
   return `This is the cluster as it was ${ago} ago, at revision **${picture.revision}**.${broken}`;
+}
+
+function cellsAt(timeUs: Micros, { picture, actions }: ViewData): readonly Cell[] {
+  const before = actions.findLast(({ startUs }) => startUs <= timeUs);
+  const faults = (picture.faults ?? []).map(({ title }) => title).join('; ');
+  const cells: Cell[] = [{ title: 'State', value: [overviewText(picture)] }];
+  if (faults !== '') cells.push({ title: 'Fault', mark: 'failed', value: [faults] });
+  if (before !== undefined) cells.push({ title: 'Replay', value: [before.title], button: { icon: 'run', deed: { replay: before.root } } });
+  return cells;
 }

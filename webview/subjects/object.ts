@@ -1,7 +1,7 @@
 // A selected object, at the instant of the picture.
 import { linksPart } from '../application/detail-parts.ts';
-import { aboutObject } from '../elements/about-object.ts';
-import { explainedColumns, waitingPart } from '../elements/explained-columns.ts';
+import { aboutObject } from '../explanation/about-object.ts';
+import { explainedColumns, waitingPart } from '../explanation/explained-columns.ts';
 import { type Answer, plainAnswer } from '../store/answer.ts';
 import { shownApplication } from '../store/application.ts';
 import { trafficOffer } from '../store/application-answer.ts';
@@ -42,7 +42,6 @@ export const object = defineSelection<ObjectSubject>({
     const text = `**${title}** is ${port.local} on this computer.${problem === undefined ? state.replace(/^:/, '') : ` It${problem}`}`;
     return marked({ ...plain, text, offer: { label: 'Open in browser', open: { object: subject.object, address: port.local } } });
   },
-  hasFacts: () => false,
   explanation(subject, view, context) {
     const { actions, isWaiting } = context;
     const links = linksPart(shownApplication(view), subject.object, actions.selectObject);

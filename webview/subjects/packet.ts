@@ -1,9 +1,9 @@
 // A packet that the user sent to a Service or a pod. It travels through the live cluster, and its trace arrives after the packet.
 import type { PacketWalk } from '../../lab-cluster/index.ts';
-import { assumedPart } from '../elements/assumed-part.ts';
-import { commandPart } from '../elements/inspector-parts.ts';
-import { chainPart } from '../elements/inspector-tables.ts';
-import { addressesPart, legsPart, packetPath, silentServerPart } from '../elements/packet-part.ts';
+import { assumedPart } from '../explanation/assumed-part.ts';
+import { commandPart } from '../explanation/inspector-parts.ts';
+import { chainPart } from '../explanation/inspector-tables.ts';
+import { addressesPart, legsPart, packetPath, silentServerPart } from '../explanation/packet-part.ts';
 import { plainAnswer } from '../store/answer.ts';
 import { withoutDefault } from '../store/facts.ts';
 import { shownTab } from '../store/tabs.ts';
@@ -27,7 +27,7 @@ export const packet = defineScene<PacketSubject>({
     const { localPorts } = view;
     // The Cluster picture draws the way to the first pod, which says too little if that pod is a proxy.
     const summary = shownTab(view) === 'application' || walk.followed?.isProxied === true ? walk.followed?.summary : undefined;
-    const { chain, hops, outcome, verdict, sent, title, reply, assumed } = walk;
+    const { chain, hops, outcome, verdict, sent, reply, assumed } = walk;
     const page = localPorts.find(({ service }) => service === serviceOf(walk));
     const text = withoutDefault(verdict);
     const behind = reply?.behind === undefined ? '' : ` Behind it: ${withoutDefault(reply.behind)}`;
@@ -36,16 +36,15 @@ export const packet = defineScene<PacketSubject>({
       icon: 'globe',
       tone: outcome === 'answered' && reply?.result !== 'failed' ? '' : 'bad',
       text: `${summary ?? chosenPodText(walk) ?? text}${behind}`,
-      place: 'Packet',
-      saw: hops[0] === undefined ? '' : `A ${withoutDefault(title).replace(/^R/, 'r')}, at ${hops[0].destination}.`,
+      factTitles: ['Sent to', 'Rule', 'Result'],
+      saw: hops[0]?.destination ?? '',
       decided: chain === undefined ? '' : choiceText(chain.rows.length),
-      wrote: outcome === 'answered' ? text : 'The client got no answer.',
+      wrote: outcome === 'answered' ? '' : 'The client got no answer.',
       page: page && { object: `services/${page.service}`, address: page.local },
     } as const;
     const answer = assumed === undefined ? plain : asAssumed(plain);
     return sent === undefined ? answer : { ...answer, offer: { label: 'Send again', packet: sent } };
   },
-  hasFacts: () => true,
   explanation({ walk }, view, { actions }) {
     const command = walk.chain === undefined ? '' : `iptables -t nat -L ${walk.chain.chain}`;
     return [

@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import type { Card, Problem } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import { assumptionsPart, filePart, problemsPart } from '../application/detail-parts.ts';
-import { assumedPart } from '../elements/assumed-part.ts';
-import { section } from '../elements/inspector-parts.ts';
+import { assumedPart } from '../explanation/assumed-part.ts';
+import { section } from '../explanation/inspector-parts.ts';
 import type { Preview } from '../protocol.ts';
 import { type Answer, plainAnswer } from '../store/answer.ts';
 import { cardOf } from '../store/application.ts';
@@ -35,14 +35,11 @@ export const preview = defineScene<PreviewSubject>({
       icon: 'broken',
       tone: 'bad',
       text: noteText(problem),
-      place: `Problem ${index + 1} of ${problems.length}`,
-      previous: index > 0 ? { to: 'problem', index: index - 1 } : undefined,
-      next: index < problems.length - 1 ? { to: 'problem', index: index + 1 } : undefined,
+      problem: { index, of: problems.length },
       factTitles: ['To do'],
       saw: problem.repair,
     };
   },
-  hasFacts: (subject, view) => partsOf(subject, view).problem !== undefined,
   explanation(subject, view, { actions }) {
     const { card, problems, index, problem } = partsOf(subject, view);
     const notice = view.preview?.notice ?? 'Nothing is applied yet. The picture shows only what the files say.';

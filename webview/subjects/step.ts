@@ -1,18 +1,16 @@
 // A step of a request. The picture shows the instant of its result, and the steps up to it.
 import type { Micros, PacketWalk } from '../../lab-cluster/index.ts';
-import { explainedColumns } from '../elements/explained-columns.ts';
+import { explainedColumns } from '../explanation/explained-columns.ts';
 import { plainAnswer } from '../store/answer.ts';
-import { isUser, stepFacts } from '../store/facts.ts';
-import { memo } from '../store/memo.ts';
-import { placeIcon, placeOf } from '../store/places.ts';
-import { shownSteps, stepNumbered } from '../store/numbered-steps.ts';
-import { stepText } from '../store/step-text.ts';
-import type { RequestStep } from '../store/request-steps.ts';
 import { defineScene } from './subject-kind.ts';
+import { factsPart } from '../explanation/inspector-parts.ts';
+import { packetPath } from '../explanation/packet-part.ts';
+import { flowFor, markedText } from '../store/steps.ts';
+import type { ViewData } from '../store/view-data.ts';
 
 export interface StepSubject {
   readonly kind: 'step';
-  /** From 1, in the list of steps that the view numbers. */
+  /** From 1. */
   readonly number: number;
   /** The instant that the picture shows. */
   readonly timeUs: Micros;
@@ -20,35 +18,34 @@ export interface StepSubject {
   readonly walk: PacketWalk | undefined;
 }
 
-const textsOf = memo((steps: readonly RequestStep[]) => steps.map((step) => ({ text: stepText(step), ...stepFacts(step) })));
-
 export const step = defineScene<StepSubject>({
   kind: 'step',
   canClose: false,
   picture: ({ number, timeUs, walk }) => ({ at: { at: 'past', timeUs }, step: number, walk }),
-  key: ({ number }, view) => `span ${stepNumbered(view, number)?.span.id ?? 0}`,
-  question({ number }, view) {
-    const shown = stepNumbered(view, number);
-    return shown === undefined ? undefined : { span: shown.span.id };
+  key: (subject, view) => `span ${stepOf(subject, view)?.span ?? 0}`,
+  question(subject, view) {
+    const shown = stepOf(subject, view);
+    return shown === undefined ? undefined : { span: shown.span };
   },
-  answer({ number }, view) {
-    const shown = stepNumbered(view, number);
-    if (shown === undefined) {
-      return { ...plainAnswer, icon: 'clock', text: `Step ${number}` };
-    }
-    const { span } = shown;
-    const last = shownSteps(view).length;
+  answer(subject, view) {
+    const { number } = subject;
+    const [flow, shown] = [flowFor(subject.walk, view), stepOf(subject, view)];
+    if (flow === undefined || shown === undefined) return { ...plainAnswer, icon: 'clock', text: `Step ${number}` };
+    const isCutShort = flow.isTruncated && number === flow.steps.length;
     return {
-      icon: isUser(span) ? 'terminal' : span.kind === 'packet' ? 'globe' : placeIcon(placeOf(span.component).kind),
-      tone: span.code >= 400 ? 'bad' : '',
-      text: stepText(shown),
-      place: `Step ${number} of ${last}`,
-      previous: number > 1 ? { to: 'step', number: number - 1 } : undefined,
-      next: number < last ? { to: 'step', number: number + 1 } : { to: 'live' },
-      ...stepFacts(shown),
+      ...plainAnswer,
+      icon: 'clock',
+      tone: shown.isFailed === true ? 'bad' : '',
+      text: markedText(shown.sentence),
+      step: { number, of: flow.steps.length, kind: flow.kind },
+      evidence: shown.evidence,
+      note: isCutShort ? 'This replay shows only a part of what happened.' : shown.note,
     };
   },
-  neighbours: (_, view) => textsOf(shownSteps(view)),
-  hasFacts: () => true,
-  explanation: (_, view, context) => explainedColumns(view, context),
+  explanation: ({ walk }, view, context) =>
+    explainedColumns(view, context, [walk === undefined ? factsPart(context.explanation) : packetPath(walk)]),
 });
+
+function stepOf({ number, walk }: StepSubject, view: ViewData) {
+  return flowFor(walk, view)?.steps[number - 1];
+}

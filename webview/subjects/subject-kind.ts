@@ -1,8 +1,8 @@
 // What each kind of subject defines: what it needs from the cluster, and what the answer, the explanation and the picture show.
 import type { Explanation, PacketWalk } from '../../lab-cluster/index.ts';
 import type { Cursor, LabMethods } from '../../lab-cluster/host/protocol.ts';
-import type { Part } from '../elements/inspector-parts.ts';
-import type { Answer, AnswerTexts } from '../store/answer.ts';
+import type { Part } from '../explanation/inspector-parts.ts';
+import type { Answer } from '../store/answer.ts';
 import type { UserActions } from '../store/user-actions.ts';
 import type { ViewData } from '../store/view-data.ts';
 
@@ -19,10 +19,6 @@ export interface SubjectKind<Data extends SubjectData> {
   question(subject: Data, view: ViewData): Question | undefined;
   /** Says in one sentence what happened. `explanation` is undefined until the cluster has answered the question. */
   answer(subject: Data, view: ViewData, explanation: Explanation | undefined): Answer;
-  /** All answers that the buttons "Previous" and "Next" lead to. Absent if the subject has one answer. */
-  neighbours?(subject: Data, view: ViewData): readonly AnswerTexts[];
-  /** True if the answer has facts: what a component observed and decided, and the result. */
-  hasFacts(subject: Data, view: ViewData): boolean;
   /** What the explanation shows below the answer. */
   explanation(subject: Data, view: ViewData, context: ExplanationContext): Columns;
   /** True if the user opened the subject, so that the answer has a button that closes it. */

@@ -2,7 +2,7 @@
 import { html } from 'lit';
 import type { Explanation } from '../../lab-cluster/index.ts';
 import { nothing } from '../dev/rows.ts';
-import { subjectKey } from '../store/subject.ts';
+import { answerOf, canClose, subjectKey } from '../store/subject.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { draw } from './browser.ts';
 import type { View } from './open-view.ts';
@@ -10,8 +10,9 @@ import type { View } from './open-view.ts';
 /** Without `explanation`, the cluster has not answered yet. */
 export function inspect({ conductor }: View, state: ViewState, explanation?: Partial<Explanation>, width = 340): Promise<void> {
   const explained = explanation && { explained: subjectKey(state), explanation: { ...nothing, ...explanation } };
-  return draw(html`<kl-inspector .conductor=${conductor} .state=${{ ...state, ...explained }} .width=${width} .showsFacts=${true}
-    .showsExplanation=${true}></kl-inspector>`);
+  const shown = { ...state, ...explained };
+  return draw(html`<kl-card .conductor=${conductor} .answer=${answerOf(shown)} .canClose=${canClose(shown)}></kl-card>
+    <kl-inspector .conductor=${conductor} .state=${shown} .width=${width}></kl-inspector>`);
 }
 
 const scene = { kind: 'cluster-now', problem: 0 } as const;

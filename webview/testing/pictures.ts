@@ -3,7 +3,6 @@ import type { ClusterPicture, ComponentRow, Episode, FaultMark, LoopRow, PacketW
 import { components, lookOf, member, members, node, origin, pod, span } from '../dev/rows.ts';
 import { labState } from '../dev/scene.ts';
 import { ordinary } from '../dev/written.ts';
-import { buildTrace } from '../store/build-trace.ts';
 import { applyDelta, emptyPicture, type Picture } from '../store/picture.ts';
 import { initialState, type ViewState } from '../store/view-state.ts';
 
@@ -45,8 +44,37 @@ export function service(name: string, readyEndpoints: number): ClusterPicture['s
 }
 
 export function fault(id: number, name: string, part: Partial<FaultMark>): FaultMark {
-  return { id, fault: name, title: `Fault ${name}`, badge: name, repair: `End ${name}`, machines: [], processes: [], ...part };
+  return {
+    id,
+    fault: name,
+    title: `Fault ${name}`,
+    badge: name,
+    repair: `End ${name}`,
+    machines: [],
+    processes: [],
+    beganUs: origin + 1,
+    forecast: [],
+    ...part,
+  };
 }
+
+const silence = { sinceUs: origin - 12_000_000, node: 'node-2' };
+
+/** node-2 was switched off, and sent its last heartbeat 18 s before the small picture. */
+export const nodeOff: Required<Pick<ClusterPicture, 'faults' | 'due'>> = {
+  faults: [fault(1, 'switch-off', { title: 'node-2 is off', repair: 'Switch node-2 on', machines: ['node-2'] })],
+  due: [
+    {
+      ...silence,
+      kind: 'not-ready',
+      title: 'NotReady',
+      effect: 'Services drop its pods',
+      atUs: origin + 38_000_000,
+      objects: ['nodes/node-2'],
+    },
+    { ...silence, kind: 'eviction', title: 'Eviction', effect: 'New pods replace them', atUs: origin + 338_000_000, objects: [NEW_POD] },
+  ],
+};
 
 /** The nodes node-1 to node-N with their agents, and which processes are down. */
 export function nodes(amount: number, down: readonly string[] = []): Pick<ClusterPicture, 'nodes' | 'components'> {
@@ -109,7 +137,6 @@ export function episodeOf(title: string, spans: Episode['spans'], part: Partial<
 
 /** A request with the steps: you, Deployment controller, ReplicaSet controller, scheduler, kubelet. */
 export const scaling = ordinary.episode ?? episodeOf('', []);
-export const scalingTrace = buildTrace(scaling);
 
 /** The API server rejects the request. */
 export function rejected(why: string, code = 422, title = 'apply Deployment web'): Episode {
@@ -118,50 +145,6 @@ export function rejected(why: string, code = 422, title = 'apply Deployment web'
     span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 8, { code, saw: `the server refused (${code}): ${why}` }),
     span(3, 2, 'serve', 'kube-apiserver', 'create', WEB, 2, 6, { code, decided: `Refused: ${why}`, did: `rejected the request: ${why}` }),
   ]);
-}
-
-/** A request that calls these webhooks, and that an operator reacts to. */
-export function throughWebhooks(...names: readonly string[]): Episode {
-  const calls = names.map((name, index) =>
-    span(10 + index, 3, 'webhook', 'kube-apiserver', 'call', WEB, 3 + index, 3.5 + index, {
-      webhook: { webhook: `${name}.example.com`, verdict: 'allowed', message: '' } as NonNullable<Episode['spans'][number]['webhook']>,
-    }),
-  );
-  return episodeOf('apply Deployment web', [
-    span(1, 0, 'input', 'outside', 'apply', WEB, 0, 0.1),
-    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 20, { code: 201, revision: 415 }),
-    span(3, 2, 'serve', 'kube-apiserver', 'create', WEB, 2, 18, { code: 201, revision: 415 }),
-    ...calls,
-    span(20, 3, 'commit', 'etcd-0', 'put', WEB, 14, 16, { revision: 415 }),
-    span(21, 20, 'watch', 'operator/certificate-manager-7d9f8c6b5-x2kqp', 'added', WEB, 21, 22),
-    span(22, 21, 'reconcile', 'operator/certificate-manager-7d9f8c6b5-x2kqp', 'reconcile', WEB, 23, 40),
-    span(23, 22, 'request', 'operator/certificate-manager-7d9f8c6b5-x2kqp', 'create', 'secrets/shop/tls', 24, 30, { code: 201 }),
-  ]);
-}
-
-/** After the leader of etcd is killed, two members elect a new one. */
-export const election = episodeOf('kill etcd-2', [
-  span(1, 0, 'input', 'outside', 'kill', 'etcd-2', 0, 0.1, { did: 'killed etcd-2' }),
-  span(2, 1, 'sync', 'etcd-1', 'campaign', '', 1000, 1001, { did: 'started the election' }),
-  span(3, 2, 'sync', 'etcd-0', 'vote', '', 1002, 1003, { did: 'voted for etcd-1' }),
-  span(4, 3, 'sync', 'etcd-1', 'lead', '', 1004, 1005, { did: 'became the leader' }),
-]);
-
-/** A request in which these components each write once, each because of the one before. */
-export function chainOf(...actors: readonly string[]): Episode {
-  const spans = actors.flatMap((actor, index) => {
-    const [id, ms, object] = [10 * index + 10, 10 * index + 10, `configmaps/shop/c${index}`];
-    return [
-      span(id, index === 0 ? 2 : id - 8, 'watch', actor, 'modified', object, ms, ms + 1),
-      span(id + 1, id, 'reconcile', actor, 'reconcile', object, ms + 1, ms + 8),
-      span(id + 2, id + 1, 'request', actor, 'update', object, ms + 2, ms + 6, { code: 200 }),
-    ];
-  });
-  const start = [
-    span(1, 0, 'input', 'outside', 'apply', WEB, 0, 0.1),
-    span(2, 1, 'request', 'kubectl', 'create', WEB, 0, 5, { code: 201 }),
-  ];
-  return episodeOf('apply Deployment web', [...start, ...spans]);
 }
 
 /** `places`: `client`, `load balancer`, a node, or `pod@node` for the pods of the small picture. */

@@ -3,6 +3,9 @@ import { html, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
 
 const shapes = {
   play: svg`<path d="M5 3.2v9.6l7.6-4.8z" fill="currentColor" stroke="none"/>`,
+  run: svg`<path d="M5 3l8 5-8 5z"/>`,
+  skip: svg`<path d="M2.5 4 7 8l-4.5 4zM9 4l4.5 4L9 12z" fill="currentColor"/>`,
+  power: svg`<path d="M8 2v6M4.7 4.3a5.2 5.2 0 1 0 6.6 0"/>`,
   pause: svg`<path d="M5.5 3.5v9M10.5 3.5v9" stroke-width="2"/>`,
   forward: svg`<path d="M4 3.2v9.6l6-4.8z" fill="currentColor" stroke="none"/><path d="M12 3.5v9" stroke-width="1.6"/>`,
   back: svg`<path d="M12 3.2v9.6L6 8z" fill="currentColor" stroke="none"/><path d="M4 3.5v9" stroke-width="1.6"/>`,

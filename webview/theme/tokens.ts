@@ -1,5 +1,4 @@
 // The colours and fonts of the view, all derived from theme variables of VS Code, and a few global rules.
-// The default themes have a translucent charts-orange. The way of a packet uses it without transparency.
 import { addStyles } from './styles.ts';
 
 addStyles(`
@@ -20,7 +19,7 @@ body{
   --acc1:color-mix(in srgb,var(--acc) 70%,var(--bg));
   --acc0:color-mix(in srgb,var(--acc) 14%,var(--bg));
   --ok:var(--vscode-charts-green);--warn:var(--vscode-charts-yellow);--bad:var(--vscode-charts-red);
-  --data:rgb(from var(--vscode-charts-orange,var(--vscode-contrastActiveBorder,#d18616)) r g b / 1);--past:var(--vscode-charts-purple);
+  --past:var(--vscode-charts-purple);
   --past0:color-mix(in srgb,var(--past) 12%,var(--bg));
   --hover:var(--vscode-toolbar-hoverBackground,transparent);
   --num:var(--mute);--mono:var(--vscode-editor-font-family,monospace);--bd:transparent;--focus:1px;--ring:transparent;
@@ -45,6 +44,13 @@ button{font:inherit;color:inherit;background:none;border:0;padding:0;margin:0;cu
 .icon.size-12{width:12px;height:12px}
 .icon.bad{color:var(--bad)}
 .screen-reader{position:absolute;margin:0;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
+.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center}
+.bar-button{display:flex;align-items:center;justify-content:center;gap:4px;flex:none;min-width:24px;height:26px;border-radius:4px;white-space:nowrap}
+.bar-button:hover{background:var(--hover)}
+.bar-button.filled{padding:0 8px;background:color-mix(in srgb,var(--fg) 11%,transparent);box-shadow:inset 0 0 0 1px var(--bd)}
+.bar-button.filled:hover{background:color-mix(in srgb,var(--fg) 18%,transparent)}
+.bar-button.filled.primary{padding:0 12px;background:var(--vscode-button-background);color:var(--vscode-button-foreground)}
+.bar-button:disabled{opacity:.4;cursor:default}
 .grow{flex:1 1 auto;min-width:0}
 .link{color:var(--acct);min-height:24px;min-width:24px}
 .link:hover{text-decoration:underline}

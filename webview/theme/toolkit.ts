@@ -1,4 +1,4 @@
-// Buttons, choices and menus as templates. To replace the archived webview toolkit, change this file and toolkit-elements.ts.
+// Buttons and choices as templates. To replace the archived webview toolkit, change this file and toolkit-elements.ts.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { addStyles } from './styles.ts';
@@ -21,7 +21,6 @@ export interface IconButtonOptions {
   readonly label: string;
   readonly content: unknown;
   readonly act: () => void;
-  readonly wide?: boolean;
   readonly pressed?: boolean;
   readonly disabled?: boolean;
 }
@@ -34,7 +33,7 @@ export function iconButton(options: IconButtonOptions): TemplateResult {
       ?disabled=${disabled} @click=${act}>${content}</button>`;
   }
   const name = typeof content === 'string' ? `${content}: ${label}` : label;
-  return html`<vscode-button class="toolkit-icon ${options.wide === true ? 'wide' : ''}" appearance="icon" title=${label}
+  return html`<vscode-button class="toolkit-icon" appearance="icon" title=${label}
     aria-label=${name} ?disabled=${disabled} @click=${act}>${content}</vscode-button>`;
 }
 
@@ -65,18 +64,6 @@ export function segments(options: ChoiceOptions): TemplateResult {
   </vscode-radio-group>`;
 }
 
-/** One of a few choices, as a menu for little room. */
-export function menu(options: ChoiceOptions): TemplateResult {
-  const change = (event: Event) => options.pick((event.target as HTMLElement & { value: string }).value);
-  // The toolkit's own label can stay empty if the value is set before the options exist.
-  const chosen = options.choices.find(({ value }) => value === options.value);
-  return html`<vscode-dropdown class="toolkit-menu" aria-label=${options.label} ?disabled=${options.disabled === true}
-    .value=${live(options.value)} @change=${change}>
-    <span slot="selected-value">${chosen?.label}</span>
-    ${options.choices.map((choice) => html`<vscode-option value=${choice.value}>${choice.label}</vscode-option>`)}
-  </vscode-dropdown>`;
-}
-
 /** A progress ring. It always has a text. */
 export function progress(label: string): TemplateResult {
   return html`<span class="toolkit-progress"><vscode-progress-ring aria-label=${label}></vscode-progress-ring>${label}</span>`;
@@ -88,7 +75,6 @@ addStyles(`
 .toolkit-button.second{background:none;color:var(--fg);border:1px solid color-mix(in srgb,var(--fg) 32%,var(--bg))}
 .toolkit-button.second::part(control){padding:2px 9px;color:var(--fg);background:none}
 .toolkit-icon{width:28px;height:28px;flex:none;border-radius:4px;color:var(--fg)}
-.toolkit-icon.wide{width:46px}
 button.toolkit-icon{display:grid;place-items:center}
 button.toolkit-icon:hover{background:var(--hover)}
 button.toolkit-icon.on:focus-visible{outline:var(--focus) solid var(--vscode-focusBorder)}
@@ -103,10 +89,6 @@ button.toolkit-icon.on:focus-visible{outline:var(--focus) solid var(--vscode-foc
 .toolkit-segments vscode-radio::part(label){margin:0;padding:0;font:12px/20px var(--vscode-font-family);color:inherit;cursor:pointer}
 .toolkit-segments vscode-radio[aria-checked=true]{background:var(--pressed);color:var(--fg);outline:1px solid var(--ring);outline-offset:-1px}
 .toolkit-segments vscode-radio:focus-visible{outline:var(--focus) solid var(--vscode-focusBorder)}
-.toolkit-menu{height:24px;min-width:72px;width:72px;flex:none;font-size:12px}
-.toolkit-menu::part(control){padding:1px 4px 1px 8px;font:12px/20px var(--vscode-font-family);min-height:22px}
-.toolkit-menu::part(selected-value){overflow:visible;text-overflow:clip}
-.toolkit-menu::part(indicator){margin-inline-start:4px;flex:none}
 .toolkit-progress{display:flex;gap:8px;align-items:center}
 .toolkit-progress vscode-progress-ring{width:16px;height:16px}
 `);

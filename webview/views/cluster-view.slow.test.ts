@@ -46,7 +46,7 @@ async function openOnCluster() {
 
 /** Pods have random names, and durations depend on the history. */
 const answer = () =>
-  texts('.answer>p')[0]
+  texts('.card-sentence')[0]
     ?.replace(/\b(web|typo)-\w+-\w{5}\b/g, '$1-…')
     .replace(/node-\d/g, 'node-N')
     .replace(/[\d.]+ m?s after/, 'some time after');
@@ -59,24 +59,17 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Replay'));
   await press(' ');
   await wait();
-  const steps = [];
-  for (let step = 1; step <= 5; step++) {
-    steps.push([answer(), texts('.pod-row .name').filter((name) => name.startsWith('web-')).length]);
+  for (const actor of ['kubectl', 'API server', 'etcd', 'Deployment controller', 'ReplicaSet controller', 'scheduler', 'kubelet']) {
+    expect(texts('.card-sentence b')[0]).toBe(actor);
     await press('ArrowRight');
     await wait();
   }
-  expect(steps).toEqual([
-    ['You applied Deployment web.', 0],
-    ['Deployment controller created a ReplicaSet for this version of web.', 0],
-    ['ReplicaSet controller created 2 pods, because 2 were missing.', 2],
-    ['Scheduler put web-… on node-N, picked at random from 2 equally good nodes.', 2],
-    ['kubelet on node-N started the container of web-….', 2],
-  ]);
+  await press('End');
   await apply(serviceRequest('web', 'NodePort'), 2000);
   expect(answer()).toBe('Service web sends its traffic to 2 pods.');
-  await click(button('Send a packet'));
+  await click(button('Send a request'));
   await wait();
-  expect([answer(), texts('.answer-facts dd')[1]]).toEqual([
+  expect([answer(), texts('.cell-value')[1]]).toEqual([
     'The rules of Service web chose web-…, which runs on node-N and answered.',
     'Take one of the 2 ready pods of the Service at random.',
   ]);

@@ -33,7 +33,7 @@ test.each([
 test.each([
   [['ArrowLeft'], { subject: { kind: 'step', number: 5 }, playing: false }],
   [['F'], { subject: { kind: 'step', number: 5 } }],
-  [['r'], { subject: { kind: 'step', number: 1, timeUs: origin + 19_000 }, playing: true }],
+  [['r'], { subject: { kind: 'step', number: 1, timeUs: origin + 8000 }, playing: true }],
   [['R', 'End'], { subject: { kind: 'cluster-now' }, playing: false }],
   [['f', 'Escape'], { subject: { kind: 'cluster-now' } }],
   [['[', '['], { goal: { timeUs: 1000 } }],

@@ -24,8 +24,7 @@ export function handleKey(event: KeyboardEvent, conductor: Conductor, context: K
 
 function isTyping(target: EventTarget | null): boolean {
   return (
-    target instanceof HTMLElement &&
-    /^(input|textarea|select|vscode-dropdown|vscode-option|vscode-radio|vscode-radio-group|vscode-text-field)$/i.test(target.tagName)
+    target instanceof HTMLElement && /^(input|textarea|select|vscode-radio|vscode-radio-group|vscode-text-field)$/i.test(target.tagName)
   );
 }
 
@@ -37,6 +36,9 @@ function actionOf(event: KeyboardEvent, conductor: Conductor, { textView, canExp
       return event.shiftKey ? () => conductor.skip(10_000) : conductor.stepForward;
     case 'ArrowLeft':
       return conductor.stepBack;
+    case 's':
+    case 'S':
+      return conductor.skipAhead;
     case 'End':
       return conductor.returnToLive;
     case 'b':

@@ -1,0 +1,93 @@
+// The one card: a sentence, its evidence, and a note with buttons. Its size never depends on its content, so the picture stays in place.
+import { html, nothing } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { ViewElement } from '../elements/view-element.ts';
+import { marked } from '../explanation/inspector-parts.ts';
+import type { CardShape } from '../layout/panel.ts';
+import type { Answer, Offer } from '../store/answer.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { icon, type IconName } from '../theme/icons.ts';
+import './card-styles.ts';
+import { evidenceOf, evidencePart, hexagon } from './evidence.ts';
+
+/** The card takes the first of these forms in which its content fits. The explanation has what that form leaves out. */
+const fullForms = ['', 'snug', 'snug small', 'snug no-note', 'snug small no-note', 'snug no-note one-row one-cell'];
+const flatForms = ['', 'small', 'one-cell', 'small one-cell', 'no-evidence', 'small no-evidence', 'small no-evidence clamped'].map(
+  (form) => `snug flat no-note one-row ${form}`,
+);
+
+@customElement('kl-card')
+export class CardElement extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) answer!: Answer;
+  @property() shape: CardShape = 'usual';
+  /** Undefined if the user cannot open or close the explanation. */
+  @property({ attribute: false }) isExplained: boolean | undefined;
+  @property({ type: Boolean }) canClose = false;
+  /** Changes with the size and the font. */
+  @property() room = '';
+
+  protected override render() {
+    const { answer, conductor } = this;
+    const { step, tone, note = '' } = answer;
+    const links = linksOf(answer).map(
+      (offer) => html`<button class="link" @click=${() => conductor.accept(offer)}>${offer.label}</button>`,
+    );
+    const foot = html`<div class="card-foot">${note === '' ? nothing : html`<p class="card-note">${note}</p>`}
+      ${links.length === 0 ? nothing : html`<span class="card-links">${links}</span>`}</div>`;
+    // A rollout changes the card many times a second. The view announces its end.
+    const isBusy = answer.icon === 'clock' && step === undefined;
+    return html`<section class="card ${this.shape} ${tone} ${step?.kind ?? ''}" aria-label="Card" aria-live=${isBusy ? 'off' : 'polite'}
+      data-number=${step?.number ?? nothing}>
+      <div class="card-head"><span class="card-sign">${signOf(answer)}</span><p class="card-sentence">${marked(answer.text)}</p>
+        <span class="card-buttons">${this.#pager()}${this.#why()}${this.canClose ? tool('Clear selection (Esc)', 'close', conductor.clear) : nothing}</span>
+      </div>
+      <div class="card-body">${evidencePart(evidenceOf(answer), conductor.accept)}${note === '' && links.length === 0 ? nothing : foot}</div>
+    </section>`;
+  }
+
+  #pager() {
+    const { index = 0, of = 1 } = this.answer.problem ?? {};
+    if (of === 1) return nothing;
+    const turn = (by: number) => () => this.conductor.showProblem((index + by + of) % of);
+    return html`${tool('Previous problem', 'previous', turn(-1))}<span class="card-place number">${index + 1} of ${of}</span>${tool('Next problem', 'next', turn(1))}`;
+  }
+
+  #why() {
+    const { isExplained } = this;
+    if (isExplained === undefined) return nothing;
+    return html`<button class="link why-button" aria-expanded=${isExplained} title="${isExplained ? 'Close' : 'Open'} the explanation (W)"
+      @click=${this.conductor.why}>${this.answer.tone === 'ok' ? 'Details' : 'Why?'}</button>`;
+  }
+
+  protected override updated(): void {
+    const card = this.querySelector<HTMLElement>('.card');
+    if (card === null) return;
+    for (const form of this.shape === 'short' ? flatForms : [...fullForms, ...flatForms]) {
+      card.dataset['fit'] = form;
+      if (card.scrollHeight <= card.clientHeight + 1 && card.scrollWidth <= card.clientWidth) break;
+    }
+    const isCut =
+      this.querySelector('[data-fit~=no-evidence],[data-fit~=one-cell],[data-fit~=no-note] .card-note,[data-fit~=one-row] .minor') !== null;
+    this.dispatchEvent(new CustomEvent('kl-cut', { detail: isCut }));
+  }
+}
+
+function signOf({ step, badge, icon: name }: Answer): unknown {
+  if (step === undefined) return badge === undefined ? icon(name, name) : hexagon(badge);
+  return html`<span class="card-number" role="img" aria-label="Step ${step.number} of ${step.of}">${step.number}</span>`;
+}
+
+function linksOf({ repair, page, offer, links = [] }: Answer): readonly Offer[] {
+  const file = repair?.source === undefined ? 'Open YAML' : `Open ${repair.source.file}, line ${repair.line}`;
+  return [
+    ...(repair ? [{ label: file, manifest: repair }] : []),
+    ...(page ? [{ label: page.address, open: page }] : []),
+    ...links,
+    ...(offer ? [offer] : []),
+  ];
+}
+
+function tool(label: string, shape: IconName, act: () => void) {
+  return html`<button class="bar-button" title=${label} aria-label=${label} @click=${act}>${icon(shape, 'size-14')}</button>`;
+}

@@ -1,0 +1,118 @@
+// Tests what the card says and offers at rest, in a step, for a fault, for a component, and when it has little room.
+import { expect, test } from 'vitest';
+import type { ClusterPicture } from '../../lab-cluster/index.ts';
+import { member, members, node } from '../dev/rows.ts';
+import { packetFlow } from '../dev/written-flows.ts';
+import { markedText } from '../store/steps.ts';
+import { answerOf } from '../store/subject.ts';
+import { button, click, find, measure, pass, press, texts, values } from '../testing/browser.ts';
+import { type Answers, openView, withPicture } from '../testing/open-view.ts';
+import * as the from '../testing/pictures.ts';
+
+const open = (rows: Partial<ClusterPicture> = {}, answers: Answers = {}) =>
+  openView(withPicture(the.smallScene, rows), { width: 510, height: 660, answers });
+const card = () => texts('.card-sentence,.card .cell-title');
+
+test('at rest it offers a replay, a request and a fault', async () => {
+  const view = await open({ services: [the.service('web', 2)] }, { packet: () => the.walkOf([], { flow: packetFlow }) });
+  await click(button('Switch off a node'));
+  expect(view.sent()).toEqual([{ type: 'applyFault', wish: { fault: 'switch-off', target: 'node-2', parameters: {} } }]);
+  for (const [offer, first] of [
+    ['Replay your apply', 'kubectl sent your change.'],
+    ['Send a request', 'Client sent a request.'],
+  ] as const) {
+    await click(button(offer));
+    expect([card()[0], view.state.playing]).toEqual([first, true]);
+    await press('End');
+  }
+});
+
+test('a step has its number, and marks the chosen row', async () => {
+  const view = await open();
+  view.conductor.goToStep(4);
+  await pass();
+  expect([values('.card [role=img]', 'aria-label'), texts('.chosen td')]).toEqual([
+    ['Step 4 of 5', 'passed', 'failed'],
+    ['node-2', '643'],
+  ]);
+});
+
+test('asterisks of the user mark nothing', () => {
+  expect(markedText(['/a/**', { strong: '*' }]).split('**')).toHaveLength(3);
+});
+
+test('a fault replaces a selection, counts down by the clock of the cluster, and offers its report and repair', async () => {
+  const view = await open(the.nodeOff);
+  view.conductor.selectObject(the.WEB);
+  await view.receive({ type: 'showFault' });
+  expect(card()).toEqual([
+    'node-2 is off, but the control plane does not know yet.',
+    'Last heartbeat 0:18 ago',
+    'NotReady in 0:32',
+    'Eviction in 5:32',
+  ]);
+  for (const name of ['Report', 'Switch node-2 on']) await click(button(name));
+  expect(view.sent()).toEqual([
+    { type: 'showFaultReport', id: 1 },
+    { type: 'repairFault', id: 1 },
+  ]);
+  await view.lab({ timeUs: the.small.timeUs + 40_000_000 });
+  await view.picture({ ...the.small, ...the.nodeOff, nodes: [node('node-1', 0, 0), node('node-2', 0, 0, the.lostNode)] });
+  expect([card()[0], card().at(-1), texts('.card-place')]).toEqual(['node-2 is NotReady.', 'Eviction in 4:52', []]);
+  await press('t');
+  expect(texts('.text-view li')).toContain('Eviction in 4:52, for web-7d9f8c6b5-x2kqp. New pods replace them.');
+});
+
+test('the problem of a later action comes before a fault', () => {
+  const rows = { ...the.nodeOff, pods: [the.webPod('a', 'node-1', { ...the.crashing, workload: '' })] };
+  const after = (startUs: number) => answerOf(the.stateWith(rows, { actions: [{ root: 1, title: '', startUs }] })).text;
+  expect([after(0), after(the.small.timeUs)]).toEqual([expect.stringContaining('is off'), expect.stringContaining('keeps crashing')]);
+});
+
+test('a control plane can lose a node only if all API servers are ready and etcd has a member to spare', () => {
+  const ready = the.threeControlPlanes().map((row) => (row.standing === 'not ready' ? { ...row, standing: 'ready' as const } : row));
+  const etcd = (size: number) =>
+    members(...Array.from({ length: size }, (_, at) => member(`etcd-${at}`, at === 0 ? 'leader' : 'follower', 1, 1)));
+  const tabs = { ...the.stateWith().tabs, tab: 'cluster' } as const;
+  const claims = (components: ClusterPicture['components'], size: number) =>
+    answerOf(the.stateWith({ components, ...etcd(size) }, { tabs })).text.includes('can lose any one of its 3 nodes');
+  expect([claims(ready, 3), claims(ready, 2), claims(the.threeControlPlanes(), 3)]).toEqual([true, false, false]);
+});
+
+test('a component tells its job, its analogy and its last step, and can be stopped', async () => {
+  const view = await open({}, { explain: () => the.smallScene.explanations['span 16'] });
+  await click('[data-component=kube-scheduler]');
+  expect(texts('.card-sentence,.cell-value')).toEqual([
+    'The scheduler picks a node for each pod that has none.',
+    expect.stringMatching(/^The berth planner/),
+    'Scheduler chose node-2.',
+  ]);
+  await click(button('Stop it'));
+  expect(view.asked()).toEqual(['kill {"process":"kube-scheduler"}']);
+});
+
+test('etcd lists its keys, folder by folder', async () => {
+  const view = await open(
+    {},
+    { etcdKeys: ({ prefix }) => ({ rows: [{ path: `${prefix}pods/`, name: 'pods/', count: 2, revision: 7 }], more: 0 }) },
+  );
+  view.conductor.selectComponent('etcd');
+  const seen = [];
+  for (const name of ['List all keys', 'pods/', '../', '../']) {
+    await pass(300);
+    await click(button(name));
+    await pass(300);
+    seen.push(card()[1]);
+  }
+  expect(seen).toEqual(['/registry/', '/registry/pods/', '/registry/', 'etcd'].map((folder) => `2 keys in ${folder}`));
+});
+
+test('the explanation has what a full card leaves out', async () => {
+  const view = await open();
+  await press('w');
+  expect(texts('.whole-card')).toEqual([]);
+  measure(find('.card'), { clientHeight: 100, scrollHeight: 200 });
+  view.conductor.goToStep(3);
+  await pass();
+  expect(texts('.whole-card .note')).toEqual(['It has no node yet.']);
+});

@@ -1,0 +1,103 @@
+// Adds to the card of a problem what will happen next: countdowns, and for a fault its forecast, its report and its repair.
+import type { DueRow, FaultMark } from '../../lab-cluster/index.ts';
+import type { Answer, Cell, Offer } from '../store/answer.ts';
+import { countdown, minutes, plural } from '../store/format.ts';
+import { isSystem } from '../store/loops.ts';
+import { type Picture, podsOn } from '../store/picture.ts';
+import type { Problem } from '../store/problems.ts';
+import { dueOf, nowOf, type ViewData } from '../store/view-data.ts';
+import { factCells } from './fact-cells.ts';
+
+const maxCells = 3;
+
+export function withForecast(view: ViewData, { fault, object }: Problem, answer: Answer): Answer {
+  if (fault !== undefined) return faultAnswer(view, fault, answer);
+  const own = dueOf(view).filter(
+    ({ objects, node, kind }) => objects.includes(object) || (kind === 'eviction' && object === `nodes/${node}`),
+  );
+  const due = dueCells(view, own);
+  const links = repairLinks(view.picture.faults ?? []);
+  return due.length === 0 ? { ...answer, links } : { ...answer, links, evidence: { cells: [...factCells(answer).slice(0, 1), ...due] } };
+}
+
+function repairLinks([first, ...others]: readonly FaultMark[]): readonly Offer[] {
+  if (first === undefined) return [];
+  return [others.length === 0 ? { label: first.repair, repair: first.id } : { label: 'Repair all', repair: 'all' }];
+}
+
+function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
+  const due = dueOf(view).filter((row) => follows(row, fault, view.picture));
+  const common: Answer = {
+    ...answer,
+    badge: fault.fault === 'switch-off' ? 'power' : 'bolt',
+    links: [{ label: 'Report', report: fault.id }, ...repairLinks([fault])],
+  };
+  const ago = (sinceUs: number) => ({ text: `${minutes(nowOf(view) - sinceUs)} ago`, isDue: false });
+  const withCells = (first: readonly Cell[]) => ({ cells: [...first, ...dueCells(view, due)].slice(0, maxCells) });
+  const silent = due.find(({ kind }) => kind === 'not-ready');
+  if (silent !== undefined) {
+    return {
+      ...common,
+      text: `**${fault.fault === 'switch-off' ? `${silent.node} is off` : fault.title}**, but the control plane does not know yet.`,
+      evidence: withCells([{ title: 'Last heartbeat', time: ago(silent.sinceUs), value: ['It still counts as Ready'] }]),
+      note: `A node may be silent for ${Math.round((silent.atUs - silent.sinceUs) / 1_000_000)} s.`,
+    };
+  }
+  const lost = view.picture.nodes.find(({ name, ready }) => ready === 'Unknown' && isAt(fault, name));
+  if (lost !== undefined) {
+    const { text, cells } = lostNode(view.picture, lost.name);
+    return { ...common, text, evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]) };
+  }
+  // A countdown replaces the sentences that name a time.
+  const forecast = fault.forecast.filter(({ afterS }) => afterS === undefined || due.length === 0).slice(0, due.length === 0 ? 2 : 1);
+  return {
+    ...common,
+    evidence: withCells([
+      {
+        title: 'Forecast',
+        time: { text: `made ${ago(fault.beganUs).text}`, isDue: false },
+        value: [forecast.map(({ text }) => text).join(' ')],
+      },
+    ]),
+  };
+}
+
+function lostNode(picture: Picture, node: string): { readonly text: string; readonly cells: readonly Cell[] } {
+  const pods = podsOn(picture, node).filter((pod) => !isSystem(pod) && (pod.terminating || pod.health !== 'ended'));
+  const leaving = pods.filter(({ terminating }) => terminating);
+  const notReady: Cell = { title: 'NotReady', mark: 'failed', value: ['It gets no new pods'] };
+  if (leaving.length === 0) {
+    const effect =
+      pods.length > 0 && pods.every(({ ready }) => !ready)
+        ? ` Its ${pods.length === 1 ? 'pod no longer counts' : 'pods no longer count'} as ready.`
+        : '';
+    return { text: `**${node} is NotReady.**${effect}`, cells: [notReady] };
+  }
+  const isOne = leaving.length === 1;
+  const isReplaced = leaving.every(({ workload }) =>
+    picture.loops.some(({ key, actual, desired }) => key === workload && desired > 0 && actual >= desired),
+  );
+  const effect = isReplaced ? ` ${isOne ? 'Its workload runs' : 'Their workloads run'} on other nodes.` : '';
+  return {
+    text: `**${plural(leaving.length, 'pod')} on ${node} ${isOne ? 'is' : 'are'} being deleted.**${effect}`,
+    cells: [notReady, { title: 'Terminating', mark: 'failed', value: ['Until its kubelet answers'] }],
+  };
+}
+
+function isAt({ machines, processes }: FaultMark, node: string): boolean {
+  return machines.includes(node) || processes.includes(`kubelet/${node}`);
+}
+
+function follows({ kind, node = '', process = '', sinceUs }: DueRow, fault: FaultMark, { components }: Picture): boolean {
+  if (kind === 'repair') return sinceUs === fault.beganUs;
+  if (kind !== 'election') return kind !== 'retry' && isAt(fault, node);
+  // A leader that is down has only the name of its program.
+  return components.some(({ name, host }) => name.startsWith(process) && (fault.processes.includes(name) || fault.machines.includes(host)));
+}
+
+/** The earliest of each kind. */
+function dueCells(view: ViewData, rows: readonly DueRow[]): readonly Cell[] {
+  return rows
+    .filter((row) => row === rows.find(({ kind }) => kind === row.kind))
+    .map(({ title, effect, atUs }) => ({ title, time: { text: `in ${countdown(atUs - nowOf(view))}`, isDue: true }, value: [effect] }));
+}

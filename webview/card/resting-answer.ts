@@ -1,0 +1,105 @@
+// The card of a cluster without problems: things to try, the parts that a lesson has taught, or what a control plane can survive.
+import { PARTS } from '../../lab-cluster/clients/drawing/part-table.ts';
+import type { Answer, Cell } from '../store/answer.ts';
+import { leaderOf } from '../store/etcd.ts';
+import { begun, plural } from '../store/format.ts';
+import { actingRow, apiServer, instancesOf } from '../store/instances.ts';
+import { isOwn, isSystem } from '../store/loops.ts';
+import { hasNews } from '../store/outcome.ts';
+import { podsOn } from '../store/picture.ts';
+import { shownTab } from '../store/tabs.ts';
+import type { ViewData } from '../store/view-data.ts';
+
+const manager = 'kube-controller-manager';
+
+export function restingAnswer(view: ViewData, answer: Answer): Answer {
+  if (answer.tone === 'bad') return answer;
+  const isCluster = shownTab(view) === 'cluster';
+  const special = isCluster ? (taughtAnswer(view, answer) ?? redundantAnswer(view, answer)) : undefined;
+  if (special !== undefined) return special;
+  const requests = answer.offer === undefined ? requestCells(view) : [];
+  const cells = [...replayCells(view), ...requests, ...(isCluster ? nodeCells(view) : [])];
+  return { ...answer, evidence: { cells }, note: isCluster ? 'Select any part to see what it does and what it did last.' : undefined };
+}
+
+function taughtAnswer({ lesson, showsAllParts }: ViewData, answer: Answer): Answer | undefined {
+  if (lesson?.taught === undefined || showsAllParts) return undefined;
+  const parts = lesson.taught.filter((part) => part !== 'you').slice(-4);
+  const cells = parts.map((part): Cell => {
+    const { names, jobs } = PARTS[part];
+    return { badge: part, title: names[0], value: [`${begun(jobs[part === 'api' ? 1 : 0] ?? '', [])}.`] };
+  });
+  return {
+    ...answer,
+    ...(answer.tone === 'ok' && parts[0] === 'kubectl' && parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
+    evidence: { cells },
+    note: 'The faint parts are at work too. Later lessons explain them.',
+    links: [{ label: 'Show all', switches: { showsAllParts: true } }],
+  };
+}
+
+/** Only while every instance works, because otherwise the next failure may be one too many. */
+function redundantAnswer(view: ViewData, answer: Answer): Answer | undefined {
+  const { components, etcdStatus } = view.picture;
+  const servers = instancesOf(components, apiServer);
+  const leader = actingRow(components, manager);
+  const hasStandby = (name: string) => instancesOf(components, name).some(({ standing }) => standing === 'standby');
+  const isWhole =
+    servers.length > 1 &&
+    servers.every(({ standing }) => standing === 'ready') &&
+    etcdStatus.available > etcdStatus.quorum &&
+    leaderOf(view.picture) !== undefined;
+  if (!isWhole || leader?.standing !== 'leader' || ![manager, 'kube-scheduler'].every(hasStandby) || answer.tone !== 'ok' || hasNews(view))
+    return undefined;
+  const cells: readonly Cell[] = [
+    { badge: 'api', title: plural(servers.length, 'API server'), value: ['All answer at one address'] },
+    { badge: 'etcd', title: plural(etcdStatus.voters, 'member'), value: [`etcd needs ${etcdStatus.quorum} for a write`] },
+    { badge: 'controllers', title: '1 leader per job', value: [servers.length === 2 ? 'The other stands by' : 'The others stand by'] },
+  ];
+  return {
+    ...answer,
+    text: `**The control plane can lose any one of its ${servers.length} nodes.**`,
+    evidence: { cells },
+    note: `The controllers’ leader runs on ${leader.host}.`,
+    links: view.lesson === undefined ? [{ label: `Switch off ${leader.host}`, ...switchOff(leader.host) }] : [],
+  };
+}
+
+function replayCells(view: ViewData): readonly Cell[] {
+  const { flow, lesson, picture } = view;
+  const last = flow?.steps.at(-1);
+  if (flow === undefined || last === undefined) {
+    const isNew = lesson === undefined && !picture.loops.some(isOwn) && shownTab(view) === 'cluster';
+    return isNew
+      ? [{ title: 'Open the sample', value: ['Apply it and follow the request'], button: { icon: 'file', deed: { run: 'openSample' } } }]
+      : [];
+  }
+  const what = flow.kind === 'packet' ? 'request' : flow.title.startsWith('apply ') ? 'apply' : 'action';
+  const value = [last.number === 1 ? 'It had 1 step' : `Follow its ${last.number} steps`];
+  return [{ title: `Replay your ${what}`, value, button: { icon: 'run', deed: { replay: flow.root } } }];
+}
+
+/** A Service that clients reach from outside shows most of the way. */
+export function requestCells(view: ViewData): readonly Cell[] {
+  const own = view.picture.services.filter(
+    (row) => !isSystem(row) && row.name !== 'kubernetes' && row.readyEndpoints > 0 && row.clusterIp !== 'None',
+  );
+  const service = own.find(({ externalIp }) => externalIp !== '') ?? own[0];
+  if (service === undefined || view.goal.at === 'past') return [];
+  const order = { service: `${service.namespace}/${service.name}` };
+  const deed = shownTab(view) === 'cluster' ? { tour: order } : { packet: order };
+  return [{ title: 'Send a request', value: [`To Service ${service.name}`], button: { icon: 'globe', deed } }];
+}
+
+/** A lesson has its own plan for the cluster. Only pods that a controller replaces recover. */
+function nodeCells({ picture, lesson }: ViewData): readonly Cell[] {
+  const workers = picture.nodes.filter(({ name }) => picture.machines?.find((machine) => machine.name === name)?.role !== 'control-plane');
+  const busy = workers.filter(({ name }) => podsOn(picture, name).some((pod) => !isSystem(pod) && pod.workload.startsWith('deployments/')));
+  const node = busy[1] ?? busy[0];
+  if (lesson !== undefined || node === undefined || workers.length < 2) return [];
+  return [{ title: 'Switch off a node', value: ['See the cluster react'], button: { icon: 'power', deed: switchOff(node.name) } }];
+}
+
+function switchOff(target: string) {
+  return { fault: { fault: 'switch-off', target, parameters: {} } };
+}

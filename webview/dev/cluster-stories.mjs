@@ -1,0 +1,81 @@
+// The typical states of the Cluster tab. One live cluster goes through all states of a story, because starting a cluster costs most.
+// `do` has actions of live-lab.ts, and the other fields are a `Wish` of show.ts.
+
+export const shell = (text) => `shell~${encodeURIComponent(text)}`;
+
+const actors = {
+  you: 1,
+  api: 'api',
+  etcd: 'etcd',
+  deployment: 'Deployment',
+  replicaset: 'ReplicaSet',
+  scheduler: 'scheduler',
+  kubelet: 'kubelet',
+  cloud: 'cloud',
+  endpoints: 'EndpointSlice',
+  proxy: 'proxy',
+};
+const firstApp = ['file~first-app.yaml', 'skip~65000'];
+
+/** @type {{ cluster: string, states: ({ name: string, do?: string[] } & Record<string, unknown>)[] }[]} */
+export const stories = [
+  {
+    cluster: 'workers=3',
+    states: [
+      { name: 'new' },
+      { name: 'rest', do: firstApp },
+      ...Object.entries(actors).map(([name, step]) => ({ name: `step-${name}`, step })),
+      { name: 'sequence', step: 'ReplicaSet', sequence: true },
+      { name: 'why', step: 'scheduler', open: true },
+      { name: 'past', atUs: 33_000_000 },
+      { name: 'component', select: 'kube-scheduler' },
+      { name: 'etcd', select: 'etcd' },
+      { name: 'keys', select: 'etcd', open: true },
+      { name: 'node', select: 'nodes/node-1' },
+      { name: 'application', tab: 'application' },
+      { name: 'first-lesson', taught: ['you', 'kubectl', 'api', 'kubelet', 'pod'] },
+      { name: 'packet-result', do: ['packet', 'skip~1000'], packet: true },
+      { name: 'packet', packet: true, step: 'proxy' },
+      { name: 'refused', do: [shell('kubectl create deployment api --image=nginx --as=dev')], step: 'api' },
+      { name: 'node-off', do: ['fault~switch-off@node-2', 'skip~12000'] },
+      { name: 'text', text: true },
+      { name: 'drill', drill: true },
+      { name: 'node-notready', do: ['skip~45000'] },
+      { name: 'node-evicted', do: ['skip~310000'] },
+    ],
+  },
+  {
+    cluster: 'workers=3',
+    states: [
+      { name: 'busy', do: ['deploy~9', 'own~cart', 'own~pay', 'own~front', 'service', 'typo', 'skip~30000'] },
+      { name: 'application-problem', tab: 'application' },
+      { name: 'stopped', do: ['fault~pause@kube-scheduler', 'skip~2000'] },
+    ],
+  },
+  {
+    cluster: 'preset=stacked&workers=8',
+    states: [
+      { name: 'ha', do: ['deploy~12', 'skip~80000'] },
+      { name: 'ha-off', do: ['fault~switch-off@control-plane', 'skip~6000'] },
+    ],
+  },
+  { cluster: 'preset=bare', states: [{ name: 'bare' }] },
+];
+
+/** The cluster has finished its start, and is paused. */
+export const hashOf = (cluster) => `state=lab&${cluster}&do=skip~30000,pause`;
+
+/** Returns the number of steps of the replay. */
+export function reach(page, state) {
+  return page.evaluate(async (wish) => {
+    if (wish.do !== undefined) await globalThis.perform(['resume', ...wish.do, 'pause']);
+    return globalThis.show(wish);
+  }, state);
+}
+
+export async function setLook(page, theme, size) {
+  await page.setViewportSize(size);
+  await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);
+  await page.waitForFunction((width) => /** @type {HTMLElement} */ (document.querySelector('.panel'))?.offsetWidth === width, size.width);
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+}

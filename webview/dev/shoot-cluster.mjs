@@ -1,0 +1,81 @@
+// Shoots the Cluster tab of a live cluster: its typical states (cluster-stories.mjs), or each step of the replay of shell commands.
+// node webview/dev/shoot-cluster.mjs OUT [--themes dark,light] [--sizes 510x660,1400x850] [--scale 2] [STATE[:THEME:SIZE] …]
+// node webview/dev/shoot-cluster.mjs OUT [--preset NAME] [--workers N] [--setup COMMANDS] [--seconds 60] --replay COMMAND [--replay …]
+import path from 'node:path';
+import { parseArgs } from 'node:util';
+import { ensureChromium } from '../../scripts/lib/chromium.mjs';
+import { hashOf, reach, setLook, shell, stories } from './cluster-stories.mjs';
+import { servePage } from './serve-page.mjs';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    themes: { type: 'string', default: 'dark' },
+    sizes: { type: 'string', default: '510x660' },
+    scale: { type: 'string', default: '1' },
+    preset: { type: 'string', default: 'managed' },
+    workers: { type: 'string', default: '3' },
+    setup: { type: 'string' },
+    seconds: { type: 'string', default: '60' },
+    replay: { type: 'string', multiple: true },
+  },
+});
+const [out = 'out/cluster', ...words] = positionals;
+const wishes = words.map((word) => word.split(':'));
+const unknown = wishes.find(([wish]) => !stories.some(({ states }) => states.some(({ name }) => name === wish)));
+if (unknown !== undefined) throw new Error(`No state is named ${unknown[0]}.`);
+const site = await servePage(out, await ensureChromium(console.log));
+try {
+  await (values.replay === undefined ? shootStates() : inCluster(`preset=${values.preset}&workers=${values.workers}`, shootReplays));
+} finally {
+  await site.close();
+}
+
+async function shootStates() {
+  const wishesFor = ({ name }) => (wishes.length === 0 ? [[name]] : wishes.filter(([wish]) => wish === name));
+  for (const { cluster, states } of stories) {
+    const needed = states.slice(0, states.findLastIndex((state) => wishesFor(state).length > 0) + 1);
+    if (needed.length === 0) continue;
+    await inCluster(cluster, async (page) => {
+      for (const state of needed.filter((each) => each.do !== undefined || wishesFor(each).length > 0)) {
+        await reach(page, state);
+        for (const [name, themes, sizes] of wishesFor(state)) await shoot(page, name, themes, sizes);
+      }
+    });
+  }
+}
+
+/** The commands run one after the other in the same cluster. */
+async function shootReplays(page) {
+  const run = (commands) => reach(page, { do: [shell(commands), `skip~${Number(values.seconds) * 1000}`] });
+  const two = (number) => String(number).padStart(2, '0');
+  if (values.setup !== undefined) await run(values.setup);
+  for (const [index, command] of values.replay.entries()) {
+    const steps = await run(command);
+    for (let step = 1; step <= steps; step++) {
+      await reach(page, { step });
+      await shoot(page, `replay-${two(index + 1)}-step-${two(step)}`);
+    }
+  }
+}
+
+async function inCluster(cluster, use) {
+  const { page, errors } = await site.open(hashOf(cluster), { width: 510, height: 660 }, Number(values.scale));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await use(page).catch((error) => errors.push(error.message));
+  for (const line of errors) console.log(`   ${line}`);
+  if (errors.length > 0) process.exitCode = 1;
+  await page.close();
+}
+
+async function shoot(page, name, themes = values.themes, sizes = values.sizes) {
+  for (const size of sizes.split(',')) {
+    const [width, height] = size.split('x').map(Number);
+    for (const theme of themes.split(',')) {
+      await setLook(page, theme, { width, height });
+      const file = path.join(out, `${name}-${theme}-${size}.png`);
+      await page.screenshot({ path: file });
+      console.log(file);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+// Brings the view of the development page into a state, and waits until it has drawn that state.
+import type { PartKind } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { Tab } from '../protocol.ts';
+import { shownFlow, subjectKey } from '../store/subject.ts';
+import type { ClusterView } from '../views/cluster-view.ts';
+import type { LiveLab } from './live-lab-types.ts';
+
+export interface Wish {
+  readonly tab?: Tab;
+  /** Its number, or the part or the beginning of the name of its actor. */
+  readonly step?: number | string;
+  readonly select?: string | undefined;
+  /** Keeps the packet that was just sent. */
+  readonly packet?: boolean;
+  readonly open?: boolean;
+  readonly sequence?: boolean;
+  readonly text?: boolean;
+  readonly taught?: readonly PartKind[];
+  readonly drill?: boolean;
+  readonly atUs?: number | undefined;
+}
+
+/** Returns the number of steps. */
+export async function show(view: ClusterView, live: LiveLab | undefined, wish: Wish): Promise<number> {
+  const { conductor, store } = view;
+  const { step = 0, select, taught, drill = false } = wish;
+  if (wish.packet !== true) conductor.returnToLive();
+  conductor.chooseTab(wish.tab ?? 'cluster');
+  conductor.setTextView(wish.text === true);
+  conductor.setSwitches({ showsSequence: wish.sequence === true });
+  const strip = { place: '', title: '', hidesCauses: drill, isPageVisible: true, ...(taught && { taught }) };
+  conductor.take({ type: 'lesson', strip: taught || drill ? strip : undefined });
+  if (store.state.isExplained !== (wish.open === true)) conductor.why();
+  if (store.state.lab?.phase !== 'running') return 0;
+  await until(() => hasNewestFlow(view, live));
+  const steps = shownFlow(store.state)?.steps ?? [];
+  const number =
+    typeof step === 'number' ? step : steps.find(({ actors: [{ part, name }] }) => part === step || name?.startsWith(step))?.number;
+  if (number === undefined) throw new Error(`the replay has no step of ${step}`);
+  if (number > 0) conductor.goToStep(number);
+  if (wish.atUs !== undefined) conductor.lookAt(wish.atUs);
+  if (select !== undefined) (/^[a-z]+s\//.test(select) ? conductor.selectObject : conductor.selectComponent)(select);
+  await until(() => {
+    const { state } = store;
+    const isCurrent = state.goal.at === 'past' || state.lab?.paused !== true || state.picture.revision >= state.lab.revision;
+    const hasData =
+      (select !== 'etcd' || state.keys.listing !== undefined) && (wish.tab !== 'application' || state.application !== undefined);
+    return isCurrent && hasData && JSON.stringify(state.goal) === JSON.stringify(state.cursor) && state.explained === subjectKey(state);
+  });
+  await view.updateComplete;
+  return steps.length;
+}
+
+/** Asks the cluster itself, because the view's copy of its state can be late too. */
+async function hasNewestFlow({ store }: ClusterView, live: LiveLab | undefined): Promise<boolean> {
+  const [newest] = (await live?.call('episodes', { limit: 1 })) ?? [];
+  if (live === undefined || newest === undefined) return true;
+  const { root, steps } = await live.call('flow', { root: newest.root });
+  return store.state.flow?.root === root && store.state.flow.steps.at(-1)?.atUs === steps.at(-1)?.atUs;
+}
+
+async function until(isReached: () => boolean | Promise<boolean>): Promise<void> {
+  for (let polls = 0; !(await isReached()); polls++) {
+    if (polls === 400) throw new Error('the view did not reach the state');
+    await new Promise((resolve) => setTimeout(resolve, 80));
+  }
+}

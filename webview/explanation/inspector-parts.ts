@@ -1,0 +1,151 @@
+// The parts of the explanation that many subjects use. A part without content is left out.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Analogy, DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
+import { roleText } from '../role-text.ts';
+import { begun, sentence } from '../store/format.ts';
+import { splitAtCode } from '../store/short-names.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import { iconButton } from '../theme/toolkit.ts';
+import { shortNamesIn } from '../elements/short-name.ts';
+import { factText, factTitles } from '../store/facts.ts';
+import { flowList } from './flow-list.ts';
+
+export type Part = TemplateResult | symbol;
+
+export function section(title: string, body: unknown): TemplateResult {
+  return html`<section class="section">${title === '' ? nothing : html`<h2 class="heading">${title}</h2>`}${body}</section>`;
+}
+
+/** Advice has whole names, because the user may type them. So has a text between backticks. */
+type NameForm = 'whole' | 'short';
+
+/** A sentence, with names and addresses in the font of the editor. */
+export function prose(text: string, names: NameForm = 'whole'): unknown {
+  return withNames(sentence(text), names);
+}
+
+/** The same for a part of a sentence. */
+export function withNames(text: string, names: NameForm = 'whole'): unknown {
+  // The quoted characters of a rule, such as '-', stay on one line.
+  const pieces = splitAtCode(text.replace(/-(?=['"”])/g, '-\u2060'));
+  const code = (piece: string) => (names === 'short' && !piece.startsWith('`') ? shortNamesIn(piece) : piece.replaceAll('`', ''));
+  return pieces.map((piece, index) => (index % 2 === 1 ? html`<span class="monospace">${code(piece)}</span>` : piece));
+}
+
+/** Names between two asterisks are bold. */
+export function marked(text: string): unknown {
+  return text.split('**').map((piece, index) => (index % 2 === 1 ? html`<b>${shortNamesIn(piece)}</b>` : withNames(piece, 'short')));
+}
+
+/** A step in the words of its component. */
+export function factsPart(explanation: Explanation | undefined): Part {
+  const lines = (['saw', 'decided', 'wrote'] as const).flatMap((fact) =>
+    explanation?.[fact] ? [{ title: factTitles[fact], items: [factText(explanation[fact], [])] }] : [],
+  );
+  return lines.length === 0 ? nothing : section('', flowList(lines));
+}
+
+export function pipelinePart(pipeline: Explanation['pipeline']): Part {
+  if (pipeline.length === 0) {
+    return nothing;
+  }
+  const items = pipeline.map(({ step, text }) => html`<li><span>${step}</span><span class="muted">${text}</span></li>`);
+  return section('Inside the API server', html`<ol class="steps">${items}</ol>`);
+}
+
+/** What is wrong, the most important statement first. */
+export function causePart(reasons: readonly Reason[], open: (reason: Reason) => void): Part {
+  const items = reasons.filter(({ isCause }) => isCause).map((reason, index) => reasonItem(reason, index === 0 ? 'on root' : '', open));
+  return items.length === 0 ? nothing : section('Cause', html`<ol class="steps chain cause">${items}</ol>`);
+}
+
+const brokenWords = /\b(down|killed?|failed|NotReady|unreachable|crash\w*|no heartbeat)\b/i;
+
+/** The steps that led here, from the first to the nearest. With `isTrouble`, the first failure and the nearest step have colours. */
+export function reasonsPart(reasons: readonly Reason[], isTrouble: boolean, open: (reason: Reason) => void): Part {
+  const ordered = reasons.filter(({ isCause }) => !isCause).reverse();
+  const root = ordered.findIndex((reason) => brokenWords.test(reason.text));
+  const toneOf = (index: number) => (!isTrouble ? '' : index === root ? 'on root' : index === ordered.length - 1 ? 'on last' : '');
+  const items = ordered.map((reason, index) => reasonItem(reason, toneOf(index), open));
+  const title = ordered.length < reasons.length ? 'How it came to this' : 'Because';
+  return items.length === 0 ? nothing : section(title, html`<ol class="steps chain">${items}</ol>`);
+}
+
+function reasonItem(reason: Reason, tone: string, open: (reason: Reason) => void): TemplateResult {
+  return html`<li class=${tone}><button class="why" @click=${() => open(reason)}>${prose(begun(reason.text, []), 'short')}</button></li>`;
+}
+
+/** Details that do not explain the problem. The user can open them. */
+export function foldedPart(title: string, parts: readonly Part[]): Part {
+  return parts.every((part) => part === nothing)
+    ? nothing
+    : section('', html`<details class="folded"><summary>${title}</summary>${parts}</details>`);
+}
+
+/** What the user can do about a problem. */
+export function nextPart(next: string): Part {
+  return next === '' ? nothing : section('What you can do', html`<p class="sentence">${prose(next)}</p>`);
+}
+
+const maxDiffLines = 60;
+
+export function diffPart(diff: readonly DiffLine[]): Part {
+  if (diff.length === 0) {
+    return nothing;
+  }
+  const rest = diff.length - maxDiffLines;
+  const more = html`<div class="muted">${rest} more ${rest === 1 ? 'line' : 'lines'} in the editor</div>`;
+  return section('Object', html`<div class="code">${diff.slice(0, maxDiffLines).map(diffLine)}${rest > 0 ? more : nothing}</div>`);
+}
+
+/** Spaces are visible in the code, so there are none between these tags. */
+function diffLine({ mark, text }: DiffLine): TemplateResult {
+  const change = mark === '+' ? 'added' : mark === '-' ? 'removed' : '';
+  return html`<div class=${change}><i role=${change === '' ? nothing : 'img'} aria-label=${change === '' ? nothing : change}>${mark}</i>${text}</div>`;
+}
+
+export function commandPart(command: string, copy: (text: string) => void): Part {
+  if (command === '') {
+    return nothing;
+  }
+  const title = command.startsWith('kubectl') ? 'Same question in kubectl' : 'Same thing on the node';
+  const copyButton = iconButton({ label: 'Copy command', content: icon('copy'), act: () => copy(command) });
+  return section(title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
+}
+
+export function rolePart({ tellings }: Explanation, telling: Analogy, pick: (telling: Analogy) => void): Part {
+  return tellings === undefined ? nothing : section('Role', roleText(tellings, telling, pick));
+}
+
+addStyles(`
+.section+.section{margin-top:14px}
+.section>.heading{margin:0 0 4px;display:flex;align-items:center;gap:6px}
+.code{font:12px/16px var(--mono);white-space:pre;overflow:hidden;border-radius:4px;background:var(--tint);border:1px solid var(--bd);padding:6px 0}
+.code div{padding:0 8px 0 20px;position:relative;overflow:hidden;text-overflow:ellipsis}
+.code i{position:absolute;left:8px;font-style:normal}
+.code .added{background:var(--vscode-diffEditor-insertedLineBackground)}
+.code .removed{background:var(--vscode-diffEditor-removedLineBackground)}
+body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed){font-weight:600;background:none;border-left:4px solid var(--ok);padding-left:16px}
+body[data-vscode-theme-kind^=vscode-high-contrast] .code .removed{border-left:4px dotted var(--bad)}
+body[data-vscode-theme-kind^=vscode-high-contrast] :is(.code .added,.code .removed) i{left:4px}
+.command-line{display:flex;align-items:flex-start;gap:4px;background:var(--tint);border:1px solid var(--bd);border-radius:4px;padding:0 0 0 8px;font:12px/16px var(--mono)}
+.command-line>span{flex:1;padding:6px 0;overflow-wrap:anywhere}
+.steps{list-style:none;margin:0;padding:0}
+.steps li{display:grid;grid-template-columns:20px minmax(0,1fr);position:relative;padding-bottom:8px;overflow-wrap:anywhere}
+.steps li::before{content:"";position:absolute;left:6.5px;top:14px;bottom:-2px;width:1px;background:var(--quiet)}
+.steps li:last-child::before{display:none}
+.steps li::after{content:"";position:absolute;left:3px;top:4px;width:8px;height:8px;border-radius:50%;background:var(--bg);border:1.5px solid var(--work)}
+.steps li.on::after{background:var(--c,var(--acc));border-color:var(--c,var(--acc))}
+.steps li.root{--c:var(--bad)}
+.steps li.last{--c:var(--warn)}
+.steps li>*{grid-column:2}
+.steps .why{min-height:24px;margin:-4px 0;padding:4px 0;color:var(--acct)}
+.steps.cause .why{color:var(--fg)}
+.folded>summary{line-height:24px;color:var(--acct);cursor:pointer}
+.steps .why:hover{text-decoration:underline}
+.section .section+.note{margin-top:6px}
+.sentence+.note{margin-top:2px}
+.sentence{margin:0}
+.section .telling{margin-bottom:0}
+`);

@@ -1,0 +1,66 @@
+// The explanation that “Why?” opens. The subject's definition in subjects/ says what it shows.
+import { html, nothing } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import type { Conductor } from '../store/conductor.ts';
+import { answerOf, explanationColumns, subjectKey } from '../store/subject.ts';
+import type { ViewState } from '../store/view-state.ts';
+import { addStyles } from '../theme/styles.ts';
+import { ScrollMemory } from '../elements/scroll-memory.ts';
+import { ViewElement } from '../elements/view-element.ts';
+import { evidenceOf, evidencePart } from '../card/evidence.ts';
+import { marked, section } from './inspector-parts.ts';
+
+@customElement('kl-inspector')
+export class InspectorElement extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) state!: ViewState;
+  /** The user can open and close the explanation in this panel. */
+  @property({ type: Boolean }) canExplain = false;
+  /** The card has left something out for lack of room. */
+  @property({ type: Boolean }) repeatsCard = false;
+  @property({ type: Number }) width = 0;
+
+  readonly #scroll = new ScrollMemory('inspector');
+  readonly #keepScroll = (event: Event) => this.#scroll.keep(event.target as HTMLElement, this.conductor);
+
+  protected override render() {
+    const { state, conductor, width, canExplain } = this;
+    const [first, second] = explanationColumns(state, { actions: conductor, width, canExplain });
+    return html`<div class="inspector explanation ${width >= 560 ? 'wide' : ''}" tabindex="0" role="region" aria-label="Explanation"
+      @scroll=${this.#keepScroll}>
+      <div>${this.repeatsCard ? this.#card() : nothing}${first}</div>
+      <div>${second}</div>
+    </div>`;
+  }
+
+  #card() {
+    const answer = answerOf(this.state);
+    return section(
+      '',
+      html`<div class="whole-card"><p class="sentence">${marked(answer.text)}</p>
+        ${evidencePart(evidenceOf(answer), this.conductor.accept)}<p class="muted note">${answer.note}</p></div>`,
+    );
+  }
+
+  protected override updated(): void {
+    this.#scroll.restore(this.querySelector('.explanation'), subjectKey(this.state), this.state);
+  }
+}
+
+addStyles(`
+kl-inspector{display:block;overflow:clip}
+.explanation{height:100%;font-size:var(--body);line-height:1.35;outline-offset:-2px;overflow:auto;padding:12px 16px 16px;scrollbar-width:thin}
+.explanation>div:not(:empty)+div .section:first-child{margin-top:14px}
+.explanation.wide{display:grid;grid-template-columns:minmax(0,1fr) minmax(0,1.1fr);gap:0 20px;align-content:start}
+.explanation.wide>div+div .section:first-child{margin-top:0}
+/* What goes on below the edge fades out instead of being cut through. */
+.explanation{mask-image:linear-gradient(#000 calc(100% - 14px),transparent)}
+body[data-vscode-theme-kind^=vscode-high-contrast] .explanation{mask-image:none}
+.whole-card{display:grid;grid-template-columns:minmax(0,1fr);gap:6px}
+.whole-card .evidence{flex-wrap:wrap}
+.text-button{display:flex;align-items:center;gap:4px;height:24px;padding:0 4px;color:var(--acct);white-space:nowrap}
+.text-button:hover{text-decoration:underline}
+.inspector .note{margin:0;overflow-wrap:anywhere}
+.explanation :is(.monospace,.heading,.note,.keys,table,.code,.command-line,kbd){font-size:var(--small);line-height:1.35}
+.links{display:flex;flex-wrap:wrap;gap:0 12px}
+`);

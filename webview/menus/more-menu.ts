@@ -1,0 +1,84 @@
+// The menu at the end of the top bar, with the actions that users need less often.
+import { html, nothing, type PropertyValues } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import type { Conductor } from '../store/conductor.ts';
+import { icon } from '../theme/icons.ts';
+import { addStyles } from '../theme/styles.ts';
+import { iconButton } from '../theme/toolkit.ts';
+import { ViewElement } from '../elements/view-element.ts';
+import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
+import { shownTab } from '../store/tabs.ts';
+import { bookmarksOf, isPast, type ViewData } from '../store/view-data.ts';
+
+/** “Continue from here” keeps each old future as a bookmark. “All bookmarks” has the older ones. */
+const maxFutures = 4;
+
+@customElement('kl-more')
+export class MoreMenu extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) view!: ViewData;
+  @state() private open = false;
+
+  protected override render() {
+    const { open, view } = this;
+    const disabled = view.lab?.phase !== 'running' && view.preview === undefined;
+    return html`<span class="more" @focusout=${this.#leave}>
+      ${iconButton({ label: 'More', content: icon('more'), act: () => (this.open = !open), pressed: open, disabled })}
+      ${open ? menuList('More', this.#items(), () => this.#close()) : nothing}
+    </span>`;
+  }
+
+  #items(): readonly MenuItem[] {
+    const { conductor: act, view } = this;
+    const text = { label: view.textView ? 'Picture' : 'Text view', keys: 'T', act: () => act.setTextView(!view.textView) };
+    const save = { label: 'Save picture…', act: act.savePicture };
+    if (view.preview !== undefined) return [text, save, { label: 'Close the preview', act: act.closePreview }];
+    const system = {
+      label: `${view.showsSystemPods ? 'Hide' : 'Show'} system pods`,
+      act: () => act.setSwitches({ showsSystemPods: !view.showsSystemPods }),
+    };
+    const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
+    const live = [
+      ...faults.map(({ id, repair }) => ({ label: repair, act: () => act.repairFault(id) })),
+      ...(faults.length > 1 ? [{ label: 'Repair all faults', act: () => act.repairFault('all') }] : []),
+      { label: 'Undo last change', act: act.undo },
+      { label: 'Advance ten seconds', keys: 'Shift+→', act: () => act.skip(10_000) },
+    ];
+    const futures = bookmarksOf(view)
+      .filter(({ isHere }) => !isHere)
+      .slice(-maxFutures);
+    return [
+      text,
+      ...(shownTab(view) === 'cluster' ? [system] : []),
+      save,
+      { label: 'Past requests', keys: '/', act: () => act.showRequests() },
+      { label: 'Follow selection or last change', keys: 'F', act: act.followSelection },
+      ...(isPast(view) ? [{ label: 'Restore etcd to this revision', act: act.restoreHere }] : live),
+      { label: 'Bookmark this moment', keys: 'B', act: act.bookmark },
+      { label: 'All bookmarks', act: act.showBookmarks },
+      ...futures.map((mark) => ({ label: `Return to “${mark.name}”`, act: () => act.goToBookmark(mark) })),
+    ];
+  }
+
+  protected override updated(changed: PropertyValues): void {
+    if (changed.get('open') !== undefined) {
+      setOpenMenu(this.open ? this : undefined);
+    }
+  }
+
+  #close(): void {
+    this.open = false;
+    this.querySelector('button')?.focus();
+  }
+
+  #leave(event: FocusEvent): void {
+    if (event.relatedTarget === null || !this.contains(event.relatedTarget as Node)) {
+      this.open = false;
+    }
+  }
+}
+
+addStyles(`
+.more{position:relative;display:block}
+.more .menu{right:0;top:30px}
+`);

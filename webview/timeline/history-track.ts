@@ -1,0 +1,113 @@
+// The track of the timeline outside a replay: a slider through the past, with the user's actions, bookmarks and what is due.
+import { html } from 'lit';
+import { customElement, property, state } from 'lit/decorators.js';
+import { ViewElement } from '../elements/view-element.ts';
+import type { Conductor } from '../store/conductor.ts';
+import { minutes } from '../store/format.ts';
+import type { ViewData } from '../store/view-data.ts';
+import { measuredFont } from '../theme/measure.ts';
+import { addStyles } from '../theme/styles.ts';
+import { type Axis, instantAt, layOutAxis, marksOf, type PlacedMark, xOf } from './axis.ts';
+
+/** A pointer that moves less has clicked. */
+const dragFromPx = 4;
+const verbs = {
+  start: 'Look at the',
+  bookmark: 'Look at',
+  action: 'Show the steps of',
+  fault: 'Show the steps of',
+  due: 'Skip to',
+} as const;
+
+@customElement('kl-history')
+export class HistoryTrack extends ViewElement {
+  @property({ attribute: false }) conductor!: Conductor;
+  @property({ attribute: false }) view!: ViewData;
+  @property({ type: Number }) width = 0;
+  /** The marks keep their places under the pointer. */
+  @state() private drag: { readonly axis: Axis; readonly fromX: number; hasMoved: boolean } | undefined;
+
+  #axis(): Axis {
+    const font = measuredFont();
+    return this.drag?.axis ?? layOutAxis(marksOf(this.view), this.width, (text) => font.width(text, 11));
+  }
+
+  protected override render() {
+    const { goal, timeline, picture, lab } = this.view;
+    const axis = this.#axis();
+    const x = goal.at === 'past' ? xOf(axis, timeline, goal.timeUs) : axis.nowX;
+    const place = goal.at === 'past' ? `${minutes(goal.timeUs)}, revision ${picture.revision}` : 'Live';
+    const percent = goal.at === 'past' ? Math.floor((100 * goal.timeUs) / Math.max(1, goal.timeUs, lab?.timeUs ?? 0)) : 100;
+    return html`<div class="history" .style=${`--now:${axis.nowX}px;--at:${x}px`} @pointerdown=${this.#down} @pointermove=${this.#move}
+      @pointerup=${this.#up} @pointercancel=${this.#up} @pointerleave=${this.#up}>
+      <div class="rail" role="slider" tabindex="0" aria-label="Time" aria-valuenow=${percent} aria-valuetext=${place}
+        title="Drag to look back" @keydown=${this.#key}></div>
+      ${axis.marks.map((mark) => this.#mark(mark))}<i class="handle"></i>
+    </div>`;
+  }
+
+  #mark({ kind, label, labels, timeUs, root, x, width }: PlacedMark) {
+    const { conductor } = this;
+    const act = () =>
+      kind === 'due' ? conductor.skipTo(timeUs) : root === undefined ? conductor.lookAt(timeUs) : conductor.replays.showAction(root);
+    return html`<button class="mark ${kind}" .style=${`left:${x - width / 2}px;width:${width}px`}
+      title="${verbs[kind]} ${labels[0]}, at ${minutes(timeUs)}" @click=${act}>${label}</button>`;
+  }
+
+  readonly #down = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    this.drag = { axis: this.#axis(), fromX: event.clientX, hasMoved: (event.target as Element).closest('.mark') === null };
+    this.#move(event);
+  };
+
+  readonly #move = ({ clientX, pointerId, currentTarget }: PointerEvent): void => {
+    const { drag, conductor } = this;
+    if (drag === undefined) return;
+    drag.hasMoved ||= Math.abs(clientX - drag.fromX) >= dragFromPx;
+    if (!drag.hasMoved) return;
+    // With the capture, the mark on which the drag began gets no click.
+    (currentTarget as Element).setPointerCapture(pointerId);
+    const timeUs = instantAt(drag.axis, this.view.timeline, clientX - this.getBoundingClientRect().left);
+    if (timeUs === undefined) conductor.returnToLive();
+    else conductor.lookAt(timeUs);
+  };
+
+  readonly #up = (): void => {
+    this.drag = undefined;
+  };
+
+  /** Page Up and Page Down also reach the marks that have no room. */
+  readonly #key = (event: KeyboardEvent): void => {
+    const { conductor, view } = this;
+    const hereUs = view.goal.at === 'past' ? view.goal.timeUs : Number.POSITIVE_INFINITY;
+    const instants = marksOf(view).flatMap(({ kind, timeUs }) => (kind === 'due' ? [] : [timeUs]));
+    const moves: Readonly<Record<string, () => void>> = {
+      ArrowLeft: () => conductor.replays.moveByRevision(-1),
+      ArrowRight: () => conductor.replays.moveByRevision(1),
+      PageUp: () => conductor.lookAt(instants.findLast((timeUs) => timeUs < hereUs) ?? view.timeline.fromUs),
+      PageDown: () => conductor.lookAt(instants.find((timeUs) => timeUs > hereUs) ?? Number.POSITIVE_INFINITY),
+      Home: () => conductor.lookAt(view.timeline.fromUs),
+    };
+    const move = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey ? undefined : moves[event.key];
+    if (move === undefined) return;
+    event.preventDefault();
+    move();
+  };
+}
+
+addStyles(`
+.history{position:relative;height:32px;touch-action:none;user-select:none}
+.rail{position:absolute;inset:0;cursor:ew-resize;border-radius:4px}
+.rail::before,.rail::after{content:"";position:absolute;left:0}
+.history:has(.due) .rail::before{right:0;top:23px;border-top:2px dotted var(--quiet)}
+.rail::after{width:var(--now);top:22.5px;height:3px;border-radius:2px;background:linear-gradient(90deg,var(--kl-storeLine) var(--at),var(--quiet) 0)}
+.handle{position:absolute;left:calc(var(--at) - 3px);top:17px;width:6px;height:14px;border-radius:3px;background:var(--kl-strong);pointer-events:none}
+.history .mark{--dot:var(--kl-store);position:absolute;top:0;height:32px;padding-bottom:13px;border-radius:4px;font-size:11px;text-align:center;color:var(--kl-job)}
+.history .mark::after{content:"";position:absolute;left:calc(50% - 5px);top:19px;width:10px;height:10px;box-sizing:border-box;border-radius:5px;background:var(--dot)}
+.history .mark:hover{color:var(--kl-strong)}
+.history .mark:hover::after{scale:1.3}
+.history .start{--dot:var(--kl-edge)}
+.history .fault{--dot:var(--bad)}
+.history .bookmark::after{border-radius:1px;rotate:45deg;background:var(--past)}
+.history .due::after{background:var(--bg);border:1.5px solid var(--warn)}
+`);

@@ -1,0 +1,80 @@
+// Tests the timeline: the places of its marks, dragging, its keys, the steps of an action, and the ways out of the past.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { scalingFlow } from '../dev/written-flows.ts';
+import { button, click, draw, enter, find, fire, openBrowser, press, texts, values } from '../testing/browser.ts';
+import { type Answers, openView, withPicture } from '../testing/open-view.ts';
+import * as the from '../testing/pictures.ts';
+import { instantAt, layOutAxis, type Mark, xOf } from './axis.ts';
+import { stepTrack } from './step-track.ts';
+
+const open = (answers: Answers = {}) => openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
+
+test('marks never overlap or leave the track, and a drag to the right never goes back in time', () => {
+  const labels = fc.array(fc.string({ minLength: 1, maxLength: 40 }), { minLength: 1, maxLength: 30 });
+  const timeline = { fromUs: 0, toUs: 300, revisions: Array.from({ length: 100 }, (_, revision) => ({ revision, timeUs: revision * 3 })) };
+  fc.assert(
+    fc.property(labels, fc.nat(3), fc.integer({ min: 200, max: 1500 }), (names, due, width) => {
+      const all = names.map(
+        (name, at): Mark => ({ kind: at < names.length - due ? 'action' : 'due', timeUs: at * 10, labels: [name, name.slice(0, 8)] }),
+      );
+      const axis = layOutAxis(all, width, (text) => text.length * 7);
+      const edges = [0, ...axis.marks.flatMap((mark) => [mark.x - mark.width / 2, mark.x + mark.width / 2]), width];
+      expect(edges.every((edge, at) => edge > (edges[at - 1] ?? 0) - 0.01)).toBe(true);
+      expect(axis.marks.every(({ kind, x, timeUs }) => (kind === 'due' ? x > axis.nowX : xOf(axis, timeline, timeUs) === x))).toBe(true);
+      const instants = Array.from({ length: 21 }, (_, at) => instantAt(axis, timeline, (at * width) / 20) ?? 999);
+      expect([instants[0], instants.at(-1), instants]).toEqual([0, 999, instants.toSorted((a, b) => a - b)]);
+    }),
+  );
+});
+
+test('live, it shows actions and deadlines, skips to them, and sets the speed', async () => {
+  const view = await open();
+  expect(texts('.mark,.timeline .clock')).toEqual(['start', 'apply Deployment web', 'NotReady', 'Eviction', '4:32']);
+  for (const name of ['Skip ahead', 'Eviction', 'Pause cluster', 'Step forward']) await click(button(name, '.timeline'));
+  await enter('.speed select', 'max');
+  expect(view.asked()).toEqual(['skip {"ms":32500}', 'skip {"ms":332500}', 'pause', 'step', 'speed {"speed":"max"}']);
+  await view.receive({ type: 'lesson', strip: { place: '', title: '', hidesCauses: true } });
+  expect(texts('.mark.due,.timeline [aria-label^=Skip]')).toEqual([]);
+});
+
+test('an action opens its steps, Continue from here forks at a step, and the menu keeps the old future', async () => {
+  const left = { id: 7, name: 'before', timeUs: 9, revision: 9, isHere: false, isFork: true, isExact: true };
+  const arrive = () => ({ state: { ...the.smallScene.lab, past: { timeline: 2, bookmarks: [left] } } });
+  const view = await open({ fork: arrive, goToBookmark: arrive });
+  await click('.mark.action');
+  await click(button('Step 3'));
+  await press('ArrowRight');
+  expect([values('.step[aria-current]', 'data-number'), texts('.replay-title')]).toEqual([['4'], ['Replay: apply Deployment web']]);
+  for (const name of ['Continue from here', 'More', 'Return to “before”']) await click(button(name));
+  expect([view.asked(), texts('.live')]).toEqual([[`fork {"timeUs":${scalingFlow.steps[3]?.atUs}}`, 'goToBookmark {"id":7}'], ['Live']]);
+});
+
+test('a drag looks back and returns to the present at the right end, and the keys move by revisions and marks', async () => {
+  const view = await open();
+  Object.assign(find('.history'), { setPointerCapture: () => undefined });
+  const seen = [];
+  for (const [type, fields] of [
+    ['pointerdown', { button: 0, clientX: 0 }],
+    ['pointermove', { clientX: 900 }],
+    ['pointerup', {}],
+    ['pointermove', { clientX: 0 }],
+    ['keydown', { key: 'PageUp' }],
+    ['keydown', { key: 'ArrowRight' }],
+    ['keydown', { key: 'PageDown' }],
+  ] as const) {
+    await fire('.rail', type, fields);
+    seen.push(view.state.goal.at === 'past' ? view.state.goal.timeUs : 'live');
+  }
+  expect(seen).toEqual([0, 'live', 'live', 'live', the.scaling.startUs, the.scaling.startUs + 8000, 'live']);
+});
+
+test.each([
+  [1, '1 2 3 +2'],
+  [3, '2 3 4 +1'],
+  [5, '3 4 5'],
+])('a short track at step %i shows %s', async (step, expected) => {
+  openBrowser();
+  await draw(stepTrack(scalingFlow, step, 100, () => undefined));
+  expect(texts('li').join(' ')).toBe(expected);
+});
