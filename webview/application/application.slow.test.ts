@@ -103,7 +103,6 @@ describe('the answer', () => {
   test('has the lines of the file and the affected calls at the side, and opens the faulty line', async () => {
     const view = await open(shopScene(placed(brokenShop), callsToDb(60, 60)));
     expect(texts('.navigation .number,.excerpt .faulty b,.item .item-title,.item .muted')).toEqual([
-      'Problem 1 of 1',
       'bd',
       'web → db',
       'All 60 calls were refused.',
@@ -117,9 +116,9 @@ test('a selected Service lists its calls, and offers to send traffic or to stop 
   const scene = shopScene(shop, callsToDb(60, 0));
   const view = await open(scene);
   await click(card(DB));
-  await click(button('Send traffic', '.answer'));
+  await click(button('Send traffic', '.card'));
   await view.picture({ ...scene.live, trafficTo: [DB] });
-  await click(button('Stop traffic', '.answer'));
+  await click(button('Stop traffic', '.card'));
   expect(texts('.item .item-title,.item .muted')).toEqual(['web → db', '60 calls, none failed.']);
   expect(view.sent()).toEqual([
     { type: 'selected', object: DB },

@@ -7,7 +7,6 @@ import type { LayoutWish } from '../../lab-cluster/clients/drawing/layout-types.
 import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
 import { shop, shopYaml } from '../testing/shop.ts';
 import { Arranger } from './arranger.ts';
-import { applicationGrid } from './grid.ts';
 import { fittingLegs, legListHeight } from './leg-room.ts';
 
 const wish: LayoutWish = { width: 1000, height: 600, level: 'fit', folded: [], measure: tableMeasure };
@@ -116,14 +115,4 @@ test.each([
   arranger.arrange({ ...shop, cards: shop.cards.filter(({ name }) => name !== 'mailer') }, wish, live);
   vi.advanceTimersByTime(pauseMs);
   expect(arranger.arrange(shop, wish, live).version).toBe(version);
-});
-
-test.each([
-  [530, 400, false, '36px 56px 268px 40px', '530px', 268],
-  [530, 400, true, '36px 324px 40px', '530px', 268],
-  [1000, 700, false, '36px 40px 584px 40px', '1000px', 584],
-  [1000, 700, true, '36px 300px 324px 40px', '1000px', 584],
-  [1200, 900, true, '36px 824px 40px', '880px 320px', 824],
-])('a panel of %i × %i, explained: %s, has the rows %s', (width, height, isExplained, rows, columns, restingHeight) => {
-  expect(applicationGrid({ width, height, isExplained, isTraceOpen: false })).toMatchObject({ rows, columns, restingHeight });
 });

@@ -18,20 +18,20 @@ const task = (title: string, part: Partial<LessonStrip> = {}): LessonStrip => ({
 test('the replay of Apply visits the Cluster picture, and ends with the application', async () => {
   const view = await connect(smallScene, { tab: 'none' });
   const tabs = [shownTab(view.state)];
-  await view.receive({ type: 'showEpisode', episode: scaling });
+  await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
   tabs.push(shownTab(view.state));
-  await pass(10_000);
+  await pass(13_000);
   expect([...tabs, shownTab(view.state), view.state.goal.at]).toEqual(['application', 'cluster', 'application', 'live']);
 });
 
 test.each(['application', 'cluster'] as const)('after a click on %s during a replay, this and later replays stay there', async (tab) => {
   const view = await connect(smallScene, { tab: 'none' });
-  await view.receive({ type: 'showEpisode', episode: scaling });
+  await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
   view.conductor.chooseTab(tab);
   const during = [shownTab(view.state), view.state.playing];
-  await pass(10_000);
+  await pass(13_000);
   const after = shownTab(view.state);
-  await view.receive({ type: 'showEpisode', episode: scaling });
+  await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
   expect([during, after, shownTab(view.state)]).toEqual([[tab, true], tab, tab]);
 });
 
@@ -98,7 +98,7 @@ test('each tab has a dot for its own problems, except in a drill, and a stopped 
     ['cluster', 'application'],
     { label: 'Show in Cluster', tab: 'cluster' },
   ]);
-  view.conductor.accept({ label: '', tab: 'cluster' });
+  view.conductor.accept({ tab: 'cluster' });
   await view.receive({ type: 'lesson', strip: task('Drill', { hidesCauses: true }) });
   expect([shownTab(view.state), troubledTabs(view.state)]).toEqual(['cluster', []]);
 });

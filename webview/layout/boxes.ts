@@ -11,13 +11,6 @@ export function clamp(low: number, value: number, high: number): number {
   return Math.max(low, Math.min(high, value));
 }
 
-/** True if two boxes share more than 1 px in both directions. */
-export function overlaps(a: Box, b: Box): boolean {
-  const across = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
-  const down = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
-  return across > 1 && down > 1;
-}
-
 const narrow = new Set("iljtfrI.,:;'|!()[]/ -");
 const wide = new Set('mwMW@%');
 

@@ -1,26 +1,14 @@
-// Tests the arrow keys in the upright picture: within a row, between rows, and at the edges.
+// Tests the arrow keys in a picture: within a row, between rows, and at the edges.
 import { expect, it } from 'vitest';
 import { nextBox } from './next-box.ts';
-import { layoutUpright } from './upright.ts';
 
-const pod = { required: false, words: false, nameWidth: 114, wordsWidth: 0 };
-const column = { pods: [pod, pod], agent: false, service: false };
-const geometry = layoutUpright({
-  width: 510,
-  height: 388,
-  columns: [column, column, column],
-  clients: 4,
-  packet: false,
-  waiting: [],
-});
 const named = [
-  ...geometry.clients.map((box, index) => ({ name: `client ${index}`, box })),
-  { name: 'bar', box: geometry.bar },
-  { name: 'etcd', box: geometry.etcd },
-  ...geometry.nodes.flatMap((node, index) => [
-    { name: `node ${index}`, box: node.header },
-    ...node.plan.lines.map((line) => ({ name: `pod ${index}/${line.pod}`, box: line })),
-  ]),
+  ...[0, 1, 2, 3].map((at) => ({ name: `client ${at}`, box: { x: at * 100, y: 0, w: 90, h: 30 } })),
+  { name: 'bar', box: { x: 0, y: 60, w: 400, h: 30 } },
+  { name: 'etcd', box: { x: 420, y: 60, w: 60, h: 30 } },
+  ...[0, 1, 2].flatMap((at) =>
+    [`node ${at}`, `pod ${at}/0`, `pod ${at}/1`].map((name, row) => ({ name, box: { x: at * 160, y: 120 + row * 30, w: 150, h: 24 } })),
+  ),
 ];
 
 it.each([

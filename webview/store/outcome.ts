@@ -58,7 +58,7 @@ function summary(view: ViewData, own: readonly LoopRow[]): Answer {
     ...(empty[0] === undefined ? [] : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
     ...(others[0] === undefined ? [] : [`${named(others[0].title, others.length, 'is', 'are')} only assumed to work.`]),
   ];
-  const calm = lab?.idle === true ? 'The cluster has what you asked for.' : 'The cluster is at work.';
+  const calm = lab?.idle !== true ? 'The cluster is at work.' : assumed > 0 ? '' : 'The cluster has what you asked for.';
   const usual = own.length > 0 ? calm : lesson === undefined ? 'Apply a file to see what happens.' : '';
   const inApplication = calmText(view, own, assumed);
   const text = (inApplication === undefined ? [readyText(own, assumed), notes.join(' ') || usual] : [inApplication, ...notes])

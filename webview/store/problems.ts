@@ -87,7 +87,7 @@ function faultProblem(fault: FaultMark, effect: Problem | undefined): Problem {
     manifest: '',
     process: '',
     object: effect?.object ?? '',
-    text: `**${sentence(fault.title)}**`,
+    text: fault.fault === 'kill' && effect !== undefined ? effect.text : `**${sentence(fault.title)}**`,
     fault,
   };
 }

@@ -95,8 +95,8 @@ describe('the answer', () => {
     broken.apply({ type: 'kill', process: 'kube-scheduler' });
     broken.runToIdle(60_000_000);
     const state = viewOf(broken);
-    const offer = { label: 'Restart', restart: 'kube-scheduler' };
-    expect(answerOf(state)).toMatchObject({ text: 'You stopped **Scheduler**: new pods get no node.', offer });
+    const offer = { label: expect.stringContaining('kube-scheduler'), repair: 1 };
+    expect(answerOf(state)).toMatchObject({ text: 'You stopped **Scheduler**: new pods get no node.', links: [{ report: 1 }, offer] });
     const selection = { kind: 'component', component: 'kube-scheduler' } as const;
     expect(answerOf(reduce(state, { do: 'select', selection })).offer).toEqual(offer);
   });

@@ -22,7 +22,7 @@ const link: ProblemRow = {
 const ofWorkload = { ...link, object: the.WEB, title: 'Deployment web', state: 'cannot start', because: 'ConfigMap a is missing' };
 const assumption: AssumptionRow = { object: the.WEB, title: 'Deployment web', texts: ['The image starts.'], next: 'Describe it.' };
 const assumedLoop = the.loop('web', 2, 2, { isAssumed: true });
-const CALM = 'Desired state reached; controllers are idle.';
+const CALM = 'The cluster has what you asked for.';
 
 function headline(rows: Partial<ClusterPicture>, rest: Partial<ViewState> = {}): string {
   const { icon, tone, text } = answerOf(the.stateWith(rows, rest));
@@ -58,7 +58,7 @@ test('a broken link counts as a problem, names its field, and leads to its line 
   const source = { object: link.object, file: 'shop.yaml', lines: { image: 1, command: 1, requests: 1, placement: 1 } };
   const state = the.stateWith({ problems: [link, ofWorkload] }, { sources: [source] });
   expect(answerOf(state)).toMatchObject({
-    place: 'Problem 1 of 2',
+    problem: { index: 0, of: 2 },
     saw: '`spec.ports[0].targetPort`',
     decided: 'Set app to web.',
     repair: { source: undefined },

@@ -303,12 +303,6 @@ export interface Reason {
   readonly isCause?: true;
 }
 
-/** The number of steps of one component in intervals of virtual time, oldest first. */
-export interface ActivityRow {
-  readonly component: string;
-  readonly bins: readonly number[];
-}
-
 /** All steps that one input or one file caused. The user follows one episode at a time. */
 export interface Episode {
   readonly root: SpanId;

@@ -181,21 +181,6 @@ test.each([
   expect([await toggle(), await toggle()]).toEqual(changes);
 });
 
-test('activity counts a step in the bin of its start', async () => {
-  const { lab, create } = await started();
-  await lab.ask('skip', { ms: 20_000 });
-  await create('/api/v1/namespaces/default/pods', named('Pod', 'a', { spec: { containers: [{ name: 'a', image: 'nginx' }] } }));
-  await lab.ask('pause', null);
-  const { timeUs } = await lab.ask('skip', { ms: 1500 });
-  const { toUs, rows } = await lab.ask('activity', { binUs: 1_000_000, binCount: 3 });
-  const scheduler = (await lab.ask('spans', { fromUs: timeUs - 3_000_000, toUs, limit: 10_000, background: false })).filter(
-    ({ component, kind }) => component === 'kube-scheduler' && kind !== 'watch' && kind !== 'request',
-  );
-  expect(toUs).toBe(timeUs);
-  expect(scheduler.length).toBeGreaterThan(0);
-  expect(rows.find(({ component }) => component === 'kube-scheduler')?.bins).toEqual([0, scheduler.length, 0]);
-});
-
 test('a deleted object is listed until it exists again, and its old version can be read', async () => {
   const { lab, create } = await started();
   const revisions: number[] = [];

@@ -1,7 +1,6 @@
 // Lists the lab methods. The protocol, the check of requests and the types of all callers are derived from this list.
 import { actInExam } from './act-in-exam.ts';
 import { activeFaults } from './active-faults.ts';
-import { activity } from './activity.ts';
 import { api } from './api.ts';
 import { application } from './application.ts';
 import { changeControlPlane } from './change-control-plane.ts';
@@ -196,7 +195,6 @@ export const methods = [
   explain,
   why,
   packet,
-  activity,
   timeline,
   readLesson,
   startLesson,
