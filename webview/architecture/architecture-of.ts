@@ -54,6 +54,7 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
     ),
     outsideFaults: faults.filter((fault) => !hasPlace(fault, picture)),
     countdowns: hidesCauses ? [] : (picture.due ?? []),
+    namespace: choice.namespace ?? '',
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     hidesCauses,
   };

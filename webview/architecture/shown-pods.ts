@@ -41,7 +41,7 @@ function podOf(row: PodRow): ShownPod {
   return {
     key: podObject(row),
     workload: row.workload,
-    names: [`Pod ${name}`, name, ...(row.workload.startsWith('nodes/') ? [] : [`Pod ${owner}`, owner])],
+    names: [`Pod ${name}`, name, name.replace('-…-', '…'), ...(row.workload.startsWith('nodes/') ? [] : [`Pod ${owner}`, owner])],
     notes: (words === '' ? healthy : [words, podShortWords(row)]).filter(Boolean),
     label: `Pod ${podLabel(row)}`,
     tile: tileOf(row),

@@ -7,6 +7,7 @@ import { GATES } from '../part-table.ts';
 import { at, walk } from './area.ts';
 import { type Appearance, addComponent, BAD, paintBody, paintSign, STRONG, type TextLook } from './component-box.ts';
 import { hasGateRow } from './floor-plan.ts';
+import { MARKS_WIDTH } from './instance-marks.ts';
 import type { Sheet } from './sheet.ts';
 import { roomForNumbers } from './step-numbers.ts';
 
@@ -18,7 +19,8 @@ export function addApiServer(sheet: Sheet): void {
     paintBody(pen, box, 11, look);
     look.paintIcon(at(box.x + 19, y), hasGateRow(box) ? 25 : 19);
     const x = box.x + 44 + pen.text([{ text: 'API server', size: 14, ...look.name }], box.x + 36, y);
-    pen.text(longestThatFits(pen.measure, look.words, box.right - x - 8 - roomForNumbers(sheet), look.wordsLook), x, y + 1);
+    const room = box.right - x - 8 - roomForNumbers(sheet) - (api.instances.length > 1 ? MARKS_WIDTH : 0);
+    pen.text(longestThatFits(pen.measure, look.words, room, look.wordsLook), x, y + 1);
     paintGates(sheet, pen, look);
   });
 }

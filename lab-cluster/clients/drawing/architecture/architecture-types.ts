@@ -89,6 +89,8 @@ export interface Architecture {
   readonly countdowns: readonly Countdown[];
   /** By workload. */
   readonly looks: ReadonlyMap<string, Look | undefined>;
+  /** Only its pods are shown. Empty for all. */
+  readonly namespace: string;
   readonly hidesCauses: boolean;
 }
 

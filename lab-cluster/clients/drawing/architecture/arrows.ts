@@ -22,7 +22,7 @@ export function wayOf(path: Path): string {
 /** In the order of time, with one arrow for each way and direction. */
 export function arrowsOfStep(sheet: Sheet, step: FlowStep): readonly Arrow[] {
   const arrows = new Map<string, Arrow>();
-  for (const message of step.messages) {
+  for (const message of step.messages.flatMap((each) => withRepeats(each, step))) {
     const { from, to, revision, labels } = message;
     const server = [from, to].find(({ part }) => part === 'api');
     const other = server === from ? to : from;
@@ -38,6 +38,8 @@ export function arrowsOfStep(sheet: Sheet, step: FlowStep): readonly Arrow[] {
       const machine = sheet.machineOf(isDecider(from.part) ? from : to) ?? '';
       paths.push(routeOf(sheet, { part: 'api', machine }, { part: 'etcd' }));
     }
+    const pod = step.objects.find((object) => sheet.tiles.get(to.machine ?? '')?.has(object));
+    if (to.part === 'runtime' && pod && !step.isFailed) paths.push(routeOf(sheet, to, { ...to, part: 'pod', pod }));
     for (const path of paths) {
       const key = path.map(pair).join();
       if (path.length === 0 || (arrows.has(key) && !message.isFailed)) continue;
@@ -88,6 +90,13 @@ export function addArrows(sheet: Sheet, arrows: readonly Arrow[]): void {
       }),
     );
   }
+}
+
+/** A step that names the same agent on several nodes has folded their watch events into one message. */
+function withRepeats(message: Message, { actors }: FlowStep): readonly Message[] {
+  const { kind, to } = message;
+  const others = kind === 'watch' ? actors.filter(({ part, machine }) => part === to.part && machine !== to.machine) : [];
+  return [message, ...others.map((other) => ({ ...message, to: other }))];
 }
 
 /** A parallel way for what the API server sends, so that both directions can be seen. */

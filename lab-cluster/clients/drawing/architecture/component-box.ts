@@ -50,7 +50,8 @@ export const WARNING: TextLook = { ink: 'warnText', face: 'strong' };
 /** Adds a part that the user can select. `draw` paints its inside. */
 export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look: Appearance) => void): void {
   const { kind, process, box, machine, names = PARTS[kind].names, news = [], jobs = [] } = wish;
-  const state = process.trouble || { up: '', down: 'down', absent: 'not running' }[process.state];
+  const state =
+    process.trouble || { up: '', down: 'down', absent: kind === 'balancer' || kind === 'client' ? '' : 'not running' }[process.state];
   const facts = [PARTS[kind].jobs[0], jobs[0], news[0], state, process.detail, sheet.actingAs(kind, machine) && 'acts now'];
   const label = `${names[0]}${machine ? ` on ${machine}` : ''}: ${[...new Set(facts.slice(wish.role ? 1 : 0).filter(Boolean))].join('; ')}`;
   const key = `${wish.role ? process.key : kind} ${machine ?? ''}`.trim();
@@ -85,7 +86,7 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     else if (isStacked) pen.text(words(room - (isPill ? 4 : 0)), x, icon.y + 7);
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
     else pen.text(words(room - used - (isPill ? 17 : 9)), box.right - reserved - (isPill ? 12 : 6), icon.y, 'end');
-    if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 6, box.y));
+    if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 2, box.y + 2));
   });
 }
 
@@ -136,6 +137,8 @@ function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
   const troubled: Style = isStopped
     ? { fill: 'badFace', stroke: 'bad', dashes: '4 3', width: 1.5 }
     : { ...usual, stroke: 'warn', width: 1.5 };
+  const isMissing = state === 'absent' && kind !== 'balancer' && sheet.cluster.api.state === 'up';
+  const usualWords = isMissing ? ['not running'] : state === 'down' ? [] : [...news, ...jobs];
   const newsLook: TextLook = news.length > 0 ? { ink: `${role}Text`, face: 'strong' } : JOB;
   return {
     role,
@@ -143,7 +146,7 @@ function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
     body: fails ? { fill: 'badFace', stroke: 'bad', width: 2 } : trouble === '' ? usual : troubled,
     halo: fails || (isStopped && strength === 'acting') ? 'badHalo' : strength === 'acting' ? `${role}Halo` : undefined,
     name: isFaint && !isStopped ? { ink: 'faintText' } : { ink: strength === 'calm' ? 'text' : 'strong', face: 'strong' },
-    words: trouble !== '' ? [trouble, ...(isStopped ? ['down'] : [])] : state === 'down' ? [] : [...news, ...jobs],
+    words: trouble !== '' ? [trouble, ...(isStopped ? ['down'] : [])] : usualWords,
     wordsLook: trouble !== '' ? (isStopped ? BAD : WARNING) : isFaint ? { ink: 'faintText' } : newsLook,
     paintIcon(centre, size) {
       if (trouble === '') paintHexagon(pen, kind, centre, role, { size, strength });

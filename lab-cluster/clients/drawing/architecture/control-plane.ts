@@ -9,7 +9,7 @@ import { type Area, areaAt, at } from './area.ts';
 import { addBox, BAD, JOB, paintSign, STRONG, type TextLook } from './component-box.ts';
 import { addEtcd } from './etcd-drum.ts';
 import type { PlanePlan } from './floor-plan.ts';
-import { addInstanceMarks } from './instance-marks.ts';
+import { addInstanceMarks, MARKS_WIDTH } from './instance-marks.ts';
 import { frameStyle, machineFacts, machineNames, paintFrame, paintHeader, podCount, STATUS_LOOKS } from './machine-frame.ts';
 import { addQueue, queueWidth } from './pod-queue.ts';
 import { isFailing } from './seating.ts';
@@ -22,9 +22,15 @@ export function addControlPlane(sheet: Sheet): void {
   addFrame(sheet, chips[0]?.box.x ?? plan.control.right);
   if (plan.isSplit) return addSplitPlanes(sheet);
   const [plane] = plan.planes;
-  const corner = (box: Area): Area => areaAt(box.right - 54, box.y - 1, 48, 0);
+  const corner = (box: Area): Area =>
+    areaAt(box.right - MARKS_WIDTH - 3, cluster.cloud ? box.y - 1 : box.midY - (box.height < 40 ? 0 : 8), MARKS_WIDTH, 0);
   addApiServer(sheet);
-  addInstanceMarks(sheet, cluster.api.instances, 'store', areaAt(plane.api.right - 56, plane.api.bottom, 48, 0));
+  addInstanceMarks(
+    sheet,
+    cluster.api.instances,
+    'store',
+    areaAt(plane.api.right - MARKS_WIDTH - 6 - roomForNumbers(sheet), plane.api.y + 15, MARKS_WIDTH, 0),
+  );
   addEtcd(sheet, plane.etcd);
   for (const kind of ['controllers', 'scheduler', 'cloud'] as const) {
     const [component, box] = [cluster[kind], plane[kind]];
@@ -117,7 +123,7 @@ function addDecider(sheet: Sheet, kind: 'controllers' | 'scheduler' | 'cloud', b
     process,
     box,
     machine,
-    reserved: hasJobRow ? reserved : 0,
+    reserved: hasJobRow ? reserved : component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
     names: hasJobRow ? PARTS[kind].names : [...acting, ...PARTS[kind].names],
     news: [...(hasJobRow ? acting : []), ...waiting, ...standing],
     jobs: process.standing === 'standby' ? ['standby'] : PARTS[kind].jobs,

@@ -15,9 +15,10 @@ const HEAD_HEIGHT = 58;
 export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
   const { etcd, looks, isEtcdExternal } = sheet.cluster;
   const stored = sheet.current?.stored;
-  const revision = sheet.steps.findLast((step) => step.stored)?.stored?.revision;
+  const revision = stored?.revision ?? sheet.current?.messages.findLast((message) => message.revision)?.revision;
   const leads = member === undefined || member.standing === 'leader';
-  const usual = member ? ['leader'] : etcd.summary;
+  const acting = sheet.actingAs('etcd')?.name;
+  const usual = member ? ['leader'] : acting ? [acting] : etcd.summary;
   const news = !leads ? [] : revision === undefined ? usual : [`revision ${revision}`, `rev ${revision}`];
   const hasList = !member && box.height > 100 && box.height >= HEAD_HEIGHT + 8 + etcd.instances.length * MEMBER_HEIGHT;
   const wish = { kind: 'etcd', process: member ?? etcd, box, news, machine: member?.machine } as const;
@@ -28,7 +29,7 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
     const isHigh = box.height > 60;
     const saysExternal = isEtcdExternal && box.height > 70 && title.length === 0 && !hasList;
     const hasThreeRows = title.length > 0 || saysExternal;
-    const y = box.y + 2 * lid + (hasThreeRows || hasList ? 13 : isHigh ? (box.height - 44) / 2 : box.height > 48 ? 14 : 11);
+    const y = box.y + 2 * lid + (hasThreeRows || hasList ? 12 : isHigh ? (box.height - 44) / 2 : box.height > 48 ? 14 : 11);
     if (hasList) pen.solids[0] = { ...box, height: HEAD_HEIGHT };
     paintDrum(pen, box, lid, look);
     look.paintIcon(at(box.midX - 17, y), isHigh ? 21 : 17);
@@ -39,11 +40,16 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
           .flatMap(({ objects }) => objects)
           .flatMap((object) => looks.get(object)?.colour ?? [])
           .at(-1) ?? 0;
-      pen.rect(boxAt(box.x + 4, y + 13, box.width - 8, 15), 5, { fill: `fill${hue}` });
+      pen.rect(boxAt(box.x + 4, y + 12, box.width - 8, 15), 5, { fill: `fill${hue}` });
     }
-    pen.text(saysExternal ? [{ text: 'external', size: 11, ...JOB }] : title, box.midX, y + 20.5, 'middle');
-    const below = hasThreeRows ? 35 : isHigh ? 20 : box.height > 48 ? 18 : 15;
-    pen.text(longestThatFits(pen.measure, look.words, box.width - 6, look.wordsLook), box.midX, y + below, 'middle');
+    pen.text(saysExternal ? [{ text: 'external', size: 11, ...JOB }] : title, box.midX, y + 19.5, 'middle');
+    const below = hasThreeRows ? 34 : isHigh ? 20 : box.height > 48 ? 18 : 15;
+    pen.text(
+      longestThatFits(pen.measure, look.words, box.width - (title.length > 0 ? 16 : 5), look.wordsLook),
+      box.midX,
+      y + below,
+      'middle',
+    );
     if (member && leads) paintCrown(pen, at(box.right - 5, box.y + 5));
   });
   if (hasList) addMemberList(sheet, box);

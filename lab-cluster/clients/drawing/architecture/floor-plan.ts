@@ -122,7 +122,7 @@ function heightOf(form: Form, end: 0 | 1): number {
 /** Pods get most of the spare height, once the jobs and gates have their room. */
 function bandsOf(form: Form, height: number): Band {
   const [spare, range] = [height - heightOf(form, 0), heightOf(form, 1) - heightOf(form, 0)];
-  const share = Math.min(1, (spare * (form === 'low' ? 1 : 0.4)) / range);
+  const share = Math.min(1, (spare * (form === 'low' ? 1 : 0.3)) / range);
   const forPods = Math.min(MAX_POD_HEIGHT, spare - share * range);
   let y = (spare - share * range - forPods) / 2;
   const edges = new Map<string, readonly [number, number]>();

@@ -5,8 +5,10 @@ import { boxAt, contains, segmentsOf } from '../paint/geometry.ts';
 import { type Run, widthOf } from '../paint/words.ts';
 import { at } from './area.ts';
 import type { Arrow } from './arrows.ts';
-import { BAD, JOB, type TextLook } from './component-box.ts';
-import { isDecider } from './routes.ts';
+import { BAD, JOB, type TextLook, WARNING } from './component-box.ts';
+import { podCount } from './machine-frame.ts';
+import { shownPods } from './node-pods.ts';
+import { isDecider, spokeOf } from './routes.ts';
 import type { Sheet } from './sheet.ts';
 
 /** Gives the left ends of the places to try, for a text of this width. */
@@ -32,6 +34,7 @@ export function addCaptions(sheet: Sheet, arrows: readonly Arrow[]): void {
     if (addCaption(sheet, `label ${said.size}`, isWatch ? [...labels, 'watch'] : labels, look, placesBeside(sheet, arrow)))
       said.add(labels[0]);
   }
+  addQueueCaption(sheet);
   const hasOnlyWorkers = [...sheet.open, ...sheet.folded].every((machine) => !cluster.planes.includes(machine));
   const title: TextLook = { ink: 'runText', face: 'strong', size: plan.hasTitleRow ? 12 : 11 };
   const right = (plan.fold ?? plan.nodes.at(-1)?.frame ?? row).right;
@@ -76,12 +79,24 @@ function placesBeside({ plan }: Sheet, { path, message }: Arrow): Places {
     segments.flatMap(([a, b]) => {
       if (a.y === b.y) return Math.abs(a.x - b.x) < width ? [] : [-9, 9].map((by) => at((a.x + b.x - width) / 2, a.y + by));
       const crosses = (y: number): boolean => Math.min(a.y, b.y) < y && y < Math.max(a.y, b.y);
-      const y = [plan.row.y - 12, plan.row.bottom + 11].find(crosses) ?? (a.y + b.y) / 2;
+      const y =
+        [(plan.planes[0].scheduler.bottom + plan.planes[0].api.y) / 2, plan.row.y - 12, plan.row.bottom + 11].find(crosses) ??
+        (a.y + b.y) / 2;
       // At the right, it may have to follow some numbers.
       const [left, right] = [[at(a.x - 8 - width, y)], [8, 29, 50, 71].map((by) => at(a.x + by, y))];
       if (isDecider(message.to.part)) return left;
-      return message.from.part === 'api' ? [...left, ...right] : [...right, ...left];
+      return message.kind === 'traffic' || isDecider(message.from.part) ? [...right, ...left] : right;
     });
+}
+
+/** Counts the waiting pods if the scheduler's box cannot. */
+function addQueueCaption(sheet: Sheet): void {
+  const { length } = shownPods(sheet, sheet.cluster.waiting);
+  const { scheduler, api } = sheet.planeOf({ part: 'scheduler' });
+  if (length === 0 || (scheduler.height >= 40 && scheduler.width > 150 && sheet.cluster.scheduler.trouble === '')) return;
+  const [x, y] = [spokeOf(scheduler, api)[0]?.x ?? 0, (scheduler.bottom + api.y) / 2 + (scheduler.height < 40 ? 2 : 0)];
+  const wordings = [`${podCount(length)} waiting`, `${length} waiting`, podCount(length)];
+  addCaption(sheet, 'queue', wordings, WARNING, (width) => [at(x + 5, y), at(x - 6 - width, y)]);
 }
 
 function addRaftCaption(sheet: Sheet): void {

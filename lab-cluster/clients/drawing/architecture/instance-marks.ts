@@ -8,6 +8,8 @@ import { type Area, at } from './area.ts';
 import { paintSelection, paintSign } from './component-box.ts';
 import type { Sheet } from './sheet.ts';
 
+export const MARKS_WIDTH = 38;
+
 export function addInstanceMarks(sheet: Sheet, instances: readonly Process[], role: Role, room: Area): void {
   if (instances.length < 2) return;
   const pitch = Math.min(13, room.width / instances.length);
@@ -16,8 +18,9 @@ export function addInstanceMarks(sheet: Sheet, instances: readonly Process[], ro
     const box = around(centre, 4.5);
     const { key } = instance;
     sheet.add('marks', { key: `instance ${key}`, role: 'card', box, label: instanceLabel(instance), component: key }, (pen) => {
+      pen.solids.push(box);
       paintInstanceMark(pen, instance, role, centre);
-      if (key === sheet.scene.selected) paintSelection(pen, box, 4.5);
+      if (key === sheet.scene.selected || key === sheet.actingAs('etcd')?.name) paintSelection(pen, box, 4.5);
     });
   }
 }

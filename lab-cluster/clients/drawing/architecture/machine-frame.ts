@@ -33,14 +33,14 @@ export function machineNames(name: string): readonly string[] {
 }
 
 export function podCount(count: number): string {
-  return count === 1 ? '1 pod' : `${count === 0 ? 'no' : count} pods`;
+  return count === 1 ? '1 pod' : `${count} pods`;
 }
 
 export function machineFacts(sheet: Sheet, machine: ShownMachine) {
   const { name, isNode, pods } = machine;
   const shown = pods.filter(({ isHidden }) => !isHidden);
   const failing = shown.filter(({ tile }) => tile.state === 'failing').length;
-  const facts = [statusOf(sheet, machine).status[0], isNode && podCount(shown.length), failing > 0 && `${failing} failing`];
+  const facts = [statusOf(sheet, machine).status[0], shown.length > 0 && podCount(shown.length), failing > 0 && `${failing} failing`];
   const label = [`${isNode ? 'Node' : 'Machine'} ${name}`, ...facts].filter(Boolean).join(', ');
   return { role: 'card', label, object: isNode ? `nodes/${name}` : undefined } as const;
 }

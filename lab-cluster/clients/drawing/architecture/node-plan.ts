@@ -51,7 +51,7 @@ export function planNodes(row: Area, machines: { readonly nodes: number; readonl
 
 function tallNode(frame: Area): NodePlan {
   const [x, width] = [frame.x + 11, frame.width - 17];
-  const height = Math.min(28, Math.round(23 + (frame.height - 156) / 12));
+  const height = Math.min(28, Math.round(23 + (frame.height - 156) / 20));
   const kubelet = areaAt(x, frame.y + 26, width, height);
   const runtime = areaAt(x, kubelet.bottom + 9, width, height);
   const proxy = areaAt(x, frame.bottom - 7 - height, width, height);

@@ -15,7 +15,7 @@ export const GRADIENTS = 'ka';
 
 const PITCH = TILE + 3;
 const CELL_PITCH = CELL + 2;
-const MIN_NAMED_WIDTH = 130;
+const MIN_NAMED_WIDTH = 104;
 
 /** The pods that take part in the replay come first, so that they are not left out. */
 export function shownPods({ cast, scene }: Sheet, pods: readonly ShownPod[], { showsAll = false } = {}): readonly ShownPod[] {
@@ -29,7 +29,9 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
   const rows = Math.max(1, Math.floor(room.height / PITCH));
   const columns = Math.max(1, Math.floor((room.width - 1) / PITCH));
   const grid = (count: number, across: number, width: number, height: number) => {
-    const top = isOpened ? room.y : room.midY - (Math.ceil(count / across) * height) / 2;
+    const top = isOpened
+      ? room.y + Math.min(2, room.height - Math.ceil(count / across) * height)
+      : room.midY - (Math.ceil(count / across) * height) / 2;
     return (index: number): Area => areaAt(room.x + (index % across) * width, top + Math.floor(index / across) * height, width, height);
   };
   sheet.tiles.set(machine.name, new Map());
@@ -52,7 +54,7 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
   for (const [index, pod] of shown.entries()) addPod(sheet, machine, pod, place(index));
   const { x, y } = place(count);
   const rest = count < pods.length ? [`+${pods.length - count}`, '…'] : count % columns > 0 ? [podCount(count)] : [];
-  addWords(sheet, machine, areaAt(x + 4, y + 6, room.right - x - 3, 13), rest);
+  addWords(sheet, machine, areaAt(x + 5, y + 6, room.right - x - 3, 13), rest);
 }
 
 /** As many as have room, in rows. */
@@ -120,7 +122,8 @@ function addEmptyPlace(sheet: Sheet, machine: ShownMachine, room: Area): void {
   sheet.add('wires', { key: `no pods ${machine.name}`, role: 'decoration', box }, (pen) =>
     pen.rect(box, 6, { stroke: 'quiet', dashes: '2 3' }),
   );
-  const words = machine.pods.length > 0 ? ['none of your pods', 'no app pods'] : ['no pods'];
+  const { namespace } = sheet.cluster;
+  const words = namespace ? [`no pods in ${namespace}`, 'none shown'] : [machine.isNode ? 'no app pods' : 'no pods'];
   addWords(sheet, machine, areaAt(box.right + 6, room.midY - 6, room.right - box.right - 6, 12), words);
 }
 

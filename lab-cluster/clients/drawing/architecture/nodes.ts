@@ -42,6 +42,7 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
       pen.text(nameThatFits(pen, machineNames(name), cpu.x - line.x - 4, { ...STRONG, size: 12 }), line.x, y);
       paintStatus(pen, status, at(line.right, y), line.right - memory.right - 6);
     } else paintHeader(pen, machineNames(name), status, line);
+    if (cpu) pen.rect(node.pods, 8, { fill: 'paper', stroke: 'runLow' });
     if (cpu) paintMeter(pen, cpu, ['CPU requested', 'CPU'], requested.cpu);
     if (memory) paintMeter(pen, memory, ['Memory requested', 'Memory', 'Mem'], requested.memory);
   });
@@ -55,8 +56,10 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
   addBox(sheet, { kind: 'kubelet', process: machine.kubelet, box: node.kubelet, machine: name });
   addBox(sheet, { kind: 'runtime', process: machine.runtime, box: node.runtime, machine: name, jobs: machine.runtime.key.split('/', 1) });
   addPods(sheet, machine, node.pods);
-  const news = sheet.actingAs('proxy', name) ? ['rules'] : [];
-  addBox(sheet, { kind: 'proxy', process: machine.proxy, box: node.proxy, machine: name, news });
+  // In a packet's way, this box also stands for the rest of the node's network, such as its NetworkPolicies.
+  const actor = sheet.actingAs('proxy', name);
+  const words = actor?.name ? { names: [actor.name, 'Network'], jobs: [] } : { news: actor ? ['rules'] : [] };
+  addBox(sheet, { kind: 'proxy', process: machine.proxy, box: node.proxy, machine: name, ...words });
 }
 
 function addCloseButton(sheet: Sheet, name: string, box: Area): void {

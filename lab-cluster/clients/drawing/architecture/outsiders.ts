@@ -1,8 +1,9 @@
-// Paints what is outside the cluster: the user with kubectl, and the client with the load balancer.
+// Paints what has no machine in the diagram: the user with kubectl, the client with the load balancer, and a pod on an unknown node.
 import { around, boxAt } from '../paint/geometry.ts';
+import { paintHexagon } from '../paint/marks.ts';
 import { at } from './area.ts';
 import { addBox, addComponent, nameThatFits, paintBody, STRONG } from './component-box.ts';
-import type { Sheet } from './sheet.ts';
+import { actorsIn, isGuest, type Sheet } from './sheet.ts';
 
 export function addUser(sheet: Sheet): void {
   const { you, kubectl: box } = sheet.plan;
@@ -21,6 +22,22 @@ export function addUser(sheet: Sheet): void {
     paintBody(pen, box, 9, look);
     look.paintIcon(at(box.midX, box.midY - 8), 21);
     pen.text(nameThatFits(pen, names, box.width - 2, look.name), box.midX, box.midY + 13, 'middle');
+  });
+}
+
+export function addGuest(sheet: Sheet): void {
+  const { guest: box, current, steps } = sheet;
+  const actor = steps.flatMap(actorsIn).findLast(isGuest);
+  if (box === undefined || actor === undefined || current === undefined) return;
+  const name = actor.name ?? 'Pod';
+  sheet.add('marks', { key: 'guest', role: 'card', box, label: `${name}: this replay does not know on which node it runs` }, (pen) => {
+    const acts = actorsIn(current).some(isGuest);
+    const role = sheet.isPacket ? 'traffic' : 'lit';
+    const stroke = !acts ? (`${role}Rim` as const) : current.isFailed ? 'bad' : (`${role}Active` as const);
+    pen.solids.push(box);
+    paintBody(pen, box, 10, { body: { fill: `${role}Face`, stroke, width: acts ? 2 : 1 }, halo: acts ? `${role}Halo` : undefined });
+    paintHexagon(pen, 'pod', at(box.x + 11, box.midY), role, { size: 14 });
+    pen.text(nameThatFits(pen, [name], box.width - 26, STRONG), box.x + 22, box.midY);
   });
 }
 

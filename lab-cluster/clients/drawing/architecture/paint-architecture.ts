@@ -13,7 +13,7 @@ import { addCaptions } from './free-captions.ts';
 import { HATCH } from './machine-frame.ts';
 import { GRADIENTS } from './node-pods.ts';
 import { addNodes } from './nodes.ts';
-import { addTraffic, addUser } from './outsiders.ts';
+import { addGuest, addTraffic, addUser } from './outsiders.ts';
 import { routeOf } from './routes.ts';
 import { Sheet } from './sheet.ts';
 import { addNumbers } from './step-numbers.ts';
@@ -38,6 +38,7 @@ export function paintArchitecture(scene: ArchitectureScene): PaintedArchitecture
   addControlPlane(sheet);
   addCountdown(sheet);
   addNodes(sheet);
+  addGuest(sheet);
   addTraffic(sheet);
   const arrows = shownArrows(sheet);
   addWires(sheet, arrows);

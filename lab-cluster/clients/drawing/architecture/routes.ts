@@ -4,7 +4,7 @@ import type { Path } from '../paint/geometry.ts';
 import { type Area, areaAt, backwards, joined, walk } from './area.ts';
 import type { NodePlan } from './node-plan.ts';
 import { isOnNode } from './seating.ts';
-import type { Sheet } from './sheet.ts';
+import { isGuest, type Sheet } from './sheet.ts';
 
 /** Empty for work inside a component, and if one end is not in the diagram. */
 export function routeOf(sheet: Sheet, from: Actor, to: Actor): Path {
@@ -31,6 +31,7 @@ export function uplinkOf({ plan }: Sheet, api: Area): Path {
 function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   const { you, kubectl, hub, axisY, trunkY, client, balancer, planes, width } = sheet.plan;
   const { cloud } = planes[0];
+  if (isGuest(to)) return toGuest(sheet, from);
   if (isDecider(from.part) && to.part === 'api') {
     const plane = sheet.planeOf(from);
     const box = plane[from.part];
@@ -62,6 +63,13 @@ function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
     default:
       return isOnNode(from.part) && isOnNode(to.part) ? nearRoute(sheet, from, to) : undefined;
   }
+}
+
+function toGuest(sheet: Sheet, from: Actor): Path {
+  const { guest, plan } = sheet;
+  const start = from.part === 'api' ? walk(plan.hub.midX + 2, plan.hub.bottom) : backwards(fromTrunk(sheet, from));
+  const last = start.at(-1);
+  return guest && last ? joined(start, walk(last.x, guest.midY, { x: guest.x })) : [];
 }
 
 function toStore(sheet: Sheet, server: Actor): Path {

@@ -7,10 +7,10 @@ import type { Strength } from '../paint/marks.ts';
 import { Pen } from '../paint/pen.ts';
 import type { Part } from '../paint/scene.ts';
 import type { Architecture, ArchitectureScene, ShownMachine } from './architecture-types.ts';
-import type { Area } from './area.ts';
+import { type Area, areaAt } from './area.ts';
 import type { FloorPlan, PlanePlan } from './floor-plan.ts';
 import type { NodePlan } from './node-plan.ts';
-import { isOnNode, seat } from './seating.ts';
+import { seat } from './seating.ts';
 
 const LAYERS = ['frames', 'wires', 'bodies', 'arrows', 'marks'] as const;
 
@@ -29,8 +29,10 @@ export class Sheet {
   readonly steps: readonly FlowStep[];
   readonly current: FlowStep | undefined;
   readonly isPacket: boolean;
-  /** The pods that act or get a message in any step of the replay. */
+  /** The pods that any step of the replay is about. */
   readonly cast: ReadonlySet<string | undefined>;
+  /** The place of an actor whose node the flow does not know, such as CoreDNS or a webhook. */
+  readonly guest: Area | undefined;
   /** Where each pod was painted, by node and pod. */
   readonly tiles = new Map<string, Map<string, Area>>();
   readonly #acting: readonly Actor[];
@@ -50,7 +52,10 @@ export class Sheet {
     const waiter = scene.cluster.countdowns.map(({ kind }) => WAITERS[kind]).find(Boolean);
     this.#acting = this.current?.actors ?? (waiter ? [{ part: 'controllers', name: waiter }] : []);
     this.#involved = this.steps.flatMap(actorsIn);
-    this.cast = new Set((this.current ? (scene.flow?.steps ?? []) : []).flatMap(actorsIn).map(({ pod }) => pod));
+    const all = this.current ? (scene.flow?.steps ?? []) : [];
+    const guestY = this.isPacket && plan.isTall ? plan.row.y - 14 : plan.trunkY + 1;
+    this.guest = all.flatMap(actorsIn).some(isGuest) ? areaAt(plan.row.right - 86, guestY - 10, 86, 20) : undefined;
+    this.cast = new Set(all.flatMap((step) => [step.objects[0], ...actorsIn(step).map(({ pod }) => pod)]));
   }
 
   /** From back to front. */
@@ -109,15 +114,19 @@ export class Sheet {
   }
 
   /** An actor of the control plane that names no machine is the leader. */
-  machineOf({ part, machine, pod }: Actor): string | undefined {
+  machineOf({ part, machine }: Actor): string | undefined {
     if (machine !== undefined) return machine;
     if (part === 'api' || part === 'etcd' || part === 'controllers' || part === 'scheduler') return this.cluster[part].machine;
-    return isOnNode(part) ? [...this.open, ...this.folded].find(({ pods }) => pods.some(({ key }) => key === pod))?.name : undefined;
+    return undefined;
   }
 
   #matches(actor: Actor, part: PartKind, machine: string | undefined): boolean {
     return actor.part === part && (machine === undefined || this.machineOf(actor) === machine);
   }
+}
+
+export function isGuest({ part, machine }: Actor): boolean {
+  return part === 'pod' && machine === undefined;
 }
 
 export function actorsIn({ actors, messages }: FlowStep): readonly Actor[] {

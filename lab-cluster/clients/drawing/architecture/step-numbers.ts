@@ -7,7 +7,7 @@ import { paintNumber } from '../paint/marks.ts';
 import { at } from './area.ts';
 import { hasGateRow } from './floor-plan.ts';
 import { spokeOf } from './routes.ts';
-import type { Sheet } from './sheet.ts';
+import { isGuest, type Sheet } from './sheet.ts';
 
 const PITCH = 21;
 const MAX_IN_API_SERVER = 3;
@@ -29,9 +29,7 @@ export function addNumbers(sheet: Sheet): void {
     return shown.map(({ step }, index) => ({ step, centre: slots[index] as Point, pile: index === 0 ? group.slice(0, hidden) : [] }));
   });
   for (const { step, centre, pile } of discs.sort((a, b) => a.step.number - b.step.number)) {
-    const sentence = step.sentence
-      .map((piece) => (typeof piece === 'string' ? piece : 'code' in piece ? piece.code : piece.strong))
-      .join('');
+    const sentence = step.sentence.flatMap((piece) => (typeof piece === 'string' ? piece : Object.values(piece))).join('');
     const earlier = pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
     const ink = step.isFailed ? 'bad' : sheet.isPacket ? 'traffic' : 'lit';
@@ -45,7 +43,7 @@ export function addNumbers(sheet: Sheet): void {
   }
 }
 
-/** An actor that has no place, such as a pod without a node, has its number on the trunk. */
+/** An actor that has no place, such as the kubelet of a deleted node, has its number on the trunk. */
 function slotsOfStep(sheet: Sheet, { actors }: FlowStep): readonly Point[] {
   for (const actor of actors) {
     const slots = actor.part === actors[0].part ? slotsOf(sheet, actor) : [];
@@ -94,11 +92,13 @@ function slotsOf(sheet: Sheet, actor: Actor): readonly Point[] {
 /** Orders are numbered above the node, and traffic below it. */
 function nodeSlots(sheet: Sheet, actor: Actor): readonly Point[] {
   const { fold, row, isTall, trunkY, balancer } = sheet.plan;
+  const { guest } = sheet;
+  if (guest && isGuest(actor)) return [at(guest.x + 10, guest.midY)];
   const machine = sheet.machineOf(actor);
   const frame = sheet.nodeOf(machine)?.frame ?? (sheet.cellOf(machine) && fold);
   if (frame === undefined) return [];
-  if (sheet.isPacket || actor.part === 'proxy') return run(frame.right - 18, frame.x + 10, Math.min(row.bottom + 5, balancer.y - 8), -1);
-  return run(frame.x + 41, frame.right - 8, isTall ? row.y - 12 : trunkY + 1);
+  if (sheet.isPacket) return run(frame.right - 18, frame.x + 10, Math.min(row.bottom + 5, balancer.y - 8), -1);
+  return run(frame.x + 41, Math.min(frame.right - 8, (guest?.x ?? Infinity) - 14), isTall ? row.y - 12 : trunkY + 1);
 }
 
 function run(from: number, to: number, y: number, direction = 1): readonly Point[] {

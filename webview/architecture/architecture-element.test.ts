@@ -1,0 +1,123 @@
+// Tests what the architecture diagram says about a cluster, and its keys, events and beads.
+import { expect, test } from 'vitest';
+import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { DueRow } from '../../lab-cluster/index.ts';
+import { click, find, focused, openBrowser, pass, press, values } from '../testing/browser.ts';
+import { crashing, fault, nodes, noQuorum, pictureWith, unschedulable, webPod, webPods } from '../testing/pictures.ts';
+import { ArchitectureElement } from './architecture-element.ts';
+import { architectureFile } from './architecture-file.ts';
+
+const due: DueRow = {
+  kind: 'not-ready',
+  title: 'NotReady',
+  effect: 'Services drop its pods',
+  sinceUs: 0,
+  atUs: 50e6,
+  node: 'node-2',
+  objects: [],
+};
+const switchedOff = { faults: [fault(1, 'switch-off', { machines: ['node-2'], badge: 'off' })], due: [due] };
+
+function flowTo(machine: string): Flow {
+  const to = { part: 'kubelet', machine } as const;
+  const messages = [{ span: 7, timeUs: 0, kind: 'watch', from: { part: 'api' }, to, labels: ['new pod'] }] as const;
+  const step = { number: 1, span: 7, spans: [7], atUs: 0, name: 'kubelet', sentence: ['<b>Started'], evidence: { cells: [] }, objects: [] };
+  return { kind: 'action', root: 1, title: 'apply', startUs: 0, isTruncated: false, steps: [{ ...step, actors: [to], messages }] };
+}
+
+async function show(first: Partial<ArchitectureElement>) {
+  const { motions } = openBrowser();
+  const element = new ArchitectureElement();
+  const events: unknown[] = [];
+  for (const type of ['kl-step', 'kl-skip', 'kl-deselect'])
+    element.addEventListener(type, (event) => events.push([type, (event as CustomEvent).detail]));
+  const set = (properties: Partial<ArchitectureElement>) => {
+    Object.assign(element, properties);
+    return pass();
+  };
+  document.body.append(element);
+  await set({ width: 510, height: 464, isLive: true, picture: pictureWith(), ...first });
+  return { element, set, events, motions };
+}
+
+const labelOf = (part: string) => find(`[data-part="${part}"]`).getAttribute('aria-label');
+const kubelets = () => values('[data-component^="kubelet/"]', 'data-component');
+const pods = () => values('[data-object^="pods/"]', 'aria-label');
+
+test('has one tab stop, and the arrow keys follow a request', async () => {
+  await show({});
+  expect(values('[tabindex="0"]', 'data-part')).toEqual(['kubectl']);
+  find('[tabindex="0"]').focus();
+  const visited = [];
+  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowDown', 'End', 'ArrowDown']) {
+    await press(key);
+    visited.push(focused());
+  }
+  expect(visited).toEqual(['kube-apiserver', expect.stringMatching(/^etcd/), 'kube-controller-manager', 'load-balancer', 'kubectl']);
+});
+
+test('counts down at a node that is off, and Enter skips ahead', async () => {
+  const { set, events } = await show({ picture: pictureWith(switchedOff), nowUs: 18e6 });
+  expect(labelOf('node node-2')).toContain('Off, still Ready');
+  await set({ nowUs: 20e6 });
+  expect(labelOf('countdown')).toBe('NotReady in 0:30. Services drop its pods.');
+  find('[data-part="skip"]').focus();
+  await press('Enter');
+  expect(events).toEqual([['kl-skip', { atUs: 50e6 }]]);
+});
+
+test('a drill looks the same with and without faults', async () => {
+  const { element, set } = await show({ hidesCauses: true });
+  const healthy = element.innerHTML;
+  const components = element.picture.components.map((row) => ({ ...row, up: false }));
+  await set({ picture: pictureWith({ ...switchedOff, components }) });
+  expect(element.innerHTML).toBe(healthy);
+});
+
+test('says that etcd has no quorum, and that a pod waits for a node', async () => {
+  await show({ picture: pictureWith({ ...noQuorum, pods: [webPod('late', '', unschedulable)] }) });
+  expect(labelOf('etcd')).toContain('no quorum');
+  expect(pods()).toEqual([expect.stringContaining('waits for a node')]);
+});
+
+test('a failing, acting or selected node takes an open place', async () => {
+  const { set } = await show({ picture: pictureWith({ ...nodes(30), pods: [webPod('bad', 'node-17', crashing)] }) });
+  expect(kubelets()).toEqual(['kubelet/node-17']);
+  await set({ flow: flowTo('node-9'), step: 1 });
+  expect(kubelets()).toEqual(['kubelet/node-9']);
+  await set({ selected: 'nodes/node-30' });
+  expect(kubelets()).toEqual(['kubelet/node-30']);
+});
+
+test('failing pods come first, and an opened node has all pods while one of them is selected', async () => {
+  const rows = [...webPods(20, 'node-1'), webPod('zzzzz', 'node-1', crashing), { ...webPod('dns', 'node-1'), namespace: 'kube-system' }];
+  const { set, events } = await show({ picture: pictureWith({ pods: rows }) });
+  expect(pods()[0]).toContain('CrashLoopBackOff');
+  expect(find('[data-part="count node-1"]').textContent).toBe(`+${21 - pods().length}`);
+  await set({ selected: 'nodes/node-1' });
+  await set({ selected: `pods/shop/${rows[3]?.name}` });
+  expect(pods()).toHaveLength(22);
+  await click('[data-action="close"]');
+  expect(events.flat()).toContain('kl-deselect');
+});
+
+test('only a real heartbeat or step moves a bead, and none moves with reduced motion', async () => {
+  const picture = { ...pictureWith(), heartbeats: { 'node-1': '1', 'node-2': '2' } };
+  const { set, motions, events } = await show({ picture });
+  expect(motions).toHaveLength(0);
+  await set({ picture: { ...picture, heartbeats: { 'node-1': '3', 'node-2': '2' } } });
+  await set({ flow: flowTo('node-1') });
+  await set({ flow: flowTo('node-1') });
+  expect(motions.map(({ element }) => element.className)).toEqual(['heartbeat', 'order']);
+  await pass(2000);
+  document.body.classList.add('vscode-reduce-motion');
+  await set({ step: 1 });
+  await click('[data-step="1"]');
+  expect([motions, events]).toEqual([[], [['kl-step', { number: 1 }]]]);
+});
+
+test('a saved picture has the sentence of its step as text, plain colours, and no button', () => {
+  const file = architectureFile({ picture: pictureWith(switchedOff), flow: flowTo('node-1'), step: 1 });
+  expect(file).toContain('>Step 1: &lt;b&gt;Started</tspan>');
+  expect(file).not.toMatch(/<b>|var\(|undefined|data-action/);
+});

@@ -1,0 +1,82 @@
+// Paints real actions and faults in random clusters at random sizes, and checks the promises of the architecture diagram.
+import { expect, test } from 'vitest';
+import { paintArchitecture } from '../../lab-cluster/clients/drawing/architecture/paint-architecture.ts';
+import { arrowSpans, flawsOf } from '../../lab-cluster/clients/drawing/architecture/testing.ts';
+import { diceOf } from '../../lab-cluster/clients/drawing/layout/testing.ts';
+import { tableMeasure as measure } from '../../lab-cluster/clients/drawing/table-measure.ts';
+import { type ClusterPicture, flowOf, runtimeNames } from '../../lab-cluster/index.ts';
+import { FLOW_SCENARIOS, playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
+import { applyDelta, emptyPicture } from '../store/picture.ts';
+import { crashing, nodes, small, unschedulable, webPods } from '../testing/pictures.ts';
+import { architectureOf } from './architecture-of.ts';
+
+const SEEDS = Array.from({ length: Number(process.env['KUBELAB_DIAGRAM_SEEDS'] ?? 4) }, (_, index) => index + 1);
+const PRESETS = ['managed', 'kubeadm', 'stacked', 'external'];
+const ACTIONS = [
+  'apply',
+  'rollout',
+  'delete-deployment',
+  'job',
+  'drain',
+  'daemon-set',
+  'bad-image',
+  'unschedulable',
+  'node-off',
+  'webhook-failed',
+  'packet-dns',
+];
+/** What a panel of 500 × 400 leaves to the diagram. */
+const SMALLEST = { width: 500, height: 264 };
+
+const shown = (picture: ClusterPicture) => architectureOf(applyDelta(emptyPicture, { ...picture, reset: true }));
+
+function sizesOf(roll: (sides: number) => number) {
+  return [SMALLEST, { width: 500 + roll(400), height: 264 + roll(400) }, { width: 960 + roll(900), height: 490 + roll(500) }];
+}
+
+test.each(SEEDS)('no text is clipped or overlaps, no step moves a component, and each arrow has its span (seed %i)', (seed) => {
+  const roll = diceOf(seed * 7919);
+  const pick = <Item>(items: readonly Item[]) => items[roll(items.length)] as Item;
+  const action = pick(ACTIONS);
+  const options = { seed, preset: PRESETS[seed % PRESETS.length] as string, workers: 2 + roll(6), runtime: pick(runtimeNames) };
+  const { cluster, root } = playScenario({ action: '', ...FLOW_SCENARIOS[action], options });
+  const flow = flowOf(cluster, root);
+  const stills = flow.steps.map(({ atUs }) => shown(cluster.picture(atUs)));
+  const traced = new Set(cluster.spans(flow.startUs, cluster.nowUs, 1_000_000, true).map(({ id }) => id));
+  for (const size of sizesOf(roll)) {
+    const where = JSON.stringify({ action, ...options, ...size });
+    const places = new Set<string>();
+    const spans: number[] = [];
+    for (const [index, still] of [shown(cluster.picture()), ...stills].entries()) {
+      const scene = { ...size, cluster: still, measure, nowUs: cluster.nowUs, flow, step: index, canSkip: true };
+      const painted = paintArchitecture(scene);
+      expect(flawsOf(scene, painted), `${where}, step ${index}`).toEqual([]);
+      const components = painted.parts.filter(({ component, key }) => component && !key.startsWith('instance'));
+      if (index > 0) places.add(JSON.stringify(components.map(({ box }) => box)));
+      spans.push(...arrowSpans(painted.parts));
+    }
+    expect(places.size, where).toBe(1);
+    expect(spans, where).not.toEqual([]);
+    expect(
+      spans.filter((span) => !traced.has(span)),
+      where,
+    ).toEqual([]);
+  }
+});
+
+test.each(SEEDS)('each of 0 to 200 nodes is drawn, and an opened node has all its pods (seed %i)', (seed) => {
+  const roll = diceOf(seed * 104_729);
+  for (const count of [seed % 4, 4 + roll(30), 200 - roll(2) * roll(160)]) {
+    const own = webPods(roll(2) === 0 ? roll(12) : 110 - roll(90), 'node-1', roll(3) === 0 ? crashing : {});
+    const waiting = webPods(roll(9), '', unschedulable).map((pod) => ({ ...pod, uid: `w${pod.uid}`, name: `w${pod.name}` }));
+    const cluster = shown({ ...small, ...nodes(count), machines: [{ name: 'cloud', role: 'cloud' }], pods: [...own, ...waiting] });
+    for (const size of sizesOf(roll)) {
+      const scene = { ...size, cluster, measure, nowUs: 0, opened: count > 0 && roll(2) === 0 ? 'node-1' : undefined };
+      const painted = paintArchitecture(scene);
+      const objects = painted.stops.map(({ object = '' }) => object);
+      expect(flawsOf(scene, painted), JSON.stringify({ count, ...size })).toEqual([]);
+      expect(objects.filter((object) => object.startsWith('nodes/'))).toHaveLength(count);
+      if (scene.opened) expect(objects.filter((object) => object.startsWith('pods/shop/web'))).toHaveLength(own.length);
+    }
+  }
+});
