@@ -4,7 +4,7 @@ import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
 import type { DueRow } from '../../lab-cluster/index.ts';
 import { click, find, focused, openBrowser, pass, press, values } from '../testing/browser.ts';
 import { crashing, fault, nodes, noQuorum, pictureWith, unschedulable, webPod, webPods } from '../testing/pictures.ts';
-import { ArchitectureElement } from './architecture-element.ts';
+import type { ArchitectureElement } from './architecture-element.ts';
 import { architectureFile } from './architecture-file.ts';
 
 const due: DueRow = {
@@ -27,7 +27,8 @@ function flowTo(machine: string): Flow {
 
 async function show(first: Partial<ArchitectureElement>) {
   const { motions } = openBrowser();
-  const element = new ArchitectureElement();
+  await import('./architecture-element.ts');
+  const element = document.createElement('kl-architecture') as ArchitectureElement;
   const events: unknown[] = [];
   for (const type of ['kl-step', 'kl-skip', 'kl-deselect'])
     element.addEventListener(type, (event) => events.push([type, (event as CustomEvent).detail]));

@@ -79,7 +79,11 @@ export class ArchitectureElement extends ViewElement {
     const kind = flow?.kind === 'packet' ? 'traffic' : 'order';
     if (changed.has('step') || changed.has('width') || changed.has('height')) beads.replaceChildren();
     const current = flow?.steps[step - 1];
-    if (current && (changed.has('step') || before?.root !== flow?.root)) runBeads(beads, painted.pathsOf(current), scale, kind);
+    if (current && (changed.has('step') || before?.root !== flow?.root)) {
+      runBeads(beads, painted.pathsOf(current), scale, kind);
+      const scrolls = painted.plan.width > this.width || painted.plan.height > this.height;
+      if (scrolls) this.#layer.groupOf(`step ${step}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    }
     if (step > 0 || !this.isLive || this.hidesCauses || changed.has('isLive')) return;
     if (flow !== before) {
       const seen = new Set(before?.steps.map(({ span }) => span));
@@ -116,7 +120,7 @@ export class ArchitectureElement extends ViewElement {
       const key = stops.at(goal % stops.length)?.key ?? own;
       this.#layer.setStop(key);
       this.#layer.groupOf(key)?.focus();
-    } else if (event.key === 'Enter' || event.key === ' ') event.target?.dispatchEvent(new Event('click', { bubbles: true }));
+    } else if (event.key === 'Enter' || event.key === ' ') event.target?.dispatchEvent(new CustomEvent('click', { bubbles: true }));
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -132,6 +136,7 @@ kl-architecture{display:block}
 .architecture .kl-glow{pointer-events:none}
 .architecture [data-flowing] path[fill=none]{stroke:var(--kl-lit);stroke-width:2.4}
 body[data-vscode-theme-kind^=vscode-high-contrast] .architecture .kl-acting>*{stroke-width:3}
+body[data-vscode-theme-kind^=vscode-high-contrast] .architecture .kl-idle>*{stroke-width:.75}
 .architecture-beads{position:absolute;left:0;top:0;pointer-events:none}
 .architecture-beads i{position:absolute;left:-3.5px;top:-3.5px;width:7px;height:7px;border-radius:50%;opacity:0;background:var(--kl-strong);box-shadow:0 0 6px 1px var(--kl-litHalo)}
 .architecture-beads .traffic{box-shadow:0 0 6px 1px var(--kl-trafficHalo)}

@@ -52,7 +52,7 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
     links: faults.flatMap(({ fault, machines: ends, title }) =>
       ends.length === 2 && !ends.some((end) => hubs.includes(end)) ? [{ machines: ends, title, isCut: LINK_FAULTS[fault] === 'cut' }] : [],
     ),
-    outsideFaults: faults.filter((fault) => !hasPlace(fault, picture)),
+    outsideFaults: faults.filter((fault) => !hasPlace(fault)),
     countdowns: hidesCauses ? [] : (picture.due ?? []),
     namespace: choice.namespace ?? '',
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
@@ -60,11 +60,10 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
   };
 }
 
-/** A process such as the storage driver has neither a box nor a pod. */
-function hasPlace({ machines, processes }: FaultMark, { components }: Picture): boolean {
-  const isDrawn = (name: string): boolean =>
-    /^(?:kube|etcd|cloud|router|api-)|\//.test(name) || !components.some((row) => row.name === name);
-  return machines.length > 0 || processes.some(isDrawn);
+/** Processes such as CoreDNS and the storage driver have no box that could name their fault. */
+function hasPlace({ machines, processes }: FaultMark): boolean {
+  const boxed = ['kube', 'etcd', 'cloud', 'router', apiLoadBalancer, ...RUNTIMES];
+  return machines.length > 0 || processes.some((name) => boxed.some((start) => name.startsWith(start)));
 }
 
 /** A Node can outlive its machine, and the user can create one that never had a machine. */
@@ -107,6 +106,7 @@ function machineOf(name: string, node: NodeRow | undefined, processes: Processes
     status: main === undefined ? [] : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : (states[0] ?? '')] : [])],
     tone: outage === 'off' || outage === 'cut' || isLost ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
     outage,
+    isIsolated: outage === 'off' || faults.some(({ fault, machines }) => LINK_FAULTS[fault] === 'cut' && machines.length === 1),
     kubelet: outage === 'off' ? { ...kubelet, trouble: 'silent' } : kubelet,
     runtime,
     proxy,

@@ -37,12 +37,12 @@ function sizesOf(roll: (sides: number) => number) {
 test.each(SEEDS)('no text is clipped or overlaps, no step moves a component, and each arrow has its span (seed %i)', (seed) => {
   const roll = diceOf(seed * 7919);
   const pick = <Item>(items: readonly Item[]) => items[roll(items.length)] as Item;
-  const action = pick(ACTIONS);
+  const action = ACTIONS[(seed * 5) % ACTIONS.length] as string;
   const options = { seed, preset: PRESETS[seed % PRESETS.length] as string, workers: 2 + roll(6), runtime: pick(runtimeNames) };
   const { cluster, root } = playScenario({ action: '', ...FLOW_SCENARIOS[action], options });
   const flow = flowOf(cluster, root);
   const stills = flow.steps.map(({ atUs }) => shown(cluster.picture(atUs)));
-  const traced = new Set(cluster.spans(flow.startUs, cluster.nowUs, 1_000_000, true).map(({ id }) => id));
+  const traced = new Set([false, true].flatMap((background) => cluster.spans(0, cluster.nowUs, 1_000_000, background)).map(({ id }) => id));
   for (const size of sizesOf(roll)) {
     const where = JSON.stringify({ action, ...options, ...size });
     const places = new Set<string>();

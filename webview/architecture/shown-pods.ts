@@ -24,8 +24,10 @@ export function podsToShow(rows: readonly PodRow[], faults: readonly FaultMark[]
     const usual = known.get(row) ?? podOf(row);
     known.set(row, usual);
     const fault = faults.findLast(({ processes }) => processes.some((name) => name.endsWith(`/${row.name}`)));
-    const pod = fault ? { ...usual, isLost: true, notes: [fault.badge], label: `${usual.label}, ${fault.title}` } : usual;
-    const fails = fault !== undefined || pod.tile.state === 'failing';
+    const pod = fault
+      ? { ...usual, tile: { state: 'failing' } as const, notes: [fault.badge], label: `${usual.label}, ${fault.title}` }
+      : usual;
+    const fails = pod.tile.state === 'failing';
     const isAsked = choice.namespace ? row.namespace === choice.namespace : isOwn(row);
     const isShown = isAsked || (isSystem(row) && (choice.showsSystemPods || (fails && !choice.hidesCauses)));
     (fails ? failing : others).push(isShown ? pod : { ...pod, isHidden: true });

@@ -17,7 +17,7 @@ export const PARTS: Readonly<Record<PartKind, PartFacts>> = {
   controllers: {
     role: 'decide',
     names: ['Controller manager', 'Controllers'],
-    jobs: ['makes reality match the spec', 'creates what is missing'],
+    jobs: ['makes reality match the spec', 'creates what is missing', 'runs controllers'],
   },
   scheduler: { role: 'decide', names: ['Scheduler'], jobs: ['picks each pod’s node', 'places pods'] },
   cloud: { role: 'decide', names: ['Cloud controller', 'Cloud'], jobs: ['orders load balancers', 'calls the cloud'] },

@@ -32,7 +32,7 @@ export interface ShownPod {
   readonly notes: readonly string[];
   readonly label: string;
   readonly tile: Tile;
-  /** Its node is lost, or a fault has hit it. */
+  /** Its machine is off, or its node is not ready. */
   readonly isLost: boolean;
   readonly isAssumed: boolean;
   /** It is drawn only while it acts, is selected, or its node is opened. */
@@ -49,6 +49,8 @@ export interface ShownMachine {
   readonly tone: 'ok' | 'warn' | 'bad' | 'absent';
   /** What has happened to it, or to its link to the control plane. */
   readonly outage: 'off' | 'cut' | 'weak' | undefined;
+  /** No other machine reaches it. */
+  readonly isIsolated: boolean;
   readonly kubelet: Process;
   readonly runtime: Process;
   readonly proxy: Process;

@@ -59,9 +59,10 @@ export function shownArrows(sheet: Sheet): readonly Arrow[] {
     if (!earlier.has(way) || isDecider(arrow.message.from.part)) earlier.set(way, arrow);
   }
   const ways = current.map(({ path }) => wayOf(path));
-  for (const way of ways) earlier.delete(way);
+  // The answer to kubectl must not turn the arrow of its request round.
+  for (const { path, message } of current) if (message.from.part !== 'api' || message.to.part !== 'kubectl') earlier.delete(wayOf(path));
   const apart = current.map((arrow, index) => {
-    const isShared = ways.some((way, other) => other !== index && way === ways[index]);
+    const isShared = earlier.has(wayOf(arrow.path)) || ways.some((way, other) => other !== index && way === ways[index]);
     return isShared && arrow.message.from.part === 'api' ? { ...arrow, path: beside(arrow) } : arrow;
   });
   return [...earlier.values(), ...apart];

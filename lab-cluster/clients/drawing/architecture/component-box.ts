@@ -68,22 +68,25 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     const isPill = kind === 'client' || kind === 'balancer';
     const isSmall = box.width < (kind === 'proxy' ? 96 : 84);
     const hasJobRow = !isPill && box.height >= 40;
-    const isStacked = !hasJobRow && !isSmall && box.width < (isPill ? 150 : 130) && box.height >= 32;
+    const isStacked = !hasJobRow && !isSmall && (box.width < (isPill ? 150 : 130) || PARTS[kind].role === 'decide') && box.height >= 32;
     const size = isSmall ? 15 : Math.min(isStacked && isPill ? 24 : 21, box.height - 5);
     const icon = at(box.x + (isSmall ? 10 + 3 * Number(isPill) : hasJobRow || isPill ? 17 : 14), box.midY - (hasJobRow ? 8 : 0));
-    const x = icon.x + size / 2 + (isSmall ? 1.5 : 4);
-    const room = box.right - x - (isSmall ? 1 : 2) - (hasJobRow ? 0 : reserved);
+    const [afterIcon, end] = [icon.x + size / 2 + (isSmall ? 1.5 : 4), box.right - (isSmall ? 1 : 2) - (hasJobRow ? 0 : reserved)];
+    // With a wide font, the name matters more than the hexagon.
+    const hasIcon = longestThatFits(pen.measure, names, end - afterIcon, STRONG).length > 0;
+    const x = hasIcon ? afterIcon : box.x + 6;
+    const room = end - x;
     paintBody(pen, box, isPill ? box.height / 2 : hasJobRow ? 9 : 7, look);
-    look.paintIcon(icon, size);
+    if (hasIcon) look.paintIcon(icon, size);
     const mayBeLarge = !isSmall && (hasJobRow || isPill || box.width > 150 || PARTS[kind].role === 'decide');
     // In one line, a trouble matters more than the long name.
     const choices = wish.process.trouble !== '' && !hasJobRow && !isStacked ? names.slice(kind === 'proxy' ? 0 : -1) : names;
     const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room, { ...look.name, size: 12 }) : [];
-    const isRaised = isStacked && look.words.length > 0;
-    const used = pen.text(large.length > 0 ? large : nameThatFits(pen, choices, room, look.name), x, icon.y - (isRaised ? 6 : 0));
     const words = (width: number): readonly Run[] => longestThatFits(pen.measure, look.words, width, look.wordsLook);
+    const below = isStacked ? words(room - (isPill ? 4 : 1)) : [];
+    const used = pen.text(large.length > 0 ? large : nameThatFits(pen, choices, room, look.name), x, icon.y - (below.length > 0 ? 6 : 0));
     if (hasJobRow) pen.text(words(box.width - 11 - reserved), box.x + 8, icon.y + 19);
-    else if (isStacked) pen.text(words(room - (isPill ? 4 : 0)), x, icon.y + 7);
+    else if (isStacked) pen.text(below, x, icon.y + 7);
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
     else pen.text(words(room - used - (isPill ? 17 : 9)), box.right - reserved - (isPill ? 12 : 6), icon.y, 'end');
     if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 2, box.y + 2));

@@ -94,7 +94,7 @@ function chipsOf(sheet: Sheet) {
   const runsAt = (level: number, { name, tone, status, pods, isNode }: ShownMachine): readonly Run[] => {
     const names = [isNode ? `Node ${name}` : name, name, ...Array<string | undefined>(2).fill(machineNames(name)[1]), ''];
     const count = pods.filter(({ isHidden }) => !isHidden).length;
-    const state = tone === 'absent' ? '' : tone !== 'ok' ? (status[1] ?? status[0]) : count > 0 ? podCount(count) : '';
+    const state = tone === 'absent' ? '' : tone !== 'ok' ? (status[1] ?? status[0]) : count > 0 ? `(${podCount(count)})` : '';
     const own: Run = { text: names[level] ?? '', size: 11 };
     return state && level < 3 ? [own, { text: `\u00a0${state}`, size: 11, ...STATUS_LOOKS[tone] }] : [own];
   };
@@ -117,15 +117,15 @@ function addDecider(sheet: Sheet, kind: 'controllers' | 'scheduler' | 'cloud', b
   const reserved = kind === 'scheduler' && process.machine === component.machine ? queueWidth(sheet, box) : 0;
   const { length } = sheet.cluster.waiting.filter(({ isHidden }) => !isHidden);
   const waiting = reserved > 0 && length > 0 ? [`${podCount(length)} waiting`, `${length} waiting`, 'waiting', 'next'] : [];
-  const hasJobRow = box.height >= 40;
+  const [hasJobRow, hasTwoLines] = [box.height >= 40, box.height >= 32];
   addBox(sheet, {
     kind,
     process,
     box,
     machine,
-    reserved: hasJobRow ? reserved : component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
-    names: hasJobRow ? PARTS[kind].names : [...acting, ...PARTS[kind].names],
-    news: [...(hasJobRow ? acting : []), ...waiting, ...standing],
+    reserved: hasJobRow ? reserved && reserved + 2 : component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
+    names: hasTwoLines ? PARTS[kind].names : [...acting, ...PARTS[kind].names],
+    news: [...(hasTwoLines ? acting : []), ...waiting, ...standing],
     jobs: process.standing === 'standby' ? ['standby'] : PARTS[kind].jobs,
   });
   if (reserved > 0) addQueue(sheet, box);

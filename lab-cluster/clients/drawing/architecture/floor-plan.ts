@@ -87,7 +87,7 @@ export function floorPlan(size: { readonly width: number; readonly height: numbe
   const axisY = hasGateRow(hub) ? hub.bottom - 29 : hub.midY;
   const kubectlHeight = hasGateRow(hub) || isSplit ? 52 : 44;
   const kubectl = areaAt(LEFT, axisY - kubectlHeight / 2 - (isSplit ? 10 : 0), isWide ? 60 : 52, kubectlHeight);
-  const [clientWidth, balancerWidth] = isWide ? [168, 230] : isTall ? [126, 140] : [82, 208];
+  const [clientWidth, balancerWidth] = isWide ? [176, 230] : isTall ? [126, 140] : [82, 208];
   return {
     ...planNodes(row, machines, { isTall, isWide }),
     width,

@@ -93,7 +93,7 @@ function placesBeside({ plan }: Sheet, { path, message }: Arrow): Places {
 function addQueueCaption(sheet: Sheet): void {
   const { length } = shownPods(sheet, sheet.cluster.waiting);
   const { scheduler, api } = sheet.planeOf({ part: 'scheduler' });
-  if (length === 0 || (scheduler.height >= 40 && scheduler.width > 150 && sheet.cluster.scheduler.trouble === '')) return;
+  if (length === 0 || (scheduler.height >= 32 && sheet.cluster.scheduler.trouble === '')) return;
   const [x, y] = [spokeOf(scheduler, api)[0]?.x ?? 0, (scheduler.bottom + api.y) / 2 + (scheduler.height < 40 ? 2 : 0)];
   const wordings = [`${podCount(length)} waiting`, `${length} waiting`, podCount(length)];
   addCaption(sheet, 'queue', wordings, WARNING, (width) => [at(x + 5, y), at(x - 6 - width, y)]);

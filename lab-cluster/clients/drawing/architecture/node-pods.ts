@@ -1,5 +1,6 @@
 // Paints the pods of a node in the richest form that has room: with names, as tiles, or as small cells.
 import { grown } from '../layout/boxes.ts';
+import type { Ink } from '../paint/inks.ts';
 import { longestThatFits } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
 import { CELL, paintCell, paintTile, TILE } from '../paint/pod-tile.ts';
@@ -15,6 +16,10 @@ export const GRADIENTS = 'ka';
 
 const PITCH = TILE + 3;
 const CELL_PITCH = CELL + 2;
+/** More pods are cells if their tiles have no room. */
+const MAX_FEW_PODS = 24;
+const ROUND_CELL = 'm0 4a4 4 0 0 1 8 0a4 4 0 0 1-8 0';
+const SQUARE_CELL = 'm2 0h4q2 0 2 2v4q0 2-2 2h-4q-2 0-2-2v-4q0-2 2-2';
 const MIN_NAMED_WIDTH = 104;
 
 /** The pods that take part in the replay come first, so that they are not left out. */
@@ -45,7 +50,7 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
   const isWanted = ({ key }: ShownPod): boolean => key === sheet.scene.selected || (sheet.current !== undefined && actsNow(sheet, key));
   const places = rows * columns;
   if (isOpened && pods.length > places) return addAllCells(sheet, machine, pods, room);
-  if (pods.length > 3 * places && !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing'))
+  if (pods.length > Math.max(places, MAX_FEW_PODS) && !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing'))
     return addCrowd(sheet, machine, pods, room);
   const count = pods.length <= places ? pods.length : Math.max(1, places - (pods.length - places > 98 ? 2 : 1));
   const isWantedLeftOut = pods.slice(count).some(isWanted);
@@ -61,11 +66,17 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
 export function paintCells(pen: Pen, pods: readonly ShownPod[], room: Area): void {
   const across = Math.floor((room.width + 2) / CELL_PITCH);
   const places = Math.max(0, across * Math.floor((room.height + 2) / CELL_PITCH));
+  // Ready pods of one colour share a path, because a thousand elements would slow a rollout down.
+  const batches = new Map<Ink, string>();
   for (const [index, { tile, isLost }] of pods.slice(0, places).entries()) {
     const { x, y } = at(room.x + (index % across) * CELL_PITCH, room.y + Math.floor(index / across) * CELL_PITCH);
     if (index === places - 1 && pods.length > places) pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
-    else paintCell(pen, at(x, y), isLost ? { state: 'failing' } : tile);
+    else if (tile.state === 'ready' && tile.look) {
+      const ink: Ink = `${tile.isOld ? 'oldRim' : 'tileRim'}${tile.look.colour}`;
+      batches.set(ink, `${batches.get(ink) ?? ''}M${Math.round(x)} ${Math.round(y)}${tile.isOld ? ROUND_CELL : SQUARE_CELL}`);
+    } else paintCell(pen, at(Math.round(x), Math.round(y)), isLost ? { state: 'failing' } : tile);
   }
+  for (const [fill, steps] of batches) pen.path(steps, { fill });
 }
 
 function actsNow({ current }: Sheet, key: string): boolean {
@@ -88,6 +99,8 @@ function addPod(sheet: Sheet, machine: ShownMachine, pod: ShownPod, place: Area)
       paintBody(pen, hasWords ? grown(box, 1) : grown(tile, 3), 8, { body, halo: `${role}Halo` });
     }
     paintTile(pen, tile, pod.tile, GRADIENTS);
+    if (!pod.tile.look && pod.tile.state !== 'failing' && pod.tile.state !== 'completed')
+      pen.icon('pod', at(tile.midX, tile.midY), 'muted', { size: 13 });
     const radius = pod.tile.isOld ? TILE / 2 : 6;
     if (pod.isLost) pen.rect(tile, radius, { stroke: 'bad', width: 2 });
     if (selected && (selected === key || selected === workload)) paintSelection(pen, tile, radius);
@@ -104,7 +117,13 @@ function paintPodWords(sheet: Sheet, pen: Pen, pod: ShownPod, room: Area): void 
   const left = due ? timeLeft(sheet, due) : '';
   const isEvicted = due?.kind === 'eviction';
   const retries = due ? [`${pod.notes[0]}, next try in ${left}`, `${pod.notes[0]}, ${left}`] : [];
-  const look = isEvicted ? WARNING : pod.isLost || pod.tile.state === 'failing' ? BAD : JOB;
+  const look = isEvicted
+    ? room.width < 30
+      ? ({ ink: 'warnText' } as const)
+      : WARNING
+    : pod.isLost || pod.tile.state === 'failing'
+      ? BAD
+      : JOB;
   const note = longestThatFits(pen.measure, isEvicted ? [`evicted in ${left}`, left] : [...retries, ...pod.notes], room.width, look);
   const role = sheet.current && actorsIn(sheet.current).find((actor) => actor.part === 'pod' && actor.pod === pod.key)?.name;
   const names = role && !pod.key.endsWith(`/${role}`) ? [role, ...pod.names] : pod.names;
@@ -138,8 +157,9 @@ function addWords(sheet: Sheet, { name, isNode }: ShownMachine, box: Area, words
 }
 
 function addCrowd(sheet: Sheet, machine: ShownMachine, pods: readonly ShownPod[], room: Area): void {
-  const box = areaAt(room.x + 3, room.y + 2, room.width - 3, room.height - 15);
-  sheet.tiles.get(machine.name)?.set('', areaAt(box.x, box.y, TILE, room.height - 2));
+  const height = Math.min(room.height - 15, CELL_PITCH * Math.ceil(pods.length / Math.floor((room.width - 1) / CELL_PITCH)));
+  const box = areaAt(room.x + 3, room.midY - (height + 11) / 2, room.width - 3, height);
+  sheet.tiles.get(machine.name)?.set('', areaAt(box.x, box.y, TILE, height + 13));
   sheet.add('bodies', { key: `crowd ${machine.name}`, role: 'card', box, object: `nodes/${machine.name}` }, (pen) => {
     pen.solids.push(box);
     paintCells(pen, pods, box);

@@ -61,7 +61,7 @@ function slotsOf(sheet: Sheet, actor: Actor): readonly Point[] {
     case 'you':
       return [at(you.midX + 27, you.y + 15)];
     case 'kubectl':
-      return bothSides((kubectl.right + hub.x) / 2, axisY);
+      return [-16, 23].map((by) => at((kubectl.right + hub.x) / 2, axisY + by));
     case 'api':
       return run(
         api.right - 16,

@@ -31,7 +31,9 @@ export function addWires(sheet: Sheet, arrows: readonly Arrow[]): void {
       pen.solids.push(...boxesAlong(path, 0.7));
       const idle: ArrowStyle = { ...style, ink: 'faintLine', width: 1.2, head: Math.min(5.5, style.head ?? 5.5) };
       const live: ArrowStyle = { width: 1.4, ...style, ink: sheet.current ? `${role}Low` : `${role}Line` };
-      pen.group({ data: edge ? ['edge', edge] : undefined }, () => paintArrow(pen, path, works ? live : idle));
+      pen.group({ data: edge ? ['edge', edge] : undefined, className: sheet.current ? 'kl-idle' : '' }, () =>
+        paintArrow(pen, path, works ? live : idle),
+      );
     }
     for (const { name, outage } of sheet.open) {
       const node = outage && sheet.nodeOf(name);
@@ -44,7 +46,9 @@ export function addWires(sheet: Sheet, arrows: readonly Arrow[]): void {
 }
 
 function wireOf(sheet: Sheet, from: Actor, to: Actor, role: Role, ends: readonly Process[]): Wire {
-  const works = ends.every(({ state }) => state === 'up') && sheet.isTaught(from.part) && sheet.isTaught(to.part);
+  // The way from the kubelet to the pod is whole, also before a lesson has named the runtime.
+  const isTaught = [from, to].every(({ part }) => sheet.isTaught(part === 'runtime' ? 'kubelet' : part));
+  const works = isTaught && ends.every(({ state }) => state === 'up');
   return { path: routeOf(sheet, from, to), role, works };
 }
 
@@ -78,7 +82,7 @@ function controlWires(sheet: Sheet): readonly Wire[] {
   return wires;
 }
 
-function nodeWires(sheet: Sheet, { name, kubelet, runtime, proxy, outage, pods }: ShownMachine): readonly Wire[] {
+function nodeWires(sheet: Sheet, { name, kubelet, runtime, proxy, outage, isIsolated, pods }: ShownMachine): readonly Wire[] {
   const { api, balancer } = sheet.cluster;
   const between = (from: PartKind, to: PartKind, role: Role, ...ends: Process[]): Wire =>
     wireOf(sheet, { part: from, machine: name }, { part: to, machine: name }, role, ends);
@@ -87,7 +91,7 @@ function nodeWires(sheet: Sheet, { name, kubelet, runtime, proxy, outage, pods }
   const pipe = between('balancer', 'proxy', 'traffic', balancer);
   const outer = [
     { ...trunk, works: trunk.works && outage !== 'cut', head: 0, edge: kubelet.key },
-    { ...pipe, works: pipe.works && outage !== 'off', width: 3, head: 7.5 },
+    { ...pipe, works: pipe.works && !isIsolated, width: 3, head: 7.5 },
   ];
   const node = sheet.nodeOf(name);
   if (node === undefined) return outer;
