@@ -178,6 +178,8 @@ kl-sequence{display:block}
 .sequence svg{display:block;flex:none}
 .sequence-rows{position:relative;flex:1;min-height:0;overflow:hidden auto;scrollbar-width:thin}
 .sequence-rows:focus-visible{outline-offset:-2px}
+.sequence-rows[aria-activedescendant]:focus-visible{outline:none}
+.sequence .sequence-rows:focus-visible [aria-selected=true]::after{border:calc(var(--focus) + 1px) solid var(--vscode-focusBorder)}
 .sequence-rows [role=option]{position:absolute;left:0;cursor:pointer}
 .sequence-rows [role=option]::after{content:"";position:absolute;inset:0 5px;border-radius:6px;pointer-events:none}
 .sequence-rows [aria-selected=false]:hover::after{border:1px solid var(--kl-quiet)}

@@ -125,7 +125,7 @@ function paintWords(row: Row, [left, right]: Stretch, y: number): Stretch {
   const nameWidth = name.length === 0 ? 0 : widthOf(measure, name) + PADDING;
   const mark = message.isFailed ? MARK_WIDTH : 0;
   const arrow = right - left - PADDING - mark - BAR_ROOM;
-  const label = wordingOf(row, arrow, max - min - nameWidth - mark);
+  const label = wordingOf(row, row.band.messages.length > 1 ? arrow : Infinity, max - min - nameWidth - mark);
   const look = lookOf(row, message.isFailed ? 'badText' : message.kind === 'watch' ? 'job' : 'text');
   const styled = label.map(({ text }): Run => ({ text, ...look }));
   const plain = styled.map((run): Run => ({ ...run, face: 'regular' }));

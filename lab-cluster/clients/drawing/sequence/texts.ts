@@ -26,7 +26,10 @@ export function elapsedText(us: number): string {
 }
 
 export function summaryText({ steps, startUs }: Flow, everyMessage: readonly Message[] | undefined): string {
-  const endUs = (everyMessage ?? steps.flatMap(({ messages }) => messages)).reduce((end, { timeUs }) => Math.max(end, timeUs), startUs);
+  const endUs = (everyMessage ?? steps.flatMap(({ messages }) => messages)).reduce(
+    (end, { timeUs }) => Math.max(end, timeUs),
+    steps.at(-1)?.atUs ?? startUs,
+  );
   return `${everyMessage ? counted(everyMessage.length, 'message') : counted(steps.length, 'step')} in ${elapsedText(endUs - startUs)}`;
 }
 
