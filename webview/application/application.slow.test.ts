@@ -102,11 +102,7 @@ describe('the answer', () => {
 
   test('has the lines of the file and the affected calls at the side, and opens the faulty line', async () => {
     const view = await open(shopScene(placed(brokenShop), callsToDb(60, 60)));
-    expect(texts('.navigation .number,.excerpt .faulty b,.item .item-title,.item .muted')).toEqual([
-      'bd',
-      'web → db',
-      'All 60 calls were refused.',
-    ]);
+    expect(texts('.excerpt .faulty b,.item .item-title,.item .muted')).toEqual(['bd', 'web → db', 'All 60 calls were refused.']);
     await click(button('Open db.yaml, line 9'));
     expect(view.sent()).toEqual([{ type: 'openSource', object: DB, file: 'db.yaml', line: 9 }]);
   });

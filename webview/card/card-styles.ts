@@ -53,7 +53,7 @@ addStyles(`
 .card[data-fit~=flat] .cell-title .kl-tile{margin:-3px -2px;scale:.75}
 .card[data-fit~=no-note] :is(.card-note,.card-foot:not(:has(.link))),.card.card[data-fit~=one-row] .minor,.card[data-fit~=no-evidence] .evidence{display:none}
 .card[data-fit~=one-row][data-fit~=small] button.cell .cell-value{display:none}
-.card[data-fit~=one-row][data-fit~=small] button.cell{margin-block:-3px;justify-content:center}
+.card[data-fit~=one-row][data-fit~=small] button.cell{margin-block:-1px;justify-content:center}
 .card[data-fit~=one-cell] :is(.spare,.heads){display:none}
 .card[data-fit~=clamped] .card-sentence{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines,5);overflow:hidden}
 .card.side{--lines:9}
@@ -61,6 +61,7 @@ addStyles(`
 .card.short:has(.card-links){--lines:2}
 .card.short[data-fit]:not([data-fit~=small]) .cell{line-height:15px}
 .short .card-body{flex:none;flex-direction:row;gap:12px}
+.short .card-links{margin-top:-1px}
 .short .evidence{flex-shrink:1}
 .short .card-foot{flex:none;max-width:100%;margin:0 0 0 auto}
 @media (max-width:479px){.card .evidence{flex-wrap:wrap}.card-buttons:has(.card-place){flex-wrap:wrap;justify-content:flex-end;max-width:92px}}

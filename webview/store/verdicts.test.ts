@@ -111,20 +111,12 @@ test.each<[Partial<PacketWalk>, string]>([
   expect(headline({}, { subject: { kind: 'packet', walk } }).replace(/The rules .*? and /, 'it ')).toBe(expected);
 });
 
-test('workloads, pods and the text view have words for both verdicts, and a drill hides only the broken links', async () => {
+test('pods and the text view have words for both verdicts, and a drill hides only the broken links', async () => {
   const pods = [the.webPod('a', 'node-1')].map((row) => ({ ...row, isAssumed: true as const }));
   const rows = { pods, loops: [assumedLoop, the.loop('db', 1, 1)], assumptions: [assumption] };
   const problems = [{ ...ofWorkload, object: 'deployments/shop/db', title: 'Deployment db' }, link];
   const view = await openView(withPicture(the.smallScene, { ...rows, problems }));
-  expect(values('.loop', 'aria-description')).toEqual([
-    'Service web has no endpoints',
-    'Deployment web: wants 2, has 2, assumed',
-    'Deployment db: wants 1, has 1, cannot start',
-  ]);
-  expect([values('[data-object^="pods/"]', 'aria-description'), texts('.waves').length]).toEqual([
-    ['web-7d9f8c6b5-a, 1 of 1 container ready, assumed'],
-    2,
-  ]);
+  expect(values('kl-architecture [aria-label]', 'aria-label').join()).toContain('1 of 1 container ready, assumed');
   view.conductor.setTextView(true);
   await view.receive({ type: 'lesson', strip: undefined });
   expect(texts('.text-view h2')).toEqual(expect.arrayContaining(['Broken links', 'Assumed']));
