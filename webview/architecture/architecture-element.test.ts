@@ -119,6 +119,6 @@ test('only a real heartbeat or step moves a bead, and none moves with reduced mo
 
 test('a saved picture has the sentence of its step as text, plain colours, and no button', () => {
   const file = architectureFile({ picture: pictureWith(switchedOff), flow: flowTo('node-1'), step: 1 });
-  expect(file).toContain('>Step 1: &lt;b&gt;Started</tspan>');
+  expect(file).toContain('>Step 1: &#60;b&#62;Started</tspan>');
   expect(file).not.toMatch(/<b>|var\(|undefined|data-action/);
 });

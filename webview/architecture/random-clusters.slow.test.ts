@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { paintArchitecture } from '../../lab-cluster/clients/drawing/architecture/paint-architecture.ts';
 import { arrowSpans, flawsOf } from '../../lab-cluster/clients/drawing/architecture/testing.ts';
 import { diceOf } from '../../lab-cluster/clients/drawing/layout/testing.ts';
-import { tableMeasure as measure } from '../../lab-cluster/clients/drawing/table-measure.ts';
+import type { Measure } from '../../lab-cluster/clients/drawing/layout-types.ts';
+import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
 import { type ClusterPicture, flowOf, runtimeNames } from '../../lab-cluster/index.ts';
 import { FLOW_SCENARIOS, playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
 import { applyDelta, emptyPicture } from '../store/picture.ts';
@@ -30,8 +31,11 @@ const SMALLEST = { width: 500, height: 264 };
 
 const shown = (picture: ClusterPicture) => architectureOf(applyDelta(emptyPicture, { ...picture, reset: true }));
 
+const wideMeasure: Measure = (text, size, face) => tableMeasure(text, size, face) * (face === 'strong' ? 1.2 : 1.06);
+
 function sizesOf(roll: (sides: number) => number) {
-  return [SMALLEST, { width: 500 + roll(400), height: 264 + roll(400) }, { width: 960 + roll(900), height: 490 + roll(500) }];
+  const sizes = [SMALLEST, { width: 500 + roll(400), height: 264 + roll(400) }, { width: 960 + roll(900), height: 490 + roll(500) }];
+  return sizes.map((size) => ({ ...size, measure: roll(2) === 0 ? tableMeasure : wideMeasure }));
 }
 
 test.each(SEEDS)('no text is clipped or overlaps, no step moves a component, and each arrow has its span (seed %i)', (seed) => {
@@ -48,7 +52,7 @@ test.each(SEEDS)('no text is clipped or overlaps, no step moves a component, and
     const places = new Set<string>();
     const spans: number[] = [];
     for (const [index, still] of [shown(cluster.picture()), ...stills].entries()) {
-      const scene = { ...size, cluster: still, measure, nowUs: cluster.nowUs, flow, step: index, canSkip: true };
+      const scene = { ...size, cluster: still, nowUs: cluster.nowUs, flow, step: index, canSkip: true };
       const painted = paintArchitecture(scene);
       expect(flawsOf(scene, painted), `${where}, step ${index}`).toEqual([]);
       const components = painted.parts.filter(({ component, key }) => component && !key.startsWith('instance'));
@@ -71,7 +75,7 @@ test.each(SEEDS)('each of 0 to 200 nodes is drawn, and an opened node has all it
     const waiting = webPods(roll(9), '', unschedulable).map((pod) => ({ ...pod, uid: `w${pod.uid}`, name: `w${pod.name}` }));
     const cluster = shown({ ...small, ...nodes(count), machines: [{ name: 'cloud', role: 'cloud' }], pods: [...own, ...waiting] });
     for (const size of sizesOf(roll)) {
-      const scene = { ...size, cluster, measure, nowUs: 0, opened: count > 0 && roll(2) === 0 ? 'node-1' : undefined };
+      const scene = { ...size, cluster, nowUs: 0, opened: count > 0 && roll(2) === 0 ? 'node-1' : undefined };
       const painted = paintArchitecture(scene);
       const objects = painted.stops.map(({ object = '' }) => object);
       expect(flawsOf(scene, painted), JSON.stringify({ count, ...size })).toEqual([]);

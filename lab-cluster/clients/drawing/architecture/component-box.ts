@@ -6,7 +6,7 @@ import type { Icon } from '../paint/icons.ts';
 import type { Ink, Role } from '../paint/inks.ts';
 import { longestThatFits, paintHexagon, type Strength } from '../paint/marks.ts';
 import type { Pen, Style } from '../paint/pen.ts';
-import { type Run, shortened } from '../paint/words.ts';
+import { firstThatFits, type Run, shortened } from '../paint/words.ts';
 import { PARTS } from '../part-table.ts';
 import type { Process } from './architecture-types.ts';
 import { type Area, at } from './area.ts';
@@ -26,7 +26,9 @@ export interface BoxWish {
   readonly news?: readonly string[];
   readonly role?: Role;
   readonly strength?: Strength;
-  /** Stays free at the right of the last line. */
+  /** Stays free at the right of the name. */
+  readonly besideName?: number;
+  /** Stays free at the right of the job, if that has its own row. */
   readonly reserved?: number;
 }
 
@@ -63,7 +65,7 @@ export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look:
 }
 
 export function addBox(sheet: Sheet, wish: BoxWish): void {
-  const { kind, box, names = PARTS[kind].names, reserved = 0 } = wish;
+  const { kind, box, names = PARTS[kind].names, reserved = 0, besideName = 0 } = wish;
   addComponent(sheet, wish, (pen, look) => {
     const isPill = kind === 'client' || kind === 'balancer';
     const isSmall = box.width < (kind === 'proxy' ? 96 : 84);
@@ -71,9 +73,9 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     const isStacked = !hasJobRow && !isSmall && (box.width < (isPill ? 150 : 130) || PARTS[kind].role === 'decide') && box.height >= 32;
     const size = isSmall ? 15 : Math.min(isStacked && isPill ? 24 : 21, box.height - 5);
     const icon = at(box.x + (isSmall ? 10 + 3 * Number(isPill) : hasJobRow || isPill ? 17 : 14), box.midY - (hasJobRow ? 8 : 0));
-    const [afterIcon, end] = [icon.x + size / 2 + (isSmall ? 1.5 : 4), box.right - (isSmall ? 1 : 2) - (hasJobRow ? 0 : reserved)];
-    // With a wide font, the name matters more than the hexagon.
-    const hasIcon = longestThatFits(pen.measure, names, end - afterIcon, STRONG).length > 0;
+    const [afterIcon, end] = [icon.x + size / 2 + (isSmall ? 1.5 : 4), box.right - (isSmall ? 1 : 2) - besideName];
+    // With a wide font, the name first loses its weight, and then its hexagon.
+    const hasIcon = longestThatFits(pen.measure, names, end - afterIcon).length > 0;
     const x = hasIcon ? afterIcon : box.x + 6;
     const room = end - x;
     paintBody(pen, box, isPill ? box.height / 2 : hasJobRow ? 9 : 7, look);
@@ -84,11 +86,16 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room, { ...look.name, size: 12 }) : [];
     const words = (width: number): readonly Run[] => longestThatFits(pen.measure, look.words, width, look.wordsLook);
     const below = isStacked ? words(room - (isPill ? 4 : 1)) : [];
-    const used = pen.text(large.length > 0 ? large : nameThatFits(pen, choices, room, look.name), x, icon.y - (below.length > 0 ? 6 : 0));
+    const faces = choices.flatMap((text): Run[][] => [
+      [{ ...look.name, text, size: 11 }],
+      [{ ...look.name, text, size: 11, face: 'regular' }],
+    ]);
+    const whole = large.length > 0 ? large : firstThatFits(pen.measure, faces, room);
+    const used = pen.text(whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name), x, icon.y - (below.length > 0 ? 6 : 0));
     if (hasJobRow) pen.text(words(box.width - 11 - reserved), box.x + 8, icon.y + 19);
     else if (isStacked) pen.text(below, x, icon.y + 7);
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
-    else pen.text(words(room - used - (isPill ? 17 : 9)), box.right - reserved - (isPill ? 12 : 6), icon.y, 'end');
+    else pen.text(words(room - used - (isPill ? 17 : 9)), box.right - besideName - (isPill ? 12 : 6), icon.y, 'end');
     if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 2, box.y + 2));
   });
 }

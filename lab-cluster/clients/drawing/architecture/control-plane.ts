@@ -117,13 +117,14 @@ function addDecider(sheet: Sheet, kind: 'controllers' | 'scheduler' | 'cloud', b
   const reserved = kind === 'scheduler' && process.machine === component.machine ? queueWidth(sheet, box) : 0;
   const { length } = sheet.cluster.waiting.filter(({ isHidden }) => !isHidden);
   const waiting = reserved > 0 && length > 0 ? [`${podCount(length)} waiting`, `${length} waiting`, 'waiting', 'next'] : [];
-  const [hasJobRow, hasTwoLines] = [box.height >= 40, box.height >= 32];
+  const hasTwoLines = box.height >= 32;
   addBox(sheet, {
     kind,
     process,
     box,
     machine,
-    reserved: hasJobRow ? reserved && reserved + 2 : component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
+    reserved: reserved && reserved + 2,
+    besideName: machine === undefined && component.instances.length > 1 && !sheet.cluster.cloud ? MARKS_WIDTH : 0,
     names: hasTwoLines ? PARTS[kind].names : [...acting, ...PARTS[kind].names],
     news: [...(hasTwoLines ? acting : []), ...waiting, ...standing],
     jobs: process.standing === 'standby' ? ['standby'] : PARTS[kind].jobs,

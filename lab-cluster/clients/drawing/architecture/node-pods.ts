@@ -49,7 +49,8 @@ export function addPods(sheet: Sheet, machine: ShownMachine, room: Area): void {
   }
   const isWanted = ({ key }: ShownPod): boolean => key === sheet.scene.selected || (sheet.current !== undefined && actsNow(sheet, key));
   const places = rows * columns;
-  if (isOpened && pods.length > places) return addAllCells(sheet, machine, pods, room);
+  if (isOpened && pods.length > places)
+    return addAllCells(sheet, machine, pods, areaAt(room.x + 2, room.y + 4, room.width - 5, room.height - 5));
   if (pods.length > Math.max(places, MAX_FEW_PODS) && !pods.some((pod) => isWanted(pod) || pod.tile.state === 'failing'))
     return addCrowd(sheet, machine, pods, room);
   const count = pods.length <= places ? pods.length : Math.max(1, places - (pods.length - places > 98 ? 2 : 1));
@@ -72,11 +73,11 @@ export function paintCells(pen: Pen, pods: readonly ShownPod[], room: Area): voi
     const { x, y } = at(room.x + (index % across) * CELL_PITCH, room.y + Math.floor(index / across) * CELL_PITCH);
     if (index === places - 1 && pods.length > places) pen.path(`M${Math.round(x + 1)} ${Math.round(y + 4)}h6m-3-3v6`, { stroke: 'text' });
     else if (tile.state === 'ready' && tile.look) {
-      const ink: Ink = `${tile.isOld ? 'oldRim' : 'tileRim'}${tile.look.colour}`;
+      const ink: Ink = `${tile.isOld ? 'old' : 'fill'}${tile.look.colour}`;
       batches.set(ink, `${batches.get(ink) ?? ''}M${Math.round(x)} ${Math.round(y)}${tile.isOld ? ROUND_CELL : SQUARE_CELL}`);
     } else paintCell(pen, at(Math.round(x), Math.round(y)), isLost ? { state: 'failing' } : tile);
   }
-  for (const [fill, steps] of batches) pen.path(steps, { fill });
+  for (const [fill, steps] of batches) pen.path(steps, { fill, stroke: 'edge', width: 0.4 });
 }
 
 function actsNow({ current }: Sheet, key: string): boolean {
