@@ -22,6 +22,10 @@ export function flowSource(cluster: Cluster): FlowSource {
     listAt: (plural, timeUs) => store.listAt(plural, timeUs),
     schedulerTable: explainDecision,
     why: (object, timeUs) => (cluster.faults.hidesCauses ? undefined : cluster.why(object, timeUs < cluster.nowUs ? timeUs : undefined)),
+    isBroken: (pod, timeUs) =>
+      cluster
+        .picture(timeUs < cluster.nowUs ? timeUs : undefined)
+        .pods.some(({ namespace, name, health }) => health === 'broken' && pod === `pods/${namespace}/${name}`),
     isAssumed: (pod) =>
       application
         .at()

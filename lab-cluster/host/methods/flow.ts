@@ -1,10 +1,30 @@
 // Returns the numbered steps of an episode, by its root span.
+import type { Flow } from '../../clients/drawing/flow-types.ts';
+import type { Cluster } from '../../cluster/cluster-types.ts';
 import { flowOf } from '../../cluster/observe/observe-flow.ts';
 import { flag, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
+/** The view asks again and again while an action runs. A flow that is read from more spans than this is reused for a while. */
+const MANY_SPANS = 5000;
+/** Deriving a flow then takes a twentieth of the worker's time at most. */
+const REUSE_FACTOR = 20;
+
+const costly = new WeakMap<Cluster, { readonly key: string; readonly flow: Flow; readonly untilMs: number }>();
+
 export const flow = defineMethod({
   name: 'flow',
   params: { root: whole, everyMessage: optional(flag) },
-  run: ({ cluster }, { root, everyMessage }) => flowOf(cluster, root, { everyMessage }),
+  run: ({ cluster, platform }, { root, everyMessage }) => {
+    // An idle cluster gets its final steps at once.
+    const key = `${root} ${everyMessage} ${cluster.idle && cluster.parts.kernel.trace.nextForeground}`;
+    const known = costly.get(cluster);
+    const startMs = platform.nowMs();
+    if (known?.key === key && startMs < known.untilMs) return known.flow;
+    const derived = flowOf(cluster, root, { everyMessage });
+    const tookMs = platform.nowMs() - startMs;
+    const isLarge = cluster.parts.kernel.trace.nextForeground - root > 2 * MANY_SPANS;
+    if (isLarge) costly.set(cluster, { key, flow: derived, untilMs: startMs + tookMs * REUSE_FACTOR });
+    return derived;
+  },
 });

@@ -44,8 +44,7 @@ const UNVERIFIED =
 export class Context {
   readonly process: Process;
   readonly link: ClusterLink;
-  /** While this is set, the cluster view shows all writes as one request. */
-  file: FileMark | undefined;
+  #file: FileMark | undefined;
   readonly globals: GlobalFlags;
   /** `kubectl create secret`. */
   readonly commandPath: string;
@@ -109,9 +108,14 @@ export class Context {
     return new KubectlError(`${message}\nSee '${this.commandPath} -h' for help and examples`);
   }
 
+  /** The cluster view shows all later writes of the command as one action. `name` is that of a file, or a title. */
+  joinWrites(name: string, objects: number): void {
+    this.#file = { id: Math.floor(this.dateMs), objects, name: name === '-' ? 'standard input' : name };
+  }
+
   /** Returns any response, also a refusal, and prints its warnings. Fails only if no response arrives. */
   *send(request: ApiRequest): Task<ApiResponse> {
-    return yield* this.#exchange(request, (whole, done) => this.link.send(withFileMark(whole, this.file), done));
+    return yield* this.#exchange(request, (whole, done) => this.link.send(withFileMark(whole, this.#file), done));
   }
 
   /** Returns the body of the response. Fails if the server refuses. */

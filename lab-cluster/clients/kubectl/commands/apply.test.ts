@@ -30,16 +30,11 @@ test('apply leaves an object unchanged, and then changes it', () => {
   );
 });
 
-test('each apply of a file with several objects is one request for the cluster view', () => {
+test('each apply or delete of a file with several objects is one request for the cluster view', () => {
   const write = (value: number): string =>
     `for name in a b; do echo ---; kubectl create configmap $name --from-literal=n=${value} --dry-run=client -o yaml; done > both.yaml`;
   output(`${write(1)}; kubectl apply -f both.yaml; ${write(2)}; kubectl apply -f - < both.yaml; kubectl delete -f both.yaml`);
-  expect(cluster.episodes(4).map(({ title }) => title)).toEqual([
-    'delete ConfigMap b',
-    'delete ConfigMap a',
-    'apply standard input',
-    'apply both.yaml',
-  ]);
+  expect(cluster.episodes(3).map(({ title }) => title)).toEqual(['delete both.yaml', 'apply standard input', 'apply both.yaml']);
 });
 
 test('create names the file of an object that exists', () => {

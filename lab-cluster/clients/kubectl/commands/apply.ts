@@ -91,8 +91,7 @@ export const apply = defineCommand({
     checkFlags(flags, writer);
     const { manifests, errors } = yield* readManifests(ctx, { ...flags, args });
     if (manifests.length === 0 && errors.length === 0) fail('no objects passed to apply');
-    const name = flags.kustomize || flags.filename.join(', ');
-    ctx.file = { id: Math.floor(ctx.dateMs), objects: manifests.length, name: name === '-' ? 'standard input' : name };
+    ctx.joinWrites(flags.kustomize || flags.filename.join(', '), manifests.length);
     const printsObjects = flags.output !== '' && flags.output !== 'name';
     const objects: KubeObject[] = [];
     yield* forEach(manifests, errors, function* (target) {

@@ -2,19 +2,16 @@
 import type { SpanId } from '../../../base/sim/sim.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
-import { isRead, isWork, pluralOf, SpanTree } from './span-tree.ts';
+import { SHARED_WORK_US, SharedWork, TIMER_US } from './shared-work.ts';
+import { isRead, isWork, SpanTree } from './span-tree.ts';
 
-/** For this long, work on the action's objects belongs to it, even if a work queue has kept an older cause. */
-const SHARED_WORK_US = 30_000_000;
-/** How long an action waits for work on a timer, such as that of an autoscaler or a standby. */
-const TIMER_US = 120_000_000;
 const MAX_CAUSES = 120;
 
 /** `roots` are the inputs of the action, of which `first` is the oldest. */
 export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonly SpanId[]): SpanTree {
   const tree = new SpanTree(source);
   const own = new Set(roots);
-  const shared = new SharedWork(source);
+  const shared = new SharedWork(source, first);
   const ofLaterActions = new Set<SpanId>();
   const changedLater = new Set<string | undefined>();
   for (const span of bothRings(source, first.startUs, first.startUs + TIMER_US)) {
@@ -29,8 +26,10 @@ export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonl
       ofLaterActions.add(span.id);
       if (span.kind === 'commit' && !isEarly) changedLater.add(source.objectOfKey(span.object));
     } else if (cause === undefined) {
-      const adopter = shared.takeOver(span) ?? (isEarly ? shared.causeOf(span) : undefined);
-      if (adopter !== undefined) tree.add({ ...span, cause: adopter });
+      const adopter = shared.causeOf(span);
+      if (adopter === undefined) continue;
+      tree.add({ ...span, cause: adopter });
+      shared.note(span);
     } else if (follows(span, cause) && !changedLater.has(span.object)) {
       tree.add(span);
       shared.note(span);
@@ -61,54 +60,11 @@ export function spansAround(source: FlowSource, focus: SpanRow): SpanTree {
 }
 
 function follows(span: SpanRow, cause: SpanRow): boolean {
-  if (span.kind === 'packet') return false;
+  // The boot of a machine that the cloud has started is left out, like that of the cluster.
+  if (span.kind === 'packet' || (span.kind === 'life' && cause.component === 'cloud')) return false;
   if (cause.kind === 'input' || cause.kind === 'request') return true;
   if (span.object.startsWith('events/') || span.object.startsWith('leases/')) return false;
   return !span.background || cause.background || span.component === 'horizontal-pod-autoscaler';
-}
-
-/** Finds work that the action needed, but whose span names another cause. */
-class SharedWork {
-  readonly #source: FlowSource;
-  /** The watch events that no work has followed yet, by object. kube-proxy syncs all Services at once, so its key is its name. */
-  readonly #waiting = new Map<string, SpanId>();
-  /** The ends of processes, by the Lease for which they may have competed. */
-  readonly #ended = new Map<string, SpanRow>();
-
-  constructor(source: FlowSource) {
-    this.#source = source;
-  }
-
-  note(span: SpanRow): void {
-    if (span.kind === 'watch') this.#waiting.set(queueKey(span), span.id);
-    else if (isWork(span)) this.#waiting.delete(queueKey(span));
-    else if (span.kind === 'life' && !span.verb.endsWith('start')) this.#ended.set(`leases/kube-system/${pluralOf(span.component)}`, span);
-  }
-
-  causeOf(span: SpanRow): SpanId | undefined {
-    if (!isWork(span) || span.background) return undefined;
-    const cause = this.#waiting.get(queueKey(span));
-    this.#waiting.delete(queueKey(span));
-    return cause;
-  }
-
-  /** A standby polls the Lease on a timer, so the request that takes it over has no link to the leader's end. */
-  takeOver(span: SpanRow): SpanId | undefined {
-    const end = span.kind === 'request' && span.verb === 'update' && span.revision > 0 ? this.#ended.get(span.object) : undefined;
-    if (end === undefined) return undefined;
-    const { before, after } = this.#source.versions(span.object, span.revision);
-    if (holderOf(after) === '') return undefined;
-    this.#ended.delete(span.object);
-    return holderOf(before) === holderOf(after) ? undefined : end.id;
-  }
-}
-
-function holderOf(lease: unknown): string {
-  return (lease as { readonly spec?: { readonly holderIdentity?: string } } | undefined)?.spec?.holderIdentity ?? '';
-}
-
-function queueKey({ component, object }: SpanRow): string {
-  return component.startsWith('kube-proxy/') ? component : object;
 }
 
 /** In the order of time, and each span after its cause. */

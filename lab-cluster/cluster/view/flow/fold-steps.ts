@@ -1,5 +1,6 @@
 // Folds what the components did into a few steps, in the order in which their results appeared.
 import type { SpanId } from '../../../base/sim/sim.ts';
+import type { Message } from '../../../clients/drawing/flow-types.ts';
 import { actorName, actorOf } from './actors.ts';
 import { type Act, type Acts, type Card, latestUs, type StepDraft, writtenObjects } from './card.ts';
 import { podStart } from './cards/pod-start.ts';
@@ -44,6 +45,9 @@ export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts)
   const revision = acts.flatMap(({ writes }) => writes).reduce((newest, { commit }) => Math.max(newest, commit.revision), 0);
   const subjects = acts.map((act) => act.span).filter((each) => isWork(each) && each.object.includes('/'));
   const titles = [titleOfAll(written, catalog), ...(written.length === 1 ? written.map((object) => kindOf(object, catalog)) : [])];
+  const described = card.describe(acts, tree);
+  // An arrow that stands for all writes shows the revision of the last one, as etcd does.
+  const isForAll = ({ labels }: Message): boolean => written.length > 1 && labels[0]?.endsWith(` ${titles[0]}`) === true;
   return {
     span: span.id,
     spans: distinct(acts.map((act) => act.span.id)),
@@ -52,7 +56,8 @@ export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts)
     name: actorName(actor).replace(/ (?:controller|operator)$/, ''),
     objects: distinct([...written, ...subjects.map(({ object }) => object)]).slice(0, MAX_OBJECTS),
     ...(revision > 0 && { stored: { revision, titles } }),
-    ...card.describe(acts, tree),
+    ...described,
+    messages: described.messages.map((message) => (message.revision && isForAll(message) ? { ...message, revision } : message)),
   };
 }
 
@@ -80,10 +85,10 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
   return all;
 }
 
-/** The picture hides system pods, so they are steps only if the action is about them or touches no other pod. */
+/** The picture hides system pods, so they are steps only if the action is about them or touches no other pod or Service. */
 function withoutSystem(all: readonly Found[], { spans }: SpanTree): readonly Found[] {
   const isSystem = (object = ''): boolean => object.includes('/kube-system/');
-  const hasOwnPods = all.some(({ act }) => act.span.object.startsWith('pods/') && !isSystem(act.span.object));
+  const hasOwnPods = all.some(({ act }) => /^(?:pods|services)\//.test(act.span.object) && !isSystem(act.span.object));
   if (!hasOwnPods || isSystem(spans[0]?.object)) return all;
   return all.filter(({ act: { span }, card }) => span.kind === 'request' || card.role === 'failure' || !isSystem(span.object));
 }

@@ -95,9 +95,7 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Bat
 }
 
 function otherRequests(count: number, title: string): string {
-  return count === 1
-    ? `A separate request carries ${title}.`
-    : `${counted(count, 'more object')} go the same way, each in its own request.`;
+  return count === 1 ? `A separate request is for ${title}.` : `${counted(count, 'more object')} go the same way, each in its own request.`;
 }
 
 function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
@@ -155,7 +153,11 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
     name: 'etcd',
     sentence: say`${strong('etcd')} ${did}`,
     evidence: {
-      cells: [cell('Key', code(commit.object)), cell('Value', value), cell('Revision', say`${revision - 1} → ${strong(String(revision))}`)],
+      cells: [
+        cell('Key', code(commit.object)),
+        cell('Value', value),
+        cell('Revision', say`${revision - 1} \u2192 ${strong(String(revision))}`),
+      ],
     },
     note:
       copies.length > 0

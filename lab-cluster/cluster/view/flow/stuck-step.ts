@@ -23,9 +23,13 @@ export function stuckStep(tree: SpanTree, steps: readonly StepDraft[]): readonly
   const touched = distinct(steps.flatMap(({ objects, stored }) => (stored ? objects : [])));
   const isShown = (name: string): boolean => !name.includes('/kube-system/') || tree.spans[0]?.object.includes('/kube-system/') === true;
   const waiting = touched.find((name) => isShown(name) && isWaiting(name, atUs) && isWaiting(name, tree.undisturbedUntilUs));
-  const object = waiting ?? (last.actors[0].part === 'etcd' && last.stored ? last.objects[0] : undefined);
+  if (waiting !== undefined && isStarting(tree, waiting, atUs)) return [];
+  const stored = steps.find(({ name }) => name === 'etcd')?.objects[0] ?? '';
+  const isUnanswered = last.name === 'etcd' || tree.workOn(stored).length === 0;
+  const object = waiting ?? (isUnanswered && stored !== '' ? stored : undefined);
   const why = object === undefined ? undefined : source.why(object, atUs);
-  if (object === undefined || why?.verdict !== 'broken') return [];
+  // Without advice, the cluster goes on by itself.
+  if (object === undefined || why?.verdict !== 'broken' || why.next === '') return [];
   const machine = waiting && source.objectAt<Pod>(waiting, atUs)?.spec.nodeName;
   const actor: Actor = machine ? { part: 'pod', pod: object, machine } : { part: waiting ? 'scheduler' : 'controllers' };
   const [symptom = '', cause] = why.because.split('; the cause is that ');
@@ -46,4 +50,12 @@ export function stuckStep(tree: SpanTree, steps: readonly StepDraft[]): readonly
       isFailed: true,
     },
   ];
+}
+
+/** A long pull, an init container and a delayed probe only take time. */
+function isStarting(tree: SpanTree, pod: string, atUs: number): boolean {
+  const { containerStatuses = [], initContainerStatuses = [] } = tree.source.objectAt<Pod>(pod, atUs)?.status ?? {};
+  const isRunning = [...containerStatuses, ...initContainerStatuses].some(({ state }) => state?.running !== undefined);
+  const isBusy = tree.workOn(pod).some((sync) => tree.children(sync, 'runtime').some(({ endUs }) => endUs < 0 || endUs > atUs));
+  return (isRunning || isBusy) && !tree.source.isBroken(pod, atUs);
 }

@@ -49,7 +49,7 @@ export const deployment = defineCard({
         cells: [
           countCell('Wanted', wanted, 'pod'),
           cell('ReplicaSet', name),
-          cell('So it sets', say`replicas: ${from} → ${strong(String(to))}`),
+          cell('So it sets', say`replicas: ${from} \u2192 ${strong(String(to))}`),
         ],
       },
       note:

@@ -1,7 +1,7 @@
 // The kubelet has the runtime start the containers of a pod, for the first time or again.
 import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
-import { defineCard } from '../card.ts';
+import { defineCard, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isPodSync, kubeletAndRuntime, otherPods, reportedUs, runtimeCells } from '../pod-work.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
@@ -29,12 +29,18 @@ export const podStart = defineCard({
     const pod = tree.source.objectAt(span.object, span.endUs);
     const assumed = pod && tree.source.isAssumed(pod) ? 'The simulation only assumes that this program works.' : '';
     const [first = span] = syncs;
+    // The kubelet stops a container whose probe fails, so no crash comes before that restart.
+    const isKilled = topic === 'restart' && tree.get(tree.get(span.cause)?.cause ?? 0)?.verb === 'stop';
+    const why = isKilled ? tree.source.why(span.object, resultUs(acts[0])) : undefined;
+    const [probe] = /(?:liveness|startup) probe/.exec(why?.text ?? '') ?? [];
+    const isFailed = probe !== undefined;
     const labels = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
     return {
       actors,
       sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${topic === 'start' ? `start pod ${nameOf(span.object)}` : 'restart the container'}.`,
       evidence: { cells: runtimeCells(calls) },
-      note: `${assumed} ${otherPods(acts)}`.trim(),
+      ...(isFailed && { isFailed }),
+      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${assumed} ${otherPods(acts)}`.trim(),
       messages: [
         ...watchBefore(tree, first, ...labels),
         messageOf(tree, calls[0] ?? span, verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'),

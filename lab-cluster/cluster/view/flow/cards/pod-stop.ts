@@ -50,7 +50,7 @@ export const podStop = defineCard({
       actors,
       sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} stop pod ${pod}.`,
       evidence: { cells: [...signal, ...removal.map(() => cell('Pod object', 'removed'))] },
-      note: otherPods(acts),
+      note: `${/is evicted\. ([^.]*\.)/.exec(span.saw)?.[1] ?? ''} ${otherPods(acts)}`.trim(),
       messages: [...watchBefore(tree, span, ...labels), messageOf(tree, stop ?? span, 'stop the containers', 'stop'), ...removal],
     };
   },

@@ -36,7 +36,8 @@ export const proxyRules = defineCard({
     const own = changed.filter(({ service }) => tree.workOn(`services/${service}`).length > 0);
     const detail = own.find(({ service }) => !service.startsWith('kube-system/')) ?? own[0] ?? changed[0];
     const table = detail && changedChainTable(detail.service, undefined, detail.after);
-    const service = detail ? `Service ${nameOf(detail.service)}` : 'the Services';
+    const isSeveral = distinct(acts.flatMap((act) => (act.span.object.includes('/') ? [act.span.object] : []))).length > 1;
+    const service = detail && !isSeveral ? `Service ${nameOf(detail.service)}` : 'several Services';
     const count = table?.rows.length ?? 0;
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
     const labels =

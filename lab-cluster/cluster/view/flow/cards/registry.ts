@@ -8,6 +8,7 @@ import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
 import { loadBalancer } from './load-balancer.ts';
 import { observed } from './observed.ts';
+import { podRejection } from './pod-rejection.ts';
 import { podStart } from './pod-start.ts';
 import { podStop } from './pod-stop.ts';
 import { proxyRules } from './proxy-rules.ts';
@@ -29,6 +30,7 @@ export const cards: readonly Card[] = [
   replicas,
   scheduling,
   unschedulable,
+  podRejection,
   startFailure,
   podStart,
   podStop,

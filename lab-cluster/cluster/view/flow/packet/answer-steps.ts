@@ -16,13 +16,17 @@ export function lossStep(journey: Journey): StepDraft {
       ? say`The ${strong('DNS lookup')} failed.`
       : say`The ${strong('request')} ${stop.hops.length > 0 ? 'was lost on its way' : 'could not be sent'}.`;
   const back = wayBack(journey, stop, 'refused');
+  // The network plugin enforces policies, not kube-proxy.
+  const isPolicy = isDropped && reason.includes('NetworkPolic');
+  const actor = isPolicy ? { ...stop.actor, name: 'NetworkPolicy' } : stop.actor;
+  const subject = isPolicy ? say`A ${strong('NetworkPolicy')} on ${actor.machine ?? ''}` : placeName(actor);
+  const own = walk.hops.length === 0 ? [] : [{ ...traffic(stop, stop, walk.outcome), from: actor, to: actor }];
   return {
     ...stepAt(stop),
     name: isRefused ? 'Refused' : 'Lost',
+    actors: [actor],
     sentence:
-      out.length > 0 && (isRefused || isDropped)
-        ? say`${placeName(stop.actor)} ${isRefused ? 'refused the connection' : 'dropped the packet'}.`
-        : lost,
+      out.length > 0 && (isRefused || isDropped) ? say`${subject} ${isRefused ? 'refused the connection' : 'dropped the packet'}.` : lost,
     evidence: {
       cells: [
         cell(
@@ -33,7 +37,7 @@ export function lossStep(journey: Journey): StepDraft {
       ],
     },
     note: walk.outcome === 'dropped' ? 'No reply comes, so the sender waits until it times out.' : undefined,
-    messages: (back.length > 0 ? back : [traffic(stop, stop, walk.outcome)]).map((message) => ({ ...message, isFailed: true })),
+    messages: (back.length > 0 ? back : own).map((message) => ({ ...message, isFailed: true })),
     isFailed: true,
   };
 }

@@ -1,0 +1,71 @@
+// Finds work that belongs to an action, although its span names another cause or none.
+import type { SpanId } from '../../../base/sim/sim.ts';
+import type { SpanRow } from '../picture-types.ts';
+import type { FlowSource } from './flow-source.ts';
+import { isWork, pluralOf } from './span-tree.ts';
+
+/** For this long, work on the action's objects belongs to it, even if a work queue has kept an older cause. */
+export const SHARED_WORK_US = 30_000_000;
+/** How long an action waits for work on a timer, such as that of an autoscaler or a standby. */
+export const TIMER_US = 120_000_000;
+/** Faults that a component notices on a timer. */
+const NODE_FAULTS = /^(?:cut|lose packets|slow down|fill the disk|free the disk|repair|plug in|expire|renew)/;
+
+export class SharedWork {
+  readonly #source: FlowSource;
+  /** The watch events that no work has followed yet, by object. kube-proxy syncs all Services at once, so its key is its name. */
+  readonly #waiting = new Map<string, SpanId>();
+  /** The ends of processes, by the Lease for which they may have competed. */
+  readonly #ended = new Map<string, SpanRow>();
+
+  /** The scheduler's last decision about each pod that fits on no node. */
+  readonly #pending = new Map<string, SpanId>();
+  readonly #input: SpanRow;
+
+  constructor(source: FlowSource, input: SpanRow) {
+    this.#input = input;
+    this.#source = source;
+  }
+
+  note(span: SpanRow): void {
+    if (span.kind === 'decide' && span.did.startsWith('found no node')) this.#pending.set(span.object, span.id);
+    else if (span.kind === 'decide') this.#pending.delete(span.object);
+    if (span.kind === 'watch') this.#waiting.set(queueKey(span), span.id);
+    else if (isWork(span)) this.#waiting.delete(queueKey(span));
+    else if (span.kind === 'life' && !span.verb.endsWith('start')) this.#ended.set(`leases/kube-system/${pluralOf(span.component)}`, span);
+  }
+
+  causeOf(span: SpanRow): SpanId | undefined {
+    if (!isWork(span)) return this.#takeOver(span);
+    const ageUs = span.startUs - this.#input.startUs;
+    if (span.kind === 'decide' && this.#pending.has(span.object)) return this.#pending.get(span.object);
+    if (ageUs > TIMER_US) return undefined;
+    if (span.verb === 'scale up') return this.#pending.values().next().value;
+    if (this.#isEffectOfFault(span)) return this.#input.id;
+    return ageUs < SHARED_WORK_US && !span.background ? this.#waiting.get(queueKey(span)) : undefined;
+  }
+
+  #isEffectOfFault({ component, object, host, did, saw }: SpanRow): boolean {
+    if (did === '' || !NODE_FAULTS.test(this.#input.verb)) return false;
+    const node = component === 'node-lifecycle-controller' ? object.split('/')[1] : saw.includes(' is evicted') ? host : undefined;
+    return node !== undefined && this.#input.object.split(/[ /]/).includes(node);
+  }
+
+  /** A standby polls the Lease on a timer, so the request that takes it over has no link to the leader's end. */
+  #takeOver(span: SpanRow): SpanId | undefined {
+    const end = span.kind === 'request' && span.verb === 'update' && span.revision > 0 ? this.#ended.get(span.object) : undefined;
+    if (end === undefined) return undefined;
+    const { before, after } = this.#source.versions(span.object, span.revision);
+    if (holderOf(after) === '') return undefined;
+    this.#ended.delete(span.object);
+    return holderOf(before) === holderOf(after) ? undefined : end.id;
+  }
+}
+
+function holderOf(lease: unknown): string {
+  return (lease as { readonly spec?: { readonly holderIdentity?: string } } | undefined)?.spec?.holderIdentity ?? '';
+}
+
+function queueKey({ component, object }: SpanRow): string {
+  return component.startsWith('kube-proxy/') ? component : object;
+}
