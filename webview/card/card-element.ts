@@ -33,6 +33,8 @@ export class CardElement extends ViewElement {
     const links = linksOf(answer).map(
       (offer) => html`<button class="link" @click=${() => conductor.accept(offer)}>${offer.label}</button>`,
     );
+    if (answer.menuOf !== undefined)
+      links.push(html`<button class="link" data-menu-of=${answer.menuOf} aria-haspopup="menu">Actions</button>`);
     const foot = html`<div class="card-foot">${note === '' ? nothing : html`<p class="card-note">${note}</p>`}
       ${links.length === 0 ? nothing : html`<span class="card-links">${links}</span>`}</div>`;
     // A rollout changes the card many times a second. The view announces its end.
@@ -74,7 +76,7 @@ export class CardElement extends ViewElement {
 }
 
 function signOf({ step, badge, icon: name }: Answer): unknown {
-  if (step === undefined) return badge === undefined ? icon(name, name) : hexagon(badge);
+  if (step === undefined) return badge === undefined ? icon(name, name === 'assumed' ? name : '') : hexagon(badge);
   return html`<span class="card-number" role="img" aria-label="Step ${step.number} of ${step.of}">${step.number}</span>`;
 }
 

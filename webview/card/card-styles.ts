@@ -41,6 +41,7 @@ addStyles(`
 .card:is(.side,.column) .card-foot{flex-wrap:wrap;gap:8px}
 .card:is(.side,.column) .card-note{flex-basis:100%;font-size:12px;line-height:17px}
 .card.side .cell{flex:none}
+.card.side .cell:has(.kl-tile){padding-block:2px}
 .card.side[data-fit~=snug] .cell,.card.side .cell:has(.kl-tile){flex:1 0 auto}
 .card.card[data-fit~=snug]{padding-block:5px;gap:3px}
 .card.card[data-fit~=snug] .cell{padding:1px 5px;gap:0}

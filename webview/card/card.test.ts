@@ -91,6 +91,13 @@ test('a component tells its job, its analogy and its last step, and can be stopp
   expect(view.asked()).toEqual(['kill {"process":"kube-scheduler"}']);
 });
 
+test('a pod has its facts, and a button for its menu', async () => {
+  await open();
+  await click(`[data-object="${the.NEW_POD}"]`);
+  await click(button('Actions'));
+  expect([texts('.cell-value'), texts('[role=menuitem]')[0]]).toEqual([['Running', 'node-2', '10.244.2.17', '0'], 'Explain']);
+});
+
 test('etcd lists its keys, folder by folder', async () => {
   const view = await open(
     {},

@@ -107,7 +107,7 @@ export function serviceRequest(name: string, type = 'LoadBalancer'): ApiRequest 
   return { method: 'POST', path: '/api/v1/namespaces/default/services', query: { fieldManager: 'kubectl-client-side-apply' }, body };
 }
 
-export function scaleRequest(name: string, replicas: number): ApiRequest {
+function scaleRequest(name: string, replicas: number): ApiRequest {
   return {
     method: 'PATCH',
     path: `/apis/apps/v1/namespaces/default/deployments/${name}`,

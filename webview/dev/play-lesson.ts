@@ -47,9 +47,12 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
   return {
     lesson,
     show(index) {
-      const { title = '', picture = 'cluster' } = lesson.tasks[index] ?? {};
+      const { title = '', picture = 'cluster', taught } = lesson.tasks[index] ?? {};
       const hidesCauses = lesson.kind === 'drill';
-      lab.send({ type: 'lesson', strip: { place: `Task ${index + 1}`, title, picture, hidesCauses, isPageVisible: true } });
+      lab.send({
+        type: 'lesson',
+        strip: { place: `Task ${index + 1}`, title, picture, hidesCauses, isPageVisible: true, ...(taught && { taught }) },
+      });
       lab.send({ type: 'showLive' });
     },
     async solve(index) {

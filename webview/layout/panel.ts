@@ -9,8 +9,8 @@ export interface PanelInput {
   /** Without the strip of a lesson. */
   readonly height: number;
   readonly tab: Tab;
-  /** `start`: no cluster runs yet. */
-  readonly phase: 'start' | 'drill' | 'running';
+  /** `start`: nothing runs yet. `bare`: the machines run, and the card lists the commands that build a cluster. */
+  readonly phase: 'start' | 'bare' | 'drill' | 'running';
   readonly hasSeveralPlanes: boolean;
   readonly isExplained: boolean;
 }
@@ -73,6 +73,6 @@ export function layoutPanel(input: PanelInput): PanelLayout {
 function cardShapeOf({ width, height, tab, phase }: PanelInput, pictureWidth: number): CardShape {
   if (phase === 'drill') return 'line';
   if (tab === 'application') return width >= 1200 ? 'column' : height >= 780 ? 'usual' : 'short';
-  if (height < lowBelow) return width >= 800 ? 'side' : phase === 'start' ? 'usual' : 'short';
+  if (height < lowBelow) return width >= 800 ? 'side' : phase === 'bare' ? 'usual' : 'short';
   return height >= 780 && pictureWidth > 800 ? 'roomy' : 'usual';
 }

@@ -32,6 +32,8 @@ export class Poller {
   #shape = '';
   /** Grows when the history changes. Answers to earlier requests are then dropped. */
   #epoch = 0;
+  /** Names the last request for steps, if the cluster was idle then. */
+  #idleFlow = '';
 
   constructor(store: ViewStore, host: HostLink) {
     this.#store = store;
@@ -140,9 +142,13 @@ export class Poller {
 
   async #pollFlow(): Promise<void> {
     const epoch = this.#epoch;
-    const { actions, showsEveryMessage } = this.#store.state;
+    const { actions, showsEveryMessage, lab, episode, flow: known } = this.#store.state;
     const root = this.#followed() || actions.at(-1)?.root;
-    if (root === undefined) return;
+    const request = lab?.idle === true ? `${epoch} ${root} ${showsEveryMessage}` : '';
+    // Heartbeats alone must not make the cluster go through a large action every second.
+    const isKnown = request !== '' && request === this.#idleFlow && known?.root === root && episode?.truncated === true;
+    this.#idleFlow = request;
+    if (root === undefined || isKnown) return;
     const flow = await this.#host.call('flow', { root, ...(showsEveryMessage && { everyMessage: true }) });
     if (epoch === this.#epoch && differ(flow, this.#store.state.flow)) this.#store.dispatch({ do: 'flow', flow });
   }

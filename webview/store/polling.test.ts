@@ -87,6 +87,17 @@ describe('the trace', () => {
     expect([view.state.episode?.root, view.state.problem]).toEqual([1, '']);
   });
 
+  test('of a large action is not requested again for the heartbeats of an idle cluster', async () => {
+    const view = await connect({ ...smallScene, episode: { ...scaling, truncated: true } });
+    const requests = [];
+    for (const idle of [true, true, false, true, true]) {
+      await view.lab({ idle, revision: 500 + requests.length });
+      await pass(2000);
+      requests.push(view.asked('flow').length);
+    }
+    expect(requests).toEqual([1, 0, 1, 1, 0]);
+  });
+
   test('has every message only while the user wants them', async () => {
     const view = await connect(smallScene);
     view.conductor.setSwitches({ showsEveryMessage: true });

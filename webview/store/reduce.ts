@@ -127,16 +127,10 @@ function applyAction(state: ViewState, action: Action): ViewState {
       return { ...state, announcement: action.text };
     case 'problem':
       return { ...state, problem: action.text };
-    case 'tab':
-    case 'lesson':
-    case 'visit':
-    case 'application':
-    case 'preview':
-    case 'drawing':
-    case 'underCursor':
-      return reduceApplication(state, action);
     case 'restore':
       return withSubject({ ...state, ...action.part }, action.part.subject ?? state.subject);
+    default:
+      return reduceApplication(state, action);
   }
 }
 

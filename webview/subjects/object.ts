@@ -9,6 +9,7 @@ import { nameOf, sentence } from '../store/format.ts';
 import { asAssumed } from '../store/verdicts.ts';
 import type { IconName } from '../theme/icons.ts';
 import { defineSelection } from './subject-kind.ts';
+import { objectCells } from '../card/object-cells.ts';
 
 export interface ObjectSubject {
   readonly kind: 'object';
@@ -30,7 +31,8 @@ export const object = defineSelection<ObjectSubject>({
     const problem = explanation?.why?.text.replace(title, '');
     const state = explanation === undefined ? '' : (problem ?? `: ${sentence(explanation.saw)}`);
     const icon = icons[subject.object.split('/')[0] ?? ''] ?? 'gear';
-    const plain = { ...plainAnswer, icon, text: `**${title}**${state}` };
+    const evidence = { cells: objectCells(view.picture, subject.object) };
+    const plain = { ...plainAnswer, icon, evidence, menuOf: subject.object, text: `**${title}**${state}` };
     const isAssumed = problem === undefined && explanation?.assumed !== undefined;
     const marked = (answer: Answer): Answer => (isAssumed ? asAssumed(answer) : answer);
     const port = goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;

@@ -36,8 +36,6 @@ export interface Motion {
 export interface Browser {
   /** The animations that have not ended. */
   readonly motions: readonly Motion[];
-  /** What was painted on canvases, one line for each call. */
-  readonly painted: string[];
   /** What the page asked to scroll into view: `top`, or the text of an element. */
   readonly scrolls: string[];
 }
@@ -45,7 +43,7 @@ export interface Browser {
 /** Everything is undone when the test ends. */
 export function openBrowser(width = 1200, height = 800): Browser {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
-  const browser = { motions: [], painted: [], scrolls: [] as string[] };
+  const browser = { motions: [], scrolls: [] as string[] };
   const listening = new AbortController();
   const globals = {
     ...Object.fromEntries(SHARED.map((name) => [name, page[name]])),
@@ -59,10 +57,9 @@ export function openBrowser(width = 1200, height = 800): Browser {
     matchMedia: () => ({ matches: false }),
     scrollTo: () => browser.scrolls.push('top'),
     getComputedStyle: (element: HTMLElement) => ({ color: element.style.color }),
-    Path2D: Shape,
   };
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
-  Object.assign(page.HTMLCanvasElement.prototype, { getContext: () => createPen(browser.painted) });
+  Object.assign(page.HTMLCanvasElement.prototype, { getContext: () => createPen() });
   Object.assign(page.Element.prototype, {
     animate(this: Element, frames: Keyframe[], options: KeyframeAnimationOptions) {
       return startMotion(browser.motions, { element: this, frames, options });
@@ -175,31 +172,11 @@ function startMotion(running: Motion[], motion: Motion): Pick<Animation, 'cancel
   return animation;
 }
 
-const rounded = (value: unknown): string => (typeof value === 'number' ? String(Number(value.toFixed(1))) : String(value));
-
-class Shape {
-  readonly #path: string;
-
-  constructor(path: string) {
-    this.#path = path;
-  }
-
-  toString(): string {
-    return this.#path;
-  }
-}
-
-/** A canvas that writes down its calls. Its font has narrow characters of 0.3 em, and others of 0.55 em, or 0.6 em if they are bold. */
-function createPen(painted: string[]): object {
+/** A canvas that only measures. Its font has narrow characters of 0.3 em, and others of 0.55 em, or 0.6 em if they are bold. */
+function createPen(): object {
   const pen = {
     font: '',
-    fillStyle: '',
-    strokeStyle: '',
     measureText: (char: string) => ({ width: /[ilftrj .,:/-]/.test(char) ? 30 : pen.font.startsWith('600') ? 60 : 55 }),
   };
-  const calls = ['scale', 'clearRect', 'translate', 'fill', 'fillText', 'stroke', 'setLineDash'].map((name) => {
-    const colour = () => (name.startsWith('fill') ? pen.fillStyle : name === 'stroke' ? pen.strokeStyle : '');
-    return [name, (...words: unknown[]) => painted.push([name, ...words.map(rounded), colour()].join(' ').trim())] as const;
-  });
-  return Object.assign(pen, Object.fromEntries(calls));
+  return pen;
 }

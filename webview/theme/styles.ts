@@ -8,8 +8,3 @@ export function addStyles(text: string): void {
   sheet.replaceSync(text);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
 }
-
-/** A position as style text. Templates must bind it as a property (`.style=`), which a strict style policy allows. */
-export function boxStyle(box: { readonly x: number; readonly y: number; readonly w: number; readonly h: number }): string {
-  return `left:${box.x}px;top:${box.y}px;width:${box.w}px;height:${box.h}px`;
-}

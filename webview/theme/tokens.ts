@@ -8,7 +8,6 @@ html{overflow:clip}
 body{
   --bg:var(--vscode-editor-background);--fg:var(--vscode-foreground);--mute:var(--vscode-descriptionForeground);
   --line:color-mix(in srgb,var(--fg) 14%,var(--bg));
-  --grid:color-mix(in srgb,var(--fg) 10%,var(--bg));
   --quiet:color-mix(in srgb,var(--fg) 34%,var(--bg));
   --tint:color-mix(in srgb,var(--fg) 4%,var(--bg));
   --tint2:color-mix(in srgb,var(--fg) 9%,var(--bg));
@@ -16,21 +15,20 @@ body{
   --work:color-mix(in srgb,var(--fg) 46%,var(--bg));
   --outline:color-mix(in srgb,var(--fg) 20%,var(--bg));
   --acc:var(--vscode-charts-blue);--acct:var(--vscode-textLink-foreground);
-  --acc1:color-mix(in srgb,var(--acc) 70%,var(--bg));
   --acc0:color-mix(in srgb,var(--acc) 14%,var(--bg));
   --ok:var(--vscode-charts-green);--warn:var(--vscode-charts-yellow);--bad:var(--vscode-charts-red);
   --past:var(--vscode-charts-purple);
   --past0:color-mix(in srgb,var(--past) 12%,var(--bg));
   --hover:var(--vscode-toolbar-hoverBackground,transparent);
-  --num:var(--mute);--mono:var(--vscode-editor-font-family,monospace);--bd:transparent;--focus:1px;--ring:transparent;
+  --mono:var(--vscode-editor-font-family,monospace);--bd:transparent;--focus:1px;--ring:transparent;
   --body:var(--vscode-font-size,13px);--small:max(12px,var(--body) - 1px);
   padding:0;background:var(--bg);color:var(--fg);font:12px/16px var(--vscode-font-family,sans-serif);overflow:clip;
   -webkit-font-smoothing:antialiased}
 body[data-vscode-theme-kind^=vscode-high-contrast]{
-  --grid:color-mix(in srgb,var(--fg) 34%,var(--bg));--line:var(--vscode-contrastBorder);
+  --line:var(--vscode-contrastBorder);
   --quiet:color-mix(in srgb,var(--fg) 62%,var(--bg));--tint:var(--bg);--tint2:var(--bg);--pressed:var(--bg);--work:var(--fg);
-  --outline:var(--vscode-contrastBorder);--acc1:var(--acc);--acc0:var(--bg);--past0:var(--bg);--bd:var(--vscode-contrastBorder);
-  --num:var(--fg);--focus:2px;--ring:var(--vscode-contrastActiveBorder,var(--vscode-focusBorder))}
+  --outline:var(--vscode-contrastBorder);--acc0:var(--bg);--past0:var(--bg);--bd:var(--vscode-contrastBorder);
+  --focus:2px;--ring:var(--vscode-contrastActiveBorder,var(--vscode-focusBorder))}
 button{font:inherit;color:inherit;background:none;border:0;padding:0;margin:0;cursor:pointer;text-align:inherit}
 :focus-visible{outline:var(--focus) solid var(--vscode-focusBorder);outline-offset:1px}
 .monospace{font-family:var(--mono);font-size:12px}

@@ -36,7 +36,6 @@ export class ClusterView extends ViewElement {
 
   readonly #keepAnswer = keepEqual<Answer>();
   #canExplain = false;
-  #application: Promise<unknown> | undefined;
   #unsubscribe: (() => void) | undefined;
   #themeWatch: MutationObserver | undefined;
 
@@ -99,7 +98,7 @@ export class ClusterView extends ViewElement {
     }
     const hasContent = preview !== undefined || (running && buildSteps(view.picture) === undefined);
     const tab = hasContent ? shownTab(view) : 'cluster';
-    const phase = !hasContent ? 'start' : lesson?.hidesCauses === true ? 'drill' : 'running';
+    const phase = !hasContent ? (running ? 'bare' : 'start') : lesson?.hidesCauses === true ? 'drill' : 'running';
     const hasSeveralPlanes = (view.picture.machines ?? []).filter(({ role }) => role === 'control-plane').length > 1;
     const { width, height, conductor } = this;
     const panel = layoutPanel({ width, height, tab, phase, hasSeveralPlanes, isExplained: view.isExplained });
@@ -157,7 +156,7 @@ export class ClusterView extends ViewElement {
   #picture(view: ViewState, panel: PanelLayout) {
     if (shownTab(view) === 'application') {
       // The Cluster tab does not wait for the code of this drawing.
-      this.#application ??= import('../application/application-element.ts');
+      if (customElements.get('kl-application') === undefined) void import('../application/application-element.ts');
       return html`<kl-application .state=${view} .conductor=${this.conductor} .width=${panel.picture.width} .height=${panel.picture.height}
         .themeVersion=${this.themeVersion}></kl-application>`;
     }
@@ -239,6 +238,8 @@ div.in-picture{overflow:hidden}
 .with-line-card .in-card{padding-bottom:0}
 .with-side-card .in-card{padding:10px 10px 10px 0}
 .with-column-card .in-card{padding:10px 10px 4px;box-shadow:-1px 0 var(--line)}
+.in-time:not(:has(*)){display:none}
+.panel:not(:has(.in-time>*)) .in-card{grid-row-end:-1}
 .in-time{grid-area:time}
 kl-requests{grid-area:2/1/-2/-1}
 kl-card,kl-timeline,kl-text{display:block;height:100%}
