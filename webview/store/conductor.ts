@@ -227,7 +227,8 @@ export class Conductor implements UserActions {
 
   readonly skipAhead = (): void => {
     const [next] = dueOf(this.#store.state);
-    if (next !== undefined) this.skipTo(next.atUs);
+    if (next === undefined) this.skip(10_000);
+    else this.skipTo(next.atUs);
   };
 
   readonly skip = (ms: number): void => {

@@ -74,9 +74,10 @@ export class TimelineElement extends ViewElement {
       (each) => html`<option value=${each} .selected=${live(each === speed)}>${label(each)}</option>`,
     );
     const clock = shownClock(state);
-    const isDue = dueOf(state).length > 0;
-    const isCrowded = width < 800 && isDue && minutes(timeUs).length + label(speed).length > 7;
-    return html`${isDue ? tool('Skip ahead', 'S', 'skip', conductor.skipAhead) : nothing}
+    // Lessons also wait for things without a deadline, such as new metrics.
+    const canSkip = dueOf(state).length > 0 || state.lesson !== undefined;
+    const isCrowded = width < 800 && canSkip && minutes(timeUs).length + label(speed).length > 7;
+    return html`${canSkip ? tool('Skip ahead', 'S', 'skip', conductor.skipAhead) : nothing}
       <span class="clock" title="Virtual time ${clock}, revision ${count(revision)}">${minutes(timeUs)}${width >= 800 ? /\.\d+$/.exec(clock) : ''}</span>
       <span class="speed"><span aria-hidden="true">${label(speed)}</span>${icon('down', 'size-12')}<select aria-label="Speed" @change=${pick}>${options}</select></span>
       <span class="live"><i class="dot ${paused ? 'paused' : ''} ${waiting.length > 0 ? 'waits' : ''}"></i>

@@ -34,8 +34,13 @@ test('live, it shows actions and deadlines, skips to them, and sets the speed', 
   for (const name of ['Skip ahead', 'Eviction', 'Pause cluster', 'Step forward']) await click(button(name, '.timeline'));
   await enter('.speed select', 'max');
   expect(view.asked()).toEqual(['skip {"ms":32500}', 'skip {"ms":332500}', 'pause', 'step', 'speed {"speed":"max"}']);
+});
+
+test('a drill hides the deadlines, and Skip ahead then advances ten seconds', async () => {
+  const view = await open();
   await view.receive({ type: 'lesson', strip: { place: '', title: '', hidesCauses: true } });
-  expect(texts('.mark.due,.timeline [aria-label^=Skip]')).toEqual([]);
+  await click(button('Skip ahead', '.timeline'));
+  expect([texts('.mark.due'), view.asked()]).toEqual([[], ['skip {"ms":10000}']]);
 });
 
 test('an action opens its steps, Continue from here forks at a step, and the menu keeps the old future', async () => {
