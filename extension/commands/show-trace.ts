@@ -1,4 +1,4 @@
-// Opens the cluster view with the trace of the user's newest request.
+// Replays the user's newest request in the cluster view, step by step.
 import { defineCommand, when } from './command.ts';
 
 export const showTrace = defineCommand({

@@ -18,7 +18,7 @@ export function describeLink(
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
-    isPast && 'The picture shows the past, so the link lacks all that happened later. To share the present, click “Return to live” first.',
+    isPast && 'The picture shows the past, so the link lacks all that happened later. To share the present, click “Live” first.',
     secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Found: ${named(secrets)}.`,
     !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
     leftOut.length > 0 &&

@@ -33,7 +33,7 @@ export async function showHistory(app: App, object: string): Promise<void> {
     description: `Writes the object as it was at revision ${wanted}`,
     act: () => undo(app, object, wanted),
   });
-  const trace = { label: '$(list-tree) Show the Write in the Trace', act: async () => app.clusterView.showStep({ span }) };
+  const trace = { label: '$(list-tree) Show the Write in the Cluster View', act: async () => app.clusterView.showStep({ span }) };
   const actions = [
     { label: '$(diff) Show the Diff', description: 'With the writer and all reasons', act: () => showDiff(app, object, version) },
     ...(change === 'deleted' ? [] : [undoTo(revision, 'Undo to This Version')]),

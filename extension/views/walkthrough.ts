@@ -13,7 +13,7 @@ export const walkthrough = {
         'A whole cluster runs inside VS Code, and your own clusters are never touched. The first lesson takes three minutes.\n[Open the Course](command:kubelab.openLesson)',
       media: {
         image: 'media/first-lesson.gif',
-        altText: 'The first lesson: a command creates three pods, and the cluster view shows each step.',
+        altText: 'The architecture diagram replays a request: numbered arrows lead from kubectl through the control plane to three pods.',
       },
       completionEvents: ['onCommand:kubelab.openLesson'],
     },
@@ -30,7 +30,7 @@ export const walkthrough = {
       id: 'sample',
       title: 'Apply a manifest',
       description:
-        'Open the sample, and click **Apply all 2 objects** above it. The cluster view shows which component did what, and why. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
+        'Open the sample, and click **Apply all 2 objects** above it. The architecture diagram replays your request, from kubectl through the API server and etcd to the pods. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
       media: {
         image: 'media/cluster-view.png',
         altText: 'A manifest beside the cluster view, in which the scheduler chooses a node for a pod.',

@@ -13,7 +13,7 @@ tasks:
     text: |
       `legacy` needs 20 s to start, and works well on a laptop. Here it restarts again and again.
 
-      Make it come up. If it hangs later, that must still be noticed within 15 s. **+10 s** in the cluster view shortens the waits.
+      Make it come up. If it hangs later, that must still be noticed within 15 s. **Skip ahead** (▸▸) in the cluster view shortens the waits.
     goals:
       - title: legacy is ready
         points: 5

@@ -13,7 +13,7 @@ tasks:
     text: |
       The autoscaler `shop` should keep the Deployment `shop` at 60 % CPU, but shows `<unknown>`. There are two faults.
 
-      New metrics take up to a minute. **+10 s** in the cluster view shortens the wait.
+      New metrics take up to a minute. **Skip ahead** (▸▸) in the cluster view shortens the wait.
     goals:
       - title: The autoscaler finds its Deployment
         points: 2

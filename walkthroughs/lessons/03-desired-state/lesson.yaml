@@ -10,7 +10,7 @@ tasks:
     text: |
       This Deployment describes a **desired state**: three `replicas`, or copies, of the pod below `template`. Each pod gets the **label** `app: web`, a tag by which the `selector` finds it.
 
-      Click **Apply**. The cluster view names each component that acts. Two of them come before the scheduler.
+      Click **Apply**. To replay the steps, click the new dot on the timeline of the cluster view. Two controllers act before the scheduler.
     analogy: Deployment
     goals:
       - title: The Deployment web has 3 ready pods

@@ -180,7 +180,7 @@ tasks:
           }
         say: The strategy is right, but only a change of the template starts a rollout. Set the image to `nginx:1.29`.
         mistake: "sed 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml | kubectl apply -f -"
-      - say: "Set `maxUnavailable: 0` and the new image. The rollout takes about 20 seconds; **+10 s** in the cluster view skips ahead."
+      - say: "Set `maxUnavailable: 0` and the new image. The rollout takes about 20 seconds. **Skip ahead** (▸▸) in the cluster view shortens the wait."
     solution: |
       sed -i 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml
       sed -i 's/image: .*/image: nginx:1.29/' web.yaml

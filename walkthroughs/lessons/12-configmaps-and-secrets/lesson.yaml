@@ -35,7 +35,7 @@ tasks:
   - title: Create the ConfigMap
     open: settings.yaml
     text: |
-      Click **Apply** to create the ConfigMap. The kubelet pauses between its tries, so click **+10 s** in the cluster view until the pod runs.
+      Click **Apply** to create the ConfigMap. The kubelet pauses between its tries, so click **Skip ahead** (▸▸) in the cluster view until the pod runs.
 
       The program prints what it sees every five seconds. Read its newest line:
 
@@ -71,7 +71,7 @@ tasks:
     text: |
       Change the colour to `green`, and click **Apply**. Leave the pod alone.
 
-      The kubelet looks for changes about once a minute. Click **+10 s** in the cluster view until the log changes:
+      The kubelet looks for changes about once a minute. Click **Skip ahead** (▸▸) in the cluster view until the log changes:
 
       ```sh
       kubectl logs deployment/app --tail=1
@@ -93,7 +93,7 @@ tasks:
         contains: file=green
     hints:
       - when: { object: configmap/settings, has: { data: { COLOR: green } } }
-        say: The ConfigMap is right. The kubelet needs up to 90 seconds, so skip ahead with **+10 s**.
+        say: The ConfigMap is right. The kubelet needs up to 90 seconds, so click **Skip ahead** (▸▸) a few more times.
       - when: { printed: "already exists" }
         say: "`create` cannot change a ConfigMap that exists. Edit `settings.yaml`, and apply it."
         mistake: kubectl create configmap settings --from-literal=COLOR=green

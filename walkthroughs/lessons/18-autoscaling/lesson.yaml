@@ -85,7 +85,7 @@ tasks:
         --replicas=1
       ```
 
-      New metrics take up to a minute. Click **+10 s** in the cluster view until more pods appear.
+      New metrics take up to a minute. Click **Skip ahead** (▸▸) in the cluster view until more pods appear.
     goals:
       - title: The autoscaler has added pods
         all:

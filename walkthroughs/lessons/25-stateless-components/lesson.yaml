@@ -105,7 +105,7 @@ tasks:
     text: |
       Start `kube-apiserver` and `kube-controller-manager` again, with `kubelab component NAME start`.
 
-      The components need up to 40 s to reconnect and to take over their Leases. Click **+10 s** in the cluster view to shorten that.
+      The components need up to 40 s to reconnect and to take over their Leases. Click **Skip ahead** (▸▸) in the cluster view to shorten that.
     goals:
       - title: Both components run
         all: [{ running: kube-apiserver }, { running: kube-controller-manager }]

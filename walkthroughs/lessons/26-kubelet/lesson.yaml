@@ -77,7 +77,7 @@ tasks:
       - when: { object: pods, where: "object.metadata.name.startsWith('static-') && object.spec.nodeName != 'node-1'" }
         say: The file is on another node. A static pod runs where its file is, so copy it to `node-1`.
         mistake: ssh node-2 sudo tee /etc/kubernetes/manifests/static.yaml < static.yaml; sleep 10
-      - say: After the command, click **+10 s** twice in the cluster view.
+      - say: After the command, click **Skip ahead** (▸▸) twice in the cluster view.
     solution: ssh node-1 sudo tee /etc/kubernetes/manifests/static.yaml < static.yaml
     explanation: No scheduler and no controller took part. The API server, etcd and the scheduler of this cluster start in this way, from files on the node `control-plane`.
     trace: { object: pod/static-node-1 }

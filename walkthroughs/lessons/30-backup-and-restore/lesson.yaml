@@ -97,7 +97,7 @@ tasks:
 
   - title: Start etcd with it
     text: |
-      Point the pod's `hostPath` at the new folder. The kubelet replaces etcd within 20 s. Click **+10 s** in the cluster view to shorten that.
+      Point the pod's `hostPath` at the new folder. The kubelet replaces etcd within 20 s. Click **Skip ahead** (▸▸) in the cluster view to shorten that.
 
       ```sh
       new='s,path: /var/lib/etcd,path: /var/lib/restored,'

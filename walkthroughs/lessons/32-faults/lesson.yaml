@@ -35,7 +35,7 @@ tasks:
       kubelab fault apply switch-off node-1
       ```
 
-      The cluster view lists the fault at its top. Click **+10 s** there until `node-1` is `NotReady`.
+      The cluster view counts down until `node-1` is `NotReady`. Click **Skip ahead** once, beside the countdown.
     goals:
       - title: node-1 is switched off
         fault: switch-off
@@ -50,7 +50,7 @@ tasks:
       - when: { object: node/node-1, has: { spec: { unschedulable: true } } }
         say: kubectl changes only the Node object, and the machine keeps running. Click **Undo**, and apply the fault.
         mistake: kubectl cordon node-1
-      - say: The node controller waits 50 s for a heartbeat. Five clicks on **+10 s** are enough.
+      - say: The node controller waits 50 s for a heartbeat. **Skip ahead** lets that time pass.
     solution: kubelab fault apply switch-off node-1
     explanation: "The menu of a node or component in the cluster view has the same faults, under **Apply a Fault…**."
 
@@ -102,7 +102,7 @@ tasks:
     text: |
       End the fault of the registry. Find the command with `kubelab fault --help`.
 
-      The kubelet pauses between its pulls, so click **+10 s** until `new` runs.
+      The kubelet pauses between its pulls, so click **Skip ahead** (▸▸) in the cluster view until `new` runs.
     goals:
       - title: The registry works
         fault: stop-registry
@@ -113,7 +113,7 @@ tasks:
     hints:
       - when: { not: { object: pod/new } }
         say: The pod was not the problem, and no controller replaces it. Click **Undo**, and repair the fault.
-      - say: Run `kubelab fault repair stop-registry`, or click **Repair** at the top of the cluster view.
+      - say: Run `kubelab fault repair stop-registry`, or choose the repair in the **⋯** menu of the cluster view.
     solution: kubelab fault repair stop-registry
     explanation: The kubelet kept trying, so the pod needed no help. `kubelab fault list` has more to try, such as slow links, full disks and wrong clocks.
 review:

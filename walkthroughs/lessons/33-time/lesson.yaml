@@ -60,7 +60,7 @@ tasks:
         - text: Four
           right: true
           why: It was scaled down to two at 0:55.
-    explanation: The cluster went on while you looked. You can also drag the scrubber above the trace.
+    explanation: The cluster went on while you looked. You can also drag along the timeline at the bottom of the cluster view. **Live** returns to the present.
 
   - title: Undo one object
     text: |
@@ -128,7 +128,7 @@ tasks:
           why: "**Kubelab: Continue from a Bookmark** switches between the two timelines."
         - text: It keeps running beside this one
           why: Only one timeline runs. The other waits at its bookmark.
-    explanation: "To share a timeline, run **Kubelab: Save Session to a File**. With **Kubelab: Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
+    explanation: "**Continue from here** in the cluster view also forks, at the moment that you are looking at. To share a timeline, run **Kubelab: Save Session to a File**. With **Kubelab: Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
 
   - title: Pause at a write
     text: |

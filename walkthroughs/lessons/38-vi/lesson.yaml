@@ -40,7 +40,7 @@ tasks:
         mistake: |
           ssh node-1 "sudo sed -i 's/1.27/1.287/' /etc/kubernetes/manifests/web.yaml"
           sleep 30
-      - say: If the last line shows `-- INSERT --`, press Esc before `:wq`. Then click **+10 s** twice in the cluster view.
+      - say: If the last line shows `-- INSERT --`, press Esc before `:wq`. Then click **Skip ahead** (▸▸) twice in the cluster view.
     solution: |
       # -c gives vi a command, as if you typed it after a colon.
       ssh node-1 "sudo vi -c '%s/1.27/1.28/' -c wq /etc/kubernetes/manifests/web.yaml"

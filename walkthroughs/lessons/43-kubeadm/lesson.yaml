@@ -120,7 +120,7 @@ tasks:
           ssh control-plane modprobe -r br_netfilter
           kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
           sleep 20
-      - say: After the command, click **+10 s** in the cluster view a few times.
+      - say: After the command, click **Skip ahead** (▸▸) in the cluster view a few times.
     solution: kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
     explanation: Flannel's pod uses the node's own network, so it could start. It wrote a file into `/etc/cni/net.d`, and the kubelet reported the node as ready. Flannel ignores NetworkPolicies; Calico is a plugin that enforces them.
     trace: { object: node/control-plane }
