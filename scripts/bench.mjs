@@ -55,6 +55,7 @@ Measures this version of kubelab, and prints a table.
                   drawing     the layout of the Application picture: 30 to 3,000 cards
                   hidden      the cluster's work while its view is hidden, beside that while it is shown
                   paint       the first paint of the cluster view, in Chromium
+                  view        the cluster view in a real VS Code: first paint, and frames per second while 1,000 pods start
                   growth      memory over many hours and writes
                   time        old revisions, replays, and the start with 10,000 saved objects
                   https       kubelab serve: start, memory, lists, writes, watches
@@ -70,7 +71,7 @@ Measures this version of kubelab, and prints a table.
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
                   page        the page: its bytes, and the time to the first running pod, beside the extension
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, data, sizes and waits.
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes and waits.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -115,6 +116,7 @@ const parts = {
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
+  view: async () => (await import('./bench/view.mjs')).measureView({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
   page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),

@@ -3,6 +3,7 @@
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only with one of these names runs that part.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
+// --no-screenshots takes one only after a failure.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
@@ -28,6 +29,7 @@ import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
 const flag = (name) => (process.argv.includes(name) ? process.argv[process.argv.indexOf(name) + 1] : '');
 const only = flag('--only');
 const screenshots = path.join(out, 'screenshots');
+const themes = process.argv.includes('--no-screenshots') ? 'none' : process.argv.includes('--only-dark') ? 'dark' : 'all';
 const report = createReport();
 const say = (line) => console.log(line);
 
@@ -67,11 +69,13 @@ try {
   if (only === 'charts') await runInNewWindow('extension/test/drive/charts.ts', 'charts');
   if (only === 'rehearsal') await runInNewWindow('extension/test/drive/rehearsal.ts', 'rehearsal');
   if (only === 'course') await solveLessons();
-  if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson');
+  // A step checks that the files of lessons have no minimap, so this window keeps the default.
+  const settings = { 'editor.minimap.enabled': undefined };
+  if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson', { settings });
   if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');
   if (!only || only === 'exam') {
     const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || 1), isWhole: process.argv.includes('--whole') };
-    await runInNewWindow('extension/test/drive/exam.ts', 'sitExam', wish);
+    await runInNewWindow('extension/test/drive/exam.ts', 'sitExam', { wish });
   }
   if (!only || only === 'web') await runOnTheWeb();
   if (!only || only === 'restricted') await runInUntrustedFolder();
@@ -113,10 +117,10 @@ function splitOnce(text) {
 }
 
 /** Runs the steps that `file` exports as `name`, or that this function returns for `wish`. If a step fails, the remaining steps count as failed. */
-async function runInNewWindow(file, name, wish) {
+async function runInNewWindow(file, name, { wish = undefined, settings = {} } = {}) {
   const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)).href);
   await mkdir(screenshots, { recursive: true });
-  await withVscode({}, async ({ folder, server }) => {
+  await withVscode({ settings }, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
     await runSteps(wish === undefined ? steps : steps(wish), { page, folder, screenshots, problems });
     // An open window would go on painting beside all later ones.
@@ -164,6 +168,7 @@ async function runInUntrustedFolder() {
 }
 
 async function runSteps(steps, context) {
+  const shoot = async (name, page = context.page) => themes !== 'none' && page.screenshot({ path: path.join(screenshots, `${name}.png`) });
   let broken = '';
   for (const { name, act } of steps) {
     if (broken) {
@@ -172,7 +177,7 @@ async function runSteps(steps, context) {
     }
     const started = performance.now();
     try {
-      await act({ ...context, isOnlyDark: process.argv.includes('--only-dark') });
+      await act({ ...context, themes, shoot });
       report.pass(`${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`);
     } catch (error) {
       broken = name;

@@ -1,5 +1,5 @@
-// npm run pictures: renews the screenshots and the moving picture in media/, from the extension in a real VS Code. It needs ffmpeg.
-// --packaged uses the .vsix that exists. The pictures have the fonts Inter and JetBrains Mono if those are installed.
+// npm run pictures: renews the screenshots and the moving pictures in media/, from a real VS Code and the web app. It needs ffmpeg.
+// --packaged uses the build and the .vsix that exist. The pictures have the fonts Inter and JetBrains Mono if those are installed.
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,6 +7,7 @@ import { bundleForNode } from './lib/bundle.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { installCodeServer } from './lib/code-server-install.mjs';
 import { mustRun } from './lib/exec.mjs';
+import { QUICK_QUALITY, writePage } from './lib/page-build.mjs';
 import { out, root } from './lib/paths.mjs';
 import { findProgram } from './lib/programs.mjs';
 import { withVscode } from './lib/session.mjs';
@@ -16,7 +17,6 @@ const say = (line) => console.log(line);
 const screenshots = path.join(out, 'pictures');
 const settings = {
   'breadcrumbs.enabled': false,
-  'editor.minimap.enabled': false,
   'editor.fontFamily': 'JetBrains Mono, monospace',
   'editor.fontSize': 13,
   'terminal.integrated.fontSize': 12,
@@ -34,9 +34,17 @@ if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scri
 rmSync(screenshots, { recursive: true, force: true });
 mkdirSync(screenshots, { recursive: true });
 preferFonts();
-await takeScreenshots();
-await encode(['-f', 'concat', '-i', 'first-lesson.txt'], 'first-lesson.gif', ['-fps_mode', 'vfr']);
-for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor'])
+// Coloured edges of letters would use up the palette.
+const browser = await launchBrowser(await ensureChromium(say), ['--disable-lcd-text', '--font-render-hinting=none']);
+try {
+  await shootVscode();
+  await shootWebApp();
+} finally {
+  await browser.close();
+}
+for (const name of ['first-apply', 'first-lesson'])
+  await encode(['-f', 'concat', '-i', `${name}.txt`], `${name}.gif`, ['-fps_mode', 'vfr']);
+for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor', 'page'])
   await encode(['-i', `${name}.png`], `${name}.png`, ['-compression_level', '9']);
 
 /** Chromium on Linux reads this file. Other systems have good default fonts. */
@@ -48,20 +56,26 @@ function preferFonts() {
   writeFileSync(process.env.FONTCONFIG_FILE, `<fontconfig><include>/etc/fonts/fonts.conf</include>${rules.join('')}</fontconfig>`);
 }
 
-async function takeScreenshots() {
+async function shootVscode() {
   const { pictures } = await import(pathToFileURL(await bundleForNode('extension/test/drive/pictures.ts')).href);
-  // Coloured edges of letters would use up the palette.
-  const browser = await launchBrowser(await ensureChromium(say), ['--disable-lcd-text', '--font-render-hinting=none']);
   await withVscode({ settings }, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
+    const shoot = (name) => page.screenshot({ path: path.join(screenshots, `${name}.png`) });
     for (const { name, act } of pictures) {
       say(name);
-      await act({ page, folder, screenshots, problems }).catch(async (error) => {
-        await page.screenshot({ path: path.join(screenshots, 'failed.png') });
+      await act({ page, folder, screenshots, problems, themes: 'dark', shoot }).catch(async (error) => {
+        await shoot('failed');
         throw error;
       });
     }
-  }).finally(() => browser.close());
+    await page.context().close();
+  });
+}
+
+async function shootWebApp() {
+  const { takePagePicture } = await import(pathToFileURL(await bundleForNode('extension/test/page/picture.ts')).href);
+  await writePage(QUICK_QUALITY);
+  await takePagePicture(browser, path.join(screenshots, 'page.png'));
 }
 
 /** A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file small. */

@@ -1,5 +1,5 @@
 // Measures the extension in VS Code: its activation time, compared with an empty extension. During a rollout of 1,000 pods it measures
-// how long the extension host is blocked, and the first paint and frame rate of the cluster view.
+// how long the extension host is blocked.
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,6 +13,7 @@ import { vsixFile } from '../lib/paths.mjs';
 import { packageProgram } from '../lib/programs.mjs';
 import { withVscode } from '../lib/session.mjs';
 import { launchBrowser, openWorkbench } from '../lib/workbench.mjs';
+import { median } from './median.mjs';
 
 /** Enough nodes for 1,000 pods, because a node runs at most 110. */
 const roomy = { 'kubelab.workers': 20 };
@@ -24,7 +25,7 @@ export async function measureVscode({ quick, say }) {
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   try {
     const rows = [];
-    for (const measure of [measureView, measureBlocking, measureActivation])
+    for (const measure of [measureBlocking, measureActivation])
       rows.push(...(await measure({ browser, drive, say, rounds: quick ? 3 : 7 })));
     return rows;
   } finally {
@@ -99,37 +100,4 @@ async function measureBlocking({ browser, say }) {
       met: maxMs <= 50,
     },
   ];
-}
-
-async function measureView({ browser, drive, rounds, say }) {
-  say('cluster view …');
-  const empty = await browser.newPage();
-  await empty.setContent('<p>empty</p>');
-  const emptyFps = await drive.framesPerSecond(empty, 5);
-  await empty.close();
-  const paints = [];
-  let fps;
-  for (let round = 1; round <= rounds; round += 1) {
-    await withVscode({ settings: roomy }, async ({ folder, server }) => {
-      const { page, context } = await openWorkbench(browser, server, { folder });
-      paints.push(await drive.measureFirstPaint(page, folder));
-      fps ??= await drive.measureRollout(page);
-      await context.close();
-    });
-  }
-  const paint = (key) => `${median(paints.map((each) => each[key])).toFixed(0)} ms`;
-  return [
-    { what: `cluster view, time from loading its page to the first paint, median of ${rounds}`, measured: paint('fromPageMs') },
-    { what: `cluster view, time from the command to the first paint, median of ${rounds}`, measured: paint('fromCommandMs') },
-    {
-      what: 'cluster view, frames per second during a rollout of 1,000 pods, compared with an empty page',
-      measured: fps.toFixed(1),
-      against: emptyFps.toFixed(1),
-      ratio: `${(fps / emptyFps).toFixed(2)}×`,
-    },
-  ];
-}
-
-function median(values) {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }

@@ -23,6 +23,9 @@ export const quietSettings = {
   // Settings, shortcuts and running extensions open as ordinary editors.
   'workbench.editor.useModal': 'off',
   'workbench.reduceMotion': 'on',
+  // Without a graphics card, each of these repaints costs CPU time.
+  'editor.cursorBlinking': 'solid',
+  'editor.minimap.enabled': false,
   'window.restoreWindows': 'none',
   'window.autoDetectColorScheme': false,
   'terminal.integrated.gpuAcceleration': 'off',

@@ -35,7 +35,7 @@ export async function measureWaits(page: Page): Promise<ReadonlyMap<string, numb
 
 async function ownCluster(page: Page, watch: Watch): Promise<void> {
   await runCommand(page, 'Kubelab: Open Cluster View');
-  const view = await webview(page, 'kl-transport');
+  const view = await webview(page, 'kl-cluster-view > *');
   // Earlier versions have only this picture, and no tabs.
   for (const tab of await view.getByRole('tab', { name: 'Cluster' }).all()) await tab.click();
   await watch.command('Start Cluster', 'Kubelab: Start Cluster', [nodes]);
@@ -98,7 +98,7 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   await leaveWebview(page);
   await runCommand(page, 'Kubelab: Rewind Time', 'Another instant');
   await page.locator('.quick-input-widget').filter({ hasText: 'An instant before' }).locator('.quick-input-box input').fill('30:00');
-  await watch.enter('a rewind to the middle of that hour', [nodes, { selector: 'kl-transport .clock', text: '00:30:0' }]);
+  await watch.enter('a rewind to the middle of that hour', [nodes, { selector: 'kl-cluster-view .clock', text: '30:0\\d' }]);
 }
 
 /** A webview that has the focus can swallow keys. */

@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { ask, configMaps } from '../suite/served.ts';
-import { clusterPage } from './cluster-page.ts';
+import { card, clusterPage } from './cluster-page.ts';
 import {
   clickLens,
   clickText,
@@ -27,7 +27,7 @@ export const apiServer: readonly Step[] = [
       const { page } = context;
       await editorTab(page, 'deployment.yaml').click();
       await hoverText(page, 'replicas', 'Number of desired pods');
-      await page.screenshot({ path: path.join(context.screenshots, '13-hover-dark.png') });
+      await context.shoot('13-hover-dark');
       await page.mouse.move(700, 700);
     },
   },
@@ -48,12 +48,7 @@ export const apiServer: readonly Step[] = [
         await editorTab(page, 'deployment.yaml').click();
         await runCommand(page, 'Apply File');
         await page.locator('.monaco-editor .squiggly-error').first().waitFor();
-        await frame
-          .locator('kl-inspector')
-          .getByText(/refused/)
-          .first()
-          .waitFor();
-        await frame.locator('kl-inspector').getByText('is invalid').first().waitFor();
+        await card(frame, /refused.*is invalid/).waitFor();
       };
       await takeScreenshots(context, '14-refused', applyRejected);
       if ((await toast(page, 'is invalid').count()) > 0) throw new Error('a notification repeats the error that the cluster view shows');
@@ -70,7 +65,7 @@ export const apiServer: readonly Step[] = [
       writeFileSync(path.join(context.folder, 'priority-level.yaml'), priorityLevel);
       await openFile(page, 'priority-level.yaml');
       await codeLens(page, 'In this cluster requests are not queued').first().waitFor();
-      await page.screenshot({ path: path.join(context.screenshots, '15-simplified-dark.png') });
+      await context.shoot('15-simplified-dark');
       await clickLens(page, 'In this cluster requests', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
       await webview(page, 'h1:has-text("What kubelab implements")');
       await takeScreenshots(context, '16-coverage');
@@ -101,9 +96,9 @@ export const pendingWrites: readonly Step[] = [
       const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'patient' } };
       const answer = ask(kubeconfig, configMaps, object);
       const frame = await clusterPage(page);
-      await frame.locator('kl-inspector').getByText('waits for the answer to').waitFor();
+      await card(frame, 'waits for the answer to').waitFor();
       await statusItem(page, 'a request waits').waitFor();
-      await page.screenshot({ path: path.join(context.screenshots, '19-waits-dark.png') });
+      await context.shoot('19-waits-dark');
       await frame.getByRole('button', { name: 'Run cluster' }).click();
       const { status } = await answer;
       if (status !== 201) throw new Error(`the write was answered ${status}`);

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { deploymentText, together } from '../manifests.ts';
-import { clusterPage, returnToLive } from './cluster-page.ts';
+import { clusterPage } from './cluster-page.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { clickLens, codeLens, expandRow, openFile, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
 
@@ -13,14 +13,12 @@ export const brokenLink: readonly Step[] = [
     name: 'a broken Service is a problem in the view, the tree, the CodeLens and the list until it is repaired; an unknown image is assumed',
     async act(context) {
       const { page, folder } = context;
-      const apply = async (lens: string | RegExp): Promise<void> => {
-        await clickLens(page, 'Apply all 2 objects', (timeout) => codeLens(page, lens).first().waitFor({ timeout }));
-        await returnToLive(await clusterPage(page));
-      };
+      const apply = (lens: string | RegExp): Promise<void> =>
+        clickLens(page, 'Apply all 2 objects', (timeout) => codeLens(page, lens).first().waitFor({ timeout }));
       await writeFile(path.join(folder, 'cart.yaml'), together(service, deploymentText('cart', 1, 'example/cart:1')));
       await openFile(page, 'cart.yaml');
       await apply(/has\sno\sendpoints/);
-      const answer = (await clusterPage(page)).locator('.answer');
+      const answer = (await clusterPage(page)).locator('kl-card');
       await answer.getByText('app=cart exists').first().waitFor();
       await openSideBar(page, 'Kubelab');
       for (const row of ['Namespaces', 'default']) await expandRow(page, row);
@@ -37,7 +35,7 @@ export const brokenLink: readonly Step[] = [
       await treeRow(page, /1 problem/)
         .first()
         .waitFor({ state: 'hidden' });
-      await answer.locator('.answer-icon.assumed').waitFor();
+      await answer.locator('.card-sign .assumed').waitFor();
       await takeScreenshots(context, '26-assumed');
       await runCommand(page, 'View: Toggle Panel Visibility');
     },

@@ -1,6 +1,6 @@
 // A step with the sample chart and the sample overlay: an underline in the values, the previews, Apply, "Why?" and Delete.
 import type { Page } from 'playwright-core';
-import { clusterPage, returnToLive } from './cluster-page.ts';
+import { clusterView } from './cluster-page.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import {
   answerQuestions,
@@ -38,8 +38,7 @@ export const charts: readonly Step[] = [
 
       await clickText(page, 'greeting');
       await clickLens(page, 'Install release greeter', waitsFor(page, /Upgrade\srelease\sgreeter/));
-      const view = await clusterPage(page);
-      await returnToLive(view);
+      await clusterView(page);
       await clickLens(page, 'Why?', (timeout) => page.getByRole('button', { name: 'Open values.yaml, line 7' }).click({ timeout }));
       await statusItem(page, 'Ln 7,').waitFor();
       await takeScreenshots(context, '31-chart-why');

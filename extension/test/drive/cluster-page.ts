@@ -1,19 +1,23 @@
-// Reads and operates the cluster view: its frame, its pods, and the lanes and steps of its trace.
+// Reads and operates the cluster view: its frame, its pods, its card and its timeline.
 import type { Frame, Locator, Page } from 'playwright-core';
 import { retry, until, webview } from './workbench-actions.ts';
 
-/** Chooses the tab without moving the focus. */
+export function clusterView(page: Page): Promise<Frame> {
+  return webview(page, 'kl-cluster-view');
+}
+
+/** Chooses the tab without moving the focus. Like every click, that ends the replay of the first Apply. */
 export async function clusterPage(page: Page, tab: 'Application' | 'Cluster' = 'Cluster'): Promise<Frame> {
-  const frame = await webview(page, 'kl-cluster-view');
+  const frame = await clusterView(page);
   await frame.getByRole('tab', { name: tab }).dispatchEvent('click');
   return frame;
 }
 
-/** The ARIA labels of a workload's pods, such as `web-x2kqp, 1 of 1 container ready`. */
+/** The ARIA labels of a workload's pods, such as `Pod web-x2kqp, 1 of 1 container ready`. */
 export function podLabels(frame: Frame, workload: string): Promise<readonly string[]> {
   return frame
     .locator(`[data-object^="pods/default/${workload}-"]`)
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-description') ?? pod.getAttribute('aria-label') ?? ''));
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label') ?? ''));
 }
 
 export function readyPods(frame: Frame, workload: string, count: number): Promise<readonly string[]> {
@@ -25,41 +29,36 @@ export function readyPods(frame: Frame, workload: string, count: number): Promis
   );
 }
 
-/** The bar that the cluster view shows while it displays a past state. */
+/** The card, once its text has these words. */
+export function card(frame: Frame, words: string | RegExp): Locator {
+  return frame.locator('kl-card .card').filter({ hasText: words });
+}
+
+export function timelineButton(frame: Frame, name: string): Locator {
+  return frame.locator('.timeline').getByRole('button', { name, exact: true });
+}
+
+/** The timeline while the cluster view shows a past state. */
 export function pastBar(frame: Frame): Locator {
-  return frame.locator('kl-transport .past');
+  return frame.locator('.timeline.past');
 }
 
 /** Ends a replay or the display of a past state. */
 export async function returnToLive(frame: Frame): Promise<void> {
   const bar = pastBar(frame);
   await retry(async (timeout) => {
-    if ((await bar.count()) > 0) await bar.getByText('Return to live').click({ timeout });
+    if ((await bar.count()) > 0) await timelineButton(frame, 'Live').click({ timeout });
     await bar.waitFor({ state: 'detached', timeout });
   });
 }
 
-/** Expands the trace if the panel is too small and shows it as one line. */
-export async function openTrace(frame: Frame): Promise<void> {
-  const trace = frame.locator('kl-trace');
-  await retry(async (timeout) => {
-    if ((await trace.count()) === 0) await frame.getByRole('button', { name: 'Open the trace' }).click({ timeout });
-    await trace.waitFor({ timeout });
-  });
-}
-
-/** Expands the causes and tables below the answer if they are collapsed. */
+/** Opens what “Why?” shows, unless it is open. */
 export async function openExplanation(frame: Frame): Promise<void> {
-  const opener = frame.locator('kl-inspector .why-button[aria-expanded="false"]');
+  const opener = frame.locator('.why-button[aria-expanded="false"]');
   await retry(async (timeout) => {
     if ((await opener.count()) > 0) await opener.click({ timeout });
-    await frame.locator('kl-inspector .explanation').first().waitFor({ timeout });
+    await frame.locator('.explanation').waitFor({ timeout });
   });
-}
-
-/** The names of the trace's lanes from top to bottom, which is the order of each component's first step. */
-export async function lanes(frame: Frame): Promise<readonly string[]> {
-  return frame.locator('kl-trace .lane').allInnerTexts();
 }
 
 /** Whether each expected pattern matches a text in `found`, in the same order. */
@@ -73,22 +72,19 @@ export function inOrder(found: readonly string[], expected: readonly RegExp[]): 
   return true;
 }
 
-/** Moves through the trace with the arrow keys until the answer names this component. */
-export async function goToStepOf(page: Page, frame: Frame, title: RegExp): Promise<void> {
-  await frame.locator('kl-trace .trace').focus();
-  /** For example `Step 3 of 5`. */
-  const position = async (): Promise<string> => (await frame.locator('kl-inspector .navigation .number').allInnerTexts()).join('');
-  // A key stops the replay.
-  await page.keyboard.press('ArrowUp');
-  await frame.getByRole('button', { name: 'Pause replay' }).waitFor({ state: 'hidden' });
-  let key = 'ArrowDown';
-  for (let step = 0; step < 60; step += 1) {
-    if ((await frame.locator('kl-inspector .answer b').getByText(title).count()) > 0) return;
-    const before = await position();
-    // On a slow computer, the replay has passed the step.
-    if (/\b(\d+) of \1$/.test(before)) key = 'ArrowUp';
-    await page.keyboard.press(key);
-    await until('the next step', position, (now) => now !== before && now !== '');
+export async function currentStep(frame: Frame): Promise<number> {
+  return Number(await frame.locator('.card[data-number]').getAttribute('data-number'));
+}
+
+/** Pauses the replay that plays, and moves to a step with the arrow keys. */
+export async function pauseAtStep(frame: Frame, wanted: number): Promise<void> {
+  await timelineButton(frame, 'Pause replay').click();
+  const play = timelineButton(frame, 'Play replay');
+  await play.waitFor();
+  // On a slow computer, the replay has passed the step.
+  for (let step = await currentStep(frame); step !== wanted; ) {
+    await play.press(step < wanted ? 'ArrowRight' : 'ArrowLeft');
+    step += Math.sign(wanted - step);
+    await frame.locator(`.card[data-number="${step}"]`).waitFor();
   }
-  throw new Error(`the trace has no step of ${title}`);
 }

@@ -1,5 +1,4 @@
 // Tests breakpoints and VS Code's debug toolbar with a running Deployment.
-import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
 import { clickLens, clickText, codeLens, openFile, retry, runCommand, typeOver } from './workbench-actions.ts';
@@ -11,7 +10,7 @@ const press = (page: Page, title: string): Promise<void> => page.locator(`.debug
 export const debugging: readonly Step[] = [
   {
     name: 'a breakpoint on a line of a manifest pauses the cluster at the write of its field, without a launch.json',
-    async act({ page, screenshots }) {
+    async act({ page, shoot }) {
       // VS Code can open the sources of a debugger only after the last phase of its start, which a busy computer reaches late.
       await page.waitForFunction("performance.getEntriesByName('code/didCreateWorkbenchContributions/4').length > 0");
       await openFile(page, 'kept.yaml');
@@ -21,12 +20,12 @@ export const debugging: readonly Step[] = [
       await page.locator('.debug-toolbar').waitFor();
       await clickLens(page, 'Apply', (timeout) => topFrame(page, /You changed Deployment web/).waitFor({ timeout }));
       await page.locator('.debug-top-stack-frame-line').first().waitFor();
-      await page.screenshot({ path: path.join(screenshots, '40-line-breakpoint-dark.png') });
+      await shoot('40-line-breakpoint-dark');
     },
   },
   {
     name: 'a breakpoint from the palette pauses at a write of the scheduler, with its causes and its decision',
-    async act({ page, screenshots }) {
+    async act({ page, shoot }) {
       await runCommand(page, 'Kubelab: Add a Breakpoint', 'A component writes', { search: 'kube-scheduler' }, 'kube-scheduler');
       await page.locator('.debug-breakpoints .monaco-list-row').filter({ hasText: 'write kube-scheduler' }).waitFor();
       await press(page, 'Continue');
@@ -39,7 +38,7 @@ export const debugging: readonly Step[] = [
         await variables.filter({ hasText: /decided.*node-\d/ }).waitFor({ timeout });
       });
       await page.locator('.view-line').filter({ hasText: 'nodeName' }).first().waitFor();
-      await page.screenshot({ path: path.join(screenshots, '41-call-stack-dark.png') });
+      await shoot('41-call-stack-dark');
     },
   },
   {

@@ -5,13 +5,13 @@ import type { Step } from './step.ts';
 export const deleting: readonly Step[] = [
   {
     name: 'the Delete lens of a Deployment lists its pods in a dialog, and Cancel deletes nothing',
-    async act({ page, screenshots }) {
+    async act({ page, shoot }) {
       const dialog = page.locator('.monaco-dialog-box');
       await clickLens(page, 'Delete', (timeout) => dialog.waitFor({ timeout }));
       await dialog.getByText('Delete Deployment web?').waitFor();
       const text = await dialog.innerText();
       if ((text.match(/Pod web-/g) ?? []).length !== 3) throw new Error(`the dialog does not name three pods: ${text}`);
-      await page.screenshot({ path: `${screenshots}/21-delete-dark.png` });
+      await shoot('21-delete-dark');
       await dialog.getByRole('button', { name: 'Cancel' }).click();
       await dialog.waitFor({ state: 'hidden' });
       await codeLens(page, '3/3 ready').first().waitFor();

@@ -100,7 +100,6 @@ async function goToInstant(page: Page, command: string, instant: string): Promis
   await runCommand(page, command, 'Another instant', { prompt: 'An instant before', text: instant });
 }
 
-/** A narrow picture draws pods as tiles without a description, so this only counts them. */
 async function untilPods(page: Page, count: number): Promise<void> {
   const cluster = await clusterPage(page);
   await until(

@@ -1,32 +1,71 @@
-// Steps that break a node from the explorer and repair it in the cluster view. They need the Deployment `web` with 3 pods.
-import { clusterPage } from './cluster-page.ts';
+// Steps that break a node from the explorer and follow, rewind and repair it in the cluster view.
+// They need the Deployment `web` with 3 pods.
+import assert from 'node:assert/strict';
+import { card, clusterPage, clusterView, pastBar, timelineButton } from './cluster-page.ts';
 import type { Step } from './step.ts';
 import { answerQuestions, chooseInMenu, expandRow, openSideBar, runCommand, treeRow, treeRowNamed } from './workbench-actions.ts';
 
 export const faults: readonly Step[] = [
   {
     name: 'the menu of a node offers faults, a dialog shows the forecast, and the explorer lists the active fault',
-    async act({ page, screenshots }) {
+    async act({ page, shoot }) {
+      await runCommand(page, 'Notifications: Clear All Notifications');
       await openSideBar(page, 'Kubelab');
       await expandRow(page, 'Nodes');
       await answerQuestions(page, () => chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Apply a Fault'), ['Switch a machine off']);
       const dialog = page.locator('.monaco-dialog-box');
       await dialog.getByText(/After about \d+ s node-1 is NotReady/).waitFor();
-      await page.screenshot({ path: `${screenshots}/22-forecast-dark.png` });
+      await shoot('22-forecast-dark');
       await dialog.getByRole('button', { name: 'Apply the Fault' }).click();
       await treeRow(page, 'node-1 is switched off').waitFor();
     },
   },
   {
+    name: 'a node that is off has its countdown in the picture, without a notification, and Skip ahead leads to the eviction',
+    async act({ page, shoot }) {
+      const view = await clusterView(page);
+      // The countdown must not run out on a slow computer.
+      await timelineButton(view, 'Pause cluster').click();
+      const diagram = view.locator('kl-architecture');
+      await diagram.getByRole('img', { name: /^NotReady in 0:\d\d/ }).waitFor();
+      await card(view, 'the control plane does not know yet').waitFor();
+      assert.deepEqual(await page.locator('.notification-toast').allInnerTexts(), []);
+      await shoot('22-countdown-dark');
+      await diagram.getByRole('button', { name: 'Skip ahead' }).click();
+      await card(view, 'node-1 is NotReady').waitFor();
+      await shoot('22-not-ready-dark');
+      await timelineButton(view, 'Skip ahead').click();
+      await timelineButton(view, 'Run cluster').click();
+      await card(view, '1 pod on node-1 is being deleted. Its workload runs on other nodes.').waitFor();
+      await shoot('22-evicted-dark');
+    },
+  },
+  {
+    name: 'Continue from here makes a moment before the eviction the present, and the menu keeps the old future',
+    async act({ page, shoot }) {
+      const view = await clusterView(page);
+      await view.locator('.timeline .mark.fault').click();
+      await view.locator('.timeline .step[data-number="2"]').click();
+      await timelineButton(view, 'Continue from here').click();
+      await pastBar(view).waitFor({ state: 'detached' });
+      await card(view, /node-1 is (?:off|NotReady)/).waitFor();
+      await view.locator('.timeline .mark.due').first().waitFor();
+      await view.getByRole('button', { name: 'More', exact: true }).click();
+      await view.getByRole('menuitem', { name: /^Return to/ }).waitFor();
+      await shoot('22-continued-dark');
+      await page.keyboard.press('Escape');
+    },
+  },
+  {
     name: 'the cluster view marks the fault and repairs it, and the report follows',
-    async act({ page, screenshots }) {
+    async act({ page, shoot }) {
       await chooseInMenu(page, treeRow(page, 'node-1 is switched off'), 'Show What a Fault Did');
       await page.locator('.monaco-editor').getByText('What happened').first().waitFor();
       await runCommand(page, 'Kubelab: Open Cluster View');
       const view = await clusterPage(page);
-      await view.locator('[aria-description*="Machine off"]').first().waitFor();
-      await page.screenshot({ path: `${screenshots}/23-fault-dark.png` });
-      await view.getByRole('button', { name: 'Repair: node-1 is switched off' }).click();
+      await view.getByRole('img', { name: /^Node node-1, .*off/i }).waitFor();
+      await shoot('23-fault-dark');
+      await view.getByRole('button', { name: 'Switch node-1 on' }).click();
       await treeRow(page, 'Active faults').waitFor({ state: 'hidden' });
       await page.locator('.monaco-editor').getByText('the fault ended').first().waitFor();
       await runCommand(page, 'View: Close All Editors');

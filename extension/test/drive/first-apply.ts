@@ -1,5 +1,7 @@
 // Steps with the two samples: from an empty cluster view to a running application, and a misspelt field with its quick fix.
-import { clusterPage } from './cluster-page.ts';
+import assert from 'node:assert/strict';
+import { card, clusterView, currentStep, pastBar, readyPods } from './cluster-page.ts';
+import { untilDrawn } from './drawn.ts';
 import { clickLens, clickText, codeLens, editorTab, hoverText, quickFix, runCommand, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
@@ -8,15 +10,15 @@ export const firstApply: readonly Step[] = [
     name: 'the cluster view offers to start a cluster if none is running',
     async act(context) {
       await runCommand(context.page, 'Open Cluster View');
-      const frame = await clusterPage(context.page);
+      const frame = await clusterView(context.page);
       await frame.getByRole('button', { name: /start/i }).first().waitFor();
       await takeScreenshots(context, '01-empty');
       await runCommand(context.page, 'View: Close All Editors');
     },
   },
   {
-    name: 'the first CodeLens of the sample starts a cluster and applies the whole file: 3/3 pods are ready, and the Service has an address',
-    async act({ page }) {
+    name: 'the first Apply starts a cluster and plays its ten steps in the Cluster tab, until a click ends the replay',
+    async act({ page, shoot }) {
       await runCommand(page, 'Open a Sample Manifest');
       await editorTab(page, 'first-app.yaml').waitFor();
       await until(
@@ -24,14 +26,32 @@ export const firstApply: readonly Step[] = [
         () => codeLens(page, 'Apply').first().innerText(),
         (text) => /Apply\sall\s2\sobjects/.test(text),
       );
-      await clickLens(page, 'Apply all 2 objects', (timeout) =>
-        codeLens(page, /the cluster is starting|looking|not in the cluster|ready|progress|\d\/3/i)
-          .first()
-          .waitFor({ timeout }),
+      await clickLens(page, 'Apply all 2 objects', (timeout) => editorTab(page, 'Cluster').waitFor({ timeout }));
+      const frame = await clusterView(page);
+      await frame.locator('.step-track[data-steps="10"]').waitFor();
+      await frame.getByRole('tab', { name: 'Cluster', selected: true }).waitFor();
+      await frame.getByText('Replay: apply first-app.yaml').waitFor();
+      await until(
+        'the second step',
+        () => currentStep(frame),
+        (step) => step > 1,
       );
+      await shoot('03-first-replay-dark');
+      await frame.locator('.card-sentence').click();
+      await untilDrawn(page);
+      assert.equal(await pastBar(frame).count(), 0, 'the replay goes on after a click');
+    },
+  },
+  {
+    name: 'the first CodeLens has applied the whole file: 3/3 pods are ready, and the Service has an address',
+    async act(context) {
+      const { page } = context;
       await codeLens(page, '3/3 ready').first().waitFor();
       await codeLens(page, 'From this computer').first().waitFor();
-      await (await clusterPage(page)).getByText('apply first-app.yaml').first().waitFor();
+      const frame = await clusterView(page);
+      await readyPods(frame, 'web', 3);
+      await card(frame, 'web is ready').waitFor();
+      await takeScreenshots(context, '04-applied');
     },
   },
 ];

@@ -1,5 +1,5 @@
 // Takes the course as a learner does: from the details page through the first lesson, a lesson with a file, a drill, and lessons on etcd.
-import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
 import { firstPages } from './first-pages.ts';
 import {
@@ -37,7 +37,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'Start the first lesson');
       await untilText(frame, 'Task 1 of');
       await untilTabs(page, ['Lesson', 'Cluster', 'Kubelab']);
-      await (await clusterPage(page)).locator('kl-stage').waitFor();
+      await (await clusterPage(page)).locator('kl-architecture [data-object="nodes/node-1"]').first().waitFor();
     },
   },
   {
@@ -59,7 +59,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, /^Run/);
       await frame.locator('.step').last().click();
       const cluster = await clusterPage(context.page);
-      await cluster.locator('kl-transport .past').waitFor();
+      await pastBar(cluster).waitFor();
       await inspect(context, '3-trace');
       await returnToLive(cluster);
       await press(frame, 'Next task');
@@ -108,7 +108,7 @@ export const firstLesson: readonly Step[] = [
       const cluster = await clusterPage(page);
       await closeTab(page, 'Lesson');
       await cluster.locator('.lesson-strip').getByRole('radio').first().check();
-      await page.screenshot({ path: `${context.screenshots}/lesson-7-strip.png` });
+      await context.shoot('lesson-7-strip');
       await cluster.getByRole('button', { name: 'Check answer' }).click();
       await untilTabs(page, ['Lesson', 'web.yaml', 'Cluster', 'Kubelab']);
       await untilReplyInSight(await lessonPage(page));
@@ -189,7 +189,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'End and see why');
       await untilText(frame, 'What was wrong');
       await frame.locator('.step').last().click();
-      await (await clusterPage(page)).locator('kl-transport .past').waitFor();
+      await pastBar(await clusterPage(page)).waitFor();
       await inspect(context, '12-post-mortem');
       await press(frame, 'Try again');
       await frame.getByRole('timer').waitFor();

@@ -32,7 +32,7 @@ export const firstPages: readonly Step[] = [
         await picture.waitFor();
         await untilLoaded(picture);
         if (id === 'open') await takeScreenshots(context, `walkthrough-${id}`);
-        else await page.screenshot({ path: `${context.screenshots}/walkthrough-${id}-dark.png` });
+        else await context.shoot(`walkthrough-${id}-dark`);
       }
       await page.locator('.getting-started-step.expanded').getByText('Show the Drills').click();
       await treeRow(page, 'First steps').waitFor();

@@ -5,7 +5,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { untilDrawn } from './drawn.ts';
-import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { clusterPage, readyPods } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { codeLens, editorTab, openFile, openSideBar, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
 
@@ -14,10 +14,11 @@ const usual = { width: 1400, height: 900 };
 
 async function takeAll(context: StepContext, name: string, prepare?: () => Promise<unknown>): Promise<void> {
   await takeScreenshots(context, name, prepare);
+  if (context.themes === 'none') return;
   await context.page.setViewportSize(small);
   await untilDrawn(context.page);
   await prepare?.();
-  await context.page.screenshot({ path: path.join(context.screenshots, `${name}-1280x720.png`) });
+  await context.shoot(`${name}-1280x720`);
   await context.page.setViewportSize(usual);
 }
 
@@ -57,7 +58,6 @@ export const insideContainers: readonly Step[] = [
       const { page } = context;
       await apply(context, 'shop.yaml', `${service}---\n${clock}---\n${deploymentText('shop', 2, 'nginx:1.27')}`);
       const frame = await clusterPage(page);
-      await returnToLive(frame);
       await readyPods(frame, 'shop', 2);
       await codeLens(page, 'From this computer: http://127.0.0.1:').first().waitFor();
       await openSideBar(page, 'Kubelab');

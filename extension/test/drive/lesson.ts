@@ -108,17 +108,17 @@ export function untilTabs(page: Page, expected: readonly string[]): Promise<unkn
 }
 
 /** Fails if axe finds a fault on the lesson page, or if the page scrolls sideways. Then takes a screenshot of the window. */
-export async function inspect({ page, screenshots }: StepContext, name: string): Promise<void> {
+export async function inspect({ page, shoot }: StepContext, name: string): Promise<void> {
   const frame = await lessonPage(page);
   await untilDrawn(page);
-  await page.screenshot({ path: path.join(screenshots, `lesson-${name}.png`) });
+  await shoot(`lesson-${name}`);
   const findings = await axeFindings(frame);
   if (findings.length > 0) throw new Error(`${name}:\n${findings.join('\n')}`);
 }
 
 /** What axe finds on a page, and whether the page scrolls sideways. */
 export async function axeFindings(frame: Frame): Promise<readonly string[]> {
-  await frame.evaluate(axe.source);
+  if (await frame.evaluate('window.axe === undefined')) await frame.evaluate(axe.source);
   const { violations } = await frame.evaluate<axe.AxeResults>(
     "axe.run({ preload: false, iframes: false, rules: { 'target-size': { enabled: true } } })",
   );

@@ -1,9 +1,10 @@
 // Measures for the benchmarks, in the browser: the activation time that VS Code reports, and first paint and frame rate of the cluster
-// view.
-import type { Frame, Page } from 'playwright-core';
+// view. It also knows the selectors of earlier versions.
+import type { Page } from 'playwright-core';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { clusterPage, pastBar } from './cluster-page.ts';
+import { deploymentText, together } from '../manifests.ts';
+import { clusterPage } from './cluster-page.ts';
 import { codeLens, editorTab, openFile, runCommand, until } from './workbench-actions.ts';
 
 /** Opens a manifest, and returns the activation times of the extensions with these display names, in milliseconds. */
@@ -23,28 +24,12 @@ export async function activationTimes(page: Page, names: readonly string[]): Pro
   return until('both extensions are active', read, (times) => times.every((time) => !Number.isNaN(time)));
 }
 
-/** Measures the frame rate of a page or frame for `seconds`. */
-export function framesPerSecond(target: Page | Frame, seconds: number): Promise<number> {
-  return target.evaluate(
-    (forSeconds) =>
-      new Promise<number>((resolve) => {
-        const begun = performance.now();
-        let frames = 0;
-        const count = (): void => {
-          frames += 1;
-          const passed = (performance.now() - begun) / 1000;
-          if (passed >= forSeconds) resolve(frames / passed);
-          else requestAnimationFrame(count);
-        };
-        requestAnimationFrame(count);
-      }),
-    seconds,
-  );
-}
-
 /** Opens the cluster view while the cluster starts, and measures the time until its first paint. */
 export async function measureFirstPaint(page: Page, folder: string): Promise<Record<'fromPageMs' | 'fromCommandMs', number>> {
-  writeFileSync(path.join(folder, 'many.yaml'), manyPods());
+  writeFileSync(
+    path.join(folder, 'many.yaml'),
+    together(...Array.from({ length: 10 }, (_, index) => deploymentText(`many-${index}`, 100))),
+  );
   await openFile(page, 'many.yaml');
   await until(
     'the CodeLenses',
@@ -55,7 +40,7 @@ export async function measureFirstPaint(page: Page, folder: string): Promise<Rec
   await runCommand(page, 'Kubelab: Open Cluster View');
   const askedMs = Date.now();
   const frame = await clusterPage(page);
-  await frame.locator('kl-stage, kl-tiles').first().waitFor();
+  await frame.locator('kl-architecture [data-object], kl-stage, kl-tiles').first().waitFor();
   const { originMs, fromPageMs } = await frame.evaluate(() => ({
     originMs: performance.timeOrigin,
     fromPageMs: performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
@@ -63,40 +48,39 @@ export async function measureFirstPaint(page: Page, folder: string): Promise<Rec
   return { fromPageMs, fromCommandMs: originMs + fromPageMs - askedMs };
 }
 
-/** Measures the frame rate of the cluster view while 1,000 pods start. Call it after `measureFirstPaint`. */
-export async function measureRollout(page: Page): Promise<number> {
+type FrameRate = Record<'fps' | 'longestMs' | 'seconds', number>;
+
+/** Measures the frame rate of the Cluster tab until 1,000 pods are ready. Call it after `measureFirstPaint`. */
+export async function measureRollout(page: Page): Promise<FrameRate> {
   const frame = await clusterPage(page);
   await editorTab(page, 'many.yaml').click();
   await runCommand(page, 'Apply File');
-  // After Apply the cluster view replays the request. The measurement needs the live rollout.
-  await pastBar(frame).getByText('Return to live').click();
-  await until(
-    'pods start',
-    () => frame.getByText(/\d+ starting/).count(),
-    (count) => count > 0,
-  );
-  return framesPerSecond(frame, 5);
+  // The measurement needs the live rollout. The view without a timeline replays every Apply at once.
+  if ((await frame.locator('kl-transport').count()) > 0) await frame.locator('kl-transport .past').getByText('Return to live').click();
+  await frame
+    .getByText(/is starting: \d+ of 100/)
+    .first()
+    .waitFor();
+  const [rate] = await Promise.all([frame.evaluate(countFrames, 'All 10 workloads are ready'), preventReplay(page)]);
+  return rate;
 }
 
-function manyPods(): string {
-  const labels = (index: number): string => `app: many-${index}`;
-  const deployment = (index: number): string => `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: many-${index}
-spec:
-  replicas: 100
-  selector:
-    matchLabels:
-      ${labels(index)}
-  template:
-    metadata:
-      labels:
-        ${labels(index)}
-    spec:
-      containers:
-        - name: web
-          image: nginx:1.27
-`;
-  return Array.from({ length: 10 }, (_, index) => deployment(index)).join('---\n');
+/** After the first Apply has sent its last object, a click keeps its replay from starting. */
+async function preventReplay(page: Page): Promise<void> {
+  await page.waitForTimeout(5000);
+  await clusterPage(page);
+}
+
+/** It runs in the view, until its sentence has these words. */
+async function countFrames(words: string): Promise<FrameRate> {
+  const startMs = await new Promise(requestAnimationFrame);
+  let [frames, lastMs, longestMs] = [0, startMs, 0];
+  while (document.querySelector('.card-sentence, .answer p')?.textContent?.includes(words) !== true) {
+    if (document.querySelector('.timeline.past') !== null) throw new Error('a replay has interrupted the rollout');
+    if (lastMs - startMs > 300_000) throw new Error('the rollout has not ended within five minutes');
+    const nowMs = await new Promise(requestAnimationFrame);
+    [frames, lastMs, longestMs] = [frames + 1, nowMs, Math.max(longestMs, nowMs - lastMs)];
+  }
+  const seconds = (lastMs - startMs) / 1000;
+  return { fps: frames / seconds, longestMs, seconds };
 }

@@ -1,14 +1,14 @@
-// Uses the extension as a learner does, and takes the screenshots and the frames of the moving picture that media/ has.
-import { mkdirSync, writeFileSync } from 'node:fs';
+// Uses the extension as a learner does, and takes the screenshots and the frames of the moving pictures that media/ has.
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { clusterPage, goToStepOf, openTrace, pastBar, readyPods, returnToLive } from './cluster-page.ts';
-import { untilDrawn } from './drawn.ts';
+import { card, clusterPage, pastBar, pauseAtStep, readyPods, returnToLive, timelineButton } from './cluster-page.ts';
+import { Film, takePicture } from './film.ts';
 import { typeInTerminal as typeInPanel, untilTerminal } from './inside-containers.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import { applyNew } from './screens.ts';
 import { SHOP } from './shop.ts';
-import type { Step, StepContext } from './step.ts';
+import type { Step } from './step.ts';
 import { clickLens, codeLens, hoverText, retry, runCommand } from './workbench-actions.ts';
 
 export const pictures: readonly Step[] = [
@@ -21,7 +21,7 @@ export const pictures: readonly Step[] = [
       await press(await lessonPage(page), 'Start the first lesson');
       await untilText(await lessonPage(page), 'Task 1 of');
       await hideSideBar(page);
-      await recordFirstLesson(page, new Film(context));
+      await recordFirstLesson(page, new Film(context, 'first-lesson'));
     },
   },
   {
@@ -57,19 +57,26 @@ export const pictures: readonly Step[] = [
     },
   },
   {
-    name: 'cluster-view: the step in which the scheduler chooses a node',
+    name: 'first-apply: the replay of the sample, its sequence diagram, and a request to its Service',
     async act(context) {
       const { page } = context;
       await runCommand(page, 'Stop Cluster');
       await runCommand(page, 'View: Close All Editor Groups');
       await hideSideBar(page);
       await runCommand(page, 'Open a Sample Manifest');
-      await clickLens(page, 'Apply all', (timeout) => codeLens(page, '3/3 ready').first().waitFor({ timeout }));
-      await runCommand(page, 'Show Trace of the Last Request');
-      const cluster = await clusterPage(page);
-      await openTrace(cluster);
-      await pastBar(cluster).waitFor();
-      await goToStepOf(page, cluster, /^(?:kube-)?scheduler$/i);
+      await codeLens(page, 'Apply all').first().waitFor();
+      await runCommand(page, 'Kubelab: Start Cluster');
+      await runCommand(page, 'Open Cluster View');
+      await recordFirstApply(page, new Film(context, 'first-apply'));
+    },
+  },
+  {
+    name: 'cluster-view: the step in which the scheduler chooses a node',
+    async act(context) {
+      const cluster = await clusterPage(context.page);
+      await cluster.locator('.timeline').getByTitle('apply first-app.yaml').click();
+      await cluster.locator('.timeline .step[data-number="6"]').click();
+      await card(cluster, 'The scheduler chose').waitFor();
       await takePicture(context, 'cluster-view');
     },
   },
@@ -89,10 +96,7 @@ export const pictures: readonly Step[] = [
     async act(context) {
       const { page } = context;
       await typeInPanel(page, 'clear; kubelab fault apply switch-off node-1\n', 'evicted');
-      await (await clusterPage(page))
-        .getByRole('button', { name: /^Repair/ })
-        .first()
-        .waitFor();
+      await (await clusterPage(page)).getByRole('button', { name: 'Skip ahead' }).first().waitFor();
       await takePicture(context, 'fault');
     },
   },
@@ -107,11 +111,9 @@ export const pictures: readonly Step[] = [
       mkdirSync(path.join(folder, 'shop'));
       await applyNew(context, 'shop/shop.yaml', SHOP);
       const cluster = await clusterPage(page, 'Application');
-      await pastBar(cluster).waitFor();
-      await returnToLive(cluster);
       await codeLens(page, '1/1 ready').first().waitFor();
       await codeLens(page, 'has no endpoints').first().waitFor();
-      await cluster.getByText('Problem 1 of 1').waitFor();
+      await card(cluster, 'cache').waitFor();
       await cluster.locator('[data-open]').first().waitFor();
       await takePicture(context, 'application');
     },
@@ -126,7 +128,7 @@ export const pictures: readonly Step[] = [
       await page.setViewportSize({ width: 1000, height: 520 });
       await runCommand(page, 'Open a Sample with a Typo');
       await hoverText(page, 'replcas', 'unknown field');
-      await page.screenshot({ path: path.join(context.screenshots, 'editor.png') });
+      await context.shoot('editor');
     },
   },
 ];
@@ -145,13 +147,7 @@ async function recordFirstLesson(page: Page, film: Film): Promise<void> {
   await film.frame(2);
   await lesson.locator('.step').first().click();
   await pastBar(cluster).waitFor();
-  const position = cluster.locator('kl-inspector .navigation .number');
-  const steps = Number(/of (\d+)/.exec(await position.innerText())?.[1]);
-  for (let step = 1; step <= steps; step++) {
-    await position.getByText(`Step ${step} of`).waitFor();
-    await film.frame(1.6);
-    if (step < steps) await cluster.locator('kl-inspector .navigation').getByRole('button', { name: 'Next' }).click();
-  }
+  await film.replay(cluster, 1.6);
   await returnToLive(cluster);
   await press(lesson, 'Next task');
   await lesson.getByRole('radio', { name: 'All six run' }).check();
@@ -162,38 +158,22 @@ async function recordFirstLesson(page: Page, film: Film): Promise<void> {
   await film.frame(3.5);
 }
 
-/** Takes a frame at each state, so that the film is the same on a slow computer. first-lesson.txt lists the frames for ffmpeg. */
-class Film {
-  readonly #context: StepContext;
-  readonly #entries: string[] = [];
-
-  constructor(context: StepContext) {
-    this.#context = context;
-  }
-
-  async frame(seconds: number): Promise<void> {
-    const name = `frame-${this.#entries.length}`;
-    await takePicture(this.#context, name);
-    this.#entries.push(`file ${name}.png\nduration ${seconds}\n`);
-    // ffmpeg ignores the duration of the last file.
-    writeFileSync(path.join(this.#context.screenshots, 'first-lesson.txt'), `${this.#entries.join('')}file ${name}.png\n`);
-  }
-
-  /** Screenshots have no mouse pointer, so a ring marks the button before the click. */
-  async click(button: Locator, seconds: number): Promise<void> {
-    await button.scrollIntoViewIfNeeded();
-    await this.frame(seconds);
-    await button.evaluate(({ style }) => void Object.assign(style, { outline: '3px solid #f9c74f', outlineOffset: '2px' }));
-    await this.frame(0.6);
-    await button.evaluate(({ style }) => void Object.assign(style, { outline: '', outlineOffset: '' }));
-    await button.click();
-  }
-}
-
-async function takePicture({ page, screenshots }: StepContext, name: string): Promise<void> {
-  await page.mouse.move(300, 5);
-  await untilDrawn(page);
-  await page.screenshot({ path: path.join(screenshots, `${name}.png`) });
+async function recordFirstApply(page: Page, film: Film): Promise<void> {
+  const cluster = await clusterPage(page);
+  const button = (name: string | RegExp): Locator => cluster.getByRole('button', { name });
+  await card(cluster, 'The cluster is ready').waitFor();
+  await codeLens(page, 'not in the cluster').first().waitFor();
+  await film.click(codeLens(page, 'Apply all').first(), 1.5);
+  await pauseAtStep(cluster, 1);
+  await film.replay(cluster, 2);
+  await film.click(button(/^Sequence$/), 0.2);
+  await film.frame(4);
+  await button(/^Diagram$/).click();
+  await returnToLive(cluster);
+  await film.click(button('Send a request'), 1.5);
+  await timelineButton(cluster, 'Pause replay').click();
+  await film.replay(cluster, 1.6);
+  await returnToLive(cluster);
 }
 
 /** A lesson in a narrow window may close the side bar at the same time. Then the command opens it again. */

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
-import { clusterPage } from './cluster-page.ts';
+import { clusterPage, pastBar } from './cluster-page.ts';
 import type { Step } from './step.ts';
 import { editorTab, openFile, statusItem, typeOver } from './workbench-actions.ts';
 
@@ -11,7 +11,7 @@ const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: books\nspec:\
 export const preview: readonly Step[] = [
   {
     name: 'the preview shows a wrong selector while it is typed, its note opens the line, and Apply all leads to the live picture',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       mkdirSync(path.join(folder, 'books'));
       writeFileSync(path.join(folder, 'books', 'entrance.yaml'), service);
       writeFileSync(path.join(folder, 'books', 'server.yaml'), deploymentText('books', 2));
@@ -22,7 +22,7 @@ export const preview: readonly Step[] = [
       await typeOver(page, '"books"', 'app: boks');
       const link = frame.locator('[data-open]').filter({ hasText: /entrance\.yaml(?:, line |:)7/ });
       await link.waitFor();
-      await page.screenshot({ path: `${screenshots}/27-preview-dark.png` });
+      await shoot('27-preview-dark');
       await openFile(page, 'books/server.yaml');
       await link.click();
       await editorTab(page, 'entrance.yaml').and(page.locator('.active')).waitFor();
@@ -32,8 +32,12 @@ export const preview: readonly Step[] = [
       await page.keyboard.press('Control+s');
       await frame.getByRole('button', { name: 'Apply all 2' }).click();
       await frame.getByText('Preview of books/').waitFor({ state: 'hidden' });
-      await frame.locator('.kl-picture [data-object="deployments/default/books"]').filter({ hasText: '2/2' }).first().waitFor();
-      await page.screenshot({ path: `${screenshots}/28-previewed-live-dark.png` });
+      const live = frame.locator('kl-application [data-object="deployments/default/books"]').filter({ hasText: '2/2' }).first();
+      await live.or(pastBar(frame)).waitFor();
+      // If this step runs alone, it has the first Apply of the profile, which plays in the other tab.
+      if (await pastBar(frame).isVisible()) await clusterPage(page, 'Application');
+      await live.waitFor();
+      await shoot('28-previewed-live-dark');
     },
   },
 ];

@@ -9,17 +9,17 @@ import { runCommand } from './workbench-actions.ts';
 export const realFiles: readonly Step[] = [
   {
     name: 'in an untrusted folder, the terminal writes no real file, and says so',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       await runCommand(page, 'Kubelab: Open a Terminal');
       await untilTerminal(page, '$');
       await typeInTerminal(page, 'echo new > new.txt; rm pod.yaml\n', 'not trusted this folder');
       assert.deepEqual([existsSync(path.join(folder, 'new.txt')), existsSync(path.join(folder, 'pod.yaml'))], [false, true]);
-      await page.screenshot({ path: `${screenshots}/22-files-untrusted.png` });
+      await shoot('22-files-untrusted');
     },
   },
   {
     name: 'in a trusted folder, rm -rf * asks first, Cancel keeps the files, and kubelab undo-files restores them',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       await runCommand(page, 'Manage Workspace Trust');
       await page
         .getByRole('button', { name: /^Trust\b/ })
@@ -32,7 +32,7 @@ export const realFiles: readonly Step[] = [
       const dialog = page.locator('.monaco-dialog-box');
       await typeInTerminal(page, 'rm -rf *\n', 'rm -rf *');
       await dialog.getByText(/^Remove \d+ real files in/).waitFor();
-      await page.screenshot({ path: `${screenshots}/23-files-question.png` });
+      await shoot('23-files-question');
       await dialog.getByRole('button', { name: 'Cancel' }).click();
       await untilTerminal(page, 'Cancelled.');
       assert.deepEqual(names(), before);
@@ -42,7 +42,7 @@ export const realFiles: readonly Step[] = [
       assert.equal(existsSync(path.join(folder, 'pod.yaml')), false);
       await typeInTerminal(page, 'kubelab undo-files\n', 'Undid');
       assert.deepEqual(names(), before);
-      await page.screenshot({ path: `${screenshots}/24-files-undone.png` });
+      await shoot('24-files-undone');
     },
   },
 ];

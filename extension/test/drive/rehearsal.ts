@@ -12,7 +12,7 @@ export const rehearsal: readonly Step[] = [
   {
     name: 'Rehearse finds lost requests, shows their instant in the picture, and passes after its repairs',
     async act(context) {
-      const { page, folder, screenshots } = context;
+      const { page, folder, shoot } = context;
       await page.setViewportSize({ width: 1280, height: 720 });
       mkdirSync(path.join(folder, 'till'));
       writeFileSync(path.join(folder, 'till', 'till.yaml'), `${deploymentText('till', 2)}---\n${service}`);
@@ -21,7 +21,7 @@ export const rehearsal: readonly Step[] = [
       const report = await webview(page, '.rehearsal');
       const heading = (name: RegExp): Promise<void> => report.getByRole('heading', { level: 1, name }).waitFor({ timeout });
       await heading(/Proving|findings/);
-      await page.screenshot({ path: `${screenshots}/rehearsal-running-dark.png` });
+      await shoot('rehearsal-running-dark');
       await heading(/\d findings/);
       await takeScreenshots(context, 'rehearsal-findings');
       await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the failing instant' }).click();
@@ -31,7 +31,7 @@ export const rehearsal: readonly Step[] = [
         .getByText(/was refused|could not connect/)
         .first()
         .waitFor();
-      await takeScreenshots({ ...context, isOnlyDark: true }, 'rehearsal-instant');
+      await takeScreenshots({ ...context, themes: 'dark' }, 'rehearsal-instant');
       await statusItem(page, 'Leave the rehearsal').click();
       await statusItem(page, 'Leave the rehearsal').waitFor({ state: 'hidden' });
       await report
@@ -40,7 +40,7 @@ export const rehearsal: readonly Step[] = [
         .getByRole('button', { name: /till\.yaml:\d/ })
         .click();
       await quickFix(page, 'preStop', (ms) => report.getByText('1 repair applied').waitFor({ timeout: ms }));
-      await page.screenshot({ path: `${screenshots}/rehearsal-repaired-dark.png` });
+      await shoot('rehearsal-repaired-dark');
       await report.getByRole('button', { name: /Apply all/ }).click();
       await heading(/\d repairs applied/);
       await report.getByRole('button', { name: 'Rehearse again' }).click();
@@ -50,7 +50,7 @@ export const rehearsal: readonly Step[] = [
       await page.keyboard.press('End');
       await page.keyboard.type(' #');
       await heading(/Out of date/);
-      await page.screenshot({ path: `${screenshots}/rehearsal-stale-dark.png` });
+      await shoot('rehearsal-stale-dark');
     },
   },
 ];

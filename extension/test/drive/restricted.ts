@@ -23,7 +23,7 @@ const restricted: readonly Step[] = [
   },
   {
     name: 'in an untrusted folder, Apply starts a cluster, and pods ignore the images that the folder describes',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       // In a trusted folder, this file would remove the tag of nginx that the manifest uses.
       const images = path.join(folder, '.kubelab/images');
       mkdirSync(images, { recursive: true });
@@ -34,7 +34,7 @@ const restricted: readonly Step[] = [
           .waitFor({ timeout }),
       );
       await codeLens(page, '3/3 ready').first().waitFor();
-      await page.screenshot({ path: `${screenshots}/20-restricted-dark.png` });
+      await shoot('20-restricted-dark');
     },
   },
   {

@@ -1,6 +1,5 @@
 // Steps with a running Deployment: a diff, a deleted pod, a killed scheduler, and a packet to its Service.
-import path from 'node:path';
-import { clusterPage, openExplanation, podLabels, readyPods } from './cluster-page.ts';
+import { card, clusterPage, openExplanation, podLabels, readyPods } from './cluster-page.ts';
 import {
   chooseInMenu,
   clickLens,
@@ -40,9 +39,9 @@ export const runningDeployment: readonly Step[] = [
       const before = await readyPods(frame, 'web', 3);
       await expandRow(page, 'web');
       await expandRow(page, /^web-[a-z0-9]+(?!-)/);
-      const victim = (before[0] ?? '').split(',')[0]?.trim() ?? '';
+      const victim = /web-[\w-]+/.exec(before[0] ?? '')?.[0] ?? '';
       await chooseInMenu(page, treeRowNamed(page, victim), 'Delete Object');
-      const isReplaced = (labels: readonly string[]): boolean => labels.length === 3 && !labels.some((label) => label.startsWith(victim));
+      const isReplaced = (labels: readonly string[]): boolean => labels.length === 3 && !labels.some((label) => label.includes(victim));
       await until(`${victim} replaced`, () => podLabels(frame, 'web'), isReplaced);
       await readyPods(frame, 'web', 3);
       await takeScreenshots(context, '10-replaced');
@@ -77,15 +76,15 @@ export const runningDeployment: readonly Step[] = [
       // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
       await runCommand(page, 'Send a Packet to a Service', 'LoadBalancer');
       const frame = await clusterPage(page);
-      await frame.locator('kl-inspector').getByText('answered').first().waitFor();
+      await card(frame, 'answered').waitFor();
       await takeScreenshots(context, '12-packet');
       await openExplanation(frame);
       await frame
         .getByText(/KUBE-SEP|DNAT/)
         .first()
         .waitFor();
-      await page.screenshot({ path: path.join(context.screenshots, '12-packet-why-dark.png') });
-      await frame.locator('kl-inspector .why-button').click();
+      await context.shoot('12-packet-why-dark');
+      await frame.locator('.why-button').click();
     },
   },
 ];

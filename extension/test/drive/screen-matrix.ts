@@ -6,7 +6,7 @@ import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { untilDrawn } from './drawn.ts';
-import { clusterPage, readyPods, returnToLive } from './cluster-page.ts';
+import { clusterPage, readyPods } from './cluster-page.ts';
 import { lessonPage, press, untilText } from './lesson.ts';
 import { applyNew, untilAnswer } from './screens.ts';
 import { changeTheme, type Step, type StepContext } from './step.ts';
@@ -61,10 +61,8 @@ async function contactSheet(page: Page, images: readonly Buffer[], file: string)
 
 async function applyAndWatch(context: StepContext, name: string, text: string, state: string | RegExp): Promise<Frame> {
   await applyNew(context, `${name}.yaml`, text);
-  const frame = await clusterPage(context.page);
   await codeLens(context.page, state).first().waitFor();
-  await returnToLive(frame);
-  return frame;
+  return clusterPage(context.page);
 }
 
 export const screenMatrix: readonly Step[] = [

@@ -5,9 +5,9 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { untilDrawn } from './drawn.ts';
 import { insideContainers } from './inside-containers.ts';
-import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
+import { clusterPage, clusterView, pauseAtStep, readyPods, returnToLive } from './cluster-page.ts';
 import { deploymentText } from '../manifests.ts';
-import { answerQuestions, codeLens, openFile, runCommand, until } from './workbench-actions.ts';
+import { answerQuestions, codeLens, openFile, runCommand } from './workbench-actions.ts';
 import type { Step, StepContext } from './step.ts';
 
 interface Screen {
@@ -35,9 +35,9 @@ async function takeScreens(context: StepContext, state: string): Promise<void> {
     if (terminal) await setPanel(page, 'visible');
     await page.mouse.move(300, 5);
     await untilDrawn(page);
-    await page.screenshot({ path: path.join(context.screenshots, `${state}-${name}.png`) });
-    const frame = await clusterPage(page);
-    if (!(await frame.locator('kl-inspector .answer p').first().isVisible())) hiddenAt.push(name);
+    await context.shoot(`${state}-${name}`);
+    const frame = await clusterView(page);
+    if (!(await frame.locator('.card-sentence').first().isVisible())) hiddenAt.push(name);
     if (terminal) await setPanel(page, 'hidden');
   }
   await page.setViewportSize(defaultSize);
@@ -58,7 +58,7 @@ export async function applyNew(context: StepContext, file: string, text: string)
 }
 
 export function untilAnswer(page: Page, words: RegExp): Promise<void> {
-  return clusterPage(page).then((frame) => frame.locator('kl-inspector .answer p').filter({ hasText: words }).first().waitFor());
+  return clusterPage(page).then((frame) => frame.locator('.card-sentence').filter({ hasText: words }).first().waitFor());
 }
 
 export const screenSizes: readonly Step[] = [
@@ -66,11 +66,8 @@ export const screenSizes: readonly Step[] = [
     name: 'the cluster view explains what Apply caused, at every screen size',
     async act(context) {
       await applyNew(context, 'web.yaml', deploymentText('web', 3));
-      const frame = await clusterPage(context.page);
-      await pastBar(frame).waitFor();
-      await context.page.keyboard.press('F1');
-      await context.page.keyboard.press('Escape');
-      await frame.getByRole('button', { name: 'Pause replay' }).click();
+      const frame = await clusterView(context.page);
+      await pauseAtStep(frame, 6);
       await takeScreens(context, 'replay');
       await returnToLive(frame);
       await readyPods(frame, 'web', 3);
@@ -83,7 +80,6 @@ export const screenSizes: readonly Step[] = [
       const { page } = context;
       await applyNew(context, 'web-service.yaml', service);
       const frame = await clusterPage(page);
-      await returnToLive(frame);
       await codeLens(page, /\d+\.\d+\.\d+\.\d+/)
         .first()
         .waitFor();
@@ -105,7 +101,6 @@ export const screenSizes: readonly Step[] = [
     name: 'the cluster view names an image that cannot be pulled, at every screen size',
     async act(context) {
       await applyNew(context, 'typo.yaml', deploymentText('typo', 1, 'ngnix:1.27'));
-      await returnToLive(await clusterPage(context.page));
       await untilAnswer(context.page, /cannot start/);
       await takeScreens(context, 'no-image');
     },
@@ -115,13 +110,11 @@ export const screenSizes: readonly Step[] = [
     async act(context) {
       const { page } = context;
       await applyNew(context, 'crash.yaml', deploymentText('crash', 1, 'busybox:1.36', "          command: ['sh', '-c', 'exit 1']\n"));
-      await returnToLive(await clusterPage(page));
+      const frame = await clusterPage(page);
+      const pod = frame.locator('[data-object^="pods/default/crash-"]');
+      await pod.waitFor();
       for (let tens = 0; tens < 3; tens += 1) await runCommand(page, 'Skip 10 Seconds');
-      await until(
-        'the crash loop',
-        async () => (await clusterPage(page)).locator('kl-loops').innerText(),
-        (words) => words.includes('crash'),
-      );
+      await pod.and(frame.getByRole('img', { name: /CrashLoopBackOff/ })).waitFor();
       await takeScreens(context, 'crash');
     },
   },
@@ -131,12 +124,11 @@ export const screenSizes: readonly Step[] = [
       const frame = await clusterPage(page);
       // The window has just changed its size, so the pod may move away under the click.
       const scale = async (timeout: number): Promise<void> => {
-        await frame.locator('button[data-object^="pods/default/crash-"]').first().click({ button: 'right', timeout });
+        await frame.locator('[data-object^="pods/default/crash-"]').first().click({ button: 'right', timeout });
         await frame.getByRole('menuitem', { name: 'Scale crash' }).click({ timeout });
       };
       await answerQuestions(page, scale, [{ prompt: 'How many pods', text: '0' }]);
       await readyPods(frame, 'crash', 0);
-      await returnToLive(frame);
       await runCommand(page, 'Search Past Requests');
       await frame.getByRole('textbox').fill('delete crash');
       await frame.getByRole('button', { name: /^ReplicaSet controller ?: delete Pod crash/ }).click();

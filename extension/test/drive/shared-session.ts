@@ -12,7 +12,7 @@ const sample = 'lab-cluster/testing/testdata/saved-by-0.1.0/session.kubelab';
 export const sharedSession: readonly Step[] = [
   {
     name: 'a served cluster from a session file warns about its keys, and replaces them',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       copyFileSync(sample, path.join(folder, 'shared.kubelab'));
       await openSideBar(page, 'Explorer');
       await chooseInMenu(page, treeRow(page, 'shared.kubelab'), 'Open a Session File');
@@ -20,7 +20,7 @@ export const sharedSession: readonly Step[] = [
       await runCommand(page, 'Serve the Cluster to kubectl');
       const warning = notice(page, 'The keys of this cluster are in a session file');
       await warning.waitFor();
-      await page.screenshot({ path: path.join(screenshots, 'shared-keys.png') });
+      await shoot('shared-keys');
       await warning.getByRole('button', { name: 'Replace Keys' }).click();
       await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Replace Keys' }).click();
       await notice(page, 'The cluster has new secret keys').waitFor();
@@ -28,7 +28,7 @@ export const sharedSession: readonly Step[] = [
   },
   {
     name: 'that cluster calls a webhook on this computer only after the user has allowed its port',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       let connections = 0;
       const program = createServer((socket) => {
         connections++;
@@ -41,7 +41,7 @@ export const sharedSession: readonly Step[] = [
         const question = notice(page, `wants to call port ${port}`);
         await openFile(page, 'hook.yaml');
         await clickLens(page, 'Apply', (timeout) => question.waitFor({ timeout }));
-        await page.screenshot({ path: path.join(screenshots, 'refused-call.png') });
+        await shoot('refused-call');
         if (connections > 0) throw new Error('the port was called before the user allowed it');
         await question.getByRole('button', { name: `Allow Port ${port}` }).click();
         const count = (): Promise<number> => Promise.resolve(connections);

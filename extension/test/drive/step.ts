@@ -1,5 +1,4 @@
 // The type of an end-to-end step and of its arguments, and screenshots in three themes.
-import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { untilDrawn } from './drawn.ts';
 import { retry, runCommand } from './workbench-actions.ts';
@@ -12,8 +11,10 @@ export interface StepContext {
   readonly screenshots: string;
   /** The errors that the window has logged so far. */
   readonly problems: readonly string[];
-  /** Screenshots only in the dark theme, in which the window starts. A change of theme takes several seconds. */
-  readonly isOnlyDark?: boolean;
+  /** The themes of the screenshots. The window starts in the dark one, and a change takes several seconds. */
+  readonly themes: 'all' | 'dark' | 'none';
+  /** Saves NAME.png, unless the run takes no screenshots. */
+  readonly shoot: (name: string, window?: Page) => Promise<unknown>;
 }
 
 export interface Step {
@@ -39,11 +40,11 @@ export async function takeScreenshots(
   name: string,
   prepare: () => Promise<unknown> = () => Promise.resolve(),
 ): Promise<void> {
-  for (const theme of context.isOnlyDark === true ? (['dark'] as const) : (['light', 'contrast', 'dark'] as const)) {
-    if (context.isOnlyDark === true) await keepTheme(context);
+  for (const theme of context.themes !== 'all' ? (['dark'] as const) : (['light', 'contrast', 'dark'] as const)) {
+    if (context.themes !== 'all') await keepTheme(context);
     else await changeTheme(context, theme);
     await prepare();
-    await context.page.screenshot({ path: path.join(context.screenshots, `${name}-${theme}.png`) });
+    await context.shoot(`${name}-${theme}`);
   }
 }
 

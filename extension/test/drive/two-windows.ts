@@ -18,7 +18,7 @@ export const twoWindows: readonly Step[] = [
         const ports = await Promise.all([page, other].map(portOf));
         if (ports[0] === ports[1]) throw new Error(`both are served on port ${ports[0]}`);
         const [one = '', two = ''] = [await kubeconfigInTerminal(context, page, 'one'), await kubeconfigInTerminal(context, other, 'two')];
-        await other.screenshot({ path: path.join(context.screenshots, '18-second-window-dark.png') });
+        await context.shoot('18-second-window-dark', other);
         for (const [file, port] of [
           [one, ports[0]],
           [two, ports[1]],

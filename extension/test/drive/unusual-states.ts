@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
-import { clusterPage, pastBar, returnToLive } from './cluster-page.ts';
+import { card, clusterPage, pauseAtStep, returnToLive } from './cluster-page.ts';
 import { clickLens, codeLens, editorTab, expandRow, openFile, runCommand, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
@@ -33,7 +33,7 @@ export const unusualStates: readonly Step[] = [
     },
   },
   {
-    name: 'a Deployment with 250 pods becomes ready, and the cluster view shows the pods as tiles',
+    name: 'a Deployment with 250 pods becomes ready, and the cluster view shows the pods as cells',
     async act(context) {
       const { page } = context;
       writeFileSync(path.join(context.folder, 'many.yaml'), manifest(250));
@@ -46,14 +46,12 @@ export const unusualStates: readonly Step[] = [
       );
       await runCommand(page, 'Apply File');
       const frame = await clusterPage(page);
-      await pastBar(frame).waitFor();
-      await returnToLive(frame);
       await until(
         '250/250 ready',
         () => codeLens(page, '250/250 ready').count(),
         (count) => count > 0,
       );
-      await frame.locator('kl-tiles, .pod-cells').first().waitFor();
+      await frame.locator('[data-part^="crowd "]').first().waitFor();
       await until(
         '250/250 in the tree',
         () => treeRows(page),
@@ -83,14 +81,14 @@ export const unusualStates: readonly Step[] = [
       const frame = await clusterPage(page);
       writeFileSync(path.join(context.folder, 'shop.yaml'), shop());
       await openFile(page, 'shop.yaml');
-      await clickLens(page, 'Apply this one', (timeout) => frame.getByText('apply ConfigMap settings-0').first().waitFor({ timeout }));
-      await clickLens(page, 'Apply all 35 objects', (timeout) =>
-        frame.getByText('one of 35 objects in shop.yaml').first().waitFor({ timeout }),
-      );
-      await page.screenshot({ path: path.join(context.screenshots, '23-file-replay-dark.png') });
+      const marks = (title: string) => (timeout: number) => frame.locator('.timeline').getByTitle(title).waitFor({ timeout });
+      await clickLens(page, 'Apply this one', marks('apply ConfigMap settings-0'));
+      await clickLens(page, 'Apply all 35 objects', marks('apply shop.yaml'));
+      await card(frame, 'All 12 workloads are ready').getByRole('button', { name: 'Replay your apply' }).click();
+      await pauseAtStep(frame, 1);
+      await card(frame, '34 more objects').waitFor();
+      await context.shoot('23-file-replay-dark');
       await returnToLive(frame);
-      await frame.locator('kl-inspector').getByText('All 12 workloads are ready').waitFor();
-      await frame.getByText('apply shop.yaml').first().waitFor();
       await takeScreenshots(context, '24-file');
     },
   },

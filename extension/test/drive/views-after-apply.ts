@@ -1,10 +1,18 @@
-// Steps after the first Apply: they check the tree, the cluster view, its trace, past states and its text view.
-import { clusterPage, goToStepOf, inOrder, lanes, openTrace, pastBar, readyPods, returnToLive } from './cluster-page.ts';
+// Steps after the first Apply: they check the tree, the cluster view, its replay, past states and its text view.
+import { card, clusterPage, inOrder, pauseAtStep, returnToLive } from './cluster-page.ts';
 import { expandRow, openSideBar, runCommand, statusItem, treeRows, until } from './workbench-actions.ts';
 import { type Step, takeScreenshots } from './step.ts';
 
 /** The components that create the pods of a Deployment, in causal order. */
-const components = [/api ?server/i, /etcd/i, /deployment/i, /replica ?set/i, /scheduler/i, /kubelet/i];
+const components = [
+  /kubectl sent/,
+  /The API server/,
+  /etcd stored/,
+  /The Deployment controller/,
+  /The ReplicaSet controller/,
+  /The scheduler/,
+  /The kubelet/,
+];
 
 export const viewsAfterApply: readonly Step[] = [
   {
@@ -22,30 +30,28 @@ export const viewsAfterApply: readonly Step[] = [
     },
   },
   {
-    name: 'the cluster view replays the request after Apply, and shows three ready pods when it returns to live',
+    name: 'the arrow keys move through a replay, and its sequence diagram lists all components in causal order',
     async act(context) {
       const frame = await clusterPage(context.page);
-      await takeScreenshots(context, '03-follow');
-      await returnToLive(frame);
-      await readyPods(frame, 'web', 3);
-      await takeScreenshots(context, '04-applied');
-    },
-  },
-  {
-    name: 'the trace of an applied Deployment lists all components in causal order',
-    async act(context) {
       await runCommand(context.page, 'Show Trace of the Last Request');
-      const frame = await clusterPage(context.page);
-      await openTrace(frame);
+      await pauseAtStep(frame, 6);
+      await card(frame, 'The scheduler chose').locator('.evidence tr.chosen').waitFor();
+      await takeScreenshots(context, '05-step');
+      await frame.getByRole('button', { name: 'Sequence', exact: true }).click();
+      const rows = frame.locator('kl-sequence').getByRole('option');
       await until(
-        'all lanes',
-        () => lanes(frame),
+        'all components',
+        () => rows.allTextContents(),
         (found) => inOrder(found, components),
       );
-      // The command also starts a replay. A key stops it.
-      await pastBar(frame).waitFor();
-      await goToStepOf(context.page, frame, /^(?:kube-)?scheduler$/i);
-      await takeScreenshots(context, '05-trace');
+      await rows.filter({ hasText: 'etcd stored' }).click();
+      await card(frame, 'etcd stored').waitFor();
+      await takeScreenshots(context, '05-sequence');
+      await frame.getByRole('button', { name: 'Show every message' }).click();
+      await rows.nth(15).waitFor();
+      await frame.getByRole('button', { name: 'Show only the steps' }).click();
+      await frame.getByRole('button', { name: 'Diagram', exact: true }).click();
+      await returnToLive(frame);
     },
   },
   {
@@ -53,11 +59,13 @@ export const viewsAfterApply: readonly Step[] = [
     async act(context) {
       const { page } = context;
       const frame = await clusterPage(page);
-      const scrubber = frame.locator('kl-trace .scrubber');
-      const box = await scrubber.boundingBox();
-      if (box === null) throw new Error('the scrubber is not displayed');
-      await scrubber.click({ position: { x: box.width * 0.6, y: 14 } });
-      await pastBar(frame).getByText(/ago$/).first().waitFor();
+      const track = await frame.getByRole('slider').boundingBox();
+      if (track === null) throw new Error('the timeline is not displayed');
+      await frame.getByRole('slider').hover({ position: { x: track.width - 4, y: 24 } });
+      await page.mouse.down();
+      await page.mouse.move(track.x + track.width * 0.75, track.y + 24, { steps: 2 });
+      await page.mouse.up();
+      await card(frame, /as it was .* ago/).waitFor();
       await page.locator('.part.sidebar > .title').getByText('Cluster (now)').waitFor();
       await statusItem(page, 'Cluster now').waitFor();
       await takeScreenshots(context, '06-past');
@@ -67,17 +75,14 @@ export const viewsAfterApply: readonly Step[] = [
     },
   },
   {
-    name: 'the text view describes the steps of the trace',
+    name: 'the text view describes the steps of the request',
     async act(context) {
       const frame = await clusterPage(context.page);
-      await frame.locator('kl-trace .trace').press('t');
-      await frame
-        .getByText(/Scheduler\. Observed:/)
-        .first()
-        .waitFor();
+      await frame.getByRole('slider').press('t');
+      await frame.locator('kl-text').getByText('The scheduler chose').first().waitFor();
       await takeScreenshots(context, '07-text');
-      await frame.locator('kl-trace .trace').press('t');
-      await frame.locator('kl-stage').first().waitFor();
+      await frame.getByRole('slider').press('t');
+      await frame.locator('kl-architecture').waitFor();
     },
   },
 ];

@@ -31,7 +31,7 @@ const around = together(
 export const warnings: readonly Step[] = [
   {
     name: 'five wrong references in two files give five warnings; a quick fix repairs one, and a comment switches one off',
-    async act({ page, folder, screenshots }) {
+    async act({ page, folder, shoot }) {
       const parcels = path.join(folder, 'parcels');
       mkdirSync(parcels);
       writeFileSync(path.join(parcels, 'around.yaml'), around);
@@ -44,7 +44,7 @@ export const warnings: readonly Step[] = [
         () => shown.count(),
         (count) => count === 5,
       );
-      await page.screenshot({ path: `${screenshots}/02-warnings-dark.png` });
+      await shoot('02-warnings-dark');
       await clickText(page, 'setings');
       await quickFix(page, 'settings', (timeout) => shown.nth(4).waitFor({ state: 'hidden', timeout }));
       await clickText(page, 'tokn');

@@ -1,13 +1,12 @@
 // Uses the extension in VS Code for the web, without a server: lessons, a reload, a virtual workspace, a chart, a session and a rehearsal.
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { clusterPage } from './cluster-page.ts';
 import { sitExam } from './exam.ts';
 import { lessonPage, typeInTerminal, untilText } from './lesson.ts';
 import { reload } from './saved-cluster.ts';
 import { solving } from './solving.ts';
-import type { Step, StepContext } from './step.ts';
+import type { Step } from './step.ts';
 import {
   answerQuestions,
   clickLens,
@@ -54,8 +53,8 @@ function afterReload(lessons: readonly number[]): Step {
       await untilTerminalShows(page, '$');
       await typeInTerminal(page, 'echo "$(cat note.txt) and $(kubectl get configmap kept -o jsonpath={.data.in})"');
       await untilTerminalShows(page, 'file and cluster');
-      await (await clusterPage(page)).locator('kl-transport').waitFor();
-      await shoot(context, 'reloaded');
+      await (await clusterPage(page)).locator('.timeline').waitFor();
+      await context.shoot('web-reloaded');
       await openSideBar(page, 'Lessons');
       await page
         .locator('.part.sidebar')
@@ -79,7 +78,7 @@ const virtualWorkspace: Step = {
     await typeOver(page, 'replicas', 'replicas: 2');
     await page.keyboard.press('Control+s');
     await clickLens(page, 'Apply', (timeout) => codeLens(page, '2/2 ready').first().waitFor({ timeout }));
-    await shoot(context, 'workspace');
+    await context.shoot('web-workspace');
   },
 };
 
@@ -113,7 +112,7 @@ const chart: Step = {
     await editorTab(page, 'greeter (rendered)').waitFor();
     await typeOver(page, 'ClusterIP', 'type: Cluster');
     await page.locator('.squiggly-error').first().waitFor();
-    await shoot(context, 'chart');
+    await context.shoot('web-chart');
     await typeOver(page, 'Cluster', 'type: ClusterIP');
     await page.keyboard.press('Control+s');
     await editorTab(page, 'greeter (rendered)').click({ button: 'middle' });
@@ -137,7 +136,7 @@ const rehearsal: Step = {
     await runCommand(context.page, 'Kubelab: Rehearse');
     const report = await webview(context.page, '.rehearsal');
     await report.getByRole('heading', { level: 1, name: /\d finding/ }).waitFor({ timeout: 600_000 });
-    await shoot(context, 'rehearsal');
+    await context.shoot('web-rehearsal');
   },
 };
 
@@ -154,8 +153,4 @@ async function typeInPanel(page: Page, line: string): Promise<void> {
 
 function untilTerminalShows(page: Page, text: string): Promise<void> {
   return page.locator('.editor-group-container .xterm-rows').filter({ hasText: text }).waitFor();
-}
-
-async function shoot({ page, screenshots }: StepContext, name: string): Promise<void> {
-  await page.screenshot({ path: path.join(screenshots, `web-${name}.png`) });
 }

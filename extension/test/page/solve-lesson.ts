@@ -71,9 +71,9 @@ async function runScript(tab: PageTab, script: string, number: number, passed: L
 /** Like a learner, it speeds the cluster up during a long wait. */
 async function hurry({ cluster }: PageTab, waiting: Promise<unknown>): Promise<void> {
   if (await Promise.race([waiting.then(() => true), sleep(PATIENCE_MS, false)])) return;
-  const speed = (name: string): Locator => cluster.getByText(name, { exact: true }).filter({ visible: true });
-  const isSlow = await speed('1×').and(cluster.locator('[aria-pressed=true], [aria-checked=true]')).isVisible();
-  if (isSlow) await speed('10×').click();
+  const speed = cluster.getByRole('combobox', { name: 'Speed' });
+  const isSlow = (await speed.isVisible()) && (await speed.inputValue()) === '1';
+  if (isSlow) await speed.selectOption('10');
   await waiting;
-  if (isSlow) await speed('1×').click();
+  if (isSlow) await speed.selectOption('1');
 }

@@ -1,0 +1,54 @@
+// Takes the frames of a moving picture, one at each state, so that the film is the same on a slow computer.
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Frame, Locator } from 'playwright-core';
+import { timelineButton } from './cluster-page.ts';
+import { untilDrawn } from './drawn.ts';
+import type { StepContext } from './step.ts';
+
+/** NAME.txt lists the frames for ffmpeg. */
+export class Film {
+  readonly #context: StepContext;
+  readonly #name: string;
+  readonly #entries: string[] = [];
+
+  constructor(context: StepContext, name: string) {
+    this.#context = context;
+    this.#name = name;
+  }
+
+  async frame(seconds: number): Promise<void> {
+    const name = `${this.#name}-${this.#entries.length}`;
+    await takePicture(this.#context, name);
+    this.#entries.push(`file ${name}.png\nduration ${seconds}\n`);
+    // ffmpeg ignores the duration of the last file.
+    writeFileSync(path.join(this.#context.screenshots, `${this.#name}.txt`), `${this.#entries.join('')}file ${name}.png\n`);
+  }
+
+  /** Screenshots have no mouse pointer, so a ring marks the button before the click. */
+  async click(button: Locator, seconds: number): Promise<void> {
+    await button.scrollIntoViewIfNeeded();
+    await this.frame(seconds);
+    await button.evaluate(({ style }) => void Object.assign(style, { outline: '3px solid #f9c74f', outlineOffset: '2px' }));
+    await this.frame(0.6);
+    await button.evaluate(({ style }) => void Object.assign(style, { outline: '', outlineOffset: '' }));
+    await button.click();
+  }
+
+  /** Takes a frame at each step of the paused replay. */
+  async replay(cluster: Frame, seconds: number): Promise<void> {
+    const steps = Number(await cluster.locator('.step-track').getAttribute('data-steps'));
+    await cluster.locator('.timeline .step[data-number="1"]').click();
+    for (let step = 1; step <= steps; step++) {
+      if (step > 1) await timelineButton(cluster, 'Step forward').click();
+      await cluster.locator(`.card[data-number="${step}"]`).waitFor();
+      await this.frame(seconds);
+    }
+  }
+}
+
+export async function takePicture({ page, shoot }: StepContext, name: string): Promise<void> {
+  await page.mouse.move(300, 5);
+  await untilDrawn(page);
+  await shoot(name);
+}
