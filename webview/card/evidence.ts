@@ -61,7 +61,8 @@ function markSign(mark: Cell['mark']) {
 
 function phrase(pieces: Phrase): unknown {
   return pieces.map((piece) => {
-    if (typeof piece === 'string') return shortNamesIn(piece);
+    // A number stays on the line of its unit.
+    if (typeof piece === 'string') return shortNamesIn(piece.replace(/(?<=\d) (?=(?:m?s|[kMG]B)\b)/g, '\u00a0'));
     return 'code' in piece ? html`<span class="monospace">${shortNamesIn(piece.code)}</span>` : html`<b>${shortNamesIn(piece.strong)}</b>`;
   });
 }

@@ -38,11 +38,11 @@ test.each<[string, Partial<ClusterPicture>, string]>([
     { services: [the.service('a', 0), the.service('b', 0), { ...the.service('c', 0), type: 'ExternalName' }] },
     'balancer : web is ready. Service a and 1 more have no ready endpoints.',
   ],
-  ['an assumed workload', { loops: [assumedLoop], assumptions: [assumption] }, `assumed : web is ready, but that is assumed. ${CALM}`],
+  ['an assumed workload', { loops: [assumedLoop], assumptions: [assumption] }, 'assumed : web is ready, but that is assumed.'],
   [
     'one assumed workload of two',
     { loops: [assumedLoop, the.loop('db', 1, 1)], assumptions: [assumption] },
-    `assumed : Both workloads are ready, 1 of them assumed. ${CALM}`,
+    'assumed : Both workloads are ready, 1 of them assumed.',
   ],
   [
     'an assumed object without pods',
