@@ -81,6 +81,32 @@ test('says that etcd has no quorum, and that a pod waits for a node', async () =
   expect(pods()).toEqual([expect.stringContaining('waits for a node')]);
 });
 
+test('nodes say how much CPU is free while a pod lacks it', async () => {
+  const { set } = await show({});
+  expect(labelOf('node node-1')).not.toContain('free');
+  const reason = '0/3 nodes are available: 3 Insufficient cpu.';
+  const picture = pictureWith({ pods: [{ ...webPod('late', '', unschedulable), reason }] });
+  await set({
+    picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested: 3010 } })) },
+  });
+  expect(labelOf('node node-1')).toContain('0.9 CPU free');
+});
+
+test('only the member of etcd that is cut off carries the fault of its links', async () => {
+  const member = (name: string) => ({ name, host: name, role: 'follower', term: 2, index: 1, log: [] }) as const;
+  const etcd = [{ ...member('etcd-0'), absence: 'cut off' }, { ...member('etcd-1'), role: 'leader' }, member('etcd-2')] as const;
+  const faults = [1, 2].map((id) => fault(id, 'cut-link', { machines: ['etcd-0', `etcd-${id}`], badge: 'link cut' }));
+  await show({ picture: { ...pictureWith({ faults }), etcd, machines: etcd.map(({ name }) => ({ name, role: 'etcd' })) } });
+  expect(etcd.map(({ name }) => labelOf(`instance ${name}`)?.includes('link cut'))).toEqual([true, false, false]);
+});
+
+test('shrinks into a panel that is a little too low, and scrolls in a lower one', async () => {
+  const { set } = await show({ height: 242 });
+  expect(values('svg', 'height')).toEqual(['242']);
+  await set({ height: 200 });
+  expect(values('svg', 'height')).toEqual(['264']);
+});
+
 test('a failing, acting or selected node takes an open place', async () => {
   const { set } = await show({ picture: pictureWith({ ...nodes(30), pods: [webPod('bad', 'node-17', crashing)] }) });
   expect(kubelets()).toEqual(['kubelet/node-17']);

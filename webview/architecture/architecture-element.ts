@@ -81,7 +81,7 @@ export class ArchitectureElement extends ViewElement {
     const current = flow?.steps[step - 1];
     if (current && (changed.has('step') || before?.root !== flow?.root)) {
       runBeads(beads, painted.pathsOf(current), scale, kind);
-      const scrolls = painted.plan.width > this.width || painted.plan.height > this.height;
+      const scrolls = painted.plan.width * scale > this.width + 1 || painted.plan.height * scale > this.height + 1;
       if (scrolls) this.#layer.groupOf(`step ${step}`)?.scrollIntoView({ block: 'nearest', inline: 'center' });
     }
     if (step > 0 || !this.isLive || this.hidesCauses || changed.has('isLive')) return;

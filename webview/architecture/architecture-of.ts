@@ -31,8 +31,12 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
   const named = (...roles: MachineRow['role'][]): string[] => machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
   const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
   const hubs = named('control-plane', 'api-balancer');
+  const shortage = podsOn(picture, '')
+    .map(({ reason }) => /Insufficient (cpu|memory)/.exec(reason)?.[1])
+    .find(Boolean);
   const shown = (name: string): ShownMachine => ({
     ...machineOf(name, nodes.get(name), processes, hubs),
+    free: freeOn(nodes.get(name), shortage),
     pods: podsToShow(podsOn(marked, name), faults, choice),
   });
   const hasCloud = named('router').length === 0;
@@ -60,6 +64,14 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
   };
 }
 
+/** Rounded down, so that a pod that seems to fit does. */
+function freeOn(node: NodeRow | undefined, resource: string | undefined): readonly string[] {
+  if (node === undefined || resource === undefined) return [];
+  const [{ allocatable, requested }, size, unit] = resource === 'cpu' ? [node.cpuMilli, 1000, 'CPU'] : [node.memoryBytes, 2 ** 30, 'Gi'];
+  const free = Math.max(0, Math.floor(((allocatable - requested) * 10) / size) / 10);
+  return [`Ready, ${free} ${unit} free`, `${free} ${unit} free`, `${free} free`];
+}
+
 /** Processes such as CoreDNS and the storage driver have no box that could name their fault. */
 function hasPlace({ machines, processes }: FaultMark): boolean {
   const boxed = ['kube', 'etcd', 'cloud', 'router', apiLoadBalancer, ...RUNTIMES];
@@ -74,7 +86,12 @@ function machinesOf({ machines = [], nodes }: Picture, workers: number): readonl
   return [...machines, ...others.map((name) => ({ name, role: 'worker' as const }))];
 }
 
-function machineOf(name: string, node: NodeRow | undefined, processes: Processes, hubs: readonly string[]): Omit<ShownMachine, 'pods'> {
+function machineOf(
+  name: string,
+  node: NodeRow | undefined,
+  processes: Processes,
+  hubs: readonly string[],
+): Omit<ShownMachine, 'pods' | 'free'> {
   const agent = (program: string): Process => processes.one(`${program}/${name}`, name, { isExpected: node !== undefined });
   const kubelet = agent('kubelet');
   const runtime = agent(RUNTIMES.find((each) => processes.has(`${each}/${name}`)) ?? node?.runtime ?? 'containerd');

@@ -43,7 +43,9 @@ export class Processes {
   /** A process whose machine has no frame in the diagram also shows the faults of that machine. */
   withMachine(key: string, machine = this.#rows.get(key)?.host ?? key): Process {
     const own = this.one(key, machine);
-    const fault = this.faults.findLast(({ machines }) => machines.includes(machine));
+    // A member of etcd that is cut off carries the faults of its links alone, because the members at their other ends still work.
+    const cutOff = this.#picture.etcd.flatMap(({ host, absence }) => (absence === 'cut off' && host !== machine ? [host] : []));
+    const fault = this.faults.findLast(({ machines }) => machines.includes(machine) && !machines.some((end) => cutOff.includes(end)));
     return fault && own.trouble === '' ? { ...own, trouble: fault.badge, detail: fault.title } : own;
   }
 

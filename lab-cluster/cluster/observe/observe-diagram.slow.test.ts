@@ -220,7 +220,7 @@ test('calls before the first ready pod stop counting as failures once it is read
   const server = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
   const client = 'image: busybox, command: [sh, -c, "while true; do wget -qO- -T 1 $WEB_SERVICE_HOST; sleep 2; done"]';
   apply('early', service('web'), workload('web', server, { spec: 'strategy: {type: Recreate}' }), workload('client', client));
-  onTestFinished(() => void lab.patch('/apis/apps/v1/namespaces/early/deployments/client', { spec: { replicas: 0 } }));
+  onTestFinished(() => lab.patch('/apis/apps/v1/namespaces/early/deployments/client', { spec: { replicas: 0 } }));
   const after = (seconds: number): readonly boolean[] => {
     lab.run(seconds);
     const counts = Object.values(trafficAt(lab.cluster.parts, diagramIn('early')));

@@ -28,7 +28,7 @@ function picture({
     ],
     etcd: [{ name: 'e', host: 'h', role: 'leader', term: 1, index: 1, log: [true], ...member }],
     etcdStatus: { voters: 1, quorum: 1, available: 1, alarms: [], ...status },
-    faults: [{ id: 1, fault: '', title: '', badge: '', repair: '', machines: [], processes: [], ...fault }],
+    faults: [{ id: 1, fault: '', title: '', badge: '', repair: '', machines: [], processes: [], beganUs: 0, forecast: [], ...fault }],
     ...rest,
   };
 }

@@ -56,6 +56,8 @@ export interface ShownMachine {
   readonly proxy: Process;
   /** Failing pods come first. */
   readonly pods: readonly ShownPod[];
+  /** How much is left of what a waiting pod lacks. Empty while no pod lacks CPU or memory. */
+  readonly free: readonly string[];
   readonly requestedPercent: { readonly cpu: number; readonly memory: number };
 }
 

@@ -47,6 +47,8 @@ export interface FloorPlan extends NodeRowPlan {
 }
 
 const MIN_WIDTH = 500;
+/** A panel that is only a little too small, as above a laptop's terminal, shows the whole diagram instead of scrolling. */
+const MIN_SCALE = 0.9;
 const MAX_SCALE = 1.6;
 const MAX_POD_HEIGHT = 320;
 const MIN_PLANE_WIDTH = 230;
@@ -74,7 +76,8 @@ export function floorPlan(size: { readonly width: number; readonly height: numbe
   const splitWidth = Math.max(960, 270 + machines.planes * MIN_PLANE_WIDTH);
   const isSplit = machines.planes > 1 && size.width >= splitWidth && size.height >= heightOf('split', 0);
   const usualWidth = isSplit ? splitWidth + 40 : size.height > size.width * 0.85 ? 520 : 690;
-  const scale = Math.max(1, Math.min(size.width / usualWidth, size.height / (isSplit ? 520 : 480), MAX_SCALE));
+  const fit = Math.min(1, size.width / MIN_WIDTH, size.height / heightOf('low', 0));
+  const scale = Math.max(fit < MIN_SCALE ? 1 : fit, Math.min(size.width / usualWidth, size.height / (isSplit ? 520 : 480), MAX_SCALE));
   const [width, height] = [Math.max(MIN_WIDTH, size.width / scale), Math.max(heightOf('low', 0), size.height / scale)];
   const isTall = height >= heightOf('tall', 0);
   const band = bandsOf(isSplit ? 'split' : isTall ? 'tall' : 'low', height);

@@ -45,9 +45,10 @@ export function machineFacts(sheet: Sheet, machine: ShownMachine) {
   return { role: 'card', label, object: isNode ? `nodes/${name}` : undefined } as const;
 }
 
-/** In the scheduler's step, the score replaces the state. */
+/** In the scheduler's step, the score replaces the state. While a pod finds no room, what is free replaces a good state. */
 export function statusOf({ current }: Sheet, machine: ShownMachine): Status {
   const result = current?.scores?.find(({ node }) => node === machine.name);
+  if (result === undefined && machine.tone === 'ok') return { tone: 'ok', status: [...machine.free, ...machine.status] };
   if (result === undefined || machine.tone === 'bad') return machine;
   const { score, isChosen } = result;
   const status = score !== undefined ? [`score ${score}`, `${score}`] : isChosen ? ['chosen'] : ['filtered out', 'unfit'];
@@ -66,10 +67,11 @@ export function paintFrame(sheet: Sheet, pen: Pen, machine: ShownMachine, frame:
   if (machine.outage === 'off') pen.raw(`<rect ${placeOf(frame)} rx="11" fill="url(#ka-hatch)"/>`);
 }
 
-/** The name at the left and the state at the right. The name leaves room for the shortest wording of the state. */
+/** The name at the left and the state at the right. The name leaves room for the shortest wording of the state, or for the dot of a good one. */
 export function paintHeader(pen: Pen, names: readonly string[], status: Status, line: Area): void {
   pen.solids.push(boxAt(line.x, line.midY - 6, line.width, 12));
-  const least = widthOf(pen.measure, [{ text: status.status.at(-1) ?? '', size: 11, ...STATUS_LOOKS[status.tone] }]);
+  const least =
+    status.tone === 'ok' ? 0 : widthOf(pen.measure, [{ text: status.status.at(-1) ?? '', size: 11, ...STATUS_LOOKS[status.tone] }]);
   const room = Math.max(Math.min(62, line.width), line.width - least - 16);
   const used = pen.text(nameThatFits(pen, names, room, { ...STRONG, size: 12 }), line.x, line.midY);
   paintStatus(pen, status, at(line.right, line.midY), line.width - used - 4);

@@ -83,7 +83,7 @@ function slotsOf(sheet: Sheet, actor: Actor): readonly Point[] {
     case 'client':
       return run(client.right + 17, balancer.x - 16, client.midY);
     case 'balancer':
-      return run(balancer.right + 18, balancer.right + 62, balancer.midY);
+      return run(balancer.right + (sheet.isPacket ? 4 : 18), balancer.right + 62, balancer.midY);
     default:
       return nodeSlots(sheet, actor);
   }
