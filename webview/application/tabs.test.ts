@@ -126,3 +126,10 @@ test('the answer beside the Cluster picture does not say "ready" while calls fai
   await pass();
   expect(answerOf(view.state)).toMatchObject({ tone: 'bad', text: 'In the last 60 s, 2 of 60 calls from **web** to **db** were refused.' });
 });
+
+test('a fault opens the Cluster tab, which stays after a look at the past', async () => {
+  const view = await connect(smallScene, { tab: 'none' });
+  for (const message of [{ type: 'showFault' }, { type: 'showPast', timeUs: 1 }, { type: 'showLive' }] as const)
+    await view.receive(message);
+  expect(shownTab(view.state)).toBe('cluster');
+});

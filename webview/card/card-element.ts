@@ -12,9 +12,16 @@ import { evidenceOf, evidencePart, hexagon } from './evidence.ts';
 
 /** The card takes the first of these forms in which its content fits. The explanation has what that form leaves out. */
 const fullForms = ['', 'snug', 'snug small', 'snug no-note', 'snug small no-note', 'snug no-note one-row one-cell'];
-const flatForms = ['', 'small', 'one-cell', 'small one-cell', 'no-evidence', 'small no-evidence', 'small no-evidence clamped'].map(
-  (form) => `snug flat no-note one-row ${form}`,
-);
+const flatForms = [
+  '',
+  'small',
+  'one-cell',
+  'small one-cell',
+  'small one-cell excerpt',
+  'no-evidence',
+  'small no-evidence',
+  'small no-evidence clamped',
+].map((form) => `snug flat no-note one-row ${form}`);
 
 @customElement('kl-card')
 export class CardElement extends ViewElement {

@@ -69,6 +69,18 @@ test('the problem of a later action comes before a fault', () => {
   expect([after(0), after(the.small.timeUs)]).toEqual([expect.stringContaining('is off'), expect.stringContaining('keeps crashing')]);
 });
 
+test('a load balancer without an address gets no tick', () => {
+  const { tone, text } = answerOf(the.stateWith({ services: [{ ...the.service('web', 2), type: 'LoadBalancer' }] }));
+  expect([tone, text]).toEqual(['', '**web** is ready. **Service web** has no external address yet.']);
+});
+
+test('a forecast leaves the card after the next action', () => {
+  const faults = [the.fault(1, 'pause', { forecast: [{ text: 'Writes fail.' }] })];
+  const isShown = (startUs: number) =>
+    JSON.stringify(answerOf(the.stateWith({ faults }, { actions: [{ root: 1, title: '', startUs }] }))).includes('Writes fail.');
+  expect([0, the.small.timeUs].map(isShown)).toEqual([true, false]);
+});
+
 test('a control plane can lose a node only if all API servers are ready and etcd has a member to spare', () => {
   const ready = the.threeControlPlanes().map((row) => (row.standing === 'not ready' ? { ...row, standing: 'ready' as const } : row));
   const etcd = (size: number) =>

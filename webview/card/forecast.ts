@@ -4,7 +4,7 @@ import type { Answer, Cell, Offer } from '../store/answer.ts';
 import { countdown, minutes, plural } from '../store/format.ts';
 import { isSystem } from '../store/loops.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
-import type { Problem } from '../store/problems.ts';
+import { isNewestAction, type Problem } from '../store/problems.ts';
 import { dueOf, nowOf, type ViewData } from '../store/view-data.ts';
 import { factCells } from './fact-cells.ts';
 
@@ -48,6 +48,12 @@ function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
     const { text, cells } = lostNode(view.picture, lost.name);
     return { ...common, text, evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: [fault.title] }, ...cells]) };
   }
+  // A later action, such as the repair of another fault, may have made the forecast wrong.
+  if (!isNewestAction(view, fault))
+    return {
+      ...common,
+      evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: ['Its report says what has happened since'] }]),
+    };
   // A countdown replaces the sentences that name a time.
   const forecast = fault.forecast.filter(({ afterS }) => afterS === undefined || due.length === 0).slice(0, due.length === 0 ? 2 : 1);
   return {

@@ -22,7 +22,7 @@ export function restingAnswer(view: ViewData, answer: Answer): Answer {
   return { ...answer, evidence: { cells }, note: isCluster ? 'Select any part to see what it does and what it did last.' : undefined };
 }
 
-function taughtAnswer({ lesson, showsAllParts }: ViewData, answer: Answer): Answer | undefined {
+function taughtAnswer({ lesson, showsAllParts, flow }: ViewData, answer: Answer): Answer | undefined {
   if (lesson?.taught === undefined || showsAllParts) return undefined;
   const parts = lesson.taught.filter((part) => part !== 'you').slice(-4);
   const cells = parts.map((part): Cell => {
@@ -34,7 +34,10 @@ function taughtAnswer({ lesson, showsAllParts }: ViewData, answer: Answer): Answ
     ...(answer.tone === 'ok' && parts[0] === 'kubectl' && parts.at(-1) === 'pod' && { text: '**From your command to a pod**' }),
     evidence: { cells },
     note: 'The faint parts are at work too. Later lessons explain them.',
-    links: [{ label: 'Show all', switches: { showsAllParts: true } }],
+    links: [
+      ...(flow?.steps.length ? [{ label: 'Replay', replay: flow.root }] : []),
+      { label: 'Show all', switches: { showsAllParts: true } },
+    ],
   };
 }
 

@@ -92,7 +92,7 @@ export class Conductor implements UserActions {
         return message.isFirst && this.replays.introduce(message.episode.root);
       case 'showFault':
         this.returnToLive();
-        return this.#visitIf(mayReplayVisit(this.#store.state.tabs));
+        return this.#showForecast();
       case 'application':
         return this.#store.dispatch({ do: 'application', news: message });
       case 'preview':
@@ -190,6 +190,12 @@ export class Conductor implements UserActions {
     if (isCursor && subject.kind === 'cluster-now') this.#store.dispatch({ do: 'underCursor', object });
     else if ((kind === 'cluster-now' || kind === 'preview') && !requests.isOpen && isInPicture(this.#store.state, object))
       this.selectObject(object);
+  }
+
+  /** The fault outlasts a visit, so the Cluster tab stays. */
+  #showForecast(): void {
+    const { tabs } = this.#store.state;
+    if (mayReplayVisit(tabs)) this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });
   }
 
   #visitIf(isNeeded: boolean): void {

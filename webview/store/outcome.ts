@@ -48,13 +48,15 @@ export function hasNews({ episode, lab }: ViewData): boolean {
   return episode !== undefined && episode.root === lab?.newest && (isOpen(episode) || lab.timeUs - endOf(episode) < newsUs);
 }
 
-/** All of the user's workloads are ready. The tick also needs endpoints for every Service, and a result without assumptions. */
+/** All of the user's workloads are ready. The tick also needs endpoints and an address for every Service, and a result without assumptions. */
 function summary(view: ViewData, own: readonly LoopRow[]): Answer {
   const { lab, picture, lesson } = view;
   const assumed = own.filter(({ isAssumed }) => isAssumed).length;
   const others = assumed > 0 ? [] : ownAssumptions(picture);
   const empty = picture.services.filter((row) => !isSystem(row) && row.type !== 'ExternalName' && row.readyEndpoints === 0);
+  const pending = picture.services.filter((row) => row.type === 'LoadBalancer' && row.externalIp === '' && !empty.includes(row));
   const notes = [
+    ...(pending[0] === undefined ? [] : [`${named(`Service ${pending[0].name}`, pending.length, 'has', 'have')} no external address yet.`]),
     ...(empty[0] === undefined ? [] : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
     ...(others[0] === undefined ? [] : [`${named(others[0].title, others.length, 'is', 'are')} only assumed to work.`]),
   ];
@@ -67,7 +69,7 @@ function summary(view: ViewData, own: readonly LoopRow[]): Answer {
   if (assumed > 0 || others.length > 0) {
     return { ...plainAnswer, icon: 'assumed', text };
   }
-  return { ...plainAnswer, ...(empty.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }), text };
+  return { ...plainAnswer, ...(empty.length + pending.length > 0 ? { icon: 'balancer' } : { icon: 'check', tone: 'ok' }), text };
 }
 
 function readyText(own: readonly LoopRow[], assumed: number): string {

@@ -64,7 +64,7 @@ export function problemsOf(state: ViewData): readonly Problem[] {
     ),
   );
   // The card tells of the newest event, so a fault gives way to the problems of a later action.
-  const isFaultNewest = (faults[0]?.beganUs ?? 0) + sameActionUs >= (state.actions.at(-1)?.startUs ?? 0);
+  const isFaultNewest = faults.some((fault) => isNewestAction(state, fault));
   const known = [
     ...refusals(state),
     ...etcdProblems(picture),
@@ -77,6 +77,10 @@ export function problemsOf(state: ViewData): readonly Problem[] {
 }
 
 const sameActionUs = 1000;
+
+export function isNewestAction({ actions }: ViewData, { beganUs }: FaultMark): boolean {
+  return beganUs + sameActionUs >= (actions.at(-1)?.startUs ?? 0);
+}
 
 /** `effect` is the first problem that the fault explains. */
 function faultProblem(fault: FaultMark, effect: Problem | undefined): Problem {

@@ -37,7 +37,7 @@ export const packet = defineScene<PacketSubject>({
       tone: outcome === 'answered' && reply?.result !== 'failed' ? '' : 'bad',
       text: `${summary ?? chosenPodText(walk) ?? text}${behind}`,
       factTitles: ['Sent to', 'Rule', 'Result'],
-      saw: hops[0]?.destination ?? '',
+      saw: hops.find(({ place }) => place !== 'coredns')?.destination ?? '',
       decided: chain === undefined ? '' : choiceText(chain.rows.length),
       wrote: outcome === 'answered' ? '' : 'The client got no answer.',
       page: page && { object: `services/${page.service}`, address: page.local },

@@ -59,7 +59,7 @@ export function marksOf(view: ViewData): readonly Mark[] {
 
 /** `scale Deployment web`, `scale web`, `scale`. */
 function wordings(title: string): Mark['labels'] {
-  const verb = /^(?:an? )?(\S+(?: (?:on|off|in)\b)?)/.exec(title)?.[1] ?? title;
+  const verb = /^(?:an? |kubectl )?(\S+(?: (?:on|off|in)\b)?)/.exec(title)?.[1] ?? title;
   return [title, title.replace(/ [A-Z]\w+(?= )/, ''), verb];
 }
 

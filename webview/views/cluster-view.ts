@@ -109,7 +109,7 @@ export class ClusterView extends ViewElement {
       @click=${this.#click} @dblclick=${this.#open} @kl-step=${this.#step} @kl-skip=${this.#skip} @kl-deselect=${this.#deselect}
       @kl-message=${this.#message} @kl-every-message=${this.#everyMessage}>
       <h1 class="screen-reader">Cluster</h1>
-      <div class="in-top">${preview === undefined ? topBar(view, conductor, { hasSwitch }) : previewBar(preview, view, conductor)}
+      <div class="in-top">${preview === undefined ? topBar(view, conductor, { tab, hasSwitch }) : previewBar(preview, view, conductor)}
         <div class="lesson-room">${lessonStrip(lesson, conductor)}</div></div>
       ${!hasContent ? this.#starting(view, panel) : view.requests.isOpen ? this.#requests(view) : this.#content(view, panel)}
       <div class="in-time">${preview === undefined ? timeline : previewFiles(preview, conductor)}</div>
@@ -167,8 +167,10 @@ export class ClusterView extends ViewElement {
   #architecture(view: ViewState, { picture: size }: PanelLayout) {
     const { lesson } = view;
     const { step, walk } = pictureOf(view);
-    // A packet shows its whole way until the user selects a step.
-    const shown = step || (walk?.flow?.steps.length ?? 0);
+    // A packet shows its way to the pod until the user selects a step. The last step of an answered one is the way back.
+    const steps = walk?.flow?.steps ?? [];
+    const isAnswered = walk?.outcome === 'answered' && steps.length > 1 && steps.at(-1)?.isFailed !== true;
+    const shown = step || steps.length - Number(isAnswered);
     return html`<kl-architecture .picture=${view.picture} .width=${size.width} .height=${size.height} .flow=${shownFlow(view)} .step=${shown}
       .nowUs=${nowOf(view)} .selected=${selectedName(view)} .taught=${view.showsAllParts ? undefined : lesson?.taught}
       .hidesCauses=${lesson?.hidesCauses === true} .showsSystemPods=${view.showsSystemPods} .isLive=${!isPast(view)}></kl-architecture>`;

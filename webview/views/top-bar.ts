@@ -5,12 +5,16 @@ import type { Conductor } from '../store/conductor.ts';
 import { troubledTabs } from '../store/current-problem.ts';
 import { minutes } from '../store/format.ts';
 import { pictureOf, shownFlow } from '../store/subject.ts';
-import { shownTab } from '../store/tabs.ts';
 import type { ViewState } from '../store/view-state.ts';
 import { addStyles } from '../theme/styles.ts';
 import { tabList } from './tab-list.ts';
+import type { Tab } from '../protocol.ts';
 
-export function topBar(view: ViewState, conductor: Conductor, { hasSwitch }: { readonly hasSwitch: boolean }): TemplateResult {
+export function topBar(
+  view: ViewState,
+  conductor: Conductor,
+  { tab, hasSwitch }: { readonly tab: Tab; readonly hasSwitch: boolean },
+): TemplateResult {
   const choice = (label: string, showsSequence: boolean) => {
     const choose = () => {
       conductor.setTextView(false);
@@ -20,7 +24,7 @@ export function topBar(view: ViewState, conductor: Conductor, { hasSwitch }: { r
   };
   const title = titleOf(view);
   return html`<div class="top-bar">
-    ${tabList(shownTab(view), troubledTabs(view), conductor.chooseTab)}
+    ${tabList(tab, troubledTabs(view), conductor.chooseTab)}
     <span class="replay-title ellipsis" title=${title || nothing}>${title}</span>
     ${hasSwitch ? html`<span class="switch" role="group" aria-label="Kind of diagram">${choice('Diagram', false)}${choice('Sequence', true)}</span>` : nothing}
     <kl-more .conductor=${conductor} .view=${view}></kl-more>
