@@ -92,6 +92,15 @@ test('nodes say how much CPU is free while a pod lacks it', async () => {
   expect(labelOf('node node-1')).toContain('0.9 CPU free');
 });
 
+test.each([
+  [1000, false],
+  [3500, true],
+])('before the scheduler decides, nodes with %i m requested say what is free: %s', async (requested, isShown) => {
+  const picture = pictureWith({ pods: [{ ...webPod('new', ''), health: 'waiting' }] });
+  await show({ picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, cpuMilli: { allocatable: 4000, requested } })) } });
+  expect(labelOf('node node-1')?.includes('CPU free')).toBe(isShown);
+});
+
 test('only the member of etcd that is cut off carries the fault of its links', async () => {
   const member = (name: string) => ({ name, host: name, role: 'follower', term: 2, index: 1, log: [] }) as const;
   const etcd = [{ ...member('etcd-0'), absence: 'cut off' }, { ...member('etcd-1'), role: 'leader' }, member('etcd-2')] as const;

@@ -31,9 +31,7 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
   const named = (...roles: MachineRow['role'][]): string[] => machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
   const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
   const hubs = named('control-plane', 'api-balancer');
-  const shortage = podsOn(picture, '')
-    .map(({ reason }) => /Insufficient (cpu|memory)/.exec(reason)?.[1])
-    .find(Boolean);
+  const shortage = hidesCauses ? undefined : shortageOf(picture);
   const shown = (name: string): ShownMachine => ({
     ...machineOf(name, nodes.get(name), processes, hubs),
     free: freeOn(nodes.get(name), shortage),
@@ -62,6 +60,15 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     hidesCauses,
   };
+}
+
+/** The resource that a waiting pod lacks. Until the scheduler has decided, it is CPU if a node is nearly full. */
+function shortageOf(picture: Picture): string | undefined {
+  const waiting = podsOn(picture, '');
+  const lacking = waiting.map(({ reason }) => /Insufficient (cpu|memory)/.exec(reason)?.[1]).find(Boolean);
+  const isUndecided = waiting.some(({ health }) => health === 'waiting');
+  const isNearlyFull = ({ cpuMilli }: NodeRow): boolean => cpuMilli.requested > 0.75 * cpuMilli.allocatable;
+  return lacking ?? (isUndecided && picture.nodes.some(isNearlyFull) ? 'cpu' : undefined);
 }
 
 /** Rounded down, so that a pod that seems to fit does. */
@@ -145,7 +152,7 @@ function balancerOf({ services, components }: Picture, process: Process): Archit
   const fromCloud = first ? ['ordered by the cloud controller', 'ordered from the cloud'] : [];
   const own = hasMetalLb
     ? ['MetalLB announces the addresses', 'addresses by MetalLB', 'MetalLB']
-    : ['no cloud, so no load balancer', 'no load balancer'];
+    : ['no cloud, so Services get no load balancer', 'no cloud load balancer', 'no cloud'];
   return {
     ...process,
     key: isCloud ? 'load-balancer' : 'router',
