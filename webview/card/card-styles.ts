@@ -27,6 +27,7 @@ addStyles(`
 .card-foot{display:flex;align-items:center;gap:12px;margin-top:auto}
 .card-note{flex:1}
 .card-links{display:flex;flex-wrap:wrap;justify-content:flex-end;gap:0 12px;margin:-5px 0 -5px auto;font-size:11px}
+.card:is(.usual,.roomy) .cell:has(.kl-tile){justify-content:flex-start}
 .card.roomy{padding:12px 14px;gap:8px}
 .roomy .card-sentence{font-size:15px;line-height:20px}
 .roomy :is(.evidence,.card-note,.card-links){font-size:13px;line-height:17px}

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterPicture } from '../../lab-cluster/index.ts';
 import { member, members, node } from '../dev/rows.ts';
-import { packetFlow } from '../dev/written-flows.ts';
+import { packetFlow, scalingFlow } from '../dev/written-flows.ts';
 import { markedText } from '../store/steps.ts';
 import { answerOf } from '../store/subject.ts';
 import { button, click, find, measure, pass, press, texts, values } from '../testing/browser.ts';
@@ -67,6 +67,23 @@ test('the problem of a later action comes before a fault', () => {
   const rows = { ...the.nodeOff, pods: [the.webPod('a', 'node-1', { ...the.crashing, workload: '' })] };
   const after = (startUs: number) => answerOf(the.stateWith(rows, { actions: [{ root: 1, title: '', startUs }] })).text;
   expect([after(0), after(the.small.timeUs)]).toEqual([expect.stringContaining('is off'), expect.stringContaining('keeps crashing')]);
+});
+
+test('a countdown that began long after the fault does not claim a heartbeat', async () => {
+  await open({ ...the.nodeOff, faults: [the.fault(1, 'switch-off', { machines: ['node-2'], beganUs: 0 })] });
+  expect(card()[1]).toBe('Timer started 0:18 ago');
+});
+
+test('a fault begins its sentence with a capital letter, unless it begins with a name', () => {
+  const textOf = (title: string) => answerOf(the.stateWith({ faults: [the.fault(1, 'pause', { title })] })).text;
+  expect(['the link is cut', 'etcd is paused'].map(textOf)).toEqual(['**The link is cut.**', '**etcd is paused.**']);
+});
+
+test('after a login it describes the cluster, and offers no replay', async () => {
+  const steps = scalingFlow.steps.slice(0, 1).map((step) => ({ ...step, actors: [{ part: 'you' }] as const }));
+  await open({ loops: [] }, { flow: () => ({ ...scalingFlow, steps }) });
+  expect(card()[0]).toMatch(/^The cluster is ready/);
+  expect(card().join()).not.toContain('Replay');
 });
 
 test('a load balancer without an address gets no tick', () => {

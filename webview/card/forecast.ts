@@ -4,11 +4,12 @@ import type { Answer, Cell, Offer } from '../store/answer.ts';
 import { countdown, minutes, plural } from '../store/format.ts';
 import { isSystem } from '../store/loops.ts';
 import { type Picture, podsOn } from '../store/picture.ts';
-import { isNewestAction, type Problem } from '../store/problems.ts';
+import { faultTitle, isNewestAction, type Problem } from '../store/problems.ts';
 import { dueOf, nowOf, type ViewData } from '../store/view-data.ts';
 import { factCells } from './fact-cells.ts';
 
 const maxCells = 3;
+const monitorPeriodUs = 5_000_000;
 
 export function withForecast(view: ViewData, { fault, object }: Problem, answer: Answer): Answer {
   if (fault !== undefined) return faultAnswer(view, fault, answer);
@@ -36,10 +37,15 @@ function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
   const withCells = (first: readonly Cell[]) => ({ cells: [...first, ...dueCells(view, due)].slice(0, maxCells) });
   const silent = due.find(({ kind }) => kind === 'not-ready');
   if (silent !== undefined) {
+    const isOff = fault.fault === 'switch-off';
+    const isPlane = view.picture.machines?.some(({ name, role }) => name === silent.node && role === 'control-plane');
+    const lag = isPlane ? 'its Node does not show that yet' : 'the control plane does not know yet';
+    // The controller counts from when it saw the heartbeat, and a new leader starts counting again.
+    const title = silent.sinceUs > fault.beganUs + monitorPeriodUs ? 'Timer started' : 'Last heartbeat';
     return {
       ...common,
-      text: `**${fault.fault === 'switch-off' ? `${silent.node} is off` : fault.title}**, but the control plane does not know yet.`,
-      evidence: withCells([{ title: 'Last heartbeat', time: ago(silent.sinceUs), value: ['It still counts as Ready'] }]),
+      text: `**${isOff ? `${silent.node} is off` : faultTitle(fault)}**, but ${lag}.`,
+      evidence: withCells([{ title, time: ago(silent.sinceUs), value: ['It still counts as Ready'] }]),
       note: `A node may be silent for ${Math.round((silent.atUs - silent.sinceUs) / 1_000_000)} s.`,
     };
   }

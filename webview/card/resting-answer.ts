@@ -71,14 +71,14 @@ function redundantAnswer(view: ViewData, answer: Answer): Answer | undefined {
 function replayCells(view: ViewData): readonly Cell[] {
   const { flow, lesson, picture } = view;
   const last = flow?.steps.at(-1);
-  if (flow === undefined || last === undefined) {
+  if (flow === undefined || last === undefined || last.number === 1) {
     const isNew = lesson === undefined && !picture.loops.some(isOwn) && shownTab(view) === 'cluster';
     return isNew
       ? [{ title: 'Open the sample', value: ['Apply it and follow the request'], button: { icon: 'file', deed: { run: 'openSample' } } }]
       : [];
   }
   const what = flow.kind === 'packet' ? 'request' : flow.title.startsWith('apply ') ? 'apply' : 'action';
-  const value = [last.number === 1 ? 'It had 1 step' : `Follow its ${last.number} steps`];
+  const value = [`Follow its ${last.number} steps`];
   return [{ title: `Replay your ${what}`, value, button: { icon: 'run', deed: { replay: flow.root } } }];
 }
 

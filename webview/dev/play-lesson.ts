@@ -62,6 +62,8 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
       // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
       if (isTyping) await lab.call('typeInTerminal', { terminal, text: `{\n${solution.trimEnd()}\n:\n}\n`, isScript: true });
       const isDone = () => (state?.current ?? 0) > index && (!isTyping || state?.waitsForAnswer === true);
+      // A skip could run past the instant at which the next question pauses the cluster.
+      if (lesson.tasks[index + 1]?.question?.pauses) await new Promise((resolve) => setTimeout(resolve, 3 * stepMs));
       for (let step = 0; step < maxSteps && !isDone(); step++) await lab.call('skip', { ms: step < 15 ? stepMs : 5 * stepMs });
       return isDone();
     },

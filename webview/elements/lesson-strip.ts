@@ -20,7 +20,7 @@ export function lessonStrip(strip: LessonStrip | undefined, conductor: Conductor
 /** Stands in place of the card during a drill. */
 export function hiddenCauses(): TemplateResult {
   return html`<p class="hidden-causes">${icon('clock')}
-    <span>During a drill the picture shows the state, not the causes. They open when the drill ends.</span></p>`;
+    <span>During a drill, the causes are hidden until you finish.</span></p>`;
 }
 
 function questionForm({ ask, choices }: NonNullable<LessonStrip['question']>, conductor: Conductor): TemplateResult {

@@ -204,8 +204,8 @@ test('a client that waits comes before all problems, and says why it waits', () 
   expect([{ paused: true }, { speed: 0.1 }, { speed: 1 }, { speed: 'max' as const }].map((lab) => answerOf(waits(lab)).text)).toEqual([
     '**helm** waits for the answer to GET /a from b. The cluster is paused.',
     '**helm** waits for the answer to GET /a from b. The cluster runs slowly.',
-    'You stopped **Scheduler**: new pods get no node.',
-    'You stopped **Scheduler**: new pods get no node.',
+    'You stopped the **Scheduler**: new pods get no node.',
+    'You stopped the **Scheduler**: new pods get no node.',
   ]);
   expect(waitingClients(waits({ paused: true, waiting: ['GET /a'] }))).toEqual([{ client: 'A client', request: 'GET /a' }]);
   expect([waitingClients({ lab: null }), waitingClients({ lab: undefined })]).toEqual([[], []]);

@@ -40,7 +40,7 @@ export function sentence(text: string): string {
 }
 
 /** Programs whose names begin with a small letter, also at the start of a sentence. */
-const smallNames: ReadonlySet<string> = new Set(['kubectl', 'kubeadm', 'kubelet', 'etcd', 'containerd', 'iptables']);
+const smallNames: ReadonlySet<string> = new Set(['kubectl', 'kubelab', 'etcdctl', 'kubeadm', 'kubelet', 'etcd', 'containerd', 'iptables']);
 
 /** Begins with a capital letter, unless the first word is a name in one of `objects`. */
 export function begun(text: string, objects: readonly string[]): string {

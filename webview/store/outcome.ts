@@ -115,7 +115,8 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
     return outcome;
   }
   const last = flow?.root === episode.root ? flow.steps.at(-1) : undefined;
-  if (last === undefined) {
+  // The user's own step, such as a login, is not a result. "Repeated this" needs the steps before it.
+  if (last === undefined || (last.isFailed !== true && (last.actors[0].part === 'you' || last.name === 'Repeat'))) {
     return undefined;
   }
   // A pod without a workload may still be starting.

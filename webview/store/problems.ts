@@ -82,6 +82,11 @@ export function isNewestAction({ actions }: ViewData, { beganUs }: FaultMark): b
   return beganUs + sameActionUs >= (actions.at(-1)?.startUs ?? 0);
 }
 
+/** For the start of a sentence. Most titles begin with a name, which keeps its spelling. */
+export function faultTitle({ title }: FaultMark): string {
+  return title.replace(/^the /, 'The ');
+}
+
 /** `effect` is the first problem that the fault explains. */
 function faultProblem(fault: FaultMark, effect: Problem | undefined): Problem {
   return {
@@ -91,7 +96,7 @@ function faultProblem(fault: FaultMark, effect: Problem | undefined): Problem {
     manifest: '',
     process: '',
     object: effect?.object ?? '',
-    text: fault.fault === 'kill' && effect !== undefined ? effect.text : `**${sentence(fault.title)}**`,
+    text: fault.fault === 'kill' && effect !== undefined ? effect.text : `**${sentence(faultTitle(fault))}**`,
     fault,
   };
 }
@@ -281,7 +286,8 @@ const consequences: Readonly<Partial<Record<PlaceKind, string>>> = {
 /** Processes of the simulation end only when a user stops them, or their whole machine. */
 function processText({ title, kind }: Place): string {
   const consequence = consequences[kind];
-  return `You stopped **${title}**${consequence === undefined ? '' : `: ${consequence}`}.`;
+  const article = consequence === undefined || ['etcd', 'runtime', 'proxy'].includes(kind) ? '' : 'the ';
+  return `You stopped ${article}**${title}**${consequence === undefined ? '' : `: ${consequence}`}.`;
 }
 
 function workloadProblems(picture: Picture): readonly Problem[] {

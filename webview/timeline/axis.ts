@@ -34,8 +34,10 @@ const maxLabel = 190;
 /** Oldest first. */
 export function marksOf(view: ViewData): readonly Mark[] {
   const faults = view.lesson?.hidesCauses === true ? [] : (view.picture.faults ?? []);
-  const actions = view.actions.map(({ root, title, startUs: timeUs }): Mark => {
-    const fault = faults.find(({ beganUs }) => beganUs === timeUs);
+  const actions = view.actions.map(({ root, title, startUs: timeUs }, index): Mark => {
+    // Several actions can share an instant, and each fault marks only one of them.
+    const place = index - view.actions.findIndex(({ startUs }) => startUs === timeUs);
+    const fault = faults.filter(({ beganUs }) => beganUs === timeUs)[place];
     const labels = wordings(title);
     if (fault === undefined) return { kind: 'action', timeUs, root, labels };
     return {

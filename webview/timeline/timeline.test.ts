@@ -5,7 +5,7 @@ import { scalingFlow } from '../dev/written-flows.ts';
 import { button, click, draw, enter, find, fire, openBrowser, press, texts, values } from '../testing/browser.ts';
 import { type Answers, openView, withPicture } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
-import { instantAt, layOutAxis, type Mark, xOf } from './axis.ts';
+import { instantAt, layOutAxis, type Mark, marksOf, xOf } from './axis.ts';
 import { stepTrack } from './step-track.ts';
 
 const open = (answers: Answers = {}) => openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
@@ -34,6 +34,12 @@ test('live, it shows actions and deadlines, skips to them, and sets the speed', 
   for (const name of ['Skip ahead', 'Eviction', 'Pause cluster', 'Step forward']) await click(button(name, '.timeline'));
   await enter('.speed select', 'max');
   expect(view.asked()).toEqual(['skip {"ms":32500}', 'skip {"ms":332500}', 'pause', 'step', 'speed {"speed":"max"}']);
+});
+
+test('a command right after a fault is not marked as a fault', () => {
+  const actions = [1, 2].map((root) => ({ root, title: '', startUs: the.small.timeUs }));
+  const view = the.stateWith({ faults: [the.fault(1, 'pause', { beganUs: the.small.timeUs })] }, { actions });
+  expect(marksOf(view).map(({ kind }) => kind)).toEqual(['start', 'fault', 'action']);
 });
 
 test('a drill hides the deadlines, and Skip ahead then advances ten seconds', async () => {
