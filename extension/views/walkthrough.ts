@@ -13,7 +13,7 @@ export const walkthrough = {
         'A whole cluster runs inside VS Code, and your own clusters are never touched. The first lesson takes three minutes.\n[Open the Course](command:kubelab.openLesson)',
       media: {
         image: 'media/first-lesson.gif',
-        altText: 'The architecture diagram replays a request: numbered arrows lead from kubectl through the control plane to three pods.',
+        altText: 'The first lesson: a command creates three pods, which appear on the nodes of the architecture diagram.',
       },
       completionEvents: ['onCommand:kubelab.openLesson'],
     },

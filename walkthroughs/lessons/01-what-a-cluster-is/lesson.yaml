@@ -61,7 +61,7 @@ tasks:
         mistake: kubectl create deployment nginx --image=nginx --replicas=3
       - say: Click **Run**, and wait a few seconds. Each node first downloads nginx.
     solution: kubectl create deployment web --image=nginx --replicas=3
-    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod, and that node's **kubelet** started it.
+    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod, and that node's **kubelet** started it. Click **Replay** in the cluster view to see each step.
     trace: { object: pods, labels: app=web }
 
   - title: Ask for more

@@ -3,14 +3,14 @@ chapter: First steps
 summary: Delete pods, and find out what replaces them.
 minutes: 7
 picture: cluster
-taught: [you, kubectl, api, etcd, controllers, scheduler, kubelet, runtime, pod]
+taught: [you, kubectl, api, etcd, runtime, controllers, scheduler, kubelet, pod]
 tasks:
   - title: Say what you want
     open: web.yaml
     text: |
       This Deployment describes a **desired state**: three `replicas`, or copies, of the pod below `template`. Each pod gets the **label** `app: web`, a tag by which the `selector` finds it.
 
-      Click **Apply**. To replay the steps, click the new dot on the timeline of the cluster view. Two controllers act before the scheduler.
+      Click **Apply**, and then **Replay** in the cluster view. Two controllers act before the scheduler.
     analogy: Deployment
     goals:
       - title: The Deployment web has 3 ready pods

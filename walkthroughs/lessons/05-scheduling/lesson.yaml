@@ -45,7 +45,7 @@ tasks:
         labels: app=report
         condition: Ready
     hints:
-      - say: Each node shows how much CPU is free. Compare that with the request.
+      - say: Beside its name, each node shows how much CPU is free. Compare that with the request.
     solution: |
       # Answer the question, and wait for the pod.
       sleep 3

@@ -104,7 +104,7 @@ tasks:
   - title: Switch DNS off
     picture: cluster
     text: |
-      CoreDNS is an ordinary Deployment, `coredns` in the namespace `kube-system`. Scale it to 0 pods.
+      CoreDNS is an ordinary Deployment, `coredns` in the namespace `kube-system`. To see its pods, choose **⋯ > Show system pods** in the cluster view. Then scale it to 0 pods.
 
       CoreDNS needs about five seconds to stop. Then use `curl -sS` in the pod `client` to call `web` by name, and by its address `10.96.0.80`.
     question:

@@ -80,7 +80,7 @@ tasks:
     text: |
       A **load balancer** stands outside the cluster. It has one public address, and spreads connections over the healthy nodes. This cluster runs in a cloud, which rents them out.
 
-      Set `type: LoadBalancer`, and click **Apply**. Watch the load balancer at the bottom of the diagram. Which component is it connected to?
+      Set `type: LoadBalancer`, and click **Apply**. Watch the load balancer at the bottom of the cluster view. A dotted line leads to the component that orders it.
     analogy: cloud-controller-manager
     goals:
       - title: The Service has an external address

@@ -128,7 +128,7 @@ tasks:
     solution: |
       sleep 2
       kubectl create deployment big --image=nginx:1.27 --replicas=10 || true
-    explanation: Every write takes the same way through the API server. It is authenticated, authorised, changed by admission, validated, checked by admission, and only then stored.
+    explanation: Every write takes the same way through the API server. It is authenticated, authorised, changed by admission, validated, checked by admission, and only then stored. The cluster view draws both rounds of admission as one gate, **admit**.
 review:
   - Admission runs in the API server, after RBAC and before etcd.
   - Some plugins add defaults, and others reject objects.

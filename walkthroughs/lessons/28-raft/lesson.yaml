@@ -27,7 +27,7 @@ tasks:
         mistake: kubectl get pods -n kube-system
       - say: Click **Run** beside the command.
     solution: kubelab why etcd
-    explanation: "`etcd-0` leads. It numbers all writes as **entries** of one log, and each member applies them in that order. The **term** counts the elections."
+    explanation: "`etcd-0` leads. It numbers all writes as **entries** of one log, and each member applies them in that order. The **term** counts the elections. In the cluster view, each dot on etcd is a member, and the filled one leads."
 
   - title: Write through a follower
     text: |

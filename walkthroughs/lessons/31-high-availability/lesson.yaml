@@ -92,7 +92,7 @@ tasks:
     text: |
       Add a node with `kubelab control-plane add`. It does what `kubeadm join --control-plane` does, and takes a few seconds.
 
-      Watch the marks beside the API server in the cluster view.
+      Watch the control plane in the cluster view: each component gets a third instance.
     goals:
       - title: etcd has three voting members
         etcd: { members: 3, available: 3 }

@@ -113,7 +113,7 @@ tasks:
     hints:
       - when: { not: { object: pod/new } }
         say: The pod was not the problem, and no controller replaces it. Click **Undo**, and repair the fault.
-      - say: Run `kubelab fault repair stop-registry`, or choose the repair in the **⋯** menu of the cluster view.
+      - say: Run `kubelab fault repair stop-registry`, or click **Start the registry** in the cluster view.
     solution: kubelab fault repair stop-registry
     explanation: The kubelet kept trying, so the pod needed no help. `kubelab fault list` has more to try, such as slow links, full disks and wrong clocks.
 review:
