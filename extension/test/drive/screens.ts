@@ -46,7 +46,7 @@ async function takeScreens(context: StepContext, state: string): Promise<void> {
 
 async function setPanel(page: Page, state: 'visible' | 'hidden'): Promise<void> {
   const panel = page.locator('.part.panel');
-  if ((await panel.isVisible()) !== (state === 'visible')) await runCommand(page, 'View: Toggle Panel Visibility');
+  if ((await panel.isVisible()) !== (state === 'visible')) await page.locator('.part.titlebar [aria-label^="Toggle Panel"]').click();
   await panel.waitFor({ state });
 }
 
