@@ -26,11 +26,11 @@ const twoColumnsPx = standardPx.lesson + standardPx['cluster view'];
 const minGroupPx = 230;
 const minGroupHeightPx = 100;
 /** A file needs less than its standard width beside a lesson. */
-const threeColumnsPx = twoColumnsPx + 250;
+const threeColumnsPx = twoColumnsPx + minGroupPx;
 /** The side bar closes unless a file gets this much room, because its lines would be cut off. */
 const readableColumnsPx = twoColumnsPx + 350;
 /** The tables of kubectl need about 85 columns. */
-const drillColumnsPx = twoColumnsPx + 250;
+const drillColumnsPx = standardPx.lesson + 688;
 /** Of the height. A drill is solved in the terminal, and its picture explains nothing. */
 const terminalShares: Readonly<Record<Lesson['kind'], number>> = { lesson: 0.38, drill: 0.48 };
 const terminalTimeoutMs = 5000;
@@ -263,7 +263,7 @@ async function hasCollapsedGroup(): Promise<boolean> {
 
 /** The sizes are in pixels, because VS Code does not always scale those of nested groups. */
 async function setColumns({ widthPx, heightPx }: Area, hasFileColumn: boolean, kind: Lesson['kind']): Promise<void> {
-  const sparePx = Math.max(0, widthPx - twoColumnsPx - (hasFileColumn ? standardPx.files : 140));
+  const sparePx = Math.max(0, widthPx - (hasFileColumn ? readableColumnsPx : twoColumnsPx + 74));
   const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
   const restPx = widthPx - pagePx;
   const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - minGroupPx);

@@ -1,4 +1,4 @@
-// Computes the widths of the editor columns after the extension has added one beside a lesson page.
+// Computes the widths of the editor columns after the extension has added one.
 
 export type ColumnContent = 'lesson' | 'files' | 'cluster view';
 
@@ -7,8 +7,8 @@ export interface Column {
   readonly widthPx: number;
 }
 
-/** A narrower cluster view shows only two of three nodes on the path of a packet. */
-export const standardPx: Readonly<Record<ColumnContent, number>> = { lesson: 308, files: 300, 'cluster view': 438 };
+/** In a narrower cluster view, the architecture diagram scrolls sideways. */
+export const standardPx: Readonly<Record<ColumnContent, number>> = { lesson: 308, files: 300, 'cluster view': 504 };
 
 /** The columns that shrink for a new one, in this order, with the least width of each. */
 const shrinkOrder: readonly (readonly [content: ColumnContent, minPx: number])[] = [

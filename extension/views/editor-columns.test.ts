@@ -90,6 +90,20 @@ scenario('columns-rows', 'editors that the user has arranged in rows keep their 
   await runs(user, 'openClusterView');
 });
 
+test.for([
+  [930, [426, 504]],
+  [1200, [600, 600]],
+  [700, [350, 350]],
+] as const)('in %i px, a file and a new cluster view get the widths %j', async ([areaPx, widths]) => {
+  await withUser(options, async (user) => {
+    const { grid } = user.window.tabs;
+    grid.widthPx = areaPx;
+    await user.opens('a.yaml');
+    await user.runs('openClusterView');
+    expect(grid.layout.groups.map(({ size }) => size)).toEqual(widths);
+  });
+});
+
 test('the newest 20 comparisons stay available, and an open one shows its new texts', async () => {
   await withUser({ hasCluster: false }, async ({ app, window }) => {
     const compare = (name: string, after: string): Promise<void> => finish(app.diffs.open({ title: name, name, before: 'old', after }));

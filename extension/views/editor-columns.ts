@@ -1,7 +1,7 @@
 // Keeps the lesson page, files and the cluster view in separate columns, in this order. In a narrow window the files are tabs beside
 // the lesson page.
 import { vscode } from '../vscode.ts';
-import { type ColumnContent, minBesideStackPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
+import { type ColumnContent, minBesideStackPx, standardPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
 import { clusterViewType, lessonPageType, rehearsalPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
@@ -141,7 +141,10 @@ export class EditorColumns implements vscode.Disposable {
   }
 }
 
-/** Calls `create`. If that adds a column beside a lesson page, sets the widths of all columns. The user can change them afterwards. */
+/**
+ * Calls `create`. If that adds a column beside a lesson page, or a cluster view that is too narrow, sets the widths of all columns.
+ * The user can change them afterwards.
+ */
 async function addColumn(added: ColumnContent, create: () => Thenable<unknown>): Promise<void> {
   const contents = fromLeftToRight().map(contentOf);
   const before = await columnWidths();
@@ -149,7 +152,8 @@ async function addColumn(added: ColumnContent, create: () => Thenable<unknown>):
   const after = await columnWidths();
   if (before.length !== contents.length || after.length !== before.length + 1) return;
   const totalPx = after.reduce((sum, widthPx) => sum + widthPx, 0);
-  if (totalPx < minAreaPx || !(added === 'lesson' || contents.includes('lesson'))) return;
+  const isViewCut = added === 'cluster view' && after.length === 2 && (after[1] ?? 0) < standardPx[added];
+  if (totalPx < minAreaPx || !(isViewCut || added === 'lesson' || contents.includes('lesson'))) return;
   const index = { lesson: 0, files: 1, 'cluster view': before.length }[added];
   const columns = contents.map((content, at) => ({ content, widthPx: before[at] ?? 0 }));
   const widths = widthsWithNewColumn(columns, added, index);
