@@ -86,7 +86,8 @@ export const unusualStates: readonly Step[] = [
       await clickLens(page, 'Apply all 35 objects', marks('apply shop.yaml'));
       await card(frame, 'All 12 workloads are ready').getByRole('button', { name: 'Replay your apply' }).click();
       await pauseAtStep(frame, 1);
-      await card(frame, '34 more objects').waitFor();
+      // The first ConfigMap is unchanged, so it needs no write.
+      await card(frame, '33 more objects').waitFor();
       await context.shoot('23-file-replay-dark');
       await returnToLive(frame);
       await takeScreenshots(context, '24-file');
