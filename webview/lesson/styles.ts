@@ -93,6 +93,9 @@ textarea::placeholder{color:var(--vscode-input-placeholderForeground)}
 .numbered>li{display:grid;grid-template-columns:30px 1fr;padding:7px 0;border-top:1px solid var(--line)}
 .numbered>li::before{counter-increment:item;content:counter(item);width:20px;height:20px;border-radius:10px;
   box-shadow:inset 0 0 0 1.5px var(--acc);text-align:center;font-size:12px;line-height:20px;font-weight:600}
+/* The replay has more steps than this list, so numbers here would contradict those in the diagram. */
+.numbered>li:has(.step){grid-template-columns:18px 1fr}
+.numbered>li:has(.step)::before{content:"";width:8px;height:8px;margin-top:6px;background:var(--acc)}
 .step{display:flex;margin-bottom:-4px}
 .banner{display:flex;gap:10px;align-items:center;margin:-16px -18px 14px;padding:11px 16px;font-weight:600;border-bottom:1px solid var(--line);
   background:color-mix(in srgb,var(--tone) 14%,var(--bg));--tone:var(--ok)}
