@@ -42,6 +42,8 @@ export class Film {
     for (let step = 1; step <= steps; step++) {
       if (step > 1) await timelineButton(cluster, 'Step forward').click();
       await cluster.locator(`.card[data-number="${step}"]`).waitFor();
+      // The pods of a step arrive after its card.
+      await cluster.waitForTimeout(500);
       await this.frame(seconds);
     }
   }

@@ -29,7 +29,7 @@ export function lessonText(part: CoursePart, number: number): LessonText {
 }
 
 export function lessonPage(page: Page): Promise<Frame> {
-  return webview(page, 'main.page, .start:not(.mark)');
+  return webview(page, 'main.page, .start > .hero');
 }
 
 export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
