@@ -36,7 +36,7 @@ export interface NodeRow {
   readonly ready: 'True' | 'False' | 'Unknown';
   /** It is not ready only because no network plugin is installed. Its kubelet and its pods on the host's network work. */
   readonly lacksNetwork?: true;
-  /** Word for the header: Ready, NotReady, "Ready, cordoned". */
+  /** Word for the header: Ready, NotReady, "Ready, cordoned", "Ready, DiskPressure". */
   readonly state: string;
   readonly cpuMilli: { readonly requested: number; readonly allocatable: number };
   readonly memoryBytes: { readonly requested: number; readonly allocatable: number };
