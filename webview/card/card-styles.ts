@@ -64,6 +64,7 @@ addStyles(`
 .card.short{--lines:3;justify-content:safe center}
 .card.short:has(.card-links){--lines:2}
 .card.short[data-fit]:not([data-fit~=small]) .cell{line-height:15px}
+.short[data-fit~=small]:not([data-fit~=one-cell]) .cell:has(.kl-tile) .cell-value{display:none}
 .short .card-body{flex:none;flex-direction:row;gap:12px}
 .short .card-links{margin-top:-1px}
 .short .evidence{flex-shrink:1}

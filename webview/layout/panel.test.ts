@@ -17,6 +17,7 @@ test.each<[number, number, Partial<PanelInput>, string]>([
   [510, 660, { tab: 'application' }, 'short card, 510×514'],
   [1400, 850, { tab: 'application' }, 'column card, 1080×774, aside'],
   [1400, 850, { tab: 'application', phase: 'drill', isExplained: true }, 'line card, 1400×734'],
+  [810, 305, { tab: 'cluster', phase: 'drill' }, 'side card, 554×239'],
 ])('%i×%i with %j has: %s', (width, height, part, expected) => {
   const { card, picture, sequence, explanation } = layoutPanel({ ...usual, width, height, ...part });
   expect([`${card} card`, `${picture.width}×${picture.height}`, sequence && 'sequence', explanation?.area].filter(Boolean).join(', ')).toBe(

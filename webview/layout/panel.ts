@@ -71,7 +71,7 @@ export function layoutPanel(input: PanelInput): PanelLayout {
 
 /** The Application picture needs its height for cards and notes. */
 function cardShapeOf({ width, height, tab, phase }: PanelInput, pictureWidth: number): CardShape {
-  if (phase === 'drill') return 'line';
+  if (phase === 'drill') return tab === 'cluster' && height < 370 && width >= 760 ? 'side' : 'line';
   if (tab === 'application') return width >= 1200 ? 'column' : height >= 780 ? 'usual' : 'short';
   if (height < lowBelow) return width >= 800 ? 'side' : phase === 'bare' ? 'usual' : 'short';
   return height >= 780 && pictureWidth > 800 ? 'roomy' : 'usual';

@@ -143,7 +143,7 @@ export class ClusterView extends ViewElement {
     const explanation = html`<kl-inspector class="in-${area}" .conductor=${this.conductor} .state=${view} .width=${width}
       .canExplain=${this.#canExplain} .repeatsCard=${this.isCardCut}></kl-inspector>`;
     return html`${area === 'picture' ? nothing : html`<div class="in-picture">${this.#picture(view, panel)}</div>`}
-      <div class="in-card">${panel.card === 'line' ? hiddenCauses() : this.#card(view, panel)}</div>
+      <div class="in-card">${view.lesson?.hidesCauses === true ? hiddenCauses() : this.#card(view, panel)}</div>
       ${area === undefined ? this.#aside(view, panel) : explanation}`;
   }
 
