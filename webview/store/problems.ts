@@ -84,7 +84,7 @@ export function isNewestAction({ actions }: ViewData, { beganUs }: FaultMark): b
 
 /** For the start of a sentence. Most titles begin with a name, which keeps its spelling. */
 export function faultTitle({ title }: FaultMark): string {
-  return title.replace(/^the /, 'The ');
+  return title.replace(/^the /, 'The ').replace(/^every /, 'Every ');
 }
 
 /** `effect` is the first problem that the fault explains. */

@@ -29,10 +29,19 @@ test('announces nothing after a repair, or without a controller manager', () => 
   const lab = new FaultLab();
   lab.begin('unplug node-2 for=70s');
   expect(kinds(lab)).toEqual(['not-ready', 'repair', 'eviction']);
-  lab.run(130);
+  lab.run(70);
+  while (lab.cluster.picture().nodes.some(({ ready }) => ready !== 'True')) lab.run(0.2);
   expect(due(lab)).toEqual([]);
   lab.begin('switch-off node-1');
   lab.begin('pause kube-controller-manager');
+  expect(due(lab)).toEqual([]);
+});
+
+test('announces no NotReady for a healthy node whose heartbeats the controller has missed', () => {
+  const lab = new FaultLab();
+  lab.begin('pause kube-controller-manager');
+  lab.run(20);
+  lab.ask({ action: 'repair', fault: 'all' });
   expect(due(lab)).toEqual([]);
 });
 

@@ -1,10 +1,12 @@
 // What is due in the live cluster: the deadlines of components that will pass unless something changes, and repairs with a set time.
 // Simplified: a picture of the past has no countdowns.
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
+import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import { type Deadline, type NotedDeadline, openDeadlines } from '../../../base/sim/deadlines.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
+import { troubleOf } from '../../../components/node/kubelet/trouble.ts';
 import type { DueRow } from '../../view/picture-types.ts';
 import type { FaultRecord } from '../board.ts';
 import type { World } from '../fault.ts';
@@ -52,8 +54,10 @@ function nameIn(object: string): string {
 }
 
 function silentNodeRows(world: World, notes: readonly NotedDeadline[], works: Works): readonly DueRow[] {
+  // A late heartbeat alone proves nothing: the controller's watch may be behind, as after an election in etcd.
+  const troubled = new Set(world.machines.nodes.flatMap((machine) => (troubleOf(machine) === undefined ? [] : [machine.name])));
   const isSilent = ({ object, sinceUs }: Deadline): boolean =>
-    world.kernel.nowUs - sinceUs > OVERDUE_US || !works('kubelet', nameIn(object));
+    !works('kubelet', nameIn(object)) || (troubled.has(nameIn(object)) && world.kernel.nowUs - sinceUs > OVERDUE_US);
   const silent = notes.map(({ deadline }) => deadline).filter((deadline) => deadline.kind === 'not-ready' && isSilent(deadline));
   const ready = new Set(silent.length === 0 ? [] : readyNodes(world));
   return silent.flatMap(({ object, sinceUs, atUs }): readonly DueRow[] => {
@@ -74,7 +78,7 @@ function rowOf(world: World, { deadline, owner }: NotedDeadline, works: Works): 
   const found = kind === 'not-ready' ? undefined : world.store.objectAt(object);
   if (found === undefined || found.metadata.deletionTimestamp !== undefined) return undefined;
   const row = { kind, sinceUs, atUs, objects: [object] };
-  if (kind === 'eviction') return evictionRow(found as Pod, sinceUs, atUs);
+  if (kind === 'eviction') return isNodeBack(world, found as Pod) ? undefined : evictionRow(found as Pod, sinceUs, atUs);
   if (kind === 'schedule') return (found as CronJob).spec.suspend ? undefined : { ...row, title: 'Next run', effect: 'A new Job is due' };
   if (kind === 'retry')
     return isBackingOff(found as Pod)
@@ -85,13 +89,20 @@ function rowOf(world: World, { deadline, owner }: NotedDeadline, works: Works): 
   return { ...row, title: 'Lease expires', effect: 'A standby takes over', process: leader?.name ?? nameIn(object) };
 }
 
+/** A node that is Ready again keeps its taint until the controller's next check. */
+function isNodeBack({ store }: World, pod: Pod): boolean {
+  const node = store.objectAt(`nodes/${pod.spec.nodeName}`) as KubeNode | undefined;
+  const isReady = node?.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+  return isReady && (node.spec.taints ?? []).every(({ key, effect }) => effect !== 'NoExecute' || /\/(unreachable|not-ready)$/.test(key));
+}
+
 function isBackingOff({ status: { containerStatuses = [], initContainerStatuses = [] } }: Pod): boolean {
   const all = [...containerStatuses, ...initContainerStatuses];
   return all.some(({ state }) => /BackOff$|^ErrImagePull$/.test(state?.waiting?.reason ?? ''));
 }
 
 function evictionRow(pod: Pod, sinceUs: number, atUs: number): DueRow {
-  const effect = REPLACING.includes(controllerOf(pod)?.kind ?? '') ? 'New pods replace them' : 'Its pods are deleted';
+  const effect = REPLACING.includes(controllerOf(pod)?.kind ?? '') ? 'Its pods are replaced' : 'Its pods are deleted';
   return { kind: 'eviction', title: 'Eviction', effect, sinceUs, atUs, node: pod.spec.nodeName ?? '', objects: [`pods/${keyOf(pod)}`] };
 }
 

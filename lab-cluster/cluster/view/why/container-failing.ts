@@ -1,6 +1,7 @@
 // Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
+import { popularNameNear } from '../../../clients/application/hazards/commands/unpullable-image.ts';
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
 import { containerFailure } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
@@ -88,8 +89,16 @@ function unpulled(pod: Pod, { name }: ContainerStatus, message: string, source: 
     steps: ['The kubelet tries again, and waits longer each time, up to 5 minutes', ...localImageSteps(container)],
     symptom: { kind: 'pull', container: name },
     hasCause: true,
-    next: 'Check the name and the tag of the image. For a private registry, set spec.imagePullSecrets',
+    next: pullAdvice(image, source),
   };
+}
+
+function pullAdvice(image: string, source: WhySource): string {
+  const found = source.application().around.images.find(image);
+  const written = /^[\w.-]+(?=(:[^/]*)?$)/.exec(image)?.[0] ?? '';
+  const near = found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
+  if (near !== undefined) return `Did you mean ${image.replace(written, near)}? Correct the name of the image`;
+  return 'Check the name and the tag of the image. For a private registry, set spec.imagePullSecrets';
 }
 
 /** An image without a registry and a user in its name is often one that the user has built. */

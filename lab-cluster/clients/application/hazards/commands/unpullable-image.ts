@@ -9,6 +9,13 @@ const POPULAR = 'nginx busybox alpine ubuntu debian redis postgres mysql mariadb
 /** Kubebuilder and the Operator SDK write this name, and their `make deploy` replaces it. */
 const SCAFFOLD = 'controller:latest';
 
+/** The popular image that a misspelt name probably means. */
+export function popularNameNear(written: string): string | undefined {
+  const similar = POPULAR.filter((name) => Math.abs(name.length - written.length) <= 2 && name[0] === written[0]);
+  const near = nearestName(written, similar);
+  return written.startsWith(`${near}-`) || written.startsWith('my') ? undefined : near;
+}
+
 export const unpullableImage = defineRule<Mistake>(
   forContainers(function* ({ container, path }, _, { images }) {
     const { image = '', imagePullPolicy } = container;
@@ -16,10 +23,7 @@ export const unpullableImage = defineRule<Mistake>(
     if (found === undefined || !('missing' in found) || found.missing !== 'repository' || imagePullPolicy === 'Never') return;
     if (!found.repository.startsWith('docker.io/library/')) return;
     const written = found.repository.slice(found.repository.lastIndexOf('/') + 1);
-    const near = nearestName(
-      written,
-      POPULAR.filter((name) => Math.abs(name.length - written.length) <= 2 && name[0] === written[0]),
-    );
+    const near = popularNameNear(written);
     const effect = {
       name: 'image-cannot-be-pulled',
       outcome: 'may-fail',
@@ -28,7 +32,7 @@ export const unpullableImage = defineRule<Mistake>(
       path: [...path, 'image'],
       note: rows(['Image', image]),
     } as const;
-    if (near !== undefined && !written.startsWith(`${near}-`) && !written.startsWith('my')) {
+    if (near !== undefined) {
       const value = image.replace(written, near);
       const note = rows(['Image', image], ['Exists', [value]]);
       const repair = { text: `Write ${value}`, edits: [{ op: 'set', path: effect.path, value } as const] };
