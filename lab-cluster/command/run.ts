@@ -100,7 +100,8 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   for (const line of outsideLines(outsidePorts(cluster.parts))) say(line);
   say(end, reached ? 'plain' : 'bad');
   for (const line of failure) say(line);
-  const drawn = (): string => loadOtherCommands().sequenceOfRun(cluster, { files: args.files, roots, hasFailedNode: failure.length > 0 });
+  const drawn = (): string =>
+    loadOtherCommands().sequenceOfRun(cluster, { files: args.files, roots, hasErrors: !applied, hasFailedNode: failure.length > 0 });
   const written = [writeOutput(output, trace, () => traceText(cluster)), writeOutput(output, sequence, drawn)].every(Boolean);
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');

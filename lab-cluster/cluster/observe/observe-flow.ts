@@ -8,13 +8,15 @@ import { completeWalk } from './observe-request.ts';
 
 interface FlowOptions {
   readonly everyMessage?: boolean | undefined;
+  /** The cluster will not run on, so the result is judged at once. */
+  readonly hasEnded?: boolean;
   /** Joins several inputs into one action. `roots` begins with the root. Default: the file that the episode came from. */
   readonly file?: { readonly name: string; readonly roots: readonly SpanId[] };
 }
 
-export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file }: FlowOptions = {}): Flow {
+export function flowOf(cluster: Cluster, root: SpanId, { everyMessage, file, hasEnded }: FlowOptions = {}): Flow {
   const { packets, kernel } = cluster.parts;
   const walk = [...packets.walks.newestFirst()].find(({ span }) => span === root || kernel.trace.get(span)?.cause === root);
   const ofPacket = walk && kernel.trace.get(walk.span)?.kind === 'packet' ? completeWalk(cluster, walk).flow : undefined;
-  return ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage });
+  return ofPacket ?? actionFlow(flowSource(cluster), root, { file: file ?? cluster.sentFile(root), everyMessage, hasEnded });
 }

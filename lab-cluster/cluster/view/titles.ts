@@ -43,6 +43,8 @@ const CONTROLLERS: Readonly<Record<string, string>> = {
   'daemon-set': 'DaemonSet',
   attachdetach: 'Attach-detach',
   endpointslice: 'EndpointSlice',
+  'pvc-protection': 'PVC protection',
+  'pv-protection': 'PV protection',
   'node-ipam': 'Node IPAM',
   'service-account': 'ServiceAccount',
   'service-account-token': 'ServiceAccount token',

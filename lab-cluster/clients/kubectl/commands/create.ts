@@ -42,7 +42,7 @@ export const create = defineCommand({
     const writer = yield* createWriter(ctx, line, 'kubectl-create');
     const { manifests, errors } = yield* readManifests(ctx, { ...line.flags, args: line.args });
     if (manifests.length === 0 && errors.length === 0) fail('no objects passed to create');
-    ctx.joinWrites(line.flags.kustomize || line.flags.filename.join(', '), manifests.length);
+    ctx.joinWrites(line.flags.kustomize || line.flags.filename.join(', '), manifests.length + errors.length);
     yield* forEach(manifests, errors, function* (target) {
       const created = yield* withSource('creating', target.source, writer.create(target, writer.annotated(target.manifest)));
       yield* writer.report(created, 'created');

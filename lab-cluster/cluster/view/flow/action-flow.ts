@@ -2,7 +2,7 @@
 import type { SpanId } from '../../../base/sim/sim.ts';
 import type { Flow, FlowStep } from '../../../clients/drawing/flow-types.ts';
 import { episodeTitle } from '../episode.ts';
-import { fileTitle, type SentFile } from '../file-episode.ts';
+import { fileTitle, isCommand, type SentFile } from '../file-episode.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { StepDraft } from './card.ts';
 import { observed } from './cards/observed.ts';
@@ -16,20 +16,23 @@ import { endOf, isWork, type SpanTree } from './span-tree.ts';
 import { stuckStep } from './stuck-step.ts';
 
 const USUAL_STEPS = 12;
+/** A client sends the next object of a file within this time. */
+const SENDING_US = 500_000;
 const MAX_MESSAGES = 2000;
 
 interface Options {
-  readonly file?: Pick<SentFile, 'name' | 'roots'> | undefined;
+  readonly file?: (Pick<SentFile, 'name' | 'roots'> & { readonly objects?: number }) | undefined;
+  readonly hasEnded?: boolean | undefined;
   readonly everyMessage?: boolean | undefined;
 }
 
-export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessage }: Options): Flow {
+export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessage, hasEnded = false }: Options): Flow {
   const span = source.span(root);
   if (span === undefined) return { kind: 'action', root, title: 'no longer in the trace', startUs: 0, steps: [], isTruncated: true };
   const tree = span.kind === 'input' ? spansOfAction(source, span, file?.roots ?? [root]) : spansAround(source, span);
   const opening = openingSteps(tree, file);
   const drafts = [...opening, ...foldSteps(tree, new Set(opening.flatMap(({ spans }) => spans)), USUAL_STEPS - opening.length)];
-  const steps = numbered(span.kind === 'input' ? [...drafts, ...stuckStep(tree, drafts)] : withFocus(tree, span, drafts));
+  const steps = numbered(span.kind === 'input' ? [...drafts, ...stuckStep(tree, drafts, { hasEnded })] : withFocus(tree, span, drafts));
   const arrows = everyMessage === true ? tree.spans.filter((each) => hasArrow(tree, each)) : undefined;
   return {
     kind: 'action',
@@ -56,7 +59,9 @@ function openingSteps(tree: SpanTree, file: Options['file']): readonly StepDraft
   const requests = inputs.flatMap((input) => tree.children(input, 'request')).filter(({ component }) => component === 'kubectl');
   const main = mainRequest(tree, requests);
   if (main === undefined) return inputs.slice(0, 1).map((input) => inputStep(tree, input));
-  return requestSteps(tree, main, { file: file?.name, others: requests.filter((request) => request !== main) });
+  const isSent = tree.source.nowUs - (inputs.at(-1)?.startUs ?? 0) > SENDING_US;
+  const unsent = file?.objects !== undefined && isSent && !isCommand(file.name) ? file.objects - file.roots.length : 0;
+  return requestSteps(tree, main, { file: file?.name, unsent, others: requests.filter((request) => request !== main) });
 }
 
 /** The span that the user asked for is a step, even if it is routine. */

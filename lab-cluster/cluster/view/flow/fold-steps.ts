@@ -3,8 +3,10 @@ import type { SpanId } from '../../../base/sim/sim.ts';
 import type { Message } from '../../../clients/drawing/flow-types.ts';
 import { actorName, actorOf } from './actors.ts';
 import { type Act, type Acts, type Card, latestUs, type StepDraft, writtenObjects } from './card.ts';
+import { endpoints } from './cards/endpoints.ts';
 import { podStart } from './cards/pod-start.ts';
 import { podStop } from './cards/pod-stop.ts';
+import { proxyRules } from './cards/proxy-rules.ts';
 import { cards } from './cards/registry.ts';
 import { repetition } from './repetition.ts';
 import { isWork, type SpanTree } from './span-tree.ts';
@@ -133,6 +135,10 @@ function ordered(groups: readonly Group[]): readonly Group[] {
       group.orderUs = Math.min(group.orderUs, start.orderUs - 0.1);
     if (role === 'follower' && repeated) group.orderUs = Math.max(group.orderUs, repeated.orderUs + 0.1);
   }
+  // kube-proxy follows the EndpointSlices, even if the last change was to a headless Service, which has no rules.
+  const lists = groups.findLast(({ card }) => card === endpoints);
+  const rules = groups.findLast(({ card }) => card === proxyRules);
+  if (lists && rules && lists.acts[0].span.startUs < latestUs(rules.acts)) rules.orderUs = Math.max(rules.orderUs, lists.orderUs + 0.01);
   const rank = ({ card }: Group): number => (card.role === 'failure' ? 1 : 0);
   return groups.toSorted((one, other) => rank(one) - rank(other) || one.orderUs - other.orderUs);
 }

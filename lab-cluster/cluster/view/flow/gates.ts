@@ -79,7 +79,7 @@ function admittedBy(stages: readonly string[], calls: readonly SpanRow[]): strin
   const plugins = distinct(stages.flatMap((text) => text.split(', '))).filter((name) => /^[A-Z]\w+$/.test(name)).length;
   const webhooks = distinct(calls.flatMap(({ webhook }) => (webhook && webhook.type !== 'conversion' ? [webhook.webhook] : []))).length;
   if (webhooks > 0) return `${plugins > 0 ? `${counted(plugins, 'plugin')}, ` : ''}${counted(webhooks, 'webhook')}`;
-  return plugins === 0 ? 'No objection' : `${counted(plugins, 'plugin')} ${plugins === 1 ? 'allows' : 'allow'} it`;
+  return plugins === 0 ? 'No objection' : 'All plugins allow it';
 }
 
 function refusedBy(message: string): string {

@@ -10,6 +10,17 @@ export function isPodSync({ kind, component, object }: SpanRow): boolean {
   return kind === 'sync' && component.startsWith('kubelet/') && object.startsWith('pods/');
 }
 
+/** The pod of a kubelet's sync, or of the runtime's work on a container. */
+export function podOf({ object }: SpanRow): string {
+  return object.split('/', 3).join('/');
+}
+
+/** Whether the simulation only assumes how the pods of a span's object behave. */
+export function isAssumedAt({ source }: SpanTree, { object, startUs }: SpanRow): boolean {
+  const stored = source.objectAt(object, startUs);
+  return stored !== undefined && source.isAssumed(stored);
+}
+
 export function kubeletAndRuntime({ host }: SpanRow): readonly [Actor, Actor] {
   return [
     { part: 'kubelet', machine: host },
@@ -49,10 +60,10 @@ export function runtimeCells(calls: readonly SpanRow[]): readonly EvidenceCell[]
 }
 
 /** A sentence about the pods of all acts but the first, or an empty text. */
-export function otherPods([first, ...rest]: Acts): string {
-  const others = rest.filter(({ span }) => span.object !== first.span.object);
-  const count = distinct(others.map(({ span }) => span.object)).length;
+export function otherPods([first, ...rest]: Acts, opening = 'The same happened to'): string {
+  const others = rest.filter(({ span }) => podOf(span) !== podOf(first.span));
+  const count = distinct(others.map(({ span }) => podOf(span))).length;
   const nodes = distinct(others.map(({ span }) => span.host)).sort();
   if (count === 0) return '';
-  return `The same happened to ${count} more ${count === 1 ? 'pod' : 'pods'}, on ${nodes.length > 3 ? `${nodes.length} nodes` : listed(nodes)}.`;
+  return `${opening} ${count} more ${count === 1 ? 'pod' : 'pods'}, on ${nodes.length > 3 ? `${nodes.length} nodes` : listed(nodes)}.`;
 }

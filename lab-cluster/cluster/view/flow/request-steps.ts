@@ -11,14 +11,16 @@ import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
 import { storedValue } from './stored-value.ts';
 import { webhookStep } from './webhook-step.ts';
-import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll } from './wording.ts';
+import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll, upperFirst } from './wording.ts';
 
 const METHODS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET', deletecollection: 'DELETE' };
-const RUNS_PODS = /^(?:pods|deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;
+const RUNS_PODS = /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;
 
 interface Batch {
   /** The name of a file, or a command. */
   readonly file?: string | undefined;
+  /** The number of objects in the file for which the client sent no write. */
+  readonly unsent?: number;
   readonly others?: readonly SpanRow[];
 }
 
@@ -58,7 +60,7 @@ export function refusalStep(tree: SpanTree, request: SpanRow, serve: SpanRow): S
   };
 }
 
-function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Batch): StepDraft {
+function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsent = 0 }: Batch): StepDraft {
   const { catalog } = tree.source;
   const actor = actorOf(tree, request);
   const { plural, namespace, name, subresource } = parseObject(request.object, catalog);
@@ -86,6 +88,7 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Bat
       cells: [
         file === undefined ? cell('Object', title) : cell(isCommand(file) ? 'Command' : 'File', brief(file, 40)),
         cell('Request', code(`${METHODS[request.verb] ?? request.verb.toUpperCase()} …/${path}`)),
+        ...(unsent > 0 ? [cell('Not sent', `${counted(unsent, 'object')}, unchanged or rejected`, 'skipped')] : []),
       ],
     },
     note: objects.length === 0 ? undefined : otherRequests(objects.length, titleOfAll(objects, catalog)),
@@ -95,7 +98,9 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [] }: Bat
 }
 
 function otherRequests(count: number, title: string): string {
-  return count === 1 ? `A separate request is for ${title}.` : `${counted(count, 'more object')} go the same way, each in its own request.`;
+  return count === 1
+    ? `${upperFirst(title)} goes in a request of its own.`
+    : `${counted(count, 'more object')} go the same way, each in its own request.`;
 }
 
 function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
@@ -124,6 +129,8 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
 
 function withoutWrite(serve: SpanRow, kind: string, passed: string): readonly [did: string, note: string] {
   if (serve.code === 101) return ['allowed it and connected to the kubelet', 'The session runs through the API server. Nothing is stored.'];
+  if (kind.endsWith('AccessReview'))
+    return ['answered a question about permissions', 'The gates only allowed the question. The answer itself can be yes or no.'];
   if (serve.decided.includes('dry run')) return [passed, 'This was a dry run, so nothing is stored.'];
   if (serve.wrote.startsWith('Nothing'))
     return [`found that the ${kind} is unchanged`, 'Nothing is stored, so no controller has work to do.'];
@@ -144,6 +151,10 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
   }[verb];
   const word = isRemoved ? 'remove' : 'store';
   const value = isRemoved ? 'removed' : after ? code(storedValue(verb === 'create' ? undefined : before, after)) : 'compacted since';
+  const next =
+    verb === 'delete' && kind === 'CustomResourceDefinition'
+      ? 'The API server then deletes all objects of that kind, and finally the definition.'
+      : `${actorName(actorOf(tree, request))} now gets its answer, and watchers hear of the change.`;
   const followers = listed(distinct(copies.map(({ component }) => component)).sort());
   return {
     span: commit.id,
@@ -159,10 +170,7 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
         cell('Revision', say`${revision - 1} \u2192 ${strong(String(revision))}`),
       ],
     },
-    note:
-      copies.length > 0
-        ? `The leader copied it to ${followers}. A majority must confirm.`
-        : `${actorName(actorOf(tree, request))} now gets its answer, and watchers hear of the change.`,
+    note: copies.length > 0 ? `The leader copied it to ${followers}. A majority must confirm.` : next,
     stored: { revision, titles: [titleOf(object, tree.source.catalog), kind] },
     messages: [
       { ...messageOf(tree, commit, `${word} the ${kind}`, word), revision },

@@ -20,6 +20,8 @@ export class SharedWork {
 
   /** The scheduler's last decision about each pod that fits on no node. */
   readonly #pending = new Map<string, SpanId>();
+  /** The requests that created Services. The pods behind a new Service can come from an earlier action, and become ready later. */
+  readonly #newServices = new Map<string, SpanId>();
   readonly #input: SpanRow;
 
   constructor(source: FlowSource, input: SpanRow) {
@@ -30,6 +32,7 @@ export class SharedWork {
   note(span: SpanRow): void {
     if (span.kind === 'decide' && span.did.startsWith('found no node')) this.#pending.set(span.object, span.id);
     else if (span.kind === 'decide') this.#pending.delete(span.object);
+    if (span.kind === 'request' && span.code === 201 && span.object.startsWith('services/')) this.#newServices.set(span.object, span.id);
     if (span.kind === 'watch') this.#waiting.set(queueKey(span), span.id);
     else if (isWork(span)) this.#waiting.delete(queueKey(span));
     else if (span.kind === 'life' && !span.verb.endsWith('start')) this.#ended.set(`leases/kube-system/${pluralOf(span.component)}`, span);
@@ -42,7 +45,10 @@ export class SharedWork {
     if (ageUs > TIMER_US) return undefined;
     if (span.verb === 'scale up') return this.#pending.values().next().value;
     if (this.#isEffectOfFault(span)) return this.#input.id;
-    return ageUs < SHARED_WORK_US && !span.background ? this.#waiting.get(queueKey(span)) : undefined;
+    if (ageUs >= SHARED_WORK_US || span.background) return undefined;
+    return (
+      this.#waiting.get(queueKey(span)) ?? (span.component === 'endpointslice-controller' ? this.#newServices.get(span.object) : undefined)
+    );
   }
 
   #isEffectOfFault({ component, object, host, did, saw }: SpanRow): boolean {

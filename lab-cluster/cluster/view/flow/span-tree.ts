@@ -102,7 +102,7 @@ export function endOf({ startUs, endUs }: SpanRow): Micros {
   return Math.max(startUs, endUs);
 }
 
-export function addTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
+function addTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [value]);
   else list.push(value);

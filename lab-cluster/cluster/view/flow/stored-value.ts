@@ -9,12 +9,16 @@ const MAX_FIELDS = 200;
 /** `replicas: 3, …` for a new object, `replicas: 3 → 5` for a change. It never shows the content of a Secret. */
 export function storedValue(before: KubeObject | undefined, after: KubeObject): string {
   if (after.kind === 'Secret') return 'kind: Secret, …';
+  // The fields of its schema would pass for its own.
+  if (after.kind === 'CustomResourceDefinition' && before === undefined)
+    return `group: ${brief(after.metadata.name.replace(/^[^.]*\./, ''), 22)}, …`;
   const changes: (readonly [field: string, old: unknown, value: unknown])[] = [];
   const compare = (field: string, old: unknown, value: unknown): void => {
     if (old === value || changes.length >= MAX_FIELDS || field.endsWith('last-applied-configuration')) return;
     if (typeof (value ?? old) !== 'object') return void changes.push([field, old, value]);
     const [from, to] = [Object(old), Object(value)] as [Record<string, unknown>, Record<string, unknown>];
-    for (const key of Object.keys({ ...to, ...from })) compare(Array.isArray(value ?? old) ? field : key, from[key], to[key]);
+    const label = (key: string): string => (key === 'value' && typeof to['name'] === 'string' ? to['name'] : key);
+    for (const key of Object.keys({ ...to, ...from })) compare(Array.isArray(value ?? old) ? field : label(key), from[key], to[key]);
   };
   compare('', before && contentOf(before), contentOf(after));
   if (changes.length === 0 && before) compare('', Reflect.get(before, 'status'), Reflect.get(after, 'status'));

@@ -34,7 +34,7 @@ export function countCell(title: string, count: number, noun: string): EvidenceC
 }
 
 /** Shortens the hashes in generated names: `web-…-x2kqp`, `pvc-f928…`. */
-export function shortNames(text: string): string {
+function shortNames(text: string): string {
   return text
     .replace(/-[bcdf4-9]{8,10}(-[a-z0-9]{5})\b/g, '-…$1')
     .replace(/\b([0-9a-f]{4})(?:[0-9a-f]{4}-[0-9a-f-]{27}|[0-9a-f]{28,})\b/g, '$1…')

@@ -1,9 +1,9 @@
 // A container ends with an error, although the kubelet did not stop it.
-import type { SpanRow } from '../../picture-types.ts';
+import type { Pod } from '../../../../api/core/pod/types.ts';
 import { subjectOf } from '../actors.ts';
-import { defineCard } from '../card.ts';
+import { defineCard, resultUs } from '../card.ts';
 import { messageOf } from '../messages.ts';
-import { kubeletAndRuntime, otherPods, reportedUs } from '../pod-work.ts';
+import { kubeletAndRuntime, otherPods, podOf, reportedUs } from '../pod-work.ts';
 import { cell, durationText, nameOf, say } from '../wording.ts';
 
 export const containerExit = defineCard({
@@ -24,18 +24,17 @@ export const containerExit = defineCard({
     const [kubelet, runtime] = kubeletAndRuntime(span);
     const start = tree.get(span.cause);
     const ran = start ? [cell('Ran for', durationText(Math.max(0, span.startUs - start.endUs)))] : [];
+    const { containerStatuses = [], initContainerStatuses = [] } = tree.source.objectAt<Pod>(podOf(span), resultUs(acts[0]))?.status ?? {};
+    const status = [...containerStatuses, ...initContainerStatuses].find(({ name }) => span.object.endsWith(`/${name}`));
+    const reason = (status?.state?.terminated ?? status?.lastState?.terminated)?.reason;
     return {
       actors: [runtime, kubelet],
-      sentence: say`${subjectOf(runtime)} reported that the container crashed.`,
+      sentence: say`${subjectOf(runtime)} reported that the container ${reason === 'OOMKilled' ? 'ran out of memory' : 'crashed'}.`,
       evidence: { cells: [cell('Container', nameOf(span.object)), ...ran, cell('Exit code', String(span.code), 'failed')] },
-      note: otherPods(acts),
+      note: otherPods(acts, 'Containers also crashed in'),
       messages: [{ ...messageOf(tree, span, `exit code ${span.code}`, 'exit'), isFailed: true }],
       objects: [podOf(span)],
       isFailed: true,
     };
   },
 });
-
-function podOf({ object }: SpanRow): string {
-  return object.slice(0, object.lastIndexOf('/'));
-}

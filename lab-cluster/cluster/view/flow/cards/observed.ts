@@ -4,7 +4,8 @@ import type { SpanRow } from '../../picture-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { isWork, pluralOf } from '../span-tree.ts';
+import { isAssumedAt } from '../pod-work.ts';
+import { isWork, pluralOf, type Write } from '../span-tree.ts';
 import { brief, cell, distinct, kindOf, say, titleOf, titleOfAll } from '../wording.ts';
 
 const PAST = { create: 'created', update: 'updated', delete: 'deleted' } as const;
@@ -36,28 +37,39 @@ export const observed = defineCard({
     const { catalog } = tree.source;
     const [{ span, writes }] = acts;
     const [write] = writes;
+    const isRelease = write !== undefined && writes.every(removesLastFinalizer);
     const isUniform = write !== undefined && write.verb !== 'update';
     const objects = isUniform
       ? acts.flatMap((act) => act.writes.filter(({ verb }) => verb === write.verb).map(({ object }) => object))
       : writes.slice(0, 1).map(({ object }) => object);
     const title = titleOfAll(objects, catalog);
     const [own = '', ...reasons] = span.did.replace(/(?:, set the status of .*)? \(simulated\)$/, '').split(/, because |: /);
-    const isCounted = isUniform && (acts.length > 1 || own === '');
-    const did = isCounted ? `${PAST[write.verb]} ${title}` : own || plainDeed(span, titleOf(span.object, catalog));
+    const isCounted = isUniform && (own === '' || (acts.length > 1 && !isRelease));
+    const wrote = isRelease ? `removed its finalizer from ${title}` : write ? `${PAST[write.verb]} ${title}` : span.wrote;
+    const did = isCounted ? wrote : own || plainDeed(span, titleOf(span.object, catalog));
     const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
+    // The span of a namespace's last pass describes only its end, when the namespace is empty.
+    const isSweep = !isRelease && span.object.startsWith('namespaces/') && writes.some(removesLastFinalizer);
     const notes = [
       reasons.length > 0 && acts.length === 1 && !span.saw.includes('its owner') ? `Reason: ${brief(reasons.join(': '), 80)}.` : '',
       others > 0 ? `The same happened ${others === 1 ? 'once more' : `${others} more times`}.` : '',
+      isRelease ? 'The API server removes a deleted object once it has no finalizers.' : '',
+      span.did.startsWith('marked the Job as complete') && isAssumedAt(tree, span)
+        ? 'The simulation only assumes that its program succeeds.'
+        : '',
       span.did.endsWith('(simulated)') ? 'Simplified: this operator follows rules that imitate the real one.' : '',
     ];
+    const order = isRelease ? 'finalize' : (write?.verb ?? '');
     const labels = isUniform
-      ? [`${write.verb} ${title}`, `${write.verb} ${objects.length > 1 ? title : kindOf(write.object, catalog)}`, write.verb]
+      ? [`${order} ${title}`, `${order} ${objects.length > 1 ? title : kindOf(write.object, catalog)}`, order]
       : write
         ? asOrder(own)
         : [];
     return {
-      sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80).replace(/([^…])$/, '$1.')}`,
-      evidence: { cells: observedCells(span, write ? `${PAST[write.verb]} ${title}` : span.wrote) },
+      sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80).replace(/([^\u2026])$/, '$1.')}`,
+      evidence: {
+        cells: observedCells(isSweep ? { ...span, saw: '', decided: 'delete the contents, then remove its finalizer' } : span, wrote),
+      },
       note: notes.filter(Boolean).join(' '),
       messages: [...watchBefore(tree, span), messageOf(tree, write?.request ?? span, ...labels)],
       ...((span.code >= 400 || /^(?:could not|marked the Job as failed)/.test(span.did)) && { isFailed: true }),
@@ -74,6 +86,10 @@ export function observedCells({ saw, decided, host }: SpanRow, wrote: string): r
   const firstSentence = (text: string): string => brief(text.replaceAll('node.kubernetes.io/', '').replace(/\.(?: .*|$)/, ''));
   const cells = Object.entries(texts).flatMap(([title, text]) => (text === '' ? [] : [cell(title, firstSentence(text))]));
   return cells.length > 0 ? cells : [cell('Machine', host)];
+}
+
+function removesLastFinalizer({ serve, commit }: Write): boolean {
+  return commit.verb === 'delete' && (serve.verb === 'update' || serve.verb === 'patch');
 }
 
 /** Wordings of an arrow that say more than `update Node`. */

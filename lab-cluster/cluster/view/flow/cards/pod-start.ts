@@ -1,9 +1,11 @@
 // The kubelet has the runtime start the containers of a pod, for the first time or again.
+import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
-import { defineCard, resultUs } from '../card.ts';
+import { type Acts, defineCard, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isPodSync, kubeletAndRuntime, otherPods, reportedUs, runtimeCells } from '../pod-work.ts';
+import type { SpanTree } from '../span-tree.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 
 export const podStart = defineCard({
@@ -26,8 +28,16 @@ export const podStart = defineCard({
     const lastUs = acts.findLast((act) => act.span.object === span.object)?.span.endUs ?? 0;
     const calls = syncs.flatMap((sync) => tree.children(sync, 'runtime')).filter(({ code, startUs }) => code === 0 && startUs <= lastUs);
     const verbs = distinct(calls.map(({ verb }) => verb)).filter((verb) => verb !== 'create');
-    const pod = tree.source.objectAt(span.object, span.endUs);
-    const assumed = pod && tree.source.isAssumed(pod) ? 'The simulation only assumes that this program works.' : '';
+    const pod = tree.source.objectAt<Pod>(span.object, span.endUs);
+    const started = calls.filter(({ verb }) => verb === 'start').map(({ object }) => object);
+    const isOnlyInit =
+      pod?.spec.containers.every(({ name }) => !started.includes(`${span.object}/${name}`)) === true &&
+      pod.spec.initContainers?.some(({ name }) => started.includes(`${span.object}/${name}`)) === true;
+    const deed =
+      topic === 'start'
+        ? `start ${isOnlyInit ? 'an init container of ' : ''}pod ${nameOf(span.object)}`
+        : `restart container ${nameOf(started[0] ?? '')}`;
+    const others = isOnlyInit ? otherPods(acts, 'Containers also started in') || 'The main containers wait for it.' : otherPods(acts);
     const [first = span] = syncs;
     // The kubelet stops a container whose probe fails, so no crash comes before that restart.
     const isKilled = topic === 'restart' && tree.get(tree.get(span.cause)?.cause ?? 0)?.verb === 'stop';
@@ -37,10 +47,10 @@ export const podStart = defineCard({
     const labels = tree.get(first.cause)?.verb === 'added' ? [`pod bound to ${span.host}`, 'new pod'] : [];
     return {
       actors,
-      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${topic === 'start' ? `start pod ${nameOf(span.object)}` : 'restart the container'}.`,
+      sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${deed}${deed.endsWith('…') ? '' : '.'}`,
       evidence: { cells: runtimeCells(calls) },
       ...(isFailed && { isFailed }),
-      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${assumed} ${otherPods(acts)}`.trim(),
+      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${others} ${assumption(acts, tree)}`.trim(),
       messages: [
         ...watchBefore(tree, first, ...labels),
         messageOf(tree, calls[0] ?? span, verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'),
@@ -48,3 +58,16 @@ export const podStart = defineCard({
     };
   },
 });
+
+function assumption(acts: Acts, { source }: SpanTree): string {
+  const pods = [...new Map(acts.map(({ span }) => [span.object, span.endUs]))].flatMap(([name, atUs]) => source.objectAt(name, atUs) ?? []);
+  // The pods of one owner have the same images.
+  const byOwner = new Map<string | undefined, boolean>();
+  const { length } = pods.filter((pod) => {
+    const { uid } = pod.metadata.ownerReferences?.[0] ?? pod.metadata;
+    if (!byOwner.has(uid)) byOwner.set(uid, source.isAssumed(pod));
+    return byOwner.get(uid);
+  });
+  const which = pods.length === 1 ? 'this pod' : length === pods.length ? 'they' : `${length} of the ${pods.length}`;
+  return length === 0 ? '' : `The simulation only assumes that ${which} ${length === 1 ? 'works' : 'work'}.`;
+}

@@ -17,6 +17,7 @@ import { replicas } from './replicas.ts';
 import { scheduling } from './scheduling.ts';
 import { session } from './session.ts';
 import { startFailure } from './start-failure.ts';
+import { statusResult } from './status-result.ts';
 import { takeover } from './takeover.ts';
 import { unschedulable } from './unschedulable.ts';
 
@@ -39,5 +40,6 @@ export const cards: readonly Card[] = [
   loadBalancer,
   endpoints,
   proxyRules,
+  statusResult,
   observed,
 ];

@@ -16,6 +16,7 @@ export const startFailure = defineCard({
     if (work.find(isFailure) !== span) return [];
     const last = work.findLast((each) => isFailure(each) || each.did.startsWith('started')) ?? span;
     const isLoop = span.did.includes(CRASH_LOOP);
+    const isPull = tree.children(span, 'runtime').find(({ code }) => code > 0)?.verb === 'pull';
     // In a crash loop the container runs for a moment after each wait.
     const isOvercome = !isFailure(last) && (!isLoop || tree.source.nowUs - last.endUs > 30_000_000);
     return isOvercome
@@ -23,7 +24,7 @@ export const startFailure = defineCard({
       : [
           {
             span,
-            topic: isLoop ? CRASH_LOOP : '',
+            topic: isLoop ? CRASH_LOOP : isPull ? 'pull' : '',
             writes: [],
             atUs: isLoop ? (tree.writes(span)[0]?.commit ?? span).endUs : reportedUs(tree, span.object, span),
           },
@@ -53,7 +54,7 @@ export const startFailure = defineCard({
       sentence: say`${subjectOf(kubelet)} ${topic === '' ? `could not start pod ${pod}` : 'now waits before each restart'}.`,
       evidence: { cells: [cell('Pod', pod), cell('Reason', topic || brief(because || reason, 100), 'failed')] },
       note:
-        otherPods(acts) ||
+        otherPods(acts, topic === '' ? 'The start also failed for' : undefined) ||
         (topic === '' ? 'The kubelet keeps retrying.' : 'The container keeps exiting. The wait doubles, up to 5 minutes.'),
     };
   },

@@ -53,6 +53,7 @@ export function answerSteps(journey: Journey): readonly StepDraft[] {
   const arrival = { ...sender, timeUs: Math.max(endUs, back.at(-1)?.timeUs ?? 0) };
   // The spans of the way back are those of the handshake. The answer takes the same way, after the server's own calls.
   const answeredUs = Math.max(...steps.flatMap(({ messages }) => messages.map(({ timeUs }) => timeUs)));
+  const answer = status !== '' && walk.assumed && !isFailed ? `${status} (assumed)` : status;
   const hasAnswer = status !== '' || !isFailed;
   const messages = hasAnswer ? wayBack(journey, server, status || 'reply') : [];
   return [
@@ -60,7 +61,7 @@ export function answerSteps(journey: Journey): readonly StepDraft[] {
     {
       ...stepAt(arrival),
       name: 'Reply',
-      sentence: say`${placeName(sender.actor)} got ${status || (isFailed ? 'no answer' : walk.assumed ? 'the assumed answer' : 'the answer')}.`,
+      sentence: say`${placeName(sender.actor)} got ${answer || (isFailed ? 'no answer' : walk.assumed ? 'the assumed answer' : 'the answer')}.`,
       evidence: {
         cells: [cell('From', code(sender.hops[0]?.destination ?? '')), cell('After', durationText(arrival.timeUs - sender.timeUs))],
       },
@@ -76,7 +77,7 @@ export function answerSteps(journey: Journey): readonly StepDraft[] {
 function serverStep(journey: Journey, server: Stop, { did, isFailed }: { readonly did: string; readonly isFailed: boolean }): StepDraft {
   const { walk } = journey;
   const { destination, source } = server.hops.at(-1) ?? {};
-  const [page] = /“.*”/.exec(walk.verdict) ?? [];
+  const [page] = /\u201c.*\u201d/.exec(walk.verdict) ?? [];
   const cells = [
     ...(server.actor.machine ? [cell('Node', server.actor.machine)] : []),
     ...(destination && source

@@ -1,0 +1,86 @@
+// Tests that a flow ends as the cluster does, and that a folded step is true for all that it stands for.
+import { expect, test } from 'vitest';
+import { flowProblems } from '../../../testing/fixtures/flow-problems.ts';
+import { apply, type FlowScenario, playScenario, workload } from '../../../testing/fixtures/flow-scenarios.ts';
+import { flowText } from '../../../testing/fixtures/flow-text.ts';
+import { flowOf } from '../../observe/observe-flow.ts';
+
+const core = (kind: string, name: string, spec: string): string =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata: {name: ${name}, labels: {app: ${name}}}\nspec: {${spec}}`;
+const pod = (name: string, image: string, rest = ''): string => core('Pod', name, `containers: [{name: main, image: ${image}}], ${rest}`);
+const service = (name: string, rest = ''): string => core('Service', name, `selector: {app: ${name}}, ports: [{port: 80}], ${rest}`);
+const init = (script: string): string => `initContainers: [{name: wait, image: busybox, command: [sh, -c, '${script}']}]`;
+const claim = (mode: string): string =>
+  core('PersistentVolumeClaim', 'data', `accessModes: [${mode}], resources: {requests: {storage: 1Gi}}`);
+
+function tell(scenario: FlowScenario): string {
+  const { cluster, root } = playScenario({ seconds: 10, ...scenario });
+  const flow = flowOf(cluster, root);
+  expect(flowProblems(cluster, flow)).toEqual([]);
+  return flowText(flow);
+}
+
+test('a pod whose init container keeps running is waiting, and is not red', () => {
+  const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600'))), seconds: 35 });
+  expect(text).toMatch(/start an init container of pod web.*\d\. Pod web is not ready yet.*init container wait still runs/s);
+});
+
+test('a claim that cannot be provisioned is red, even behind a pod that is only slow', () => {
+  const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
+  const text = tell({ action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)) });
+  expect(text).toMatch(/✗ Pod web still has no node.*its claim data/s);
+});
+
+test('a Service that selects no pod is red at once in a run that has ended', () => {
+  const { cluster, root } = playScenario({ action: apply(pod('web', 'nginx'), service('wbe')), seconds: 4 });
+  expect(flowText(flowOf(cluster, root))).not.toContain('✗');
+  expect(flowText(flowOf(cluster, root, { hasEnded: true }))).toContain('✗ Service wbe is stored, but does not work yet');
+});
+
+test('a new Service lists the pod of an earlier action that becomes ready later', () => {
+  const text = tell({ setup: apply(pod('web', 'nginx', init('sleep 22'))), action: apply(service('web')) });
+  expect(text).toContain('listed 1 ready pod');
+  expect(text).not.toMatch(/Reject|✗/);
+});
+
+test('counts the assumed pods, and the objects that kubectl did not send', () => {
+  const removed = 'apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: old}';
+  const text = tell({ action: `set +e\n${apply(pod('web', 'nginx'), removed, pod('shop', 'ghcr.io/acme/shop'))}`, seconds: 20 });
+  expect(text).toMatch(/Not sent: 1 object.*only assumes that 1 of the 2 works/s);
+});
+
+test('kube-proxy comes after the EndpointSlice controller if a headless Service changes last', () => {
+  const set = workload('StatefulSet', 'db', 'image: nginx', 'replicas: 3');
+  const text = tell({ action: apply(set, service('db', 'clusterIP: None'), pod('web', 'nginx'), service('web')) });
+  expect(text).toMatch(/\[Endpoints.*\[kube-proxy/s);
+});
+
+test('a pod stops with its slowest container', () => {
+  const containers = 'containers: [{name: a, image: nginx}, {name: b, image: busybox, command: [sleep, "600"]}]';
+  const text = tell({ setup: apply(core('Pod', 'web', containers)), action: 'kubectl delete pod web --grace-period=5' });
+  expect(text).toContain('Signal: SIGTERM, then SIGKILL | Took: 5.0 s');
+});
+
+test('a controller that removes a finalizer is not said to delete the object', () => {
+  expect(tell({ setup: apply(claim('ReadWriteOnce')), action: 'kubectl delete pvc data' })).toContain(
+    'The PVC protection controller removed its finalizer from PersistentVolumeClaim data.',
+  );
+});
+
+test('a container that exceeds its memory limit ran out of memory', () => {
+  const hungry = 'polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 50Mi}}';
+  expect(tell({ action: apply(pod('hungry', hungry)) })).toContain('the container ran out of memory');
+});
+
+test('the success of a Job with an unknown image is only assumed', () => {
+  const text = tell({ action: 'kubectl create job report --image=ghcr.io/acme/report', seconds: 20 });
+  expect(text).toMatch(/succeeded \(assumed\).*\| Phase: Succeeded.*only assumes that its program succeeds/s);
+});
+
+test('the controller that fills in a new quota is a step', () => {
+  expect(tell({ action: 'kubectl create quota small --hard=pods=2' })).toMatch(/4\. The .*quota controller wrote its result/i);
+});
+
+test('a question about permissions does not read as a yes', () => {
+  expect(tell({ action: 'kubectl auth can-i list pods --as=dev || true' })).toContain('answered a question about permissions');
+});
