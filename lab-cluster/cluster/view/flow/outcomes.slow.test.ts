@@ -25,6 +25,11 @@ test('a pod whose init container keeps running is waiting, and is not red', () =
   expect(text).toMatch(/start an init container of pod web.*\d\. Pod web is not ready yet.*init container wait still runs/s);
 });
 
+test('a pod whose init container waits for a missing Service is red', () => {
+  const action = apply(pod('web', 'nginx', init('until nslookup db; do sleep 2; done')));
+  expect(tell({ action, seconds: 35 })).toContain('✗ Pod web is not ready.');
+});
+
 test('a claim that cannot be provisioned is red, even behind a pod that is only slow', () => {
   const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
   const text = tell({ action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)) });
@@ -35,6 +40,7 @@ test('a Service that selects no pod is red at once in a run that has ended', () 
   const { cluster, root } = playScenario({ action: apply(pod('web', 'nginx'), service('wbe')), seconds: 4 });
   expect(flowText(flowOf(cluster, root))).not.toContain('✗');
   expect(flowText(flowOf(cluster, root, { hasEnded: true }))).toContain('✗ Service wbe is stored, but does not work yet');
+  expect(flowOf(cluster, root, { hasEnded: true }).steps.at(-1)?.actors).toEqual([{ part: 'you' }]);
 });
 
 test('a new Service lists the pod of an earlier action that becomes ready later', () => {
@@ -46,7 +52,7 @@ test('a new Service lists the pod of an earlier action that becomes ready later'
 test('counts the assumed pods, and the objects that kubectl did not send', () => {
   const removed = 'apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: old}';
   const text = tell({ action: `set +e\n${apply(pod('web', 'nginx'), removed, pod('shop', 'ghcr.io/acme/shop'))}`, seconds: 20 });
-  expect(text).toMatch(/Not sent: 1 object.*only assumes that 1 of the 2 works/s);
+  expect(text).toMatch(/Not sent: 1 object.*only assumes that 1 of the 2 works.*start \(assumed\)/s);
 });
 
 test('kube-proxy comes after the EndpointSlice controller if a headless Service changes last', () => {

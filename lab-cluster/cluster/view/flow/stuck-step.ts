@@ -12,6 +12,7 @@ const EARLIEST_US = 3_000_000;
 const LATEST_US = 60_000_000;
 /** A pod that only takes time is worth a step after this long. */
 const SLOW_US = 30_000_000;
+const CAUSE = '; the cause is that ';
 const MAX_PODS = 8;
 const MAX_OBJECTS = 50;
 
@@ -19,7 +20,7 @@ interface Problem {
   readonly object: string;
   readonly because: string;
   /** It may end by itself, so its step is not red. */
-  readonly isOpen?: true;
+  readonly isOpen?: boolean;
 }
 
 interface Moment {
@@ -41,8 +42,12 @@ export function stuckStep(tree: SpanTree, steps: readonly StepDraft[], { hasEnde
   const { object, because, isOpen } = problem;
   const stored = source.objectAt<Pod>(object, atUs);
   const machine = object.startsWith('pods/') ? stored?.spec.nodeName : undefined;
-  const actor: Actor = machine ? { part: 'pod', pod: object, machine } : { part: pods.length > 0 ? 'scheduler' : 'controllers' };
-  const [symptom = '', cause] = because.split('; the cause is that ');
+  // No component is at fault for an Ingress without a class or a Service with a wrong selector.
+  const isManaged = /^(?:apps|batch|autoscaling)\//.test(stored?.apiVersion ?? '') || /controller.manager/.test(because);
+  const actor: Actor = machine
+    ? { part: 'pod', pod: object, machine }
+    : { part: pods.length > 0 ? 'scheduler' : isManaged ? 'controllers' : 'you' };
+  const [symptom = '', cause] = because.split(CAUSE);
   const ofPod = machine ? `is not ready${isOpen ? ' yet' : ''}` : 'still has no node';
   const ofObject = stored?.metadata.deletionTimestamp ? 'is still Terminating' : 'is stored, but does not work yet';
   const reason = cell('Reason', brief(symptom, cause ? 64 : 140), isOpen ? undefined : 'failed');
@@ -81,7 +86,13 @@ function podProblem(tree: SpanTree, pods: readonly string[], moment: Moment): Pr
   }
   const [object = ''] = pods;
   const why = quietUs < SLOW_US ? undefined : tree.source.why(object, atUs);
-  return why && { object, because: why.because || why.text.replace(/^[^:]*: /, ''), isOpen: true };
+  return (
+    why && {
+      object,
+      because: why.because || why.text.replace(/^[^:]*: /, ''),
+      isOpen: why.verdict !== 'broken' || !why.because.includes(CAUSE),
+    }
+  );
 }
 
 /** While the scheduler waits for a volume, the pod's own status says nothing. */

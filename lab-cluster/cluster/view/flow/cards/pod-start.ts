@@ -38,6 +38,9 @@ export const podStart = defineCard({
         ? `start ${isOnlyInit ? 'an init container of ' : ''}pod ${nameOf(span.object)}`
         : `restart container ${nameOf(started[0] ?? '')}`;
     const others = isOnlyInit ? otherPods(acts, 'Containers also started in') || 'The main containers wait for it.' : otherPods(acts);
+    const assumed = assumption(acts, tree);
+    // A saved sequence diagram has no cards, so the arrow says it too.
+    const marked = (label: string): string => (assumed === '' ? label : `${label} (assumed)`);
     const [first = span] = syncs;
     // The kubelet stops a container whose probe fails, so no crash comes before that restart.
     const isKilled = topic === 'restart' && tree.get(tree.get(span.cause)?.cause ?? 0)?.verb === 'stop';
@@ -50,10 +53,10 @@ export const podStart = defineCard({
       sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${deed}${deed.endsWith('…') ? '' : '.'}`,
       evidence: { cells: runtimeCells(calls) },
       ...(isFailed && { isFailed }),
-      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${others} ${assumption(acts, tree)}`.trim(),
+      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${others} ${assumed}`.trim(),
       messages: [
         ...watchBefore(tree, first, ...labels),
-        messageOf(tree, calls[0] ?? span, verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'),
+        messageOf(tree, calls[0] ?? span, ...[verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'].map(marked), 'start'),
       ],
     };
   },

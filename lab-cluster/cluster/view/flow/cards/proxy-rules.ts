@@ -38,7 +38,6 @@ export const proxyRules = defineCard({
     const table = detail && changedChainTable(detail.service, undefined, detail.after);
     const isSeveral = distinct(acts.flatMap((act) => (act.span.object.includes('/') ? [act.span.object] : []))).length > 1;
     const service = detail && !isSeveral ? `Service ${nameOf(detail.service)}` : 'several Services';
-    const owner = detail && isSeveral ? ` of Service ${nameOf(detail.service)}` : '';
     const count = table?.rows.length ?? 0;
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
     const labels =
@@ -57,12 +56,7 @@ export const proxyRules = defineCard({
         table && count > 0
           ? ruleTable(table, source.listAt<Pod>('pods', span.endUs))
           : { cells: observedCells({ ...span, saw: span.saw.replace(/ \(.*|, and .*/, '') }, '') },
-      note:
-        count > 3
-          ? `These are the first 3 of ${count} rules${owner}.`
-          : count > 0 && owner !== ''
-            ? `The table shows the rules${owner}.`
-            : undefined,
+      note: count > 3 ? `These are the first 3 of ${count} rules.` : undefined,
       messages: event
         ? [messageOf(tree, event, ...labels)]
         : [messageOf(tree, span, `${topic === 'removed' ? 'remove' : 'write'} rules`, 'rules')],
