@@ -2,7 +2,7 @@
 import type { Flow, FlowStep, Message } from '../flow-types.ts';
 import type { Measure } from '../layout-types.ts';
 import { isStored, type Lanes, placeLanes } from './lanes.ts';
-import { elapsedText } from './texts.ts';
+import { elapsedText, sentenceText } from './texts.ts';
 
 /** What the user can select: a step with its messages, or one of all messages. */
 export interface Band {
@@ -80,7 +80,9 @@ export function layOutSequence(flow: Flow, { width, height, measure, showsEveryM
 }
 
 /** A step without messages is work inside its actor. */
-function messagesOf({ messages, span, atUs, actors: [actor], name, isFailed }: FlowStep): readonly Message[] {
+function messagesOf({ messages, span, atUs, actors: [actor], name, sentence, isFailed }: FlowStep): readonly Message[] {
   if (messages.length > 0) return messages;
-  return [{ span, timeUs: atUs, kind: 'request', from: actor, to: actor, labels: [name], ...(isFailed && { isFailed }) }];
+  return [
+    { span, timeUs: atUs, kind: 'request', from: actor, to: actor, labels: [sentenceText(sentence), name], ...(isFailed && { isFailed }) },
+  ];
 }

@@ -71,3 +71,9 @@ test('a saved diagram has its own colours and a description, and keeps names as 
   expect(svg).toMatch(/<desc id="description">Step 1\.[^]*\nStep 12\./);
   expect(svg).not.toMatch(/<script|var\(|undefined|NaN/);
 });
+
+test('draws the sentence of a step without messages', () => {
+  const flow = randomFlow(3, 1);
+  const steps = flow.steps.map((step) => ({ ...step, messages: [], sentence: ['Pod web is not ready.'] }));
+  expect(sequenceFile([{ ...flow, steps }]).split('</desc>')[1]).toContain('Pod web is not ready.');
+});

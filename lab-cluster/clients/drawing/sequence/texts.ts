@@ -40,7 +40,10 @@ export function messageText({ kind, from, to, labels, revision, isFailed, timeUs
   return `At ${elapsedText(timeUs - startUs)}, ${route}: ${labels[0] ?? ''}${result}.`;
 }
 
+export function sentenceText(sentence: FlowStep['sentence']): string {
+  return sentence.map((piece) => (typeof piece === 'string' ? piece : 'strong' in piece ? piece.strong : piece.code)).join('');
+}
+
 export function stepText({ number, sentence, messages }: FlowStep, startUs: number): string {
-  const words = sentence.map((piece) => (typeof piece === 'string' ? piece : 'strong' in piece ? piece.strong : piece.code));
-  return [`Step ${number}.`, words.join(''), ...messages.map((message) => messageText(message, startUs))].join(' ');
+  return [`Step ${number}.`, sentenceText(sentence), ...messages.map((message) => messageText(message, startUs))].join(' ');
 }
