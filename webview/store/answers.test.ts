@@ -198,6 +198,20 @@ test('without a problem, the answer says what the newest request led to, or how 
   await story.matches(import.meta.dirname, 'outcomes');
 });
 
+test('names no duration for an action whose last steps are missing', () => {
+  const episode = request('apply', [the.WEB], span(5, 1, 'sync', 'kubelet/node-1', 'sync', the.NEW_POD, 11, 800));
+  expect(outcomeAnswer(after(episode)).text).toContain('after your request');
+  expect(outcomeAnswer(after({ ...episode, truncated: true })).text).not.toContain('after your request');
+});
+
+test('shows no green tick while the last step is waiting', () => {
+  const episode = request('apply', ['persistentvolumeclaims/shop/data']);
+  const flow = lastStepOf(episode);
+  const toneAfter = (name: string) =>
+    outcomeAnswer({ ...after(episode), flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, name })) } }).tone;
+  expect(['Store', 'Waiting'].map(toneAfter)).toEqual(['ok', '']);
+});
+
 test('a client that waits comes before all problems, and says why it waits', () => {
   const waits = (lab: Parameters<typeof labState>[0]) =>
     the.stateWith(down('kube-scheduler'), { lab: labState({ waiting: ['GET /a from b from helm'], ...lab }) });

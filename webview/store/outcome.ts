@@ -123,7 +123,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   const isStarting = [...picture.pods.values()].some(
     (pod) => podObject(pod) === object && podLook(pod) !== 'ready' && podLook(pod) !== 'ended',
   );
-  const unfailed = isStarting ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
+  const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
   const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
   return { ...plainAnswer, ...look, text: markedText(last.sentence) };
 }
@@ -149,8 +149,9 @@ function workloadOutcome({ loops }: Picture, episode: Episode, object: string): 
   return { ...plainAnswer, icon: 'check', tone: 'ok', text };
 }
 
-/** The time until the last step about a pod of the workload. Empty if the request left its pods alone. */
-function delayText({ spans, startUs }: Episode, { namespace, name }: LoopRow): string {
+/** The time until the last step about a pod of the workload. Empty if the request left its pods alone, or its last steps are missing. */
+function delayText({ spans, startUs, truncated }: Episode, { namespace, name }: LoopRow): string {
+  if (truncated) return '';
   const ends = spans
     .filter(({ kind, background }) => !background && kind !== 'watch')
     .flatMap(({ object, endUs }) => (object.startsWith(`pods/${namespace}/${name}-`) && endUs >= 0 ? [endUs] : []));
