@@ -13,6 +13,7 @@ describe('the reason of a rejected request', () => {
       'spec.template.metadata.labels is invalid: `selector` does not match template `labels`',
     ],
     ['spec.domain: Invalid value: "string": cannot be changed', 'spec.domain is invalid: cannot be changed'],
+    ['Pod "a" is invalid: [spec.containers[0].image: Required value, spec.…', 'spec.containers[0].image: Required value, spec.…'],
     ['pods "a" is forbidden: exceeded quota: small', 'exceeded quota: small'],
     ["Rejected: Node didn't have enough resource: cpu", "Node didn't have enough resource: cpu"],
   ])('names the field and the rule: %s', (said, reason) => {

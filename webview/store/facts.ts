@@ -21,6 +21,7 @@ export function rejection(text: string): string {
     .replace(/^The server refused \((\d+)\): /i, '')
     .replace(/^[\w.]+ "[^"]*" is (?:invalid|forbidden): /, '')
     .replace(/^\[(.*)\]$/, '$1')
+    .replace(/^\[(?=\w+\.\S+: )/, '')
     .replace(/,? \(e\.g\. .*$/, '')
     .replace(/(^|\[)([\w.[\]-]+): Invalid value: (?:"([^"]{0,20})"|\{.*?\}+|"[^"]*"|[^:]*): /, (_, start, field, value) =>
       // For a rule in CEL, the API server names the type in place of the value.
