@@ -63,7 +63,7 @@ export class TextView extends ViewElement {
 
   #steps() {
     const flow = shownFlow(this.state);
-    if (flow === undefined || flow.steps.length === 0) return nothing;
+    if (flow === undefined || flow.steps.length === 0 || this.state.lesson?.hidesCauses === true) return nothing;
     const items = flow.steps.map(
       ({ number, sentence: text, evidence, note = '' }) =>
         html`<li aria-current=${number === pictureOf(this.state).step ? 'step' : nothing}>
@@ -155,7 +155,7 @@ function jobOf(component: string): string {
 
 function packet(state: ViewState): TemplateResult | typeof nothing {
   const { walk } = pictureOf(state);
-  if (walk === undefined) {
+  if (walk === undefined || state.lesson?.hidesCauses === true) {
     return nothing;
   }
   const items = walk.hops.map(({ place, title, text, source, destination }) => {

@@ -41,7 +41,7 @@ export function layoutPanel(input: PanelInput): PanelLayout {
   const { width, height, tab, phase } = input;
   const isLow = height < lowBelow;
   const isExplained = input.isExplained && phase === 'running';
-  const hasSequence = tab === 'cluster' && !isLow && width >= (input.hasSeveralPlanes ? 1520 : 1200);
+  const hasSequence = tab === 'cluster' && phase !== 'drill' && !isLow && width >= (input.hasSeveralPlanes ? 1520 : 1200);
   const card = cardShapeOf(input, width - (hasSequence ? asideWidths.sequence : 0));
   const isBeside = isExplained && tab === 'cluster' && !isLow && width >= 900;
   const aside =

@@ -54,7 +54,7 @@ export class TimelineElement extends ViewElement {
     const { state, conductor } = this;
     const { step, walk } = pictureOf(state);
     const flow = step > 0 || walk !== undefined ? shownFlow(state) : undefined;
-    return flow === undefined || flow.steps.length === 0
+    return flow === undefined || flow.steps.length === 0 || state.lesson?.hidesCauses === true
       ? html`<kl-history .conductor=${conductor} .view=${state} .width=${width}></kl-history>`
       : stepTrack(flow, step, width, conductor.goToStep);
   }

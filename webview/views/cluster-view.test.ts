@@ -89,6 +89,23 @@ describe('a lesson', () => {
     expect([parts(), diagram('hidesCauses'), texts('main')[0]?.includes('slow')]).toEqual(['architecture', true, false]);
   });
 
+  test('hides the sequence diagram and the texts of steps during a drill', async () => {
+    const view = await openView(the.smallScene, LOW);
+    const revealing = () => document.querySelectorAll('kl-sequence,.top-bar .switch,.step-track,.text-view ol').length;
+    await click(button('Sequence'));
+    await click(button('Step back'));
+    const seen = [revealing()];
+    for (const act of [
+      () => view.receive({ type: 'lesson', strip: { ...strip, hidesCauses: true } }),
+      () => view.resize(1300, 800),
+      () => press('t'),
+    ]) {
+      await act();
+      seen.push(revealing());
+    }
+    expect(seen).toEqual([3, 0, 0, 0]);
+  });
+
   test('names the parts that it has taught, until the user asks for all', async () => {
     const view = await openView(the.smallScene, LOW);
     await view.receive({ type: 'lesson', strip: { ...strip, taught: ['kubectl', 'api'] } });

@@ -103,7 +103,7 @@ export class ClusterView extends ViewElement {
     const { width, height, conductor } = this;
     const panel = layoutPanel({ width, height, tab, phase, hasSeveralPlanes, isExplained: view.isExplained });
     this.#canExplain = phase === 'running' && panel.card !== 'column';
-    const hasSwitch = hasContent && tab === 'cluster' && panel.sequence === undefined;
+    const hasSwitch = phase === 'running' && tab === 'cluster' && panel.sequence === undefined;
     const timeline = running ? html`<kl-timeline .conductor=${conductor} .state=${view} .width=${width}></kl-timeline>` : nothing;
     return html`<main class="panel with-${panel.card}-card" .style=${`width:${width}px;--top:${panel.topHeight}px;grid-template:${panel.grid}`}
       @click=${this.#click} @dblclick=${this.#open} @kl-step=${this.#step} @kl-skip=${this.#skip} @kl-deselect=${this.#deselect}
@@ -161,7 +161,8 @@ export class ClusterView extends ViewElement {
         .themeVersion=${this.themeVersion}></kl-application>`;
     }
     if (view.textView) return html`<kl-text .state=${view} .conductor=${this.conductor}></kl-text>`;
-    return view.showsSequence && panel.sequence === undefined ? this.#sequence(view, panel.picture) : this.#architecture(view, panel);
+    const isSequence = view.showsSequence && panel.sequence === undefined && view.lesson?.hidesCauses !== true;
+    return isSequence ? this.#sequence(view, panel.picture) : this.#architecture(view, panel);
   }
 
   #architecture(view: ViewState, { picture: size }: PanelLayout) {
