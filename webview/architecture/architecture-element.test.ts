@@ -75,6 +75,14 @@ test('a drill looks the same with and without faults', async () => {
   expect(element.innerHTML).toBe(healthy);
 });
 
+test('a drill shows the arrows of a step without their texts', async () => {
+  const { element, set } = await show({ flow: flowTo('node-1'), step: 1 });
+  const found = () => ['data-span="7"', 'new pod', 'Started'].map((text) => element.innerHTML.includes(text));
+  expect(found()).toEqual([true, true, true]);
+  await set({ hidesCauses: true });
+  expect(found()).toEqual([true, false, false]);
+});
+
 test('says that etcd has no quorum, and that a pod waits for a node', async () => {
   await show({ picture: pictureWith({ ...noQuorum, pods: [webPod('late', '', unschedulable)] }) });
   expect(labelOf('etcd')).toContain('no quorum');

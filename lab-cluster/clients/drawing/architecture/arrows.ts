@@ -78,7 +78,7 @@ export function addArrows(sheet: Sheet, arrows: readonly Arrow[]): void {
     const width = isTraffic ? (isCurrent ? 3.2 : 2.4) : isCurrent ? 2.3 : 1.6;
     const length = lengthOf(path);
     sheet.add('arrows', { key: `arrow ${index}`, role: 'line' }, (pen) =>
-      pen.group({ data: ['span', String(message.span)], hover: message.labels[0] ?? '' }, () => {
+      pen.group({ data: ['span', String(message.span)], hover: sheet.cluster.hidesCauses ? '' : (message.labels[0] ?? '') }, () => {
         pen.solids.push(...boxesAlong(path, 1));
         const halo = ink === 'store' ? undefined : (`${ink}Halo` as const);
         if (isCurrent && halo) {

@@ -33,7 +33,8 @@ export function addNumbers(sheet: Sheet): void {
     const earlier = pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
     const ink = step.isFailed ? 'bad' : sheet.isPacket ? 'traffic' : 'lit';
-    sheet.add('marks', { key: `step ${step.number}`, role: 'button', box, label: `Step ${step.number}: ${sentence}${earlier}` }, (pen) =>
+    const label = sheet.cluster.hidesCauses ? `Step ${step.number}` : `Step ${step.number}: ${sentence}${earlier}`;
+    sheet.add('marks', { key: `step ${step.number}`, role: 'button', box, label }, (pen) =>
       pen.group({ data: ['step', String(step.number)] }, () => {
         pen.solids.push(box);
         if (pile.length > 0) pen.disc(at(centre.x - 3.5, centre.y), 9, { fill: 'paper', stroke: ink });
