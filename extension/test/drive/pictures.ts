@@ -42,6 +42,7 @@ export const pictures: readonly Step[] = [
       if ((await lesson.getByRole('radio').count()) === 0) await press(lesson, 'Next task');
       await lesson.getByRole('radio').nth(1).check();
       await returnToLive(await clusterPage(page));
+      await codeLens(page, 'not in the cluster').waitFor({ state: 'hidden' });
       await takePicture(context, 'lesson');
     },
   },
@@ -49,6 +50,7 @@ export const pictures: readonly Step[] = [
     name: 'drill: a broken cluster, with goals and points',
     async act(context) {
       const { page } = context;
+      await page.setViewportSize({ width: 1280, height: 830 });
       await startLesson(page, 'drills', 1);
       await (await clusterPage(page)).getByText('During a drill').waitFor();
       await typeInTerminal(page, 'kubectl get pods');
@@ -63,6 +65,7 @@ export const pictures: readonly Step[] = [
       await runCommand(page, 'Stop Cluster');
       await runCommand(page, 'View: Close All Editor Groups');
       await hideSideBar(page);
+      await page.setViewportSize({ width: 1160, height: 760 });
       await runCommand(page, 'Open a Sample Manifest');
       await codeLens(page, 'Apply all').first().waitFor();
       await runCommand(page, 'Kubelab: Start Cluster');
@@ -162,8 +165,9 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   const cluster = await clusterPage(page);
   const button = (name: string | RegExp): Locator => cluster.getByRole('button', { name });
   await card(cluster, 'The cluster is ready').waitFor();
+  await moveSplitter(page, 490);
   await codeLens(page, 'not in the cluster').first().waitFor();
-  await film.click(codeLens(page, 'Apply all').first(), 1.5);
+  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply all' }), 1.5);
   await pauseAtStep(cluster, 1);
   await film.replay(cluster, 2);
   await film.click(button(/^Sequence$/), 0.2);
@@ -174,6 +178,15 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   await timelineButton(cluster, 'Pause replay').click();
   await film.replay(cluster, 1.6);
   await returnToLive(cluster);
+}
+
+/** Drags the border between the file and the cluster view. */
+async function moveSplitter(page: Page, toX: number): Promise<void> {
+  const { x = 0, y = 0 } = (await page.locator('.editor-group-container').last().boundingBox()) ?? {};
+  await page.mouse.move(x - 1, y + 15);
+  await page.mouse.down();
+  await page.mouse.move(toX, y + 15, { steps: 2 });
+  await page.mouse.up();
 }
 
 /** A lesson in a narrow window may close the side bar at the same time. Then the command opens it again. */

@@ -8,7 +8,7 @@ export async function takePagePicture(browser: Browser, file: string): Promise<v
   try {
     const tab = await PageTab.open(profile, `${site.url}#lesson=lessons/services`);
     await tab.type('kubectl apply -f service.yaml');
-    await tab.cluster.getByText('The selector matches no pod').first().waitFor();
+    await tab.cluster.locator('[data-open]').first().waitFor();
     await tab.type('kubectl exec client -- curl -sS web');
     await tab.untilTerminalShows('exit code 7');
     await tab.cluster.locator('.card').getByText('was refused').waitFor();
