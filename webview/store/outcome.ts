@@ -125,7 +125,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   );
   const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
   const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
-  return { ...plainAnswer, ...look, text: markedText(last.sentence) };
+  return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence) };
 }
 
 /** The code of a runtime's step is the exit code of a process. */

@@ -83,6 +83,8 @@ export interface FlowStep {
   /** One or two words, for the timeline. */
   readonly name: string;
   readonly sentence: Phrase;
+  /** Replaces a sentence about the first of several pods, where the step is shown without its note. */
+  readonly summary?: Phrase;
   readonly evidence: Evidence;
   readonly note?: string;
   /** In the order of time. Steps that ran in parallel overlap. */

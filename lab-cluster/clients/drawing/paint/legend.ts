@@ -73,7 +73,7 @@ function lineEntries({ diagram, layout, hidesCauses }: Scene): readonly Entry[] 
   );
   add(
     calls.some(({ evidence }) => isPreview || evidence === 'named'),
-    `call named in a ${isPreview ? 'file' : 'variable'}`,
+    `call named in ${isPreview ? 'a file' : 'the config'}`,
     26,
     (pen, x, y) => pen.path(`M${x + 1} ${y}h24`, { stroke: 'edge', width: 1.8, dashes: DOTS }),
   );

@@ -7,6 +7,7 @@ import type { SpanRow } from '../picture-types.ts';
 import type { StepDraft } from './card.ts';
 import { observed } from './cards/observed.ts';
 import { spansAround, spansOfAction } from './collect-spans.ts';
+import { withDirectWrite } from './direct-write.ts';
 import type { FlowSource } from './flow-source.ts';
 import { foldSteps, stepOf } from './fold-steps.ts';
 import { inputStep } from './input-step.ts';
@@ -58,7 +59,7 @@ function openingSteps(tree: SpanTree, file: Options['file']): readonly StepDraft
   const inputs = tree.spans.filter(({ kind }) => kind === 'input');
   const requests = inputs.flatMap((input) => tree.children(input, 'request')).filter(({ component }) => component === 'kubectl');
   const main = mainRequest(tree, requests);
-  if (main === undefined) return inputs.slice(0, 1).map((input) => inputStep(tree, input));
+  if (main === undefined) return inputs.slice(0, 1).flatMap((input) => withDirectWrite(tree, input, inputStep(tree, input)));
   const isSent = tree.source.nowUs - (inputs.at(-1)?.startUs ?? 0) > SENDING_US;
   const unsent = file?.objects !== undefined && isSent && !isCommand(file.name) ? file.objects - file.roots.length : 0;
   return requestSteps(tree, main, { file: file?.name, unsent, others: requests.filter((request) => request !== main) });
@@ -87,10 +88,12 @@ function unfolded(tree: SpanTree, arrows: readonly SpanRow[], steps: readonly Fl
   const opening = steps.flatMap(({ number, messages }) =>
     messages.filter(({ span }) => /^(?:serve|commit|input)$/.test(tree.get(span)?.kind ?? '')).map((each) => ({ ...each, step: number })),
   );
-  const all = arrows.map((span) => {
-    const { revision, ...message } = messageOf(tree, span);
-    const isShown = revision === undefined || opening.some((each) => each.revision === revision);
-    return { ...message, ...(!isShown && { revision }), step: numbers.get(span.id) ?? inherited(span) ?? 0 };
-  });
+  const all = arrows
+    .filter(({ id }) => !opening.some(({ span }) => span === id))
+    .map((span) => {
+      const { revision, ...message } = messageOf(tree, span);
+      const isShown = revision === undefined || opening.some((each) => each.revision === revision);
+      return { ...message, ...(!isShown && { revision }), step: numbers.get(span.id) ?? inherited(span) ?? 0 };
+    });
   return [...all, ...opening].sort((one, other) => one.timeUs - other.timeUs || one.span - other.span);
 }

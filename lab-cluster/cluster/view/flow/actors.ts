@@ -45,8 +45,8 @@ const knownPods = new WeakMap<SpanTree, Map<string, Actor>>();
 export function actorOf(tree: SpanTree, span: SpanRow): Actor {
   const { component, host: machine } = span;
   const [head = ''] = component.split('/');
-  if (head === 'outside') return { part: 'you' };
-  if (head === 'kubectl') return clientOf(tree, span);
+  if (head === 'outside' || head === 'sshd') return { part: 'you' };
+  if (head === 'kubectl') return clientOf(tree, tree.children(span, 'serve')[0]);
   if (/^etcd(?:-|$)/.test(head))
     return { part: 'etcd', machine, ...((span.kind !== 'commit' || tree.children(span, 'replicate').length > 0) && { name: head }) };
   if (head === 'cloud' && span.object.startsWith('load-balancers/')) return { part: 'balancer' };
@@ -60,8 +60,7 @@ export function actorOf(tree: SpanTree, span: SpanRow): Actor {
 }
 
 /** All programs on the user's computer send through one process. */
-function clientOf(tree: SpanTree, request: SpanRow): Actor {
-  const [serve] = tree.children(request, 'serve');
+export function clientOf(tree: SpanTree, serve: SpanRow | undefined): Actor {
   const detail = serve && (tree.source.detail(serve.id) as Partial<ServeDetail> | undefined);
   const name = /^[\w.-]{1,24}/.exec(detail?.userAgent ?? '')?.[0].toLowerCase() ?? 'kubectl';
   return { part: 'kubectl', ...(!name.startsWith('kubectl') && { name }) };

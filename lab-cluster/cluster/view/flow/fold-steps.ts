@@ -69,7 +69,7 @@ function findActs(tree: SpanTree, told: ReadonlySet<SpanId>): readonly Found[] {
   for (const span of tree.spans) {
     const parent = nearest.get(span.cause);
     if (parent !== undefined) nearest.set(span.id, parent);
-    if (span.endUs < 0 || span.kind === 'watch' || span.kind === 'commit' || span.kind === 'serve' || told.has(span.id)) continue;
+    if (span.endUs < 0 || span.kind === 'watch' || span.kind === 'commit' || told.has(span.id)) continue;
     for (const card of cards) {
       const acts = card.find(span, tree);
       if (acts === undefined) continue;

@@ -7,7 +7,8 @@ import { actorName, actorOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
 import { messageOf } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
-import { brief, cell, distinct, say, strong } from './wording.ts';
+import { commandOf } from './ssh-session.ts';
+import { brief, cell, code, distinct, say, strong } from './wording.ts';
 
 export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   const { catalog } = tree.source;
@@ -21,7 +22,7 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   const ended = lives.filter(({ verb }) => /^(?:kill|exit|end|stop)$/.test(verb));
   const names = (heading: string, spans: readonly SpanRow[]) =>
     spans.length === 0 ? [] : [cell(heading, listed(distinct(spans.map((span) => actorName(actorOf(tree, span)))), 5))];
-  return {
+  const step: StepDraft = {
     span: input.id,
     spans: [input.id, ...lives.map(({ id }) => id)],
     atUs: input.startUs,
@@ -32,5 +33,20 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
     note: ended.length > started.length ? 'The other components get no message about this. They have to notice it.' : undefined,
     messages: [messageOf(tree, input, brief(title), input.verb)],
     objects: input.object.startsWith('nodes/') ? [input.object] : [],
+  };
+  const session = tree.children(input, 'runtime').find(({ component }) => component === 'sshd');
+  return session ? { ...step, ...login(session) } : step;
+}
+
+function login(session: SpanRow): Pick<StepDraft, 'sentence' | 'evidence' | 'isFailed'> {
+  const command = commandOf(session);
+  const isFailed = command !== undefined && session.code !== 0;
+  const cells = command
+    ? [cell('Command', code(brief(command))), cell('Exit code', String(session.code), isFailed ? 'failed' : undefined)]
+    : [cell('Machine', session.host)];
+  return {
+    sentence: say`${strong('You')} ${command ? 'ran a command on' : 'logged in to'} ${session.host}${isFailed ? ', and it failed' : ''}.`,
+    evidence: { cells },
+    ...(isFailed && { isFailed }),
   };
 }

@@ -72,6 +72,7 @@ function arrowOf(tree: SpanTree, span: SpanRow): Arrow {
       if (verb === 'list') return { kind: 'watch', from: { part: 'api' }, to: own, labels: [`all ${pluralOf(object)}`, 'list'] };
       return { kind: 'watch', from: { part: 'api' }, to: own, labels: [...about(EVENTS[verb] ?? verb), 'watch'] };
     case 'runtime': {
+      if (own.part === 'you') return { kind: 'request', from: own, to: own, labels: [`run a command on ${span.host}`, 'ssh'] };
       const kubelet: Actor = { part: 'kubelet', machine: span.host };
       const labels = [`${verb} ${nameOf(object)}`, verb];
       return verb === 'exit' ? { kind: 'reply', from: own, to: kubelet, labels } : { kind: 'request', from: kubelet, to: own, labels };

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { flowProblems } from '../../../testing/fixtures/flow-problems.ts';
 import { apply, type FlowScenario, playScenario, workload } from '../../../testing/fixtures/flow-scenarios.ts';
-import { flowText } from '../../../testing/fixtures/flow-text.ts';
+import { flowText, phraseText } from '../../../testing/fixtures/flow-text.ts';
 import { flowOf } from '../../observe/observe-flow.ts';
 
 const core = (kind: string, name: string, spec: string): string =>
@@ -33,7 +33,7 @@ test('a pod whose init container waits for a missing Service is red', () => {
 test('a claim that cannot be provisioned is red, even behind a pod that is only slow', () => {
   const volumes = 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]';
   const text = tell({ action: apply(pod('slow', 'nginx', init('sleep 600')), claim('ReadWriteMany'), pod('web', 'nginx', volumes)) });
-  expect(text).toMatch(/✗ Pod web still has no node.*its claim data/s);
+  expect(text).toMatch(/✗ Pod web still has no node.*its claim data is pending/s);
 });
 
 test('a Service that selects no pod is red at once in a run that has ended', () => {
@@ -89,4 +89,32 @@ test('the controller that fills in a new quota is a step', () => {
 
 test('a question about permissions does not read as a yes', () => {
   expect(tell({ action: 'kubectl auth can-i list pods --as=dev || true' })).toContain('answered a question about permissions');
+});
+
+test('the signer of an approved certificate request is a step', () => {
+  const setup = `openssl genrsa -out ann.key 2048; openssl req -new -key ann.key -subj /CN=ann -out ann.csr
+kubectl apply -f - <<END
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: ann}
+spec: {signerName: kubernetes.io/kube-apiserver-client, usages: [client auth], request: $(base64 -w0 ann.csr)}
+END`;
+  expect(tell({ setup, action: 'kubectl certificate approve ann' })).toMatch(/4\. The .*sign/i);
+});
+
+test('the summary of a step counts all its pods', () => {
+  const setup = 'kubectl apply -f first-app.yaml; sleep 9; kubelab component kube-controller-manager stop; kubectl delete pods --all';
+  const { cluster, root } = playScenario({ setup, action: 'kubelab component kube-controller-manager start' });
+  expect(flowOf(cluster, root).steps.map(({ summary = [] }) => phraseText(summary))).toContain(
+    'The kubelets started containers in 3 pods.',
+  );
+});
+
+test('a write that etcd commits but cannot apply is red', () => {
+  expect(tell({ action: 'etcdctl put color red --lease=1234 || true' })).toMatch(/✗ .*lease not found/s);
+});
+
+test('a command that leaves the manifests alone does not start a static pod', () => {
+  const action = 'ssh node-1 sudo tee /etc/kubernetes/manifests/app.yaml < pod.yaml; ssh node-1 date';
+  expect(tell({ options: { preset: 'kubeadm' }, action, seconds: 25 })).not.toContain('kubelet');
 });

@@ -1,10 +1,10 @@
 // What the cards of the kubelet share: its calls of the runtime, and its reports about a pod.
 import { listed } from '../../../base/text/phrases.ts';
-import type { Actor, EvidenceCell } from '../../../clients/drawing/flow-types.ts';
+import type { Actor, EvidenceCell, FlowStep } from '../../../clients/drawing/flow-types.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { Acts } from './card.ts';
 import { endOf, type SpanTree } from './span-tree.ts';
-import { brief, cell, code, distinct, durationText, nameOf } from './wording.ts';
+import { brief, cell, code, distinct, durationText, nameOf, say, strong } from './wording.ts';
 
 export function isPodSync({ kind, component, object }: SpanRow): boolean {
   return kind === 'sync' && component.startsWith('kubelet/') && object.startsWith('pods/');
@@ -57,6 +57,12 @@ export function runtimeCells(calls: readonly SpanRow[]): readonly EvidenceCell[]
   if (started.length > 0)
     cells.push(cell('Start', started.length === 1 ? `container ${started[0]}` : `${started.length} containers`, 'passed'));
   return cells;
+}
+
+export function podsSummary(acts: Acts, did: string): Pick<FlowStep, 'summary'> {
+  const count = distinct(acts.map(({ span }) => podOf(span))).length;
+  const isOneNode = acts.every(({ span }) => span.host === acts[0].span.host);
+  return count > 1 ? { summary: say`The ${strong(isOneNode ? 'kubelet' : 'kubelets')} ${did} ${count} pods.` } : {};
 }
 
 /** A sentence about the pods of all acts but the first, or an empty text. */

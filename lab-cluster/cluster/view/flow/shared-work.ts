@@ -3,6 +3,7 @@ import type { SpanId } from '../../../base/sim/sim.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { FlowSource } from './flow-source.ts';
 import { isWork, pluralOf } from './span-tree.ts';
+import { followsFromEdit } from './ssh-session.ts';
 
 /** For this long, work on the action's objects belongs to it, even if a work queue has kept an older cause. */
 export const SHARED_WORK_US = 30_000_000;
@@ -23,6 +24,7 @@ export class SharedWork {
   /** The requests that created Services. The pods behind a new Service can come from an earlier action, and become ready later. */
   readonly #newServices = new Map<string, SpanId>();
   readonly #input: SpanRow;
+  #session: SpanRow | undefined;
 
   constructor(source: FlowSource, input: SpanRow) {
     this.#input = input;
@@ -30,6 +32,7 @@ export class SharedWork {
   }
 
   note(span: SpanRow): void {
+    if (span.component === 'sshd' && span.cause === this.#input.id) this.#session = span;
     if (span.kind === 'decide' && span.did.startsWith('found no node')) this.#pending.set(span.object, span.id);
     else if (span.kind === 'decide') this.#pending.delete(span.object);
     if (span.kind === 'request' && span.code === 201 && span.object.startsWith('services/')) this.#newServices.set(span.object, span.id);
@@ -39,6 +42,7 @@ export class SharedWork {
   }
 
   causeOf(span: SpanRow): SpanId | undefined {
+    if (this.#session && followsFromEdit(this.#session, span)) return this.#session.id;
     if (!isWork(span)) return this.#takeOver(span);
     const ageUs = span.startUs - this.#input.startUs;
     if (span.kind === 'decide' && this.#pending.has(span.object)) return this.#pending.get(span.object);

@@ -49,11 +49,11 @@ export class SpanTree {
     return this.#work.get(object) ?? [];
   }
 
-  /** The writes of a request, or of all requests that a span sent. */
+  /** The writes of a request, or of all requests that a span sent. The server's span can stand for its request. */
   writes(span: SpanRow): readonly Write[] {
     const writes: Write[] = [];
-    for (const request of span.kind === 'request' ? [span] : this.children(span, 'request')) {
-      const serve = this.children(request, 'serve').at(-1);
+    for (const request of span.kind === 'request' || span.kind === 'serve' ? [span] : this.children(span, 'request')) {
+      const serve = request.kind === 'serve' ? request : this.children(request, 'serve').at(-1);
       if (serve === undefined || serve.code >= 400) continue;
       for (const commit of this.children(serve, 'commit')) {
         const object = commit.revision > 0 && commit.code < 400 ? this.source.objectOfKey(commit.object) : undefined;

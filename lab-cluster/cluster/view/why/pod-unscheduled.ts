@@ -30,7 +30,11 @@ export const podUnscheduled = defineQuestion<Pod>({
     const idle = withoutScheduler(pod, source);
     if (idle !== undefined) return idle;
     const scheduled = podCondition(pod, 'PodScheduled');
-    if (scheduled?.status !== 'False') return { state: STATE, because: 'the scheduler has not chosen a node yet' };
+    if (scheduled?.status !== 'False') {
+      // The scheduler sets no condition while it waits for a volume. A provisioner that only takes time is not a cause.
+      const claim = claimFinding(pod, source, ask);
+      return claim && !claim.awaitsController ? claim : { state: STATE, because: 'the scheduler has not chosen a node yet' };
+    }
     if (status.nominatedNodeName) {
       const because = `it waits until pods with lower priority have left ${status.nominatedNodeName}`;
       return { state: STATE, because, steps: ['The scheduler evicts them, because no node had room'] };

@@ -12,7 +12,6 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { deleteAggregated } from './namespace-aggregated.ts';
 import { discoveryProblem, namespaceConditions, type Content } from './namespace-conditions.ts';
-import { counted } from '../../../base/text/phrases.ts';
 import { listed } from '../shared/trace-texts.ts';
 
 const finalizer = 'kubernetes';
@@ -125,7 +124,7 @@ function reportOf(name: string, { undiscovered, remaining }: Content): { readonl
     return { saw, decided: 'keep the namespace and ask again' };
   }
   if (remaining.length === 0) return { saw: `objects in namespace ${name} could not be deleted`, decided: 'keep the namespace and retry' };
-  const objects = listed(remaining.map(({ resource, count }) => `${counted(count, 'object')} of ${resource}`));
+  const objects = listed(remaining.map(({ resource, count }) => `${resource} (${count})`));
   return { saw: `namespace ${name} still has ${objects}`, decided: 'delete them and check again' };
 }
 

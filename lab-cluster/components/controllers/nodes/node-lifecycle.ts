@@ -254,6 +254,6 @@ function* patchTaints(tools: Tools<Memory>, ctx: Context, node: KubeNode, taints
   const report = { saw, decided: texts.length === 0 ? 'remove its taints' : `taint it with ${texts.join(' and ')}` };
   const isRemoval = taints.length < (node.spec.taints?.length ?? 0);
   const action = isRemoval ? `removed a taint of ${name}` : `tainted ${name}, so that pods avoid it`;
-  const did = taints.length === 0 ? `removed the taints of ${name}, so that pods can use it again` : action;
+  const did = taints.length === 0 ? `removed the taints of ${name}, so that pods can use it` : action;
   return patched.ok ? done({ did, ...report, wrote: `taints of ${name}` }) : retry(patched.status, report);
 }

@@ -4,7 +4,7 @@ import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
 import { type Acts, defineCard, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { isPodSync, kubeletAndRuntime, otherPods, reportedUs, runtimeCells } from '../pod-work.ts';
+import { isPodSync, kubeletAndRuntime, otherPods, podsSummary, reportedUs, runtimeCells } from '../pod-work.ts';
 import type { SpanTree } from '../span-tree.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 
@@ -51,6 +51,7 @@ export const podStart = defineCard({
     return {
       actors,
       sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} ${deed}${deed.endsWith('…') ? '' : '.'}`,
+      ...podsSummary(acts, `${topic}ed containers in`),
       evidence: { cells: runtimeCells(calls) },
       ...(isFailed && { isFailed }),
       note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${others} ${assumed}`.trim(),

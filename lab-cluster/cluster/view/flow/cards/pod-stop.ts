@@ -4,7 +4,7 @@ import type { SpanRow } from '../../picture-types.ts';
 import { subjectOf } from '../actors.ts';
 import { defineCard } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import { isAssumedAt, isPodSync, kubeletAndRuntime, otherPods } from '../pod-work.ts';
+import { isAssumedAt, isPodSync, kubeletAndRuntime, otherPods, podsSummary } from '../pod-work.ts';
 import { endOf, type SpanTree } from '../span-tree.ts';
 import { brief, cell, durationText, nameOf, say, strong } from '../wording.ts';
 
@@ -63,6 +63,7 @@ export const podStop = defineCard({
     return {
       actors,
       sentence: say`${subjectOf(actors[0])} had the ${strong('runtime')} stop pod ${pod}.`,
+      ...podsSummary(acts, 'stopped'),
       evidence: { cells: [...signal, ...removal.map(() => cell('Pod object', 'removed'))] },
       note: `${/is evicted\. ([^.]*\.)/.exec(span.saw)?.[1] ?? ''} ${others}`.trim(),
       messages: [...watchBefore(tree, span, ...labels), messageOf(tree, stop ?? span, 'stop the containers', 'stop'), ...removal],

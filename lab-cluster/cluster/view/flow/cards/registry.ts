@@ -7,6 +7,7 @@ import { election } from './election.ts';
 import { endpoints } from './endpoints.ts';
 import { eviction } from './eviction.ts';
 import { loadBalancer } from './load-balancer.ts';
+import { nodeRequest } from './node-request.ts';
 import { observed } from './observed.ts';
 import { podRejection } from './pod-rejection.ts';
 import { podStart } from './pod-start.ts';
@@ -17,11 +18,13 @@ import { replicas } from './replicas.ts';
 import { scheduling } from './scheduling.ts';
 import { session } from './session.ts';
 import { startFailure } from './start-failure.ts';
+import { invalidManifest, mirrorPod, staticManifest } from './static-pod.ts';
 import { statusResult } from './status-result.ts';
 import { takeover } from './takeover.ts';
 import { unschedulable } from './unschedulable.ts';
 
 export const cards: readonly Card[] = [
+  nodeRequest,
   refusal,
   eviction,
   takeover,
@@ -31,6 +34,9 @@ export const cards: readonly Card[] = [
   replicas,
   scheduling,
   unschedulable,
+  invalidManifest,
+  staticManifest,
+  mirrorPod,
   podRejection,
   startFailure,
   podStart,

@@ -25,6 +25,8 @@ export interface Journey {
   readonly lookup: Stop | undefined;
   /** The places after the sender. */
   readonly out: readonly Stop[];
+  /** The nodes that only route a pod's packet, whose destination no rule changes. They are not in `out`. */
+  readonly routers: readonly Stop[];
   readonly back: readonly Stop[];
 }
 
@@ -65,8 +67,14 @@ export function journeyOf(source: FlowSource, walk: PacketWalk, request: LoggedR
   const unsent: Stop = { actor: fromPod ? podActor(pods, fromPod) : { part: 'client' }, span: walk.span, timeUs: startUs, hops: [] };
   const going = (direction: PacketHop['direction']): Stop[] =>
     stops.filter(({ actor, hops }) => actor !== CORE_DNS && hops[0]?.direction === direction);
-  const [sender = unsent, ...out] = going('out');
-  return { walk, request, pods, sender, lookup: stops.find(({ actor }) => actor === CORE_DNS), out, back: going('back') };
+  const [sender = unsent, ...passed] = going('out');
+  const isDirect =
+    sender.actor.part === 'pod' &&
+    !walk.chain &&
+    passed.every(({ hops }) => hops.every(({ destination }) => destination === sender.hops[0]?.destination));
+  const routers = isDirect ? passed.slice(0, -1).filter(({ actor }) => actor.part === 'proxy') : [];
+  const out = passed.filter((stop) => !routers.includes(stop));
+  return { walk, request, pods, sender, lookup: stops.find(({ actor }) => actor === CORE_DNS), out, routers, back: going('back') };
 }
 
 function actorAt({ place, node }: PacketHop): Actor {

@@ -26,15 +26,17 @@ export function lookupStep({ sender, lookup, request }: Journey): readonly StepD
 }
 
 export function wayOut(journey: Journey): readonly StepDraft[] {
-  const { walk, sender, out, pods } = journey;
+  const { walk, sender, out, routers, pods } = journey;
   const [sent] = sender.hops;
   if (sent === undefined) return [];
   const [, service] = /^Request to Service (\S+)/.exec(walk.title) ?? [];
+  const route = routers.slice(0, 1).map(({ actor, hops }) => cell(`Route on ${actor.machine}`, brief(hops.at(-1)?.text ?? '', 72)));
   const steps: StepDraft[] = [
     {
       ...stepAt(sender),
       sentence: say`${placeName(sender.actor)} sent a request to ${service ? `Service ${nameOf(service)}` : sent.destination}.`,
-      evidence: { cells: [cell('From', code(sent.source)), cell('To', code(sent.destination))] },
+      evidence: { cells: [cell('From', code(sent.source)), cell('To', code(sent.destination)), ...route] },
+      note: route.length > 0 ? 'The node only routes it. No rule of kube-proxy applies to this address.' : undefined,
       messages: out.slice(0, 1).map((next) => traffic(sender, next, `request to ${sent.destination}`, 'request')),
     },
   ];
