@@ -88,3 +88,12 @@ test('remembers how far the user has scrolled, 150 ms after the last move', asyn
   await show(view, view.state);
   expect(find('.text-view').scrollTop).toBe(120);
 });
+
+test('a drill reads the same with and without stopped components', async () => {
+  const view = await connect(the.smallScene);
+  const read = async (down: readonly string[]) => {
+    await show(view, the.stateWith(the.nodes(2, down), { lesson: { place: '', title: '', hidesCauses: true } }));
+    return texts('.text-view');
+  };
+  expect(await read(['kube-scheduler', 'kubelet/node-2'])).toEqual(await read([]));
+});

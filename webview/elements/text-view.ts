@@ -55,9 +55,9 @@ export class TextView extends ViewElement {
       <h2>Services</h2>
       <ul>${picture.services.map(service)}</ul>
       <h2>Nodes</h2>
-      <ul>${picture.nodes.map((row) => node(row, picture, this.opened.includes(row.name) ? undefined : () => this.#open(row.name)))}</ul>
+      <ul>${picture.nodes.map((row) => node(row, state, this.opened.includes(row.name) ? undefined : () => this.#open(row.name)))}</ul>
       <h2>Control plane</h2>
-      <ul>${controlPlane(picture)}</ul>
+      <ul>${controlPlane(state)}</ul>
     </div>`;
   }
 
@@ -87,8 +87,9 @@ function now(state: ViewState): TemplateResult {
   const marks = bookmarks
     .map((mark) => `${mark.name} (revision ${count(mark.revision)}${mark.isHere ? '' : ' of another timeline'})`)
     .join(', ');
+  const summary = state.lesson?.hidesCauses === true ? 'Faults are hidden in this task.' : stateText(state);
   return html`<h2>Now</h2>
-    <p>${text} ${overviewText(picture)} ${stateText(state)} ${pods}</p>
+    <p>${text} ${overviewText(picture)} ${summary} ${pods}</p>
     ${pending.length === 0 ? nothing : html`<ul>${items}</ul>`}
     ${bookmarks.length === 0 ? nothing : html`<p>Bookmarks: ${marks}.</p>`}`;
 }
@@ -189,12 +190,12 @@ function service({ namespace, name, type, clusterIp, externalIp, readyEndpoints,
 /** With `listAll`, a long list has only the pods that are not ready, and a button for the others. */
 function node(
   { name, state, runtime, cpuMilli, memoryBytes }: NodeRow,
-  picture: Picture,
+  { picture, lesson }: ViewState,
   listAll: (() => void) | undefined,
 ): TemplateResult {
   const cpu = percent(cpuMilli.requested, cpuMilli.allocatable);
   const memory = percent(memoryBytes.requested, memoryBytes.allocatable);
-  const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${downOn(picture, name)}`;
+  const text = `, ${state}, its pods request ${cpu} % of its CPU and ${memory} % of its memory.${lesson?.hidesCauses === true ? '' : downOn(picture, name)}`;
   const agents = ['kubelet', runtime, 'kube-proxy'].map((agent) => html` ${componentLink(`${agent}/${name}`, agent)}`);
   const pods = podsOn(picture, name);
   const shown = listAll && pods.length > maxPods ? pods.filter((pod) => podLook(pod) !== 'ready').slice(0, maxPods) : pods;
@@ -216,8 +217,15 @@ function downOn(picture: Picture, node: string): string {
   return down.length === 0 ? '' : ` Down: ${down.join(', ')}.`;
 }
 
-function controlPlane(picture: Picture): readonly TemplateResult[] {
+function controlPlane({ picture, lesson }: ViewState): readonly TemplateResult[] {
   const processes = picture.components.filter((row) => placeOf(row.name).node === '' && !row.name.startsWith('etcd'));
+  if (lesson?.hidesCauses === true) {
+    const links = [
+      ...picture.etcd.map(({ name }) => componentLink(name, name)),
+      ...processes.map(({ name }) => componentLink(name, placeOf(name).title)),
+    ];
+    return links.map((link) => html`<li>${link}</li>`);
+  }
   return [
     ...(picture.etcd.length > 1 || picture.etcdStatus.alarms.length > 0
       ? [html`<li>${componentLink('etcd', 'Store')}: ${etcdText(picture).replaceAll('**', '')}</li>`]

@@ -59,6 +59,7 @@ test('each action of an object or a component sends its command to the extension
     story.add(title, lines);
   }
   await story.matches(import.meta.dirname, 'choices');
+  expect(component('kubelet/node-1', drill)).toHaveLength(component('kube-proxy/node-1', drill).length);
   const past = { ...state, ...the.inThePast };
   const user = the.stateWith({ components: [{ name: 'kubectl', host: 'laptop', up: true, restarts: 0, watches: [], controllers: [] }] });
   expect([component('kube-scheduler', past), component('etcd', past), component('kubectl', user)]).toEqual([[], [], []]);
@@ -107,7 +108,14 @@ test('the data flow says what a component watches and writes, and who sees its w
   ];
   const state = the.stateWith(the.nodes(1, ['cloud-controller-manager']), { flows });
   const story = new Story();
-  const components = ['kube-scheduler', 'deployment-controller', 'namespace-controller', 'more', 'kubelet/node-1', 'containerd/node-1'];
+  const components = [
+    'kube-scheduler',
+    'deployment-controller',
+    'namespace-controller',
+    'kube-controller-manager',
+    'kubelet/node-1',
+    'containerd/node-1',
+  ];
   for (const name of [...components, 'cloud-controller-manager', 'kubectl', 'kube-apiserver', 'etcd-0', 'router']) {
     story.add(
       name,

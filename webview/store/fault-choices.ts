@@ -33,7 +33,7 @@ export function componentChoices(view: ViewData, component: string, actions: Use
   ];
   return [
     ...repairChoices(view, name, actions),
-    ...(up ? own : []),
+    ...(up || view.lesson?.hidesCauses === true ? own : []),
     // The editor takes the name of a component in this form.
     { label: 'Pause the cluster at its writes', act: () => actions.enter(`components/${component}`, 'addBreakpoint') },
     ...(host === 'cloud' || host === 'router' ? [] : [more(`Faults of the machine ${host}…`, host)]),
