@@ -23,7 +23,6 @@ export type ViewMethod =
   | 'application'
   | 'episodes'
   | 'episode'
-  | 'spans'
   | 'requests'
   | 'flow'
   | 'flows'

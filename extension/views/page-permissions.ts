@@ -19,7 +19,6 @@ export const allowedMethods: ReadonlySet<string> = new Set<ViewMethod>([
   'followApplication',
   'episodes',
   'episode',
-  'spans',
   'requests',
   'flow',
   'flows',

@@ -7,9 +7,10 @@ import { wrapped } from '../../lab-cluster/clients/drawing/paint/words.ts';
 import { svgDocument } from '../../lab-cluster/clients/drawing/svg-document.ts';
 import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
 import type { Picture } from '../store/picture.ts';
-import { type ArchitectureChoice, architectureOf } from './architecture-of.ts';
+import { architectureOf } from './architecture-of.ts';
+import type { PodChoice } from './shown-pods.ts';
 
-interface ArchitectureInput extends ArchitectureChoice {
+interface ArchitectureInput extends PodChoice {
   readonly picture: Picture;
   readonly flow?: Flow | undefined;
   readonly step?: number | undefined;

@@ -9,11 +9,8 @@ import { compareNames, type Picture, podsOn } from '../store/picture.ts';
 import { type PodChoice, podsToShow } from './shown-pods.ts';
 import { Processes } from './shown-processes.ts';
 
-export interface ArchitectureChoice extends PodChoice {
-  /** The number of faint nodes before a cluster exists. */
-  readonly workers?: number | undefined;
-}
-
+/** The number of faint nodes before a cluster exists. */
+const PLANNED_WORKERS = 3;
 const RUNTIMES = ['containerd', 'crio', 'cri-dockerd'];
 const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
   unplug: 'cut',
@@ -22,12 +19,12 @@ const LINK_FAULTS: Readonly<Record<string, 'cut' | 'weak'>> = {
   'lose-packets': 'weak',
 };
 
-export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}): Architecture {
+export function architectureOf(picture: Picture, choice: PodChoice = {}): Architecture {
   const hidesCauses = choice.hidesCauses === true;
   const processes = new Processes(picture, { hidesCauses });
   const { faults } = processes;
   const marked = withFaults(picture, faults);
-  const machines = machinesOf(picture, choice.workers ?? 3);
+  const machines = machinesOf(picture);
   const named = (...roles: MachineRow['role'][]): string[] => machines.flatMap(({ name, role }) => (roles.includes(role) ? [name] : []));
   const nodes = new Map(picture.nodes.map((node) => [node.name, node]));
   const hubs = named('control-plane', 'api-balancer');
@@ -56,7 +53,6 @@ export function architectureOf(picture: Picture, choice: ArchitectureChoice = {}
     ),
     outsideFaults: faults.filter((fault) => !hasPlace(fault)),
     countdowns: hidesCauses ? [] : (picture.due ?? []),
-    namespace: choice.namespace ?? '',
     looks: new Map(picture.loops.map((loop) => [loopObject(loop), ownLook(loop)])),
     hidesCauses,
   };
@@ -86,9 +82,9 @@ function hasPlace({ machines, processes }: FaultMark): boolean {
 }
 
 /** A Node can outlive its machine, and the user can create one that never had a machine. */
-function machinesOf({ machines = [], nodes }: Picture, workers: number): readonly MachineRow[] {
+function machinesOf({ machines = [], nodes }: Picture): readonly MachineRow[] {
   const known = new Set(machines.map(({ name }) => name));
-  const planned = Array.from({ length: machines.length + nodes.length === 0 ? workers : 0 }, (_, index) => `node-${index + 1}`);
+  const planned = Array.from({ length: machines.length + nodes.length === 0 ? PLANNED_WORKERS : 0 }, (_, index) => `node-${index + 1}`);
   const others = [...planned, ...nodes.map(({ name }) => name).filter((name) => !known.has(name))];
   return [...machines, ...others.map((name) => ({ name, role: 'worker' as const }))];
 }

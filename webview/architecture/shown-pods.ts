@@ -3,14 +3,12 @@ import type { ShownPod } from '../../lab-cluster/clients/drawing/architecture/ar
 import type { FaultMark, PodRow } from '../../lab-cluster/index.ts';
 import { tileOf } from '../elements/pod-tile.ts';
 import { nameOf } from '../store/format.ts';
-import { isOwn, isSystem } from '../store/loops.ts';
+import { isOwn } from '../store/loops.ts';
 import { podLabel, podObject, podShortWords, podWords } from '../store/pods.ts';
 import { withShortNames } from '../store/short-names.ts';
 
 export interface PodChoice {
   readonly showsSystemPods?: boolean | undefined;
-  /** Empty for all. */
-  readonly namespace?: string | undefined;
   readonly hidesCauses?: boolean | undefined;
 }
 
@@ -28,8 +26,7 @@ export function podsToShow(rows: readonly PodRow[], faults: readonly FaultMark[]
       ? { ...usual, tile: { state: 'failing' } as const, notes: [fault.badge], label: `${usual.label}, ${fault.title}` }
       : usual;
     const fails = pod.tile.state === 'failing';
-    const isAsked = choice.namespace ? row.namespace === choice.namespace : isOwn(row);
-    const isShown = isAsked || (isSystem(row) && (choice.showsSystemPods || (fails && !choice.hidesCauses)));
+    const isShown = isOwn(row) || choice.showsSystemPods || (fails && !choice.hidesCauses);
     (fails ? failing : others).push(isShown ? pod : { ...pod, isHidden: true });
   }
   return [...failing, ...others];

@@ -20,7 +20,6 @@ const shapes = {
   api: svg`<path d="M8 1.8 13.4 5v6L8 14.2 2.6 11V5zM8 5.6v4.8M5.4 8h5.2"/>`,
   store: svg`<path d="M3 4.2v7.6c0 1.2 2.2 2 5 2s5-.8 5-2V4.2"/><ellipse cx="8" cy="4.2" rx="5" ry="2"/><path d="M3 8c0 1.2 2.2 2 5 2s5-.8 5-2"/>`,
   scheduler: svg`<path d="M2.5 2.5h4v4h-4zM2.5 9.5h4v4h-4zM9.5 2.5h4v4h-4z"/><path d="m9.6 11.6 1.6 1.6 2.6-3.2"/>`,
-  hook: svg`<circle cx="10.5" cy="3" r="1.5"/><path d="M10.5 4.5v6a3.5 3.5 0 0 1-7 0V8l2.2 2"/>`,
   gear: svg`<circle cx="8" cy="8" r="2.2"/><path d="M8 1.8v2M8 12.2v2M1.8 8h2M12.2 8h2M3.6 3.6 5 5M11 11l1.4 1.4M12.4 3.6 11 5M5 11l-1.4 1.4"/>`,
   cloud: svg`<path d="M4.6 12.5a2.9 2.9 0 0 1-.3-5.8 3.9 3.9 0 0 1 7.5 1 2.5 2.5 0 0 1-.3 4.8z"/>`,
   node: svg`<path d="M2 3h12v4.2H2zM2 8.8h12V13H2zM4.4 5.1h.01M4.4 10.9h.01M9 5.1h3M9 10.9h3"/>`,

@@ -93,8 +93,6 @@ export interface Architecture {
   readonly countdowns: readonly Countdown[];
   /** By workload. */
   readonly looks: ReadonlyMap<string, Look | undefined>;
-  /** Only its pods are shown. Empty for all. */
-  readonly namespace: string;
   readonly hidesCauses: boolean;
 }
 

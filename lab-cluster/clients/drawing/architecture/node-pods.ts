@@ -142,8 +142,7 @@ function addEmptyPlace(sheet: Sheet, machine: ShownMachine, room: Area): void {
   sheet.add('wires', { key: `no pods ${machine.name}`, role: 'decoration', box }, (pen) =>
     pen.rect(box, 6, { stroke: 'quiet', dashes: '2 3' }),
   );
-  const { namespace } = sheet.cluster;
-  const words = namespace ? [`no pods in ${namespace}`, 'none shown'] : [machine.isNode ? 'no app pods' : 'no pods'];
+  const words = [machine.isNode ? 'no app pods' : 'no pods'];
   addWords(sheet, machine, areaAt(box.right + 6, room.midY - 6, room.right - box.right - 6, 12), words);
 }
 

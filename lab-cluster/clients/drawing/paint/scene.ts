@@ -44,7 +44,7 @@ export interface Part {
 
 export interface Target {
   /** The key of `open` is a problem, and that of `fold` a namespace. */
-  readonly kind: 'pod' | 'tag' | 'open' | 'fold' | 'component' | 'step' | 'span' | 'action';
+  readonly kind: 'pod' | 'tag' | 'open' | 'fold';
   readonly key: string;
   readonly label: string;
   readonly box: Box;
