@@ -59,11 +59,14 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await click(button('Replay'));
   await press(' ');
   await wait();
+  const pods = [];
   for (const actor of ['kubectl', 'API server', 'etcd', 'Deployment controller', 'ReplicaSet controller', 'scheduler', 'kubelet']) {
     expect(texts('.card-sentence b')[0]).toBe(actor);
+    pods.push(texts('kl-architecture [data-object^="pods/default/web-"]').length);
     await press('ArrowRight');
     await wait();
   }
+  expect(pods).toEqual([0, 0, 0, 0, 2, 2, 2]);
   await press('End');
   await apply(serviceRequest('web', 'NodePort'), 2000);
   expect(answer()).toBe('Service web sends its traffic to 2 pods.');

@@ -63,6 +63,13 @@ test('a click selects an object or a component, and a double click opens the YAM
   expect(view.sent()).toEqual(['selected', 'openYaml'].map((type) => ({ type, object: the.NEW_POD })));
 });
 
+test('a double click opens the YAML of a node that has moved away after the first click', async () => {
+  const view = await openView(the.smallScene, LOW);
+  await click('[data-object="nodes/node-2"]', { detail: 1 });
+  for (const type of ['click', 'dblclick']) await fire(`[data-object="${the.NEW_POD}"]`, type, { detail: 2 });
+  expect(view.sent()).toEqual(['selected', 'openYaml'].map((type) => ({ type, object: 'nodes/node-2' })));
+});
+
 describe('a lesson', () => {
   const strip = { place: 'Lesson 5, task 2 of 5', title: 'Scale `web`', hidesCauses: false };
 
@@ -158,6 +165,7 @@ test('a hidden view renders without waiting for a frame, and a visible one waits
   await view.lab({ paused: true });
   expect(texts('.live')).toEqual(['Live']);
   await pass(100);
+  expect(texts('.live')).toEqual(['Paused']);
   vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
   await view.lab({ paused: false });
   expect(texts('.live')).toEqual(['Live']);

@@ -36,6 +36,8 @@ export class ClusterView extends ViewElement {
 
   readonly #keepAnswer = keepEqual<Answer>();
   #canExplain = false;
+  /** A click on a node rearranges its row, so the rest of a double click may land elsewhere. */
+  #clickedNode: string | undefined;
   #unsubscribe: (() => void) | undefined;
   #themeWatch: MutationObserver | undefined;
 
@@ -202,10 +204,12 @@ export class ClusterView extends ViewElement {
   };
 
   #click(event: MouseEvent): void {
+    if (event.detail === 2 && this.#clickedNode !== undefined) return;
     this.conductor.replays.endIntroduction();
     const target = (event.target as Element).closest<HTMLElement>('[data-object],[data-component]');
     const object = target?.dataset['object'];
     const component = target?.dataset['component'];
+    this.#clickedNode = object?.startsWith('nodes/') ? object : undefined;
     if (object !== undefined) {
       this.conductor.pickObject(object);
     } else if (component !== undefined) {
@@ -214,7 +218,7 @@ export class ClusterView extends ViewElement {
   }
 
   #open(event: MouseEvent): void {
-    const object = (event.target as Element).closest<HTMLElement>('[data-object]')?.dataset['object'];
+    const object = this.#clickedNode ?? (event.target as Element).closest<HTMLElement>('[data-object]')?.dataset['object'];
     if (object !== undefined) {
       this.conductor.openYaml(object);
     }
