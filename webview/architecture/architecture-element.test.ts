@@ -165,3 +165,9 @@ test('a saved picture has the sentence of its step as text, plain colours, and n
   expect(file).toContain('>Step 1: &#60;b&#62;Started</tspan>');
   expect(file).not.toMatch(/<b>|var\(|undefined|data-action/);
 });
+
+test('folded nodes name the pressure that they share', async () => {
+  const picture = pictureWith(nodes(30));
+  await show({ picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, state: 'Ready, DiskPressure' })) } });
+  expect(labelOf('fold')).toBe('29 more nodes: 29 DiskPressure');
+});

@@ -84,3 +84,24 @@ test.each(SEEDS)('each of 0 to 200 nodes is drawn, and an opened node has all it
     }
   }
 });
+
+test('the replay of an election names each acting member of etcd, and ends with a new leader', () => {
+  const { cluster, root } = playScenario({
+    options: { etcdMembers: 5, workers: 1, addons: false },
+    action: 'kubelab fault apply stop-leader',
+    seconds: 5,
+  });
+  const flow = flowOf(cluster, root);
+  const stages = flow.steps.filter(({ actors }) => actors[0].part === 'etcd');
+  expect(stages).toHaveLength(4);
+  for (const size of sizesOf(diceOf(1))) {
+    const leaders = stages.map(({ number, atUs, actors }) => {
+      const scene = { ...size, cluster: shown(cluster.picture(atUs)), nowUs: atUs, flow, step: number };
+      const painted = paintArchitecture(scene);
+      expect(flawsOf(scene, painted)).toEqual([]);
+      expect(painted.parts.find(({ key }) => key === 'etcd')?.label).toContain(actors[0].name);
+      return scene.cluster.etcd.instances.find(({ standing }) => standing === 'leader')?.key;
+    });
+    expect([leaders[0], leaders.at(-1)]).toEqual([undefined, stages.at(-1)?.actors[0].name]);
+  }
+});

@@ -99,8 +99,10 @@ function addFold(sheet: Sheet, fold: Area): void {
 
 function foldStatus(machines: readonly ShownMachine[]): Status {
   for (const tone of ['bad', 'warn', 'absent'] as const) {
-    const found = machines.filter((each) => each.tone === tone).map(({ status }) => status.at(-1));
-    if (found.length > 0) return { tone, status: [`${found.length} ${new Set(found).size === 1 ? found[0] : 'troubled'}`] };
+    const found = machines.filter((each) => each.tone === tone).map(({ status }) => status[1]);
+    const [shared = 'troubled'] = new Set(found).size === 1 ? found : [];
+    const words = shared.length > 10 ? [shared, 'troubled'] : [shared];
+    if (found.length > 0) return { tone, status: words.map((word) => `${found.length} ${word}`) };
   }
   return { tone: 'ok', status: machines.length > 2 ? ['All ready', 'Ready'] : ['Ready'] };
 }
