@@ -323,3 +323,14 @@ test('what needs attention is etcd, nodes, processes, workloads and one pod for 
     '2 of 2 nodes ready, no pods.',
   );
 });
+
+test('an assumed workload gets no green after a scale or a deleted pod', () => {
+  const assumptions = [{ object: the.WEB, title: 'Deployment web', texts: ['The image starts.'], next: '' }];
+  const pods = the.small.pods.map((row) => ({ ...row, isAssumed: true as const }));
+  const episodes = [
+    request('scale', [`${the.WEB}/scale`]),
+    request('delete Pod old', ['pods/shop/old'], span(5, 1, 'decide', 'kube-scheduler', 'schedule', the.NEW_POD, 11, 12)),
+  ];
+  const tones = (rows: Partial<ClusterPicture>) => episodes.map((episode) => outcomeAnswer(after(episode, rows)).tone);
+  expect([...tones({}), ...tones({ assumptions, pods })]).toEqual(['ok', 'ok', '', '']);
+});

@@ -37,7 +37,7 @@ export function outcomeAnswer(view: ViewData): Answer {
   if (outcome === undefined || episode === undefined) {
     return summary(view, own);
   }
-  const written = new Set(sentRequests(episode).map(({ object }) => object));
+  const written = new Set(sentRequests(episode).map(({ object }) => withoutScale(object)));
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
   // etcd has really stored the object.
   const isStored = outcome.text.startsWith('**etcd** stored ');
@@ -108,7 +108,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   }
   const object = (episode.writes && workloads[0]) ?? objects[0] ?? episode.spans[0]?.object ?? '';
   const outcome =
-    workloadOutcome(picture, episode, object.replace(/^((?:[^/]+\/){2}[^/]+)\/scale$/, '$1')) ??
+    workloadOutcome(picture, episode, withoutScale(object)) ??
     serviceOutcome(picture, object) ??
     replacementOutcome(picture, episode, object);
   if (outcome !== undefined) {
@@ -126,6 +126,10 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
   const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
   return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence) };
+}
+
+function withoutScale(object: string): string {
+  return object.replace(/^((?:[^/]+\/){2}[^/]+)\/scale$/, '$1');
 }
 
 /** The code of a runtime's step is the exit code of a process. */
@@ -169,7 +173,7 @@ function replacementOutcome({ pods }: Picture, episode: Episode, object: string)
     return undefined;
   }
   const text = `You deleted **${nameOf(object)}**. A controller created **${pod.name}** in its place.`;
-  return { ...plainAnswer, icon: 'pod', tone: pod.ready ? 'ok' : '', text };
+  return { ...plainAnswer, icon: 'pod', tone: pod.ready && pod.isAssumed !== true ? 'ok' : '', text };
 }
 
 function serviceOutcome({ services }: Picture, object: string): Answer | undefined {
