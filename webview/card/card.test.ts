@@ -152,3 +152,9 @@ test('the explanation has what a full card leaves out', async () => {
   await pass();
   expect(texts('.whole-card .note')).toEqual(['It has no node yet.']);
 });
+
+test('the last step keeps its note when the list of messages is cut', () => {
+  const flow = { ...scalingFlow, steps: scalingFlow.steps.slice(0, 3), isTruncated: true };
+  const subject = { kind: 'step', number: 3, timeUs: 0, walk: undefined } as const;
+  expect(answerOf(the.stateWith({}, { flow, subject })).note).toBe('It has no node yet.');
+});

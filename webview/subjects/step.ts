@@ -31,7 +31,6 @@ export const step = defineScene<StepSubject>({
     const { number } = subject;
     const [flow, shown] = [flowFor(subject.walk, view), stepOf(subject, view)];
     if (flow === undefined || shown === undefined) return { ...plainAnswer, icon: 'clock', text: `Step ${number}` };
-    const isCutShort = flow.isTruncated && number === flow.steps.length;
     return {
       ...plainAnswer,
       icon: 'clock',
@@ -39,7 +38,7 @@ export const step = defineScene<StepSubject>({
       text: markedText(shown.sentence),
       step: { number, of: flow.steps.length, kind: flow.kind },
       evidence: shown.evidence,
-      note: isCutShort ? 'This replay shows only a part of what happened.' : shown.note,
+      note: shown.note,
     };
   },
   explanation: ({ walk }, view, context) =>
