@@ -24,6 +24,8 @@ import type { ViewStore } from './view-store.ts';
 import { Replays } from './replays.ts';
 
 const reactionMs = 500;
+/** The lab rejects a longer skip. The next run of a CronJob can be further away. */
+const maxSkipMs = 86_400_000;
 
 export class Conductor implements UserActions {
   readonly #store: ViewStore;
@@ -239,7 +241,7 @@ export class Conductor implements UserActions {
 
   readonly skip = (ms: number): void => {
     if (this.#store.state.goal.at === 'live') {
-      this.#lab(this.#host.call('skip', { ms }));
+      this.#lab(this.#host.call('skip', { ms: Math.min(ms, maxSkipMs) }));
     }
   };
 

@@ -89,3 +89,9 @@ test.each([
   await draw(stepTrack(scalingFlow, step, 100, () => undefined));
   expect(texts('li').join(' ')).toBe(expected);
 });
+
+test('skips one day towards a deadline that is a week away', async () => {
+  const view = await open();
+  view.conductor.skipTo(7 * 86_400e6);
+  expect(view.asked()).toEqual(['skip {"ms":86400000}']);
+});
