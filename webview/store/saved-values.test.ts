@@ -28,6 +28,10 @@ test.each<[unknown, object, number?]>([
   [{ selection: { kind: 'component', component: 7, object: 'a' } }, {}],
   [{ selection: { kind: 'component', component: 'a' } }, { subject: { kind: 'component', component: 'a', scene: now } }],
   [{ goal, selection: { kind: 'object', object: 'a' } }, { subject: { kind: 'object', object: 'a', scene: past } }],
+  [
+    { selection: { kind: 'component', component: 'more' } },
+    { subject: { kind: 'component', component: 'kube-controller-manager', scene: now } },
+  ],
   [{ textView: 1, telling: 'other' }, {}],
   [{ textView: false, telling: 'plain' }, { textView: false }],
   [

@@ -83,7 +83,9 @@ function subjectOf({ selection }: SavedView, scene: Scene | undefined): Subject 
     return { kind: 'object', object: selection.object, scene: behind };
   }
   if (selection?.kind === 'component' && typeof selection.component === 'string') {
-    return { kind: 'component', component: selection.component, scene: behind };
+    // Earlier versions had a part `more` for all controllers.
+    const component = selection.component === 'more' ? 'kube-controller-manager' : selection.component;
+    return { kind: 'component', component, scene: behind };
   }
   return scene;
 }
