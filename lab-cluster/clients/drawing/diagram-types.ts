@@ -168,7 +168,7 @@ export interface LineTraffic {
   readonly perSecond: number;
   /** What most failed requests got: `refused`, `timed out`, `status 503`. Empty if none failed. */
   readonly failure: string;
-  /** Calls that a new Service refused before its first pod was ready. Once it is ready, the other numbers leave them out. */
+  /** Calls that a new Service refused before its first pod was ready. After a retry, the other numbers leave them out. */
   readonly early?: number;
 }
 

@@ -242,3 +242,13 @@ test('calls before the first ready pod stop counting as failures once it is read
       .sort(),
   ).toEqual(['ClusterIP', 'busybox', 'nginx:1.26']);
 });
+
+test('an early call stays a failure if its client never calls again', () => {
+  const server = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 10, periodSeconds: 1}';
+  const client = 'image: busybox, command: [sh, -c, "sleep 2; wget -qO- -T 1 $WEB_SERVICE_HOST; sleep 600"]';
+  apply('abandoned', service('web'), workload('web', server), workload('client', client));
+  lab.run(24);
+  const diagram = diagramIn('abandoned');
+  expect(diagram.lines.some(({ endpoints }) => endpoints?.length)).toBe(true);
+  expect(Object.values(trafficAt(lab.cluster.parts, diagram))).toContainEqual(expect.objectContaining({ total: 1, failed: 1 }));
+});

@@ -18,6 +18,7 @@ interface Tally {
   total: number;
   early: number;
   firstUs: Micros;
+  firstEarlyUs: Micros;
   readonly failures: Map<string, number>;
 }
 
@@ -29,7 +30,7 @@ export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packet
   const ways = new Map<string, readonly Tally[]>();
   const tallies = new Map<string, Tally>();
   const tallyOf = (line: string): Tally => {
-    const tally = tallies.get(line) ?? { total: 0, early: 0, firstUs: nowUs, failures: new Map() };
+    const tally = tallies.get(line) ?? { total: 0, early: 0, firstUs: nowUs, firstEarlyUs: nowUs, failures: new Map() };
     tallies.set(line, tally);
     return tally;
   };
@@ -44,6 +45,7 @@ export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packet
     for (const tally of way) {
       if (isEarly) {
         tally.early++;
+        tally.firstEarlyUs = Math.min(tally.firstEarlyUs, request.startUs);
         continue;
       }
       tally.total++;
@@ -51,7 +53,16 @@ export function trafficAt(parts: Pick<ClusterParts, 'kernel' | 'store' | 'packet
       if (failure !== '') tally.failures.set(failure, (tally.failures.get(failure) ?? 0) + 1);
     }
   }
-  return Object.fromEntries([...tallies].map(([line, tally]) => [line, summaryOf(tally, nowUs)]));
+  const assumed = new Set(diagram.lines.filter(({ isAssumed }) => isAssumed).map(({ key }) => key));
+  return Object.fromEntries(
+    [...tallies].map(([line, tally]) => [line, summaryOf(assumed.has(line) ? tally : withAbandonedCalls(tally), nowUs)]),
+  );
+}
+
+/** A program that has not called again may have given up, so its early calls still count as failures. */
+function withAbandonedCalls(tally: Tally): Tally {
+  const { total, early, firstEarlyUs } = tally;
+  return total > 0 ? tally : { ...tally, total: early, early: 0, firstUs: firstEarlyUs, failures: new Map([['refused', early]]) };
 }
 
 /** Whether `trafficAt` may count a failure. It needs no diagram. */
