@@ -118,3 +118,20 @@ test('a command that leaves the manifests alone does not start a static pod', ()
   const action = 'ssh node-1 sudo tee /etc/kubernetes/manifests/app.yaml < pod.yaml; ssh node-1 date';
   expect(tell({ options: { preset: 'kubeadm' }, action, seconds: 25 })).not.toContain('kubelet');
 });
+
+test('a command that fails in a pod is red', () => {
+  expect(tell({ setup: apply(pod('web', 'nginx')), action: 'kubectl exec web -- false || true' })).toMatch(/✗ The runtime.*exit code 1/);
+});
+
+test('a pod that a Service publishes before it is ready does not count as ready', () => {
+  const text = tell({ action: apply(pod('web', 'nginx', init('sleep 600')), service('web', 'publishNotReadyAddresses: true')) });
+  expect(text).toContain('listed 1 pod');
+  expect(text).not.toMatch(/✓ web|pod is ready/);
+});
+
+test('kube-proxy removes the rules of Services that are deleted together', () => {
+  const setup = apply(...['a', 'b', 'c', 'd', 'e'].map((name) => service(name)));
+  const text = tell({ setup, action: setup.replace('apply', 'delete') });
+  expect(text).toContain('removed the rules of several Services');
+  expect(text).not.toContain('reject connections');
+});

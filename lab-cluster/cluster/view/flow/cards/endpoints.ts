@@ -33,37 +33,46 @@ export const endpoints = defineCard({
     const ready = slices.flatMap(readyIn);
     const port = slices.find(({ ports }) => ports?.length)?.ports?.[0]?.port;
     const shown = ready.slice(0, ready.length > 3 ? 2 : 3);
-    const cells = shown.map(({ targetRef, addresses }) =>
-      cell(nameOf(targetRef?.name ?? 'Endpoint'), code(`${addresses[0]}${port ? `:${port}` : ''}`), 'passed'),
+    const cells = shown.map(({ targetRef, addresses, conditions }) =>
+      cell(
+        nameOf(targetRef?.name ?? 'Endpoint'),
+        code(`${addresses[0]}${port ? `:${port}` : ''}`),
+        conditions?.serving === false ? undefined : 'passed',
+      ),
     );
     if (ready.length > 3) cells.push(countCell('And', ready.length - 2, 'more pod'));
-    const pods = ready.length === 0 ? 'no ready pods' : counted(ready.length, 'ready pod');
+    const spec = source.objectAt<Service>(span.object, atUs)?.spec;
+    const listsAll = spec?.publishNotReadyAddresses === true;
+    const state = listsAll ? '' : 'ready ';
+    const pods = ready.length === 0 ? `no ${state}pods` : counted(ready.length, `${state}pod`);
     const isTracking = own.some((act) => act.topic !== topic);
     const listedNow = topic === 'more' ? `listed ${pods}` : `now lists ${ready.length > 0 ? 'only ' : ''}${pods}`;
     const did =
       services.length > 1
         ? `updated the pod lists of ${services.length} Services`
         : isTracking
-          ? 'kept the list of ready pods current'
+          ? `kept the list of ${state}pods current`
           : listedNow;
-    const selector = Object.entries(source.objectAt<Service>(span.object, atUs)?.spec.selector ?? {}).map((pair) => pair.join('='));
+    const selector = Object.entries(spec?.selector ?? {}).map((pair) => pair.join('='));
     const report = topic === 'more' ? tree.trigger(span)?.request : undefined;
-    const isReport = report?.component.startsWith('kubelet/') === true;
+    const isReport = !listsAll && report?.component.startsWith('kubelet/') === true;
     return {
       span: span.id,
       name: 'Endpoints',
       sentence: say`${subjectOf(actorOf(tree, span))} ${did}.`,
       evidence: { cells: cells.length > 0 ? cells : [cell('Service', nameOf(span.object)), countCell('Ready', 0, 'pod')] },
-      note: isTracking
-        ? `It changed the list ${own.length} times, as pods came and went.`
-        : `Service ${nameOf(span.object)} uses the ready pods ${selector.length === 1 ? `with the label ${selector[0]}` : 'that match its selector'}.`,
+      note: listsAll
+        ? `Service ${nameOf(span.object)} has publishNotReadyAddresses, so it also uses pods that are not ready.`
+        : isTracking
+          ? `It changed the list ${own.length} times, as pods came and went.`
+          : `Service ${nameOf(span.object)} uses the ready pods ${selector.length === 1 ? `with the label ${selector[0]}` : 'that match its selector'}.`,
       messages: [
         ...(report && isReport ? [messageOf(tree, report, 'pod is ready', 'ready')] : []),
         ...watchBefore(tree, span, ...(isReport ? ['ready pod', 'watch'] : [])),
         messageOf(
           tree,
           writes[0]?.request ?? span,
-          `list ${counted(ready.length, 'ready endpoint')}`,
+          `list ${counted(ready.length, `${state}endpoint`)}`,
           `list ${counted(ready.length, 'endpoint')}`,
           'update',
         ),

@@ -16,7 +16,9 @@ export const proxyRules = defineCard({
   find(span, tree) {
     if (span.kind !== 'sync' || !span.component.startsWith('kube-proxy/')) return undefined;
     if (span.did === '') return [];
-    const change = span.did.startsWith('removed') ? 'removed' : /\(lost [^(]*$/.test(span.saw) ? 'fewer' : '';
+    const several = span.did.startsWith('changed') ? servicesOf(tree.source.detail(span.id)) : [];
+    const areGone = several.length > 0 && several.every(({ service }) => !tree.source.objectAt(`services/${service}`, span.endUs));
+    const change = span.did.startsWith('removed') || areGone ? 'removed' : /\(lost [^(]*$/.test(span.saw) ? 'fewer' : '';
     // A pod that is still starting, or already stopping, changes no route.
     const isIdle =
       change === '' && (span.did.startsWith('rejects') ? !span.saw.includes('before') : span.saw.includes('its spec or the condition'));
@@ -36,14 +38,17 @@ export const proxyRules = defineCard({
     const own = changed.filter(({ service }) => tree.workOn(`services/${service}`).length > 0);
     const detail = own.find(({ service }) => !service.startsWith('kube-system/')) ?? own[0] ?? changed[0];
     const table = detail && changedChainTable(detail.service, undefined, detail.after);
-    const isSeveral = distinct(acts.flatMap((act) => (act.span.object.includes('/') ? [act.span.object] : []))).length > 1;
+    const isSeveral =
+      (topic === 'removed' && changed.length > 1) ||
+      distinct(acts.flatMap((act) => (act.span.object.includes('/') ? [act.span.object] : []))).length > 1;
     const service = detail && !isSeveral ? `Service ${nameOf(detail.service)}` : 'several Services';
     const count = table?.rows.length ?? 0;
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
+    const isGone = detail !== undefined && !source.objectAt(`services/${detail.service}`, span.endUs);
     const labels =
       count > 0
         ? [`${counted(count, 'endpoint')}: rewrite the rules`, counted(count, 'endpoint')]
-        : [topic === 'removed' ? 'Service is gone: remove the rules' : 'no endpoints: reject connections', 'rules'];
+        : [topic === 'removed' || isGone ? 'Service is gone: remove the rules' : 'no endpoints: reject connections', 'rules'];
     // One sync covers all events since the last one. Its cause is the oldest, and the rules follow the newest.
     const event = tree.spans.findLast(
       ({ kind, component, startUs }) => kind === 'watch' && component === span.component && startUs <= span.startUs,

@@ -10,16 +10,24 @@ const DEEDS: Readonly<Record<string, string>> = { exec: 'ran your command in', a
 
 export const session = defineCard({
   find: (span) =>
-    span.kind === 'runtime' && span.verb in DEEDS && span.object.startsWith('pods/') ? [{ span, topic: span.verb, writes: [] }] : undefined,
+    span.kind === 'runtime' && span.verb in DEEDS && span.object.startsWith('pods/')
+      ? [{ span, topic: `${span.verb} ${span.code}`, writes: [] }]
+      : undefined,
   describe([{ span }], tree) {
     const [kubelet, runtime] = kubeletAndRuntime(span);
     const pod = span.object.split(/[/:]/).slice(0, 3).join('/');
     const call = messageOf(tree, span);
+    const isFailed = span.code > 0;
+    const failure = span.verb === 'connect' ? 'could not connect you to' : `reported exit code ${span.code} from`;
     return {
+      ...(isFailed && { isFailed }),
       actors: [runtime, kubelet],
-      sentence: say`${subjectOf(runtime)} ${DEEDS[span.verb] ?? ''} pod ${nameOf(pod)}.`,
+      sentence: say`${subjectOf(runtime)} ${isFailed ? failure : (DEEDS[span.verb] ?? '')} pod ${nameOf(pod)}.`,
       evidence: { cells: observedCells(span, span.wrote) },
-      messages: [{ ...call, span: span.cause, from: { part: 'api' }, to: kubelet }, call],
+      messages: [
+        { ...call, span: span.cause, from: { part: 'api' }, to: kubelet },
+        { ...call, ...(isFailed && { isFailed }) },
+      ],
       objects: [pod],
     };
   },
