@@ -85,7 +85,7 @@ export function observedCells({ saw, decided, host }: SpanRow, wrote: string): r
   };
   const firstSentence = (text: string): string => brief(text.replaceAll('node.kubernetes.io/', '').replace(/\.(?: .*|$)/, ''));
   const cells = Object.entries(texts).flatMap(([title, text]) => (text === '' ? [] : [cell(title, firstSentence(text))]));
-  return cells.length > 0 ? cells : [cell('Machine', host)];
+  return cells.length > 0 ? cells : [cell('Runs on', host)];
 }
 
 function removesLastFinalizer({ serve, commit }: Write): boolean {
