@@ -2,7 +2,7 @@
 // Each takes free space or is left out.
 import type { Card, LineTraffic } from '../diagram-types.ts';
 import { grown, moved } from '../layout/boxes.ts';
-import { callersText } from '../layout/card-sizes.ts';
+import { callersText, DESCRIBED } from '../layout/card-sizes.ts';
 import { most } from '../layout/lists.ts';
 import type { Box, PlacedCard, Point } from '../layout-types.ts';
 import { isCall } from '../line-key.ts';
@@ -250,7 +250,8 @@ function presenceWords({ diagram, hidesCauses, linesTo, layout, placed, traffic 
   if (layout.level === 'names') return [];
   if (card.presence === 'elsewhere') return ['not in these files'];
   if (diagram.source === 'files' && card.presence === 'exists' && card.role === 'workload') return ['already in the cluster'];
-  return card.kind === 'Pod' && placed.get(card.key)?.form === 'row' ? ['Pod'] : [];
+  const box = placed.get(card.key);
+  return card.kind === 'Pod' && box?.form === 'row' && box.height < DESCRIBED.row ? ['Pod'] : [];
 }
 
 function textPart({ measure }: Situation, paper: Paper, key: string, runs: readonly Run[], spots: readonly Box[]): readonly Part[] {
