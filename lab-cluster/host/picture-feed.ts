@@ -14,6 +14,10 @@ export function instantOf(cursor: Cursor, nowUs: Micros): Micros | undefined {
   return cursor.at === 'past' ? Math.max(0, Math.min(cursor.timeUs, nowUs)) : undefined;
 }
 
+/** A large picture costs more to make and to draw, and its small cells need fewer updates. */
+const MANY_PODS = 150;
+const LARGE_EVERY_MS = 300;
+
 export class PictureFeed implements LabFeature {
   readonly #post: (message: LabMessage) => void;
   readonly #platform: Platform;
@@ -22,6 +26,7 @@ export class PictureFeed implements LabFeature {
   #cursor: Cursor = { at: 'live' };
   #everyMs = 100;
   #lastMs = Number.NEGATIVE_INFINITY;
+  #isLarge = false;
   #sent = '';
   #sentVerdicts: Verdicts | undefined;
   #differ = createPictureDiffer();
@@ -59,7 +64,7 @@ export class PictureFeed implements LabFeature {
     const timeUs = instantOf(this.#cursor, cluster.nowUs);
     const verdicts = this.#lab.feature(VerdictFeed).at(cluster, timeUs);
     if (state === this.#sent && verdicts === this.#sentVerdicts) return;
-    const waitMs = this.#lastMs + this.#everyMs - this.#platform.nowMs();
+    const waitMs = this.#lastMs + Math.max(this.#everyMs, this.#isLarge ? LARGE_EVERY_MS : 0) - this.#platform.nowMs();
     if (waitMs > 0) {
       this.#cancelLater = this.#platform.after(waitMs, () => {
         this.#cancelLater = undefined;
@@ -71,6 +76,7 @@ export class PictureFeed implements LabFeature {
     this.#sentVerdicts = verdicts;
     this.#lastMs = this.#platform.nowMs();
     const whole = withVerdicts(cluster.picture(timeUs), verdicts);
+    this.#isLarge = whole.pods.length > MANY_PODS;
     const picture = cluster.faults.hidesCauses ? withoutCauses(whole) : whole;
     this.#post({ event: 'picture', delta: this.#differ.next(picture), cursor: this.#cursor });
   }

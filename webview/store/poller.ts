@@ -62,14 +62,16 @@ export class Poller {
 
   /** Schedules the next update if the cluster has changed. */
   wake(): void {
-    if (!this.#visible || this.#busy || this.#timer !== undefined || this.#store.state.lab?.phase !== 'running') {
+    const { lab, episode, goal } = this.#store.state;
+    if (!this.#visible || this.#busy || this.#timer !== undefined || lab?.phase !== 'running') {
       return;
     }
     const mark = this.#mark();
     if (mark === this.#seenTrace && mark === this.#seenTimeline) {
       return;
     }
-    const due = mark === this.#seenTrace ? this.#lastTimeline + longPauseMs : this.#lastPoll + shortestPauseMs;
+    const isLarge = episode?.truncated === true && episode.root === lab.newest && !lab.idle && goal.at === 'live';
+    const due = mark === this.#seenTrace || isLarge ? this.#lastTimeline + longPauseMs : this.#lastPoll + shortestPauseMs;
     this.#timer = setTimeout(
       () => {
         this.#timer = undefined;
