@@ -171,3 +171,19 @@ test('folded nodes name the pressure that they share', async () => {
   await show({ picture: { ...picture, nodes: picture.nodes.map((node) => ({ ...node, state: 'Ready, DiskPressure' })) } });
   expect(labelOf('fold')).toBe('29 more nodes: 29 DiskPressure');
 });
+
+test('the revision of etcd never decreases from step to step', async () => {
+  const flow = flowTo('node-1');
+  const steps = [527, 515].flatMap((revision, index) =>
+    flow.steps.map((step) => ({ ...step, number: index + 1, stored: { revision, titles: [] } })),
+  );
+  await show({ flow: { ...flow, steps }, step: 2 });
+  expect(labelOf('etcd')).toContain('revision 527');
+});
+
+test('a request from the user straight to etcd has an arrow', async () => {
+  const flow = flowTo('node-1');
+  const messages = [{ span: 8, timeUs: 0, kind: 'request', from: { part: 'you' }, to: { part: 'etcd' }, labels: ['put'] }] as const;
+  await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, messages })) }, step: 1 });
+  expect(values('[data-span]', 'data-span')).toContain('8');
+});

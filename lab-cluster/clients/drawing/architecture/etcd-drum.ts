@@ -15,7 +15,7 @@ const HEAD_HEIGHT = 58;
 export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
   const { etcd, looks, isEtcdExternal } = sheet.cluster;
   const stored = sheet.current?.stored;
-  const revision = stored?.revision ?? sheet.current?.messages.findLast((message) => message.revision)?.revision;
+  const revision = shownRevision(sheet);
   const leads = member === undefined || member.standing === 'leader';
   const acting = sheet.actingAs('etcd')?.name;
   const usual = member ? ['leader'] : acting ? [acting] : etcd.summary;
@@ -54,6 +54,12 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
   });
   if (hasList) addMemberList(sheet, box);
   else if (!member) addInstanceMarks(sheet, etcd.instances, 'store', areaAt(box.x + 6, box.y, box.width - 12, 2 * lid));
+}
+
+/** Steps overlap in time, so an earlier step can hold the newest write. Undefined if the current step writes nothing. */
+function shownRevision({ steps }: Sheet): number | undefined {
+  const revisions = steps.map(({ stored, messages }) => stored?.revision ?? messages.findLast(({ revision }) => revision)?.revision ?? 0);
+  return revisions.at(-1) ? Math.max(...revisions) : undefined;
 }
 
 function paintDrum(pen: Pen, box: Area, lid: number, { body, halo, strength }: Appearance): void {

@@ -45,6 +45,8 @@ function fixedRoute(sheet: Sheet, from: Actor, to: Actor): Path | undefined {
   switch (`${from.part} ${to.part}`) {
     case 'you kubectl':
       return walk(you.midX, you.bottom + 2, { y: kubectl.y });
+    case 'you etcd':
+      return aroundApiServer(sheet, to);
     case 'kubectl api':
       return walk(kubectl.right, axisY, { x: hub.x });
     case 'api etcd':
@@ -77,6 +79,14 @@ function toStore(sheet: Sheet, server: Actor): Path {
   if (!sheet.plan.isSplit) return walk(api.right, sheet.plan.axisY, { x: etcd.x });
   if (!sheet.cluster.isEtcdExternal) return walk(api.right, api.midY, { x: etcd.x });
   return walk(api.right - 24, api.bottom, { y: frame.bottom + 13 }, { x: etcd.midX }, { y: etcd.bottom });
+}
+
+/** etcdctl talks to a member directly. */
+function aroundApiServer(sheet: Sheet, member: Actor): Path {
+  const { you, control, isSplit } = sheet.plan;
+  const { etcd, frame } = sheet.planeOf(member);
+  const y = frame.bottom + (isSplit ? 17 : 4);
+  return walk(you.midX + 18, you.y + 15, { x: control.x - 6 }, { y }, { x: etcd.midX - 18 }, { y: etcd.bottom });
 }
 
 function pipeTo(sheet: Sheet, { machine }: Actor): Path {

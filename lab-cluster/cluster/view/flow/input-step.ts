@@ -22,11 +22,16 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
   const ended = lives.filter(({ verb }) => /^(?:kill|exit|end|stop)$/.test(verb));
   const names = (heading: string, spans: readonly SpanRow[]) =>
     spans.length === 0 ? [] : [cell(heading, listed(distinct(spans.map((span) => actorName(actorOf(tree, span)))), 5))];
+  // A stopped process does not act. Pods and the network agent have no box of their own.
+  const acting = lives
+    .filter((span) => !ended.includes(span))
+    .map((span) => actorOf(tree, span))
+    .filter(({ part, name }) => part !== 'pod' && (part !== 'proxy' || name === undefined));
   const step: StepDraft = {
     span: input.id,
     spans: [input.id, ...lives.map(({ id }) => id)],
     atUs: input.startUs,
-    actors: [{ part: 'you' }, ...lives.map((span) => actorOf(tree, span)).filter(({ part }) => part !== 'pod')],
+    actors: [{ part: 'you' }, ...acting],
     name: 'You',
     sentence: say`${strong('You')} ${brief(did || `asked to ${title}`, 80)}.`,
     evidence: { cells: [cell('Action', brief(title)), ...names('Stopped', ended), ...names('Started', started)] },

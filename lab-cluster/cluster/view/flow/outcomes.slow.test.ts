@@ -135,3 +135,25 @@ test('kube-proxy removes the rules of Services that are deleted together', () =>
   expect(text).toContain('removed the rules of several Services');
   expect(text).not.toContain('reject connections');
 });
+
+const SIX_PODS = 'kubectl create deployment web --image=nginx --replicas=6; kubectl expose deployment web --port=80';
+
+test('kube-proxy has one step when a Service loses many pods at once', () => {
+  const text = tell({ setup: SIX_PODS, action: 'kubectl delete deployment web' });
+  expect(text.match(/\d\. kube-proxy.*\n.*/g)).toEqual([expect.stringContaining('Reject connections')]);
+});
+
+test('the counts add up when a drain evicts pods one after another', () => {
+  const text = tell({ setup: SIX_PODS, action: 'kubectl drain node-2 --ignore-daemonsets' });
+  expect(text).toContain('Wanted: 6 pods | Have: 5 pods | Then loses: 1 pod | So it creates: 2 pods');
+});
+
+test('a taint that pods do not tolerate evicts them without a wait', () => {
+  const text = tell({ setup: SIX_PODS, action: 'kubectl taint node node-2 repair:NoExecute' });
+  expect(text).toContain('Taint: repair:NoExecute | Tolerated: not at all');
+});
+
+test('the processes of a node that is switched off do not act', () => {
+  const { cluster, root } = playScenario({ action: 'kubelab fault apply switch-off node-2', seconds: 1 });
+  expect(flowOf(cluster, root).steps[0]?.actors).toEqual([{ part: 'you' }]);
+});

@@ -7,8 +7,10 @@ import { code, nameOf } from './wording.ts';
 /** At most three rules. The chosen one is among them. */
 export function ruleTable({ service, chain, rows }: ChainTable, pods: readonly Pod[]): Evidence {
   const from = Math.max(0, rows.findIndex(({ chosen }) => chosen) - 2);
+  // A probability applies only to the packets that the earlier rules have left.
+  const isOrdered = chain.startsWith('KUBE-') && rows.length > 1;
   return {
-    columns: [`Rule for ${nameOf(service)}`, 'Share', 'Sends to', 'On'],
+    columns: [isOrdered ? `Rules for ${nameOf(service)}, tried in order` : `Rule for ${nameOf(service)}`, 'Share', 'Sends to', 'On'],
     rows: rows.slice(from, from + 3).map(({ endpoint, probability, share, chosen }, index) => {
       const test = probability < 1 ? `--probability ${probability.toFixed(3)}` : rows.length === 1 ? 'always' : 'all the rest';
       const rule = chain.startsWith('KUBE-') ? test : `${from + index + 1} of ${rows.length}`;

@@ -5,7 +5,7 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, Taint } from '../../../api/core/node/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { tolerates } from '../../../api/core/pod/placement.ts';
+import { noExecuteTaints, toleratedSeconds } from '../../../api/core/pod/toleration-time.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { EventSubject } from '../../client/event-recorder.ts';
 import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
@@ -59,10 +59,6 @@ function nodeHandlers({ queue, informer }: Tools<Memory>) {
       if (text(noExecuteTaints(node)) !== text(noExecuteTaints(previous))) enqueuePods(node, ctx);
     },
   };
-}
-
-function noExecuteTaints(node: KubeNode): readonly Taint[] {
-  return (node.spec.taints ?? []).filter((taint) => taint.effect === 'NoExecute');
 }
 
 function text(taints: readonly Taint[]): string {
@@ -146,17 +142,4 @@ function* evict(tools: Tools<Memory>, ctx: Context, pod: Pod, saw: string): Task
     ...report,
     wrote: `deleted pods/${key}`,
   });
-}
-
-/** How long the pod tolerates all these taints: the shortest time of the first toleration of each. */
-function toleratedSeconds(pod: Pod, taints: readonly Taint[]): number | 'forever' {
-  let shortest: number | 'forever' = 'forever';
-  for (const taint of taints) {
-    const first = pod.spec.tolerations?.find((toleration) => tolerates(toleration, taint));
-    if (first === undefined) return 0;
-    if (first.tolerationSeconds === undefined) continue;
-    const seconds = Math.max(0, first.tolerationSeconds);
-    if (shortest === 'forever' || seconds < shortest) shortest = seconds;
-  }
-  return shortest;
 }

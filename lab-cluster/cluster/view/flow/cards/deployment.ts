@@ -1,6 +1,7 @@
 // The Deployment controller creates a ReplicaSet, or changes its size.
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { counted } from '../../../../base/text/phrases.ts';
+import type { EvidenceCell } from '../../../../clients/drawing/flow-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
 import { defineCard, writtenObjects } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
@@ -40,7 +41,9 @@ export const deployment = defineCard({
     }
     const [from] = sizesOf(tree, write);
     const [, to] = sizesOf(tree, acts.findLast((act) => act.writes[0]?.object === write.object)?.writes[0] ?? write);
-    const wanted = tree.source.objectAt<Scaled>(span.object, span.startUs)?.spec.replicas ?? to;
+    const owner = tree.source.objectAt<Scaled>(span.object, span.startUs);
+    const wanted = owner?.spec.replicas ?? to;
+    const rollout = owner && to !== wanted ? rolloutStep(tree, owner, write, to) : undefined;
     const which = count > 1 || hasOthers ? sets : 'the ReplicaSet';
     const isOld = count === 1 && topic === 'down' && to < wanted;
     return {
@@ -48,21 +51,47 @@ export const deployment = defineCard({
       evidence: {
         cells: [
           countCell('Wanted', wanted, 'pod'),
-          cell('ReplicaSet', name),
-          cell('So it sets', say`replicas: ${from} \u2192 ${strong(String(to))}`),
+          rollout?.have ?? cell('ReplicaSet', name),
+          cell('So it sets', say`${rollout?.field ?? 'replicas'}: ${from} \u2192 ${strong(String(to))}`),
         ],
       },
-      note:
-        to === wanted
-          ? 'It only changes a number. The ReplicaSet controller handles the pods.'
-          : 'A rollout moves the replicas from one ReplicaSet to another.',
+      note: rollout?.note ?? 'It only changes a number. The ReplicaSet controller handles the pods.',
       messages: [...watchBefore(tree, span), messageOf(tree, write.request, `scale ReplicaSet to ${to}`, 'scale')],
     };
   },
 });
 
 interface Scaled extends KubeObject {
-  readonly spec: { readonly replicas?: number };
+  readonly spec: { readonly replicas?: number; readonly strategy?: { readonly type?: string } };
+}
+
+/** In a rollout, only the sizes of all ReplicaSets together explain the change of one. */
+function rolloutStep(
+  tree: SpanTree,
+  owner: Scaled,
+  write: Write,
+  to: number,
+): { readonly have: EvidenceCell; readonly field: string; readonly note: string } {
+  const [from] = sizesOf(tree, write);
+  const revisionOf = ({ metadata }: Scaled): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+  const isWritten = ({ metadata }: Scaled): boolean => write.object.endsWith(`/${metadata.name}`);
+  const total = (some: readonly Scaled[]): number => some.reduce((sum, set) => sum + (isWritten(set) ? from : (set.spec.replicas ?? 0)), 0);
+  const sets = tree.source
+    .listAt<Scaled>('replicasets', write.commit.endUs)
+    .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid))
+    .sort((one, other) => revisionOf(other) - revisionOf(one));
+  // Recreate scales down before the new ReplicaSet exists.
+  const recreates = owner.spec.strategy?.type === 'Recreate';
+  const newest = recreates ? [] : sets.slice(0, 1);
+  return {
+    have: { title: 'Have', count: total(sets), value: [`(${total(sets) - total(newest)} old, ${total(newest)} new)`] },
+    field: `${newest.some(isWritten) ? 'new' : 'old'} replicas`,
+    note: recreates
+      ? 'The Recreate strategy removes all old pods before it creates new ones.'
+      : to < from
+        ? 'A rollout removes only as many pods as maxUnavailable allows.'
+        : 'A rollout adds only as many extra pods as maxSurge allows.',
+  };
 }
 
 function sizesOf(tree: SpanTree, write: Write): readonly [from: number, to: number] {

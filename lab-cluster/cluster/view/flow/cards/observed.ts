@@ -1,8 +1,9 @@
 // The card for all work without a card of its own: what the component observed, decided and wrote.
+import { counted } from '../../../../base/text/phrases.ts';
 import type { EvidenceCell } from '../../../../clients/drawing/flow-types.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
-import { defineCard } from '../card.ts';
+import { defineCard, writtenObjects } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { isAssumedAt } from '../pod-work.ts';
 import { isWork, pluralOf, type Write } from '../span-tree.ts';
@@ -46,6 +47,8 @@ export const observed = defineCard({
     const [own = '', ...reasons] = span.did.replace(/(?:, set the status of .*)? \(simulated\)$/, '').split(/, because |: /);
     const isCounted = isUniform && (own === '' || (acts.length > 1 && !isRelease));
     const wrote = isRelease ? `removed its finalizer from ${title}` : write ? `${PAST[write.verb]} ${title}` : span.wrote;
+    const unnamed = write ? writtenObjects(acts).length - distinct(objects).length : 0;
+    const allWritten = unnamed > 0 ? `${brief(wrote, 44)}, +${counted(unnamed, 'more object')}` : wrote;
     const did = isCounted ? wrote : own || plainDeed(span, titleOf(span.object, catalog));
     const others = isCounted ? 0 : distinct(acts.map((act) => `${act.span.component} ${act.span.object}`)).length - 1;
     // The span of a namespace's last pass describes only its end, when the namespace is empty.
@@ -68,7 +71,7 @@ export const observed = defineCard({
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} ${brief(did, 80).replace(/([^\u2026])$/, '$1.')}`,
       evidence: {
-        cells: observedCells(isSweep ? { ...span, saw: '', decided: 'delete the contents, then remove its finalizer' } : span, wrote),
+        cells: observedCells(isSweep ? { ...span, saw: '', decided: 'delete the contents, then remove its finalizer' } : span, allWritten),
       },
       note: notes.filter(Boolean).join(' '),
       messages: [...watchBefore(tree, span), messageOf(tree, write?.request ?? span, ...labels)],

@@ -6,7 +6,7 @@ import { changedChainTable } from '../../chain-rows.ts';
 import { actorOf } from '../actors.ts';
 import { defineCard, lastOf } from '../card.ts';
 import { messageOf } from '../messages.ts';
-import { ruleTable } from '../rule-table.ts';
+import { podAt, ruleTable } from '../rule-table.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 import { hasPodWork } from './endpoints.ts';
 import { observedCells } from './observed.ts';
@@ -18,7 +18,7 @@ export const proxyRules = defineCard({
     if (span.did === '') return [];
     const several = span.did.startsWith('changed') ? servicesOf(tree.source.detail(span.id)) : [];
     const areGone = several.length > 0 && several.every(({ service }) => !tree.source.objectAt(`services/${service}`, span.endUs));
-    const change = span.did.startsWith('removed') || areGone ? 'removed' : /\(lost [^(]*$/.test(span.saw) ? 'fewer' : '';
+    const change = span.did.startsWith('removed') || areGone ? 'removed' : hasFewer(span.saw) ? 'fewer' : '';
     // A pod that is still starting, or already stopping, changes no route.
     const isIdle =
       change === '' && (span.did.startsWith('rejects') ? !span.saw.includes('before') : span.saw.includes('its spec or the condition'));
@@ -43,6 +43,12 @@ export const proxyRules = defineCard({
       distinct(acts.flatMap((act) => (act.span.object.includes('/') ? [act.span.object] : []))).length > 1;
     const service = detail && !isSeveral ? `Service ${nameOf(detail.service)}` : 'several Services';
     const count = table?.rows.length ?? 0;
+    const pods = source.listAt<Pod>('pods', span.endUs);
+    const areTerminating = count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
+    const notes = [
+      areTerminating ? 'With no ready pod left, Terminating pods still get traffic.' : '',
+      count > 3 ? `These are the first 3 of ${count} rules.` : '',
+    ];
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
     const isGone = detail !== undefined && !source.objectAt(`services/${detail.service}`, span.endUs);
     const labels =
@@ -59,15 +65,21 @@ export const proxyRules = defineCard({
       sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : detail?.before === undefined ? 'wrote' : 'updated'} the rules of ${service} on ${place}.`,
       evidence:
         table && count > 0
-          ? ruleTable(table, source.listAt<Pod>('pods', span.endUs))
+          ? ruleTable(table, pods)
           : { cells: observedCells({ ...span, saw: span.saw.replace(/ \(.*|, and .*/, '') }, '') },
-      note: count > 3 ? `These are the first 3 of ${count} rules.` : undefined,
+      note: notes.filter(Boolean).join(' '),
       messages: event
         ? [messageOf(tree, event, ...labels)]
         : [messageOf(tree, span, `${topic === 'removed' ? 'remove' : 'write'} rules`, 'rules')],
     };
   },
 });
+
+/** A span names a few lost endpoints, and only counts many. */
+function hasFewer(saw: string): boolean {
+  const [, now = 0, before = 0] = /has (?:no|(\d+)) ready endpoints?, (\d+) before/.exec(saw) ?? [];
+  return Number(now) < Number(before) || /\(lost [^(]*$/.test(saw);
+}
 
 function servicesOf(detail: unknown): readonly SyncDetail[] {
   return detail === undefined ? [] : ([detail].flat() as SyncDetail[]);

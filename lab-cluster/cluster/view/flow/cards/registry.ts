@@ -20,6 +20,7 @@ import { session } from './session.ts';
 import { startFailure } from './start-failure.ts';
 import { invalidManifest, mirrorPod, staticManifest } from './static-pod.ts';
 import { statusResult } from './status-result.ts';
+import { nodeTaint, taintEviction } from './taints.ts';
 import { takeover } from './takeover.ts';
 import { unschedulable } from './unschedulable.ts';
 
@@ -47,5 +48,7 @@ export const cards: readonly Card[] = [
   endpoints,
   proxyRules,
   statusResult,
+  nodeTaint,
+  taintEviction,
   observed,
 ];

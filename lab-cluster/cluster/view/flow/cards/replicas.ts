@@ -1,10 +1,11 @@
 // The controller of a workload creates or deletes pods.
+import type { StatefulSet } from '../../../../api/apps/stateful-set/types.ts';
 import { counted } from '../../../../base/text/phrases.ts';
 import type { EvidenceCell } from '../../../../clients/drawing/flow-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
-import { type Acts, defineCard, writtenObjects } from '../card.ts';
+import { type Act, type Acts, defineCard, writtenObjects } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
-import type { Write } from '../span-tree.ts';
+import type { SpanTree, Write } from '../span-tree.ts';
 import { countCell, nameOf, say } from '../wording.ts';
 import { observedCells } from './observed.ts';
 
@@ -31,15 +32,18 @@ export const replicas = defineCard({
       length === 1
         ? 'A new pod is only a record in etcd, until a node runs it.'
         : 'New pods are only records in etcd, until a node runs them.';
+    const { cells, isPartial } = comparison(acts, verb);
+    const limit = isPartial ? limitOf(acts, tree, verb) : undefined;
     return {
       sentence: say`${subjectOf(actorOf(tree, span))} ${verb}d ${pods}${withClaims}.`,
-      evidence: { cells: [...comparison(acts), countCell(`So it ${verb}s`, length, 'pod')] },
+      evidence: { cells: [...cells, countCell(limit?.title ?? `So it ${verb}s`, length, 'pod')] },
       note:
-        span.object.startsWith('statefulsets/') && length === 1
+        limit?.note ??
+        (span.object.startsWith('statefulsets/') && length === 1
           ? 'A StatefulSet’s pods keep their names and their claims.'
           : verb === 'create'
             ? created
-            : 'A deleted pod is Terminating until its kubelet has stopped it.',
+            : 'A deleted pod is Terminating until its kubelet has stopped it.'),
       messages: [
         ...watchBefore(tree, span),
         ...claims.slice(0, 1).map((claim) => messageOf(tree, claim.request, `create claim ${nameOf(claim.object)}`, 'create')),
@@ -50,12 +54,30 @@ export const replicas = defineCard({
 });
 
 /** The numbers come from the span, because the controller's cache can be behind etcd. */
-function comparison(acts: Acts): readonly EvidenceCell[] {
-  const firstOfOwner = new Map(acts.toReversed().map(({ span }) => [span.object, /^(\d+) wanted, (\d+) /.exec(span.saw)]));
-  const seen = [...firstOfOwner.values()];
-  const sum = (index: number): number => seen.reduce((total, match) => total + Number(match?.[index]), 0);
-  const explainsCount = Math.abs(sum(1) - sum(2)) >= writtenObjects(acts).length;
-  return explainsCount
-    ? [countCell('Wanted', sum(1), 'pod'), countCell('Have', sum(2), 'pod')]
-    : observedCells(acts[0].span, '').slice(0, 1);
+function comparison(acts: Acts, verb: Write['verb']): { readonly cells: readonly EvidenceCell[]; readonly isPartial: boolean } {
+  const sumOfLast = (passes: readonly Act[], pattern: RegExp): number => {
+    const byOwner = new Map(passes.map(({ span }) => [span.object, Number(pattern.exec(span.saw)?.[1])]));
+    return [...byOwner.values()].reduce((total, count) => total + count, 0);
+  };
+  const [wanted, had] = [sumOfLast(acts, /^(\d+) wanted, /), sumOfLast(acts.toReversed(), /^\d+ wanted, (\d+) /)];
+  const left = (verb === 'create' ? wanted - had : had - wanted) - writtenObjects(acts).length;
+  const cells = [countCell('Wanted', wanted, 'pod'), countCell('Have', had, 'pod')];
+  if (left >= 0) return { cells, isPartial: left > 0 };
+  // More pods went away between the passes that the step folds.
+  if (left < 0 && verb === 'create' && acts.length > 1)
+    return { cells: [...cells, countCell('Then loses', -left, 'pod')], isPartial: false };
+  return { cells: observedCells(acts[0].span, '').slice(0, 1), isPartial: false };
+}
+
+/** Why the controller closed only a part of the gap. */
+function limitOf(acts: Acts, tree: SpanTree, verb: Write['verb']): { readonly title: string; readonly note?: string } {
+  const requests = acts.flatMap(({ span }) => tree.children(span, 'request'));
+  if (requests.some((request) => request.verb === verb && request.object.startsWith('pods/') && request.code >= 400))
+    return { title: `It can only ${verb}`, note: `It tried to ${verb} more, but the API server refused.` };
+  const { object, startUs } = acts[0].span;
+  const title = `So it first ${verb}s`;
+  const isOrdered =
+    object.startsWith('statefulsets/') && tree.source.objectAt<StatefulSet>(object, startUs)?.spec.podManagementPolicy !== 'Parallel';
+  const note = `This StatefulSet ${verb}s one pod at a time, and waits until it is ${verb === 'create' ? 'ready' : 'gone'}.`;
+  return { title, ...(isOrdered && { note }) };
 }
