@@ -53,18 +53,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const prepared = attempt(output, () => prepare(args));
   if (prepared === undefined) return 1;
   const { images, trace, sequence } = prepared;
-  const cluster = createCluster({
-    seed: args.seed,
-    workers: args.nodes,
-    preset: args.preset,
-    runtime: args.runtime,
-    images,
-    ...historyLimits(),
-    archiveBytes: ARCHIVE_BYTES,
-    ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
-    ...(args.podLimit === undefined ? {} : { podLimit: args.podLimit }),
-    ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
-  });
+  const cluster = clusterFor(args, images);
   const progress = new RunProgress(cluster, output.terminal);
   if (!progress.during('starting the cluster', (stepped) => bootToIdle(cluster, stepped))) {
     output.err('error: the cluster did not start');
@@ -106,6 +95,21 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');
   return applied && reached && written ? 0 : 1;
+}
+
+function clusterFor(args: RunArguments, images: Prepared['images']): Cluster {
+  return createCluster({
+    seed: args.seed,
+    workers: args.nodes,
+    preset: args.preset,
+    runtime: args.runtime,
+    images,
+    ...historyLimits(),
+    archiveBytes: ARCHIVE_BYTES,
+    ...(args.maxNodes === undefined ? {} : { maxWorkers: args.maxNodes }),
+    ...(args.podLimit === undefined ? {} : { podLimit: args.podLimit }),
+    ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
+  });
 }
 
 interface Prepared {

@@ -24,10 +24,7 @@ export async function measureVscode({ quick, say }) {
   const browser = await launchBrowser(await ensureChromium(say));
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/drive/measure.ts')).href);
   try {
-    const rows = [];
-    for (const measure of [measureBlocking, measureActivation])
-      rows.push(...(await measure({ browser, drive, say, rounds: quick ? 3 : 7 })));
-    return rows;
+    return [...(await measureBlocking({ browser, say })), ...(await measureActivation({ browser, drive, say, rounds: quick ? 3 : 7 }))];
   } finally {
     await browser.close();
   }

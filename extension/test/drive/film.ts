@@ -43,7 +43,12 @@ export class Film {
       if (step > 1) await timelineButton(cluster, 'Step forward').click();
       await cluster.locator(`.card[data-number="${step}"]`).waitFor();
       // The pods of a step arrive after its card.
-      await cluster.waitForTimeout(500);
+      await cluster.waitForFunction(() => {
+        const view = document.querySelector<Element & { store: { state: Record<'cursor' | 'goal', { timeUs?: number }> } }>(
+          'kl-cluster-view',
+        );
+        return view?.store.state.cursor.timeUs === view?.store.state.goal.timeUs;
+      });
       await this.frame(seconds);
     }
   }

@@ -1,6 +1,6 @@
 // Measures for the benchmarks, in the browser: the activation time that VS Code reports, and first paint and frame rate of the cluster
 // view. It also knows the selectors of earlier versions.
-import type { Page } from 'playwright-core';
+import type { Frame, Page } from 'playwright-core';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText, together } from '../manifests.ts';
@@ -61,13 +61,16 @@ export async function measureRollout(page: Page): Promise<FrameRate> {
     .getByText(/is starting: \d+ of 100/)
     .first()
     .waitFor();
-  const [rate] = await Promise.all([frame.evaluate(countFrames, 'All 10 workloads are ready'), preventReplay(page)]);
+  const [rate] = await Promise.all([frame.evaluate(countFrames, 'All 10 workloads are ready'), preventReplay(page, frame)]);
   return rate;
 }
 
-/** After the first Apply has sent its last object, a click keeps its replay from starting. */
-async function preventReplay(page: Page): Promise<void> {
-  await page.waitForTimeout(5000);
+/** Once ten pods are ready, the first Apply has sent its last object. A click then keeps its replay from starting. */
+async function preventReplay(page: Page, frame: Frame): Promise<void> {
+  await frame
+    .getByText(/is starting: \d\d of 100/)
+    .first()
+    .waitFor();
   await clusterPage(page);
 }
 
