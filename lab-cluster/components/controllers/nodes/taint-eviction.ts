@@ -5,7 +5,7 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, Taint } from '../../../api/core/node/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { noExecuteTaints, toleratedSeconds } from '../../../api/core/pod/toleration-time.ts';
+import { noExecuteTaints, toleratedSeconds } from '../../../api/core/node/toleration-time.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { EventSubject } from '../../client/event-recorder.ts';
 import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';

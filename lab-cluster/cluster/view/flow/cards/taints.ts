@@ -2,7 +2,7 @@
 import type { KubeNode, Taint } from '../../../../api/core/node/types.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { listed } from '../../../../base/text/phrases.ts';
-import { noExecuteTaints, toleratedSeconds } from '../../../../api/core/pod/toleration-time.ts';
+import { noExecuteTaints, toleratedSeconds } from '../../../../api/core/node/toleration-time.ts';
 import { defineCard, writtenObjects } from '../card.ts';
 import type { SpanTree, Write } from '../span-tree.ts';
 import { brief, cell, countCell, distinct, nameOf } from '../wording.ts';

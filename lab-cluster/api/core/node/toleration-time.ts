@@ -1,7 +1,7 @@
 // Calculates how long a pod may stay on a node with NoExecute taints.
-import type { KubeNode, Taint } from '../node/types.ts';
-import { tolerates } from './placement.ts';
-import type { Pod } from './types.ts';
+import type { KubeNode, Taint } from './types.ts';
+import { tolerates } from '../pod/placement.ts';
+import type { Pod } from '../pod/types.ts';
 
 export function noExecuteTaints(node: KubeNode): readonly Taint[] {
   return (node.spec.taints ?? []).filter((taint) => taint.effect === 'NoExecute');
