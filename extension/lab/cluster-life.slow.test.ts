@@ -171,6 +171,9 @@ scenario(
       { part: 'etcd', text: 'opening', done: true },
       { part: 'kubelet', text: 'registering', done: false },
     ];
+    // Otherwise the worker answers a confirmation of these made-up events with its real state.
+    const thread = user.thread('The cluster');
+    thread.hold();
     for (const change of [
       { waiting: ['PUT /a', 'PUT /b', 'PUT /c'] },
       { phase: 'starting', boot },
@@ -182,7 +185,11 @@ scenario(
       await user.waits(0.5);
       user.sees('status bar', user.window.dialogs.statusBar[0]);
     }
-    await user.quietly(() => user.runs('start'));
+    await user.quietly(async () => {
+      await user.begins('start');
+      await user.does('lets the worker go on', () => thread.release());
+      await user.runs('start');
+    });
     expect(user.app.lab.isRunning).toBe(true);
   },
 );
