@@ -347,7 +347,7 @@ export function whyCommand(ref: ObjectRef | undefined, answer: Why | undefined):
 function fileLens(document: vscode.TextDocument, outlines: readonly ManifestOutline[]): vscode.CodeLens {
   const objects = outlines.reduce((sum, { items }) => sum + Math.max(1, items), 0);
   return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
-    title: `$(run-all) Apply all ${objects} objects`,
+    title: `$(run-all) Apply file (${objects} objects)`,
     command: 'kubelab.applyFile',
     arguments: [document.uri],
     tooltip: 'Send the whole file to the API server (kubectl apply -f)',

@@ -30,7 +30,7 @@ export const walkthrough = {
       id: 'sample',
       title: 'Apply a manifest',
       description:
-        'Open the sample, and click **Apply all 2 objects** above it. The architecture diagram replays your request, from kubectl through the API server and etcd to the pods. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
+        'Open the sample, and click **Apply file (2 objects)** above it. The architecture diagram replays your request, from kubectl through the API server and etcd to the pods. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
       media: {
         image: 'media/cluster-view.png',
         altText: 'A manifest beside the cluster view, in which the scheduler chooses a node for a pod.',

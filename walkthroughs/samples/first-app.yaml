@@ -1,5 +1,5 @@
 # Three web servers behind one address.
-# Click "Apply all 2 objects" above.
+# Click "Apply file (2 objects)" above.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

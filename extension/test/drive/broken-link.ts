@@ -14,7 +14,7 @@ export const brokenLink: readonly Step[] = [
     async act(context) {
       const { page, folder } = context;
       const apply = (lens: string | RegExp): Promise<void> =>
-        clickLens(page, 'Apply all 2 objects', (timeout) => codeLens(page, lens).first().waitFor({ timeout }));
+        clickLens(page, 'Apply file (2 objects)', (timeout) => codeLens(page, lens).first().waitFor({ timeout }));
       await writeFile(path.join(folder, 'cart.yaml'), together(service, deploymentText('cart', 1, 'example/cart:1')));
       await openFile(page, 'cart.yaml');
       await apply(/has\sno\sendpoints/);

@@ -26,7 +26,7 @@ export const firstApply: readonly Step[] = [
         () => codeLens(page, 'Apply').first().innerText(),
         (text) => /Apply\sall\s2\sobjects/.test(text),
       );
-      await clickLens(page, 'Apply all 2 objects', (timeout) => editorTab(page, 'Cluster').waitFor({ timeout }));
+      await clickLens(page, 'Apply file (2 objects)', (timeout) => editorTab(page, 'Cluster').waitFor({ timeout }));
       const frame = await clusterView(page);
       await frame.locator('.step-track[data-steps="10"]').waitFor();
       await frame.getByRole('tab', { name: 'Cluster', selected: true }).waitFor();

@@ -67,7 +67,7 @@ export const pictures: readonly Step[] = [
       await hideSideBar(page);
       await page.setViewportSize({ width: 1160, height: 760 });
       await runCommand(page, 'Open a Sample Manifest');
-      await codeLens(page, 'Apply all').first().waitFor();
+      await codeLens(page, 'Apply file').first().waitFor();
       await runCommand(page, 'Kubelab: Start Cluster');
       await runCommand(page, 'Open Cluster View');
       await recordFirstApply(page, new Film(context, 'first-apply'));
@@ -167,7 +167,7 @@ async function recordFirstApply(page: Page, film: Film): Promise<void> {
   await card(cluster, 'The cluster is ready').waitFor();
   await moveSplitter(page, 490);
   await codeLens(page, 'not in the cluster').first().waitFor();
-  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply all' }), 1.5);
+  await film.click(page.locator('.codelens-decoration').filter({ hasText: 'Apply file' }), 1.5);
   await pauseAtStep(cluster, 1);
   await film.replay(cluster, 2);
   await film.click(button(/^Sequence$/), 0.2);

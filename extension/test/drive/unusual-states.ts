@@ -83,7 +83,7 @@ export const unusualStates: readonly Step[] = [
       await openFile(page, 'shop.yaml');
       const marks = (title: string) => (timeout: number) => frame.locator('.timeline').getByTitle(title).waitFor({ timeout });
       await clickLens(page, 'Apply this one', marks('apply ConfigMap settings-0'));
-      await clickLens(page, 'Apply all 35 objects', marks('apply shop.yaml'));
+      await clickLens(page, 'Apply file (35 objects)', marks('apply shop.yaml'));
       await card(frame, 'All 12 workloads are ready').getByRole('button', { name: 'Replay your apply' }).click();
       await pauseAtStep(frame, 1);
       // The first ConfigMap is unchanged, so it needs no write.

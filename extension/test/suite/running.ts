@@ -140,7 +140,7 @@ export const running: readonly SuiteTest[] = [
       await until(
         'the lens',
         () => lensesOf(repaired),
-        (lenses) => lenses.includes('Apply all 3 objects'),
+        (lenses) => lenses.includes('Apply file (3 objects)'),
       );
       assert.deepEqual(problemsOf(repaired), []);
     },
