@@ -24,7 +24,7 @@ export const firstApply: readonly Step[] = [
       await until(
         'the first CodeLens',
         () => codeLens(page, 'Apply').first().innerText(),
-        (text) => /Apply\sall\s2\sobjects/.test(text),
+        (text) => /Apply\sfile\s\(2\sobjects\)/.test(text),
       );
       await clickLens(page, 'Apply file (2 objects)', (timeout) => editorTab(page, 'Cluster').waitFor({ timeout }));
       const frame = await clusterView(page);
