@@ -45,12 +45,12 @@ async function runRest() {
   await inTwoLanes([
     async () => {
       const isPackaged = await script('package', ['package.mjs', '--built', '--check'], IN_A_LANE);
-      if (isPackaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots'], IN_A_LANE);
+      if (isPackaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice'], IN_A_LANE);
     },
     () => scriptUnless(noBrowser, 'determinism', ['determinism.mjs'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'cluster view', ['view.mjs', '--slice'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'course in the page', ['page-course.mjs', '--slice'], IN_A_LANE),
-    () => script('kubectl', ['kubectl.mjs'], IN_A_LANE),
+    () => script('kubectl', ['kubectl.mjs', '--slice'], IN_A_LANE),
     () => script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE),
     () => script('kills', ['kills.mjs', '--slice'], IN_A_LANE),
     () => script('Windows', ['windows.mjs', '--built'], IN_A_LANE),

@@ -1,5 +1,5 @@
 // npm run unit -- [PATH …] [-t NAME]: bundles the tests that need no editor, and runs them with vitest. PATH is a part of the path of
-// test files. --quick leaves out the files named *.slow.test.ts, and --slow runs only those. --slice runs a third of the long sweeps.
+// test files. --quick leaves out the files named *.slow.test.ts, and --slow runs only those. --slice runs a sample of the long sweeps.
 // --slowest lists the 50 slowest files. vitest gets all other flags.
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';

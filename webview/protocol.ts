@@ -29,6 +29,7 @@ export type ViewMethod =
   | 'explain'
   | 'packet'
   | 'etcdKeys'
+  | 'activity'
   | 'timeline'
   | 'kill'
   | 'restart';

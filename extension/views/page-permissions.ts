@@ -25,6 +25,7 @@ export const allowedMethods: ReadonlySet<string> = new Set<ViewMethod>([
   'explain',
   'packet',
   'etcdKeys',
+  'activity',
   'timeline',
   'kill',
   'restart',

@@ -1,9 +1,9 @@
 // Chooses the cases of a long sweep.
 import { createRng } from '../base/sim/rng.ts';
 
-/** All cases, or a seeded third of them in `npm run unit -- --slice`. */
-export function sliceOf<Case>(sweep: string, cases: readonly Case[]): readonly Case[] {
+/** All cases, or a seeded sample in a run with `--slice`: one case of `every`. */
+export function sliceOf<Case>(sweep: string, cases: readonly Case[], every = 3): readonly Case[] {
   if (process.env['KUBELAB_SLICE'] === undefined) return cases;
-  const offset = createRng(1, sweep).below(3);
-  return cases.filter((_, index) => index % 3 === offset);
+  const offset = createRng(1, sweep).below(every);
+  return cases.filter((_, index) => index % every === offset);
 }

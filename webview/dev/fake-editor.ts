@@ -41,6 +41,7 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
         return { ...scene.timeline, traceHash: '' };
       case 'requests':
       case 'flows':
+      case 'activity':
         return [];
       case 'flow':
         return scene.flow;

@@ -64,7 +64,8 @@ export function overview(view: ViewData, answerText: string, actions: UserAction
     ${attentionPart(needsAttention(picture), actions)}
     ${assumed ?? assumedList(ownAssumptions(picture), actions)}
     ${bookmarksPart(view, actions)}
-    ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(actions)}`;
+    ${isPast(view) || hasWorkloads || view.lesson !== undefined ? nothing : beginPart(actions)}
+    ${isPast(view) ? nothing : html`<kl-activity .actions=${actions} .timeUs=${view.lab?.timeUs}></kl-activity>`}`;
 }
 
 function attentionPart(items: readonly Attention[], actions: UserActions): TemplateResult | typeof nothing {

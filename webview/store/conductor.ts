@@ -292,6 +292,7 @@ export class Conductor implements UserActions {
     this.#store.dispatch({ do: 'requests', isOpen: true, search });
   };
   readonly closeRequests = (): void => this.#store.dispatch({ do: 'requests', isOpen: false });
+  readonly readActivity = () => this.#host.call('activity', null).catch(() => []);
   readonly findRequests = (search: string, limit: number): Promise<readonly PastRequest[]> =>
     this.#host.call('requests', { search, limit }).catch((error) => (this.#fail(error), []));
 

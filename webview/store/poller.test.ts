@@ -9,12 +9,12 @@ import { createViewStore } from './view-store.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function bench() {
+function bench(episode = ordinary.episode) {
   const store = createViewStore();
   const asked: string[] = [];
   const answers: Record<string, unknown> = {
     episodes: [{ root: 1, title: '', startUs: 0 }],
-    episode: ordinary.episode,
+    episode,
     timeline: { ...ordinary.timeline, traceHash: '' },
   };
   const host: HostLink = {
@@ -83,6 +83,18 @@ describe('the poller', () => {
     }
     expect(asked.filter((method) => method === 'episodes').length).toBeLessThanOrEqual(9);
     expect(asked.filter((method) => method === 'timeline').length).toBeLessThanOrEqual(3);
+  });
+
+  it('asks about a large action once a second, and once more for its last state', async () => {
+    const { lab, asked } = bench(ordinary.episode && { ...ordinary.episode, root: 1, truncated: true });
+    for (let revision = 1; revision <= 100; revision++) {
+      lab({ revision, newest: 1, idle: false });
+      await vi.advanceTimersByTimeAsync(25);
+    }
+    expect(asked.splice(0).filter((method) => method === 'episodes').length).toBeLessThanOrEqual(4);
+    lab({ revision: 101, newest: 1, idle: true });
+    await vi.advanceTimersByTimeAsync(3000);
+    expect(asked.filter((method) => method === 'flow')).toEqual(['flow']);
   });
 
   it('sends no requests while the view is hidden', async () => {

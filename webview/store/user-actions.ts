@@ -1,6 +1,6 @@
 // What the user can do from the explanation of a subject. The conductor does it.
 import type { Problem } from '../../lab-cluster/clients/drawing/diagram-types.ts';
-import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
+import type { BookmarkRow, LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { Analogy, Micros, PacketOrder, SpanId } from '../../lab-cluster/index.ts';
 import type { FaultWish, ObjectCommand } from '../protocol.ts';
 
@@ -9,6 +9,8 @@ export interface ObjectChoice {
   readonly label: string;
   readonly act: () => void;
 }
+
+export type Activity = LabMethods['activity']['result'];
 
 export interface UserActions {
   /** `plural/namespace/name` or `plural/name`. */
@@ -20,6 +22,7 @@ export interface UserActions {
   showTrace(span: SpanId): void;
   /** Opens the list of past requests. Without a search, it keeps the last one. */
   showRequests(search?: string): void;
+  readActivity(): Promise<Activity>;
   openYaml(object: string): void;
   /** Opens the faulty line of a problem in the Application picture. */
   openNote(note: Problem): void;

@@ -1,11 +1,12 @@
 // Takes two lessons with clicks and the terminal: etcd loses its quorum and is restored, and the cluster goes back in time.
+import { sliceOf } from '../../../lab-cluster/testing/slice.ts';
 import type { Page } from 'playwright-core';
 import { clusterPage, podLabels, returnToLive } from './cluster-page.ts';
 import { answer, inspect, lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
 import { runCommand, until } from './workbench-actions.ts';
 
-export const etcdLessons: readonly Step[] = [
+const quorum: readonly Step[] = [
   {
     name: 'with two of three members of etcd stopped, a write is refused while the pods answer',
     async act(context) {
@@ -50,6 +51,9 @@ export const etcdLessons: readonly Step[] = [
       await inspect(context, '15-restored');
     },
   },
+];
+
+const timeTravel: readonly Step[] = [
   {
     name: 'the commands for rewind, look and undo finish the tasks of a lesson',
     async act(context) {
@@ -86,6 +90,8 @@ export const etcdLessons: readonly Step[] = [
     },
   },
 ];
+
+export const etcdLessons = sliceOf('lessons on etcd', [quorum, timeTravel], 2).flat();
 
 async function nextTask(page: Page): Promise<void> {
   await press(await lessonPage(page), 'Next task');

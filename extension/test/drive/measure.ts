@@ -4,7 +4,7 @@ import type { Frame, Page } from 'playwright-core';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText, together } from '../manifests.ts';
-import { clusterPage } from './cluster-page.ts';
+import { clusterPage, pastBar, returnToLive } from './cluster-page.ts';
 import { codeLens, editorTab, openFile, runCommand, until } from './workbench-actions.ts';
 
 /** Opens a manifest, and returns the activation times of the extensions with these display names, in milliseconds. */
@@ -26,6 +26,7 @@ export async function activationTimes(page: Page, names: readonly string[]): Pro
 
 /** Opens the cluster view while the cluster starts, and measures the time until its first paint. */
 export async function measureFirstPaint(page: Page, folder: string): Promise<Record<'fromPageMs' | 'fromCommandMs', number>> {
+  writeFileSync(path.join(folder, 'first.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n');
   writeFileSync(
     path.join(folder, 'many.yaml'),
     together(...Array.from({ length: 10 }, (_, index) => deploymentText(`many-${index}`, 100))),
@@ -54,24 +55,25 @@ type FrameRate = Record<'fps' | 'longestMs' | 'seconds', number>;
 export async function measureRollout(page: Page): Promise<FrameRate> {
   const frame = await clusterPage(page);
   await editorTab(page, 'many.yaml').click();
+  const hasTimeline = (await frame.locator('kl-transport').count()) === 0;
+  if (hasTimeline) await useUpReplay(page, frame);
+  await openFile(page, 'many.yaml');
   await runCommand(page, 'Apply File');
   // The measurement needs the live rollout. The view without a timeline replays every Apply at once.
-  if ((await frame.locator('kl-transport').count()) > 0) await frame.locator('kl-transport .past').getByText('Return to live').click();
+  if (!hasTimeline) await frame.locator('kl-transport .past').getByText('Return to live').click();
   await frame
     .getByText(/is starting: \d+ of 100/)
     .first()
     .waitFor();
-  const [rate] = await Promise.all([frame.evaluate(countFrames, 'All 10 workloads are ready'), preventReplay(page, frame)]);
-  return rate;
+  return frame.evaluate(countFrames, 'All 10 workloads are ready');
 }
 
-/** Once ten pods are ready, the first Apply has sent its last object. A click then keeps its replay from starting. */
-async function preventReplay(page: Page, frame: Frame): Promise<void> {
-  await frame
-    .getByText(/is starting: \d\d of 100/)
-    .first()
-    .waitFor();
-  await clusterPage(page);
+/** Only the first Apply of a profile plays its replay. */
+async function useUpReplay(page: Page, frame: Frame): Promise<void> {
+  await openFile(page, 'first.yaml');
+  await runCommand(page, 'Apply File');
+  await pastBar(frame).waitFor();
+  await returnToLive(frame);
 }
 
 /** It runs in the view, until its sentence has these words. */

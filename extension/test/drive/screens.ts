@@ -1,5 +1,6 @@
 // Tests at common screen sizes that the cluster view shows its sentence about what happened: after Apply, and for a packet, a rejected
 // manifest, a missing image and a crash loop. Then searches past requests, and looks into containers.
+import { sliceOf } from '../../../lab-cluster/testing/slice.ts';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
@@ -30,7 +31,7 @@ const screens: readonly Screen[] = [
 async function takeScreens(context: StepContext, state: string): Promise<void> {
   const { page } = context;
   const hiddenAt: string[] = [];
-  for (const { name, width, height, terminal } of screens) {
+  for (const { name, width, height, terminal } of sliceOf(state, screens, screens.length)) {
     await page.setViewportSize({ width, height });
     if (terminal) await setPanel(page, 'visible');
     await page.mouse.move(300, 5);

@@ -12,7 +12,7 @@ test('each written answer belongs to a lesson of the course', () => {
   expect(courseNames()).toEqual(expect.arrayContaining(Object.keys(otherAnswers)));
 });
 
-describe.each(sliceOf('other answers', courseNames()))('%s', (name) => {
+describe.each(sliceOf('other answers', courseNames(), 6))('%s', (name) => {
   test('accepts other right answers, and has the same starting state after a reset, with no hint about a mistake', () => {
     const lesson = courseLesson(name);
     const tasks = lesson.tasks.map((task, index) => ({ ...task, solution: otherAnswers[name]?.[index + 1] ?? respell(task.solution) }));

@@ -233,3 +233,16 @@ test('the HTTPS server is closed while the API server is down, and ends when ano
   await lab.ask('unserve', null);
   expect(log).toEqual(['a true', 'a false', 'a ends', 'b false', 'b ends']);
 });
+
+test('activity counts a step in the second of its start', async () => {
+  const { lab, create } = await started();
+  await lab.ask('skip', { ms: 20_000 });
+  await create('/api/v1/namespaces/default/pods', named('Pod', 'a', { spec: { containers: [{ name: 'a', image: 'nginx' }] } }));
+  await lab.ask('pause', null);
+  const { timeUs } = await lab.ask('skip', { ms: 1500 });
+  const spans = await lab.ask('spans', { fromUs: timeUs - 3_000_000, toUs: timeUs, limit: 10_000, background: false });
+  const own = spans.filter(({ component, kind }) => component === 'kube-scheduler' && kind !== 'watch' && kind !== 'request');
+  const row = (await lab.ask('activity', null)).find(({ component }) => component === 'kube-scheduler');
+  expect(own.length).toBeGreaterThan(0);
+  expect(row?.counts.slice(-3)).toEqual([0, own.length, 0]);
+});

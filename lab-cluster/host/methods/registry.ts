@@ -1,6 +1,7 @@
 // Lists the lab methods. The protocol, the check of requests and the types of all callers are derived from this list.
 import { actInExam } from './act-in-exam.ts';
 import { activeFaults } from './active-faults.ts';
+import { activity } from './activity.ts';
 import { api } from './api.ts';
 import { application } from './application.ts';
 import { changeControlPlane } from './change-control-plane.ts';
@@ -191,6 +192,7 @@ export const methods = [
   flows,
   objectsAround,
   etcdKeys,
+  activity,
   etcdValue,
   explain,
   why,

@@ -1,5 +1,5 @@
 // `npm run kubectl`: runs a scripted session with each kubectl on this computer, each against a new cluster.
-// Flags: --version 1.33 (only this version).
+// Flags: --version 1.33 (only this version), --slice (only the newest one).
 // With --record it records the answers of a stock kubectl 1.34 for the tests of our kubectl instead. Flags: --only GROUP,GROUP.
 import process from 'node:process';
 import { findKubectl } from './kubectl.ts';
@@ -13,7 +13,7 @@ const flag = (name: string): string => (process.argv.includes(name) ? (process.a
 if (process.argv.includes('--record')) process.exit(await recordStock(flag('--only')));
 
 const VERSIONS = ['1.27', '1.30', '1.33'];
-const wanted = flag('--version') === '' ? VERSIONS : [flag('--version')];
+const wanted = flag('--version') === '' ? VERSIONS.slice(process.argv.includes('--slice') ? -1 : 0) : [flag('--version')];
 
 // The versions run in parallel, each with its own cluster.
 const totals = await Promise.all(wanted.map((version) => runVersion(version)));

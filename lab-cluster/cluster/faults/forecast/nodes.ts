@@ -1,6 +1,6 @@
 // Forecasts what the node lifecycle controller and the taint eviction controller do with nodes that fail.
 import type { KubeNode } from '../../../api/core/node/types.ts';
-import { tolerates } from '../../../api/core/pod/placement.ts';
+import { toleratedSeconds } from '../../../api/core/node/toleration-time.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf } from '../../../api/shared/object/object.ts';
@@ -81,11 +81,9 @@ function evicted(pods: readonly Pod[], afterS: number): readonly Prediction[] {
   return all.filter((prediction) => prediction !== false);
 }
 
-export function toleratedS({ spec }: Pod, key: string): number {
-  const fitting = (spec.tolerations ?? []).filter((toleration) => tolerates(toleration, { key, effect: 'NoExecute' }));
-  return fitting.length === 0
-    ? 0
-    : Math.max(0, Math.min(...fitting.map(({ tolerationSeconds }) => tolerationSeconds ?? Number.POSITIVE_INFINITY)));
+export function toleratedS(pod: Pod, key: string): number {
+  const seconds = toleratedSeconds(pod, [{ key, effect: 'NoExecute' }]);
+  return seconds === 'forever' ? Number.POSITIVE_INFINITY : seconds;
 }
 
 /** The controller measures from the arrival of a heartbeat, whatever time the node wrote into it. */

@@ -1,4 +1,5 @@
 // Tests that a learner can finish the lessons and drills about etcd, faults and time although the window reloads.
+import { sliceOf } from '../../../testing/slice.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -46,7 +47,7 @@ async function start(name: string) {
   return window;
 }
 
-test.each([
+const names = [
   'lessons/27-etcd',
   'lessons/28-raft',
   'lessons/29-quorum',
@@ -60,7 +61,9 @@ test.each([
   'drills/38-namespace-was-deleted',
   'drills/39-everyone-is-unauthorized',
   'drills/40-one-of-three-is-missing',
-])('%s is solved, and not by itself, with a reload before each task', async (name) => {
+];
+
+test.each(sliceOf('reloads', names))('%s is solved, and not by itself, with a reload before each task', async (name) => {
   const window = await start(name);
   const goalsOf = (task: number): unknown =>
     window.lab

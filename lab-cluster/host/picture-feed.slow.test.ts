@@ -1,0 +1,27 @@
+// Tests how often the lab sends the picture of a large cluster.
+import { expect, test } from 'vitest';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import { deploymentManifest } from '../testing/fixtures/manifests.ts';
+
+test('sends a large picture less often than a small one, and always its last state', async () => {
+  const lab = new HostedLab();
+  await lab.ask('start', { workers: 2 });
+  await lab.ask('follow', { on: true });
+  const create = (name: string, replicas: number) =>
+    lab.ask('api', { method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body: deploymentManifest(name, replicas) });
+  const picturesOfChanges = async (name: string): Promise<number> => {
+    const before = lab.events('picture').length;
+    for (let index = 1; index <= 10; index++) {
+      await create(`${name}-${index}`, 0);
+      await lab.platform.advance(100);
+    }
+    await lab.platform.advance(400);
+    const pictures = lab.events('picture').slice(before);
+    expect(JSON.stringify(pictures)).toContain(`${name}-10`);
+    return pictures.length;
+  };
+  const small = await picturesOfChanges('small');
+  await create('many', 160);
+  await lab.ask('skip', { ms: 30_000 });
+  expect(await picturesOfChanges('large')).toBeLessThan(small * 0.75);
+});
