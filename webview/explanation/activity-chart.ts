@@ -43,7 +43,8 @@ export class ActivityChart extends ViewElement {
 function byTitle(activity: Activity) {
   const sums = new Map<string, readonly number[]>();
   for (const { component, counts } of activity) {
-    const { title } = placeOf(component);
+    const place = placeOf(component);
+    const title = place.node === '' ? place.title : place.title.replace(` on ${place.node}`, '');
     const known = sums.get(title);
     sums.set(title, known?.map((count, second) => count + (counts[second] ?? 0)) ?? counts);
   }
