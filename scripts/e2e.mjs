@@ -1,9 +1,10 @@
 // npm run e2e: tests the extension in a real VS Code, installed from the .vsix.
 // It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
-// and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only with one of these names runs that part.
+// and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
-// --no-screenshots takes one only after a failure.
+// --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
+// --retry runs a failed part once more in a new window, and reports it as flaky if it then passes.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
@@ -24,12 +25,13 @@ import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { withVscode } from './lib/session.mjs';
 import { withVscodeWeb } from './lib/vscode-web.mjs';
-import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
+import { launchBrowser, openWorkbench, windowText } from './lib/workbench.mjs';
 
 const flag = (name) => (process.argv.includes(name) ? process.argv[process.argv.indexOf(name) + 1] : '');
 const only = flag('--only');
 const screenshots = path.join(out, 'screenshots');
 const themes = process.argv.includes('--no-screenshots') ? 'none' : process.argv.includes('--only-dark') ? 'dark' : 'all';
+if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const report = createReport();
 const say = (line) => console.log(line);
 
@@ -56,29 +58,35 @@ if (!process.argv.includes('--packaged')) {
   await mustRun(process.execPath, ['scripts/package.mjs', '--built']);
 }
 const browser = await launchBrowser(chromium);
-try {
-  if (!only || only === 'host') await runInExtensionHost();
-  if (!only || only === 'drive') {
-    await rm(screenshots, { recursive: true, force: true });
-    await runInNewWindow('extension/test/drive/user-session.ts', 'userSession');
-  }
-  if (!only || only === 'screens') await runInNewWindow('extension/test/drive/screens.ts', 'screenSizes');
-  if (only === 'matrix') await runInNewWindow('extension/test/drive/screen-matrix.ts', 'screenMatrix');
-  if (only === 'warnings') await runInNewWindow('extension/test/drive/warnings.ts', 'warnings');
-  if (only === 'preview') await runInNewWindow('extension/test/drive/preview.ts', 'preview');
-  if (only === 'charts') await runInNewWindow('extension/test/drive/charts.ts', 'charts');
-  if (only === 'rehearsal') await runInNewWindow('extension/test/drive/rehearsal.ts', 'rehearsal');
-  if (only === 'course') await solveLessons();
+const drive = (file, name, options) => () => runInNewWindow(`extension/test/drive/${file}.ts`, name, options);
+const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || 1), isWhole: process.argv.includes('--whole') };
+const usualParts = {
+  host: runInExtensionHost,
+  drive: drive('user-session', 'userSession'),
+  screens: drive('screens', 'screenSizes'),
   // A step checks that the files of lessons have no minimap, so this window keeps the default.
-  const settings = { 'editor.minimap.enabled': undefined };
-  if (!only || only === 'lesson') await runInNewWindow('extension/test/drive/first-lesson.ts', 'firstLesson', { settings });
-  if (!only || only === 'keep') await runInNewWindow('extension/test/drive/keep-and-debug.ts', 'keepAndDebug');
-  if (!only || only === 'exam') {
-    const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || 1), isWhole: process.argv.includes('--whole') };
-    await runInNewWindow('extension/test/drive/exam.ts', 'sitExam', { wish });
+  lesson: drive('first-lesson', 'firstLesson', { settings: { 'editor.minimap.enabled': undefined } }),
+  keep: drive('keep-and-debug', 'keepAndDebug'),
+  exam: drive('exam', 'sitExam', { wish }),
+  web: runOnTheWeb,
+  restricted: runInUntrustedFolder,
+};
+const parts = {
+  ...usualParts,
+  matrix: drive('screen-matrix', 'screenMatrix'),
+  warnings: drive('warnings', 'warnings'),
+  preview: drive('preview', 'preview'),
+  charts: drive('charts', 'charts'),
+  rehearsal: drive('rehearsal', 'rehearsal'),
+  course: solveLessons,
+};
+try {
+  if (!only) await rm(screenshots, { recursive: true, force: true });
+  for (const name of only ? only.split(',') : Object.keys(usualParts)) {
+    if (!Object.hasOwn(parts, name)) report.fail(`--only ${name}`, `The parts are ${Object.keys(parts).join(', ')} and desktop.`);
+    else if (process.argv.includes('--retry')) await report.retryOnce(parts[name]);
+    else await parts[name]();
   }
-  if (!only || only === 'web') await runOnTheWeb();
-  if (!only || only === 'restricted') await runInUntrustedFolder();
 } finally {
   await browser.close();
 }
@@ -183,7 +191,7 @@ async function runSteps(steps, context) {
       broken = name;
       await context.page.screenshot({ path: path.join(screenshots, 'failed.png') });
       const consoleErrors = context.problems.slice(-5).join('\n');
-      report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${consoleErrors}`);
+      report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${await windowText(context.page)}\n${consoleErrors}`);
     }
   }
 }

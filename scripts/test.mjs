@@ -45,7 +45,8 @@ async function runRest() {
   await inTwoLanes([
     async () => {
       const isPackaged = await script('package', ['package.mjs', '--built', '--check'], IN_A_LANE);
-      if (isPackaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice'], IN_A_LANE);
+      if (isPackaged)
+        await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice', '--retry'], IN_A_LANE);
     },
     () => scriptUnless(noBrowser, 'determinism', ['determinism.mjs'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'cluster view', ['view.mjs', '--slice'], IN_A_LANE),
@@ -71,6 +72,7 @@ async function script(name, args, { show } = { show: true }) {
   const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show, env }));
   if (!show) say(`\n── ${name} has ended\n${result.output}`);
   report.add(readCounts(result.output, result.code));
+  failures.push(...(result.output.match(/^FLAKY .*/gm) ?? []));
   if (result.code !== 0) failures.push(`FAILED PHASE ${name}`, ...failureLines(result.output));
   return result.code === 0;
 }

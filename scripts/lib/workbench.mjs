@@ -50,3 +50,22 @@ export async function openWorkbench(
   await page.locator('.part.statusbar .statusbar-item').first().waitFor();
   return { context, page, problems };
 }
+
+const windowParts = {
+  'active tab': '.editor-group-container.active .tab.active',
+  'visible tabs': '.tab.active',
+  CodeLenses: '.codelens-decoration',
+  'side bar': '.part.sidebar .monaco-list-row',
+  'status bar': '.statusbar-item',
+  messages: '.notification-list-item-message, .monaco-dialog-box',
+  list: '.quick-input-widget:visible .monaco-list-row',
+};
+
+/** What the window shows, for a log that is read without its screenshots. */
+export async function windowText(page) {
+  const lines = Object.entries(windowParts).map(async ([name, selector]) => {
+    const texts = await page.locator(selector).allTextContents();
+    return `${name}: ${texts.join(' · ').replace(/\s+/g, ' ').slice(0, 500)}`;
+  });
+  return (await Promise.all(lines)).join('\n');
+}

@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
-import { chooseInMenu, clickLens, openFile, openSideBar, runCommand, treeRow, until } from './workbench-actions.ts';
+import { chooseInMenu, clickLens, codeLens, openFile, openSideBar, retry, runCommand, treeRow, until } from './workbench-actions.ts';
 
 const sample = 'lab-cluster/testing/testdata/saved-by-0.1.0/session.kubelab';
 
@@ -19,11 +19,11 @@ export const sharedSession: readonly Step[] = [
       await notice(page, 'A bookmark keeps the cluster that ran before').waitFor();
       await runCommand(page, 'Serve the Cluster to kubectl');
       const warning = notice(page, 'The keys of this cluster are in a session file');
-      await warning.waitFor();
+      await untilListed(page, warning);
       await shoot('shared-keys');
       await warning.getByRole('button', { name: 'Replace Keys' }).click();
       await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Replace Keys' }).click();
-      await notice(page, 'The cluster has new secret keys').waitFor();
+      await untilListed(page, notice(page, 'The cluster has new secret keys'));
     },
   },
   {
@@ -39,8 +39,13 @@ export const sharedSession: readonly Step[] = [
         const { port } = program.address() as AddressInfo;
         writeFileSync(path.join(folder, 'hook.yaml'), webhookText(port));
         const question = notice(page, `wants to call port ${port}`);
+        // Another editor group would have its own Apply.
+        await runCommand(page, 'View: Close All Editors');
         await openFile(page, 'hook.yaml');
-        await clickLens(page, 'Apply', (timeout) => question.waitFor({ timeout }));
+        const isMissing = codeLens(page, /not in the cluster/i).first();
+        await isMissing.waitFor();
+        await clickLens(page, 'Apply', (timeout) => isMissing.waitFor({ state: 'hidden', timeout }));
+        await untilListed(page, question);
         await shoot('refused-call');
         if (connections > 0) throw new Error('the port was called before the user allowed it');
         await question.getByRole('button', { name: `Allow Port ${port}` }).click();
@@ -54,7 +59,15 @@ export const sharedSession: readonly Step[] = [
 ];
 
 function notice(page: Page, text: string): Locator {
-  return page.locator('.notification-toast').filter({ hasText: text }).first();
+  return page.locator('.notification-list-item:visible').filter({ hasText: text }).first();
+}
+
+/** A toast disappears after a few seconds, but the list of notifications keeps it. */
+function untilListed(page: Page, message: Locator): Promise<void> {
+  return retry(async (timeout) => {
+    if (!(await page.locator('.notifications-center').isVisible())) await page.locator('[id="status.notifications"]').click();
+    await message.waitFor({ timeout });
+  });
 }
 
 /** The nodes renew their Leases every ten seconds, so the webhook is called again and again. */
