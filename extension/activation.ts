@@ -73,6 +73,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
   const app: App = {
     extension,
+    commands: [],
     ...cluster,
     reader,
     manifests,
@@ -120,6 +121,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
 }
 
 export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
+  app.commands.push(...all);
   return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
 }
 

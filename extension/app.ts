@@ -3,6 +3,7 @@
 import type * as vscode from 'vscode';
 import type { KubeApi } from '../lab-cluster/clients/kubectl/kube-api.ts';
 import type { RestMapper } from '../lab-cluster/clients/kubectl/resources.ts';
+import type { ListedCommand } from './commands/picker-place.ts';
 import type { DebugSupport } from './debug/debug-support.ts';
 import type { LiveFiles } from './editor/live-files.ts';
 import type { ManifestClient } from './editor/manifest-client.ts';
@@ -36,6 +37,8 @@ interface WarningInputs {
 
 export interface App {
   readonly extension: vscode.ExtensionContext;
+  /** The commands that this host has registered. */
+  readonly commands: ListedCommand<App>[];
   readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
   readonly starter: ClusterStarter;

@@ -40,14 +40,14 @@ describe('package.json', () => {
 
   test('has menus for commands that exist', () => {
     const used = Object.values(contributes.menus).flat();
-    expect(used.filter((entry) => !ids.includes(entry.command))).toEqual([]);
+    expect(used.filter((entry) => !('submenu' in entry) && !ids.includes(entry.command))).toEqual([]);
   });
 
   test('hides the commands for real ports in a browser, and no others', () => {
     const places = Object.values(contributes.menus).flat();
     const portIds = portCommands.map(({ id }) => id);
     expect(places.filter(({ when }) => when?.includes('!kubelab.inBrowser'))).toEqual(
-      places.filter(({ command }) => portIds.includes(command)),
+      places.filter(({ command, when }) => portIds.includes(command) && when !== 'false'),
     );
     expect(contributes.menus['commandPalette']?.map(({ command }) => command)).toEqual(expect.arrayContaining(portIds));
   });

@@ -1,7 +1,8 @@
 // Generates `contributes`, `capabilities` and `activationEvents` of package.json from the registries.
 import { WORKLOAD_COLOURS } from '../lab-cluster/clients/drawing/paint/inks.ts';
 import { liveLanguage, liveScheme } from '../lab-cluster/clients/manifests/live-edit.ts';
-import type { Command } from './commands/command.ts';
+import { type Command, moreActions, paletteCondition, when as conditions } from './commands/command.ts';
+import { pickers } from './commands/pickers.ts';
 import { commands as sharedCommands } from './commands/registry.ts';
 import { lessonLanguages, lessonYaml } from './lessons/lesson-languages.ts';
 import { portCommands } from './ports/registry.ts';
@@ -108,14 +109,15 @@ export function contribution(): Contribution {
     ],
     capabilities: { untrustedWorkspaces, virtualWorkspaces },
     contributes: {
-      commands: commands.map(({ id, title, icon, enablement }) => ({
+      commands: commands.map(({ id, title, keywords, icon, enablement }) => ({
         command: id,
-        title,
+        ...(keywords === undefined ? { title } : { title: `${title} (${keywords})`, shortTitle: title }),
         category,
         ...(icon !== undefined && { icon }),
         ...(enablement !== undefined && { enablement }),
       })),
       menus: menus(),
+      submenus: [moreActions],
       keybindings: editorKeybindings,
       terminal: { profiles: [terminalProfile] },
       viewsContainers: { activitybar: containers },
@@ -134,6 +136,16 @@ export function contribution(): Contribution {
       },
     },
   };
+}
+
+/** The commands by the place where users find them, for the manual. */
+export function commandSections(): Readonly<Record<string, readonly Command<never>[]>> {
+  const listed = commands.filter((command) => paletteCondition(command) !== false);
+  const picked = Object.entries(pickers).map(
+    ([name, { title }]) => [title, commands.filter(({ picker }) => picker?.name === name)] as const,
+  );
+  const others = commands.filter((command) => command.picker === undefined && !listed.includes(command));
+  return { 'In the palette': listed, ...Object.fromEntries(picked), 'Only in menus, views and CodeLenses': others };
 }
 
 function workloadColours(): readonly object[] {
@@ -164,27 +176,32 @@ function menus(): Readonly<Record<string, readonly object[]>> {
     places[menu] = entries;
   };
   for (const command of commands) {
-    const palette = paletteCondition(command);
-    if (palette !== undefined) add('commandPalette', { command: command.id, when: palette });
+    const palette = paletteClause(command);
+    if (palette !== '') add('commandPalette', { command: command.id, when: palette });
     for (const { menu, when, group } of command.menus ?? []) {
       add(menu, { command: command.id, ...(when !== undefined && { when }), ...(group !== undefined && { group }) });
     }
   }
+  add('view/item/context', { submenu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '8_more' });
   return Object.fromEntries(Object.entries(places).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function hiddenInBrowser(command: Command<never>): Command<never> {
   const withPorts = (condition: string | undefined): string => (condition === undefined ? hasPorts : `${condition} && ${hasPorts}`);
   const places = (command.menus ?? []).map((place) => ({ ...place, when: withPorts(place.when) }));
-  return { ...command, palette: command.palette !== false && withPorts(command.palette), menus: places };
+  const palette = paletteCondition(command);
+  return { ...command, palette: palette !== false && withPorts(palette), menus: places };
 }
 
-function paletteCondition({ palette }: Command<never>): string | undefined {
-  return palette === false ? 'false' : palette;
+/** A mock exam hides the commands that it would refuse. */
+function paletteClause(command: Command<never>): string {
+  const condition = paletteCondition(command);
+  return condition === false ? 'false' : [condition ?? [], command.isForExams ? [] : 'kubelab.exam != exam'].flat().join(' && ');
 }
 
+/** The optional views describe a cluster, so they leave the side bar and the palette when it stops. */
 function viewsByContainer(): Readonly<Record<string, readonly object[]>> {
-  return Object.fromEntries(
-    containers.map(({ id }) => [id, views.filter((view) => view.container === id).map(({ container: _container, ...view }) => view)]),
-  );
+  const entryOf = ({ container: _container, ...view }: (typeof views)[number]): object =>
+    'when' in view ? { ...view, when: `${view.when} && ${conditions.running}` } : view;
+  return Object.fromEntries(containers.map(({ id }) => [id, views.filter((view) => view.container === id).map(entryOf)]));
 }

@@ -46,9 +46,10 @@ if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.a
   const generated = await generatedContribution();
   const manifest = JSON.parse(await readFile(file, 'utf8'));
   const { mistakeNames } = await load('lab-cluster/clients/application/mistake-names.ts');
+  const { commandSections } = await load('extension/contributes.ts');
   const texts = {
     'package.json': `${JSON.stringify({ ...manifest, ...generated }, null, 2)}\n`,
-    ...referencePages(generated),
+    ...referencePages(generated, commandSections()),
     ...warningsPage(mistakeNames),
   };
   for (const [name, text] of Object.entries(texts)) {

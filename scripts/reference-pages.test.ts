@@ -1,5 +1,6 @@
 // Tests that the manual's pages of settings, commands and warnings are up to date, and name everything.
 import { expect, test } from 'vitest';
+import { commandSections } from '../extension/contributes.ts';
 import { mistakeNames } from '../lab-cluster/clients/application/mistake-names.ts';
 import { referencePages, warningsPage } from './lib/reference-pages.mjs';
 import { readSource } from './tidy/sources.ts';
@@ -11,7 +12,7 @@ const manifest = JSON.parse(readSource('package.json').text) as {
     readonly configuration: { readonly properties: object };
   };
 };
-const pages = referencePages(manifest);
+const pages = referencePages(manifest, commandSections());
 
 test.each(Object.entries({ ...pages, ...warningsPage(mistakeNames) }))('%s is what `npm run contributes` writes', (file, text) => {
   expect(readSource(file).text).toBe(text);

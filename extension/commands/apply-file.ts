@@ -14,17 +14,17 @@ export const applyFile = defineCommand({
     // Not in a diff editor, where users could not tell which side is applied.
     {
       menu: 'editor/title/run',
-      when: `${when.yaml} && resourceScheme != kubelab-diff && resourceFilename != lesson.yaml`,
+      when: `${when.manifest} && resourceScheme != kubelab-diff`,
       group: 'kubelab@1',
     },
-    { menu: 'explorer/context', when: when.yaml, group: '7_kubelab@1' },
-    { menu: 'editor/context', when: when.yaml, group: '7_kubelab@1' },
+    { menu: 'explorer/context', when: when.maybeManifest, group: '7_kubelab@1' },
+    { menu: 'editor/context', when: when.manifest, group: '7_kubelab@1' },
   ],
   async run(app, uri) {
     const sources = await app.sources.editorFor(chosenUri(uri));
     if (sources !== undefined) return sources.send('apply', chosenUri(uri));
     const file = await fileText(uri);
-    if (file === undefined) void showInformation('Open the YAML file that you want to apply.');
+    if (file === undefined) void showInformation('Open the manifest that you want to apply.');
     else await applyText(app, file);
   },
 });

@@ -9,8 +9,8 @@ import { lensText } from './targets.ts';
 export const applySelection = defineCommand({
   id: 'kubelab.applySelection',
   title: 'Apply Selection',
-  palette: `editorTextFocus && ${when.yaml}`,
-  menus: [{ menu: 'editor/context', when: `editorHasSelection && ${when.yaml}`, group: '7_kubelab@2' }],
+  picker: { name: 'files', hint: 'the selected text, or the manifest at the cursor' },
+  menus: [{ menu: 'editor/context', when: `editorHasSelection && ${when.manifest}`, group: '7_kubelab@2' }],
   async run(app) {
     const editor = vscode.window.activeTextEditor;
     if (editor === undefined) return;

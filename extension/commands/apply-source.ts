@@ -6,10 +6,11 @@ export const applySource = defineCommand({
   id: 'kubelab.applySource',
   title: 'Apply Chart or Overlay',
   icon: '$(play)',
+  picker: { name: 'files', hint: 'helm install or upgrade, kubectl apply -k' },
   menus: [
-    { menu: 'editor/title/run', when: whenSource.openNotYaml, group: 'kubelab@1' },
+    { menu: 'editor/title/run', when: whenSource.openNotManifest, group: 'kubelab@1' },
     { menu: 'explorer/context', when: whenSource.inExplorerNotYaml, group: '7_kubelab@1' },
-    { menu: 'editor/context', when: whenSource.openNotYaml, group: '7_kubelab@1' },
+    { menu: 'editor/context', when: whenSource.openNotManifest, group: '7_kubelab@1' },
   ],
   run: (app, uri) => app.sources.load().send('apply', chosenUri(uri)),
 });

@@ -8,6 +8,7 @@ export const checkLesson = defineCommand({
   id: 'kubelab.checkLesson',
   title: 'Check Lesson',
   icon: '$(checklist)',
+  picker: { name: 'lessons', hint: 'test a lesson that you wrote' },
   menus: [
     { menu: 'view/title', when: 'view == kubelab.lessons', group: '2_teacher@3' },
     { menu: 'view/item/context', when: 'view == kubelab.lessons && viewItem == workspaceLesson', group: 'inline' },

@@ -1,10 +1,11 @@
 // Chooses the values files or the release of a chart, or the overlay that a base is applied with.
 import { defineCommand } from './command.ts';
-import { chosenUri, whenSource } from './source-commands.ts';
+import { chosenUri } from './source-commands.ts';
+import { hasSources } from './picker-conditions.ts';
 
 export const chooseForSource = defineCommand({
   id: 'kubelab.chooseForSource',
   title: 'Choose Values or Overlay',
-  palette: whenSource.palette,
+  picker: { name: 'files', hint: 'values files, release name, Kustomize overlay', when: hasSources },
   run: (app, uri, topic) => app.sources.load().choose(chosenUri(uri), topic),
 });

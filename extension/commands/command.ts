@@ -1,5 +1,6 @@
 // Defines the type of a command: data for package.json, and the function that runs it. One file defines one command.
 import type { App } from '../app.ts';
+import type { PickerPlace } from './picker-place.ts';
 
 export interface MenuPlace {
   /** A menu of VS Code, for example `view/item/context`. */
@@ -14,8 +15,12 @@ export interface Command<Services = App> {
   /** Shown after the category, for example `Start Cluster`. */
   readonly title: string;
   readonly icon?: string;
-  /** The condition under which the palette offers it. `false` hides it there, because it needs an argument. */
+  /** Words that people search for. They follow the title in brackets, because VS Code's palette searches nothing else. */
+  readonly keywords?: string;
+  /** The condition under which the palette offers it. The default is always, or never for a command with a picker. */
   readonly palette?: string | false;
+  /** The picker that lists it. The palette is full, so a new command belongs in one. */
+  readonly picker?: PickerPlace<Services>;
   /** The condition under which the command can run at all. */
   readonly enablement?: string;
   readonly menus?: readonly MenuPlace[];
@@ -29,12 +34,26 @@ export function defineCommand<Services = App>(command: Command<Services>): Comma
   return command;
 }
 
+/** Undefined means always. */
+export function paletteCondition({ palette, picker }: Pick<Command<never>, 'palette' | 'picker'>): string | false | undefined {
+  return palette ?? (picker === undefined ? undefined : false);
+}
+
+/** The submenu of a row in the tree, for the commands that few users need. */
+export const moreActions = { id: 'kubelab.moreActions', label: 'More' } as const;
+
+const yaml = 'resourceLangId =~ /^(kubelab-lesson-)?yaml$/';
+const manifest = 'resourcePath in kubelab.manifestPaths';
+
 /** Conditions for menus that several commands use. */
 export const when = {
   noCluster: '!kubelab.active',
   running: 'kubelab.active',
   paused: 'kubelab.active && kubelab.paused',
   going: 'kubelab.active && !kubelab.paused',
-  yaml: 'resourceLangId =~ /^(kubelab-lesson-)?yaml$/',
+  yaml,
+  manifest,
+  /** The content of a closed file is unknown. */
+  maybeManifest: `(${yaml} || ${manifest})`,
   trusted: 'isWorkspaceTrusted',
 } as const;

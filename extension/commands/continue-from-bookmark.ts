@@ -1,12 +1,12 @@
 // Takes the cluster to a bookmark, also to one of another timeline.
 import { loadTime } from '../time/load-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const continueFromBookmark = defineCommand({
   id: 'kubelab.continueFromBookmark',
   title: 'Continue from a Bookmark',
   icon: '$(debug-continue)',
-  palette: when.running,
+  picker: { name: 'time', hint: 'return to a checkpoint' },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.bookmarks', group: 'inline@1' },
     { menu: 'view/item/context', when: 'view == kubelab.bookmarks', group: '1_use@1' },

@@ -6,7 +6,7 @@ import { lensText } from './targets.ts';
 
 export const deleteDocument = defineCommand({
   id: 'kubelab.deleteDocument',
-  title: 'Delete What This Manifest Describes',
+  title: 'Delete This Manifest’s Objects',
   palette: false,
   async run(app, target) {
     const found = await lensText(app, target);

@@ -4,14 +4,16 @@ import { deleteText } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { fileText } from './file-text.ts';
 import { chosenUri } from './source-commands.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 export const deleteFile = defineCommand({
   id: 'kubelab.deleteFile',
-  title: 'Delete What This File Describes',
+  title: 'Delete This File’s Objects',
   icon: '$(trash)',
+  picker: { name: 'files', hint: 'kubectl delete -f, helm uninstall', when: hasCluster },
   menus: [
-    { menu: 'explorer/context', when: `${when.yaml} && ${when.running}`, group: '7_kubelab@2' },
-    { menu: 'editor/context', when: `${when.yaml} && ${when.running}`, group: '7_kubelab@3' },
+    { menu: 'explorer/context', when: `${when.maybeManifest} && ${when.running}`, group: '7_kubelab@2' },
+    { menu: 'editor/context', when: `${when.manifest} && ${when.running}`, group: '7_kubelab@3' },
   ],
   async run(app, uri) {
     const sources = await app.sources.editorFor(chosenUri(uri));

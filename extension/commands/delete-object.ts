@@ -5,7 +5,7 @@ import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { objectPath, qualified } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import { showError } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { objectTarget } from './targets.ts';
 
@@ -13,7 +13,7 @@ export const deleteObject = defineCommand({
   id: 'kubelab.delete',
   title: 'Delete Object',
   icon: '$(trash)',
-  palette: when.running,
+  picker: { name: 'change', hint: 'a pod, a Deployment or any other resource' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\.(?!events|nodes)/', group: '9_delete@1' }],
   async run(app, argument) {
     const ref = await objectTarget(app, argument, 'Delete an object');

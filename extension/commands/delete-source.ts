@@ -6,10 +6,10 @@ export const deleteSource = defineCommand({
   id: 'kubelab.deleteSource',
   title: 'Delete Release or Overlay',
   icon: '$(trash)',
-  palette: whenSource.palette,
+  palette: false,
   menus: [
     { menu: 'explorer/context', when: `kubelab.active && (${whenSource.inExplorerNotYaml})`, group: '7_kubelab@2' },
-    { menu: 'editor/context', when: `kubelab.active && ${whenSource.openNotYaml}`, group: '7_kubelab@3' },
+    { menu: 'editor/context', when: `kubelab.active && ${whenSource.openNotManifest}`, group: '7_kubelab@3' },
   ],
   run: (app, uri) => app.sources.load().send('delete', chosenUri(uri)),
 });

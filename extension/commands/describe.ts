@@ -1,11 +1,11 @@
 // Shows the description of an object, with its events, as `kubectl describe` prints it.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
 
 export const describe = defineCommand({
   id: 'kubelab.describe',
   title: 'Describe Object',
-  palette: when.running,
+  picker: { name: 'inspect', hint: 'kubectl describe, with events' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@1' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

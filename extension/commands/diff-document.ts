@@ -6,13 +6,14 @@ import { type ManifestText, readTarget, showOutcomes } from './apply-run.ts';
 import { defineCommand, when } from './command.ts';
 import { sourceName } from './file-text.ts';
 import { showDifference } from './show-difference.ts';
-import { chosenUri } from './source-commands.ts';
+import { chosenUri, whenSource } from './source-commands.ts';
 import { lensText } from './targets.ts';
 
 export const diffDocument = defineCommand({
   id: 'kubelab.diffDocument',
-  title: 'Show What Apply Would Change',
-  palette: `kubelab.active && ${when.yaml}`,
+  title: 'Diff Against the Cluster',
+  menus: [{ menu: 'editor/context', when: `${when.running} && ${when.manifest} && !(${whenSource.open})`, group: '7_kubelab@2' }],
+  picker: { name: 'files', hint: 'a dry run that shows what Apply would change' },
   async run(app, target) {
     const sources = target === undefined ? await app.sources.editorFor(chosenUri(target)) : undefined;
     if (sources !== undefined) return sources.send('diff', chosenUri(target));

@@ -6,7 +6,7 @@ export const diffSource = defineCommand({
   id: 'kubelab.diffSource',
   title: 'Diff Chart or Overlay',
   icon: '$(diff)',
-  palette: whenSource.palette,
+  palette: false,
   menus: [
     { menu: 'explorer/context', when: whenSource.inExplorer, group: '7_kubelab@1' },
     { menu: 'editor/context', when: whenSource.open, group: '7_kubelab@2' },

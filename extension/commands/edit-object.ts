@@ -1,12 +1,12 @@
 // Opens an object of the cluster as YAML that the user can change. Saving it updates the object.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
 
 export const editObject = defineCommand({
   id: 'kubelab.editObject',
   title: 'Edit Object',
   icon: '$(edit)',
-  palette: when.running,
+  picker: { name: 'change', hint: 'kubectl edit: change the image or any other field' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\.(?!events)/', group: '3_change@1' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -3,7 +3,8 @@ import { defineMachineCommand } from './machine-command.ts';
 
 export const fillMachine = defineMachineCommand({
   id: 'kubelab.fillMachine',
-  title: "Fill a Machine's Disk or Free It",
+  title: 'Fill or Free Node Disk',
+  picker: { name: 'faults', hint: 'disk pressure and evictions' },
   part: 'disk',
   order: 3,
 });

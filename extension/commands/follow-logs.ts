@@ -1,12 +1,13 @@
 // Opens a terminal that shows the log of a container, and its new lines.
 import { startLog } from '../pods/log.ts';
+import { podMenus, withPods } from './container-target.ts';
 import { defineTerminalCommand } from './terminal-command.ts';
 
 export const followLogs = defineTerminalCommand({
   id: 'kubelab.followLogs',
   title: 'Follow Logs',
   icon: 'output',
-  order: 2,
+  menus: podMenus(2, withPods),
   withInit: true,
   start: startLog,
   prefix: 'Logs: ',

@@ -4,7 +4,7 @@ import { defineCommand } from './command.ts';
 
 export const importObjects = defineCommand({
   id: 'kubelab.importObjects',
-  title: 'Import Objects of Another Cluster',
-  menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: '7_share@3' }],
+  title: 'Import Objects from Another Cluster',
+  picker: { name: 'share', hint: 'from the output of kubectl get -o yaml' },
   run: async (app, argument) => (await loadTime()).importObjects(app, argument),
 });

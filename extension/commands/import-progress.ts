@@ -5,6 +5,7 @@ import { defineCommand } from './command.ts';
 export const importProgress = defineCommand({
   id: 'kubelab.importProgress',
   title: 'Import Course Progress',
+  picker: { name: 'lessons', hint: 'from an exported file' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@2' }],
   run: (app, file) => app.course.load().progress.importFile(file instanceof vscode.Uri ? file : undefined),
 });

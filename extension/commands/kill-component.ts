@@ -1,13 +1,13 @@
 // Kills a process of the cluster. The process loses everything in its memory.
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { componentTarget } from './targets.ts';
 
 export const killComponent = defineCommand({
   id: 'kubelab.killComponent',
   title: 'Kill a Component',
   icon: '$(debug-disconnect)',
-  palette: when.running,
+  picker: { name: 'faults', hint: 'crash the scheduler, the API server, etcd or a kubelet' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.up', group: 'inline' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

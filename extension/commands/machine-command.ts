@@ -1,15 +1,13 @@
-// Defines the commands that change the machine of a node. They are in the palette, in the menu of the node's row and in the cluster view.
+// Defines the commands that change the machine of a node. They are in a picker, in the menu of the node's row and in the cluster view.
 import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
-import { type Command, defineCommand, when } from './command.ts';
+import { type Command, defineCommand } from './command.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
 type Changes = LabMethods['changeMachine'];
 
-interface MachineCommand {
-  readonly id: string;
-  readonly title: string;
+interface MachineCommand extends Pick<Command, 'id' | 'title' | 'palette' | 'picker'> {
   readonly part: Changes['params']['part'];
   /** The place in the menu. */
   readonly order: number;
@@ -32,11 +30,10 @@ const outcomes: Readonly<Record<Changes['result']['change'], string>> = {
   freeDisk: 'has space on its disk again',
 };
 
-export function defineMachineCommand({ id, title, part, order }: MachineCommand): Command {
+export function defineMachineCommand({ part, order, ...described }: MachineCommand): Command {
+  const { title } = described;
   return defineCommand({
-    id,
-    title,
-    palette: when.running,
+    ...described,
     menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: `5_machine@${order}` }],
     async run(app, argument) {
       if (!(await app.ensureCluster())) return;

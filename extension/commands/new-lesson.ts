@@ -4,6 +4,7 @@ import { defineCommand } from './command.ts';
 export const newLesson = defineCommand({
   id: 'kubelab.newLesson',
   title: 'New Lesson',
+  picker: { name: 'lessons', hint: 'write your own from a template' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '2_teacher@1' }],
   run: (app, title) => app.course.load().teacher.create(typeof title === 'string' ? title : undefined),
 });

@@ -5,6 +5,7 @@ export const openClusterView = defineCommand({
   id: 'kubelab.openClusterView',
   title: 'Open Cluster View',
   icon: '$(symbol-structure)',
+  keywords: 'Architecture Diagram',
   menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@9' }],
   run(app) {
     app.clusterView.show();

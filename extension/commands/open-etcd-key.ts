@@ -1,10 +1,12 @@
 // Opens a key of etcd as read-only YAML, with its revisions and its lease.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const openEtcdKey = defineCommand({
   id: 'kubelab.openEtcdKey',
-  title: 'Open a Key in etcd as YAML…',
-  palette: when.running,
+  title: 'Find an etcd Key…',
+  palette: false,
+  icon: '$(search)',
+  menus: [{ menu: 'view/title', when: 'view == kubelab.etcd', group: 'navigation' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     const browser = (await import('../etcd/key-browser.ts')).keyBrowser(app);

@@ -6,6 +6,7 @@ export const openKubelabTerminal = defineCommand({
   id: 'kubelab.openKubelabTerminal',
   title: 'Open a Terminal',
   icon: '$(terminal)',
+  keywords: 'kubectl, helm',
   menus: [
     { menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@9' },
     { menu: 'explorer/context', when: 'explorerResourceIsFolder && kubelab.active', group: 'navigation@31' },

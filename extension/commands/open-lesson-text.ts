@@ -3,7 +3,7 @@ import { defineCommand } from './command.ts';
 
 export const openLessonText = defineCommand({
   id: 'kubelab.openLessonText',
-  title: 'Open the Text of a Lesson',
+  title: 'Read a Lesson',
   palette: false,
   run: (app, id) => app.course.load().open(typeof id === 'string' ? id : undefined),
 });

@@ -8,12 +8,14 @@ import { defineCommand } from './command.ts';
 export const openSampleChart = defineCommand({
   id: 'kubelab.openSampleChart',
   title: 'Open a Sample Chart',
+  picker: { name: 'samples', hint: 'Helm' },
   run: (app) => openCopy(app, 'charts/greeter', 'values.yaml'),
 });
 
 export const openSampleOverlay = defineCommand({
   id: 'kubelab.openSampleOverlay',
   title: 'Open a Sample Overlay',
+  picker: { name: 'samples', hint: 'Kustomize' },
   run: (app) => openCopy(app, 'overlays', 'prod/kustomization.yaml'),
 });
 

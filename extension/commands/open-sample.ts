@@ -7,6 +7,7 @@ import { defineCommand } from './command.ts';
 export const openSample = defineCommand({
   id: 'kubelab.openSample',
   title: 'Open a Sample Manifest',
+  picker: { name: 'samples', hint: 'an example Deployment and Service' },
   async run(app, argument) {
     const name = typeof argument === 'string' ? argument : 'first-app.yaml';
     const content = await textOf(vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', name));

@@ -1,12 +1,14 @@
 // Opens a terminal with a shell in a container.
 import { startShell } from '../pods/shell.ts';
+import { podMenus } from './container-target.ts';
 import { defineTerminalCommand } from './terminal-command.ts';
 
 export const openShell = defineTerminalCommand({
   id: 'kubelab.openShell',
   title: 'Open Shell',
   icon: 'terminal',
-  order: 1,
+  keywords: 'Exec into Pod',
+  menus: podMenus(1, ['pods']),
   withInit: false,
   start: startShell,
   prefix: '',

@@ -1,11 +1,11 @@
 // Opens an object of the cluster as read-only YAML.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
 
 export const openYaml = defineCommand({
   id: 'kubelab.openYaml',
   title: 'Open YAML',
-  palette: when.running,
+  picker: { name: 'inspect', hint: 'kubectl get -o yaml' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@2' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -3,7 +3,8 @@ import { defineMachineCommand } from './machine-command.ts';
 
 export const plugMachine = defineMachineCommand({
   id: 'kubelab.plugMachine',
-  title: 'Unplug a Machine or Plug It In',
+  title: 'Unplug or Reconnect a Node',
+  picker: { name: 'faults', hint: 'a network partition: its pods keep running' },
   part: 'network',
   order: 2,
 });

@@ -6,15 +6,16 @@ import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
 import { whenSource } from './source-commands.ts';
 
-const inFile = `${when.yaml} && resourceFilename != lesson.yaml && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/ || ${whenSource.open}`;
+const inFile = `${when.manifest} && resourceScheme =~ /^(file|untitled|vscode-remote|vscode-vfs)$/ || ${whenSource.open}`;
 
 export const previewApplication = defineCommand({
   id: 'kubelab.previewApplication',
   title: 'Preview Application',
   icon: '$(open-preview)',
+  picker: { name: 'files', hint: 'draw your files and check their references, without a cluster' },
   menus: [
     { menu: 'editor/title', when: inFile, group: 'navigation@5' },
-    { menu: 'explorer/context', when: `${when.yaml} || ${whenSource.inExplorerNotYaml}`, group: '7_kubelab@0' },
+    { menu: 'explorer/context', when: `${when.maybeManifest} || ${whenSource.inExplorerNotYaml}`, group: '7_kubelab@0' },
     { menu: 'editor/context', when: inFile, group: '7_kubelab@0' },
   ],
   async run(app, uri) {

@@ -7,6 +7,7 @@ export const previewLesson = defineCommand({
   id: 'kubelab.previewLesson',
   title: 'Preview Lesson',
   icon: '$(open-preview)',
+  palette: false,
   menus: [{ menu: 'editor/title', when: 'resourceFilename == lesson.yaml', group: 'navigation' }],
   run: (app, file) => app.course.load().preview(file instanceof vscode.Uri ? host.pathOf(file) : undefined),
 });

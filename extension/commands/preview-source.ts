@@ -6,7 +6,7 @@ export const previewSource = defineCommand({
   id: 'kubelab.previewSource',
   title: 'Preview Rendered Objects',
   icon: '$(eye)',
-  palette: whenSource.palette,
+  picker: { name: 'files', hint: 'helm template, kustomize build' },
   menus: [
     { menu: 'explorer/context', when: whenSource.inExplorer, group: '7_kubelab@0' },
     { menu: 'editor/context', when: whenSource.open, group: '7_kubelab@0' },

@@ -5,10 +5,11 @@ import { whenSource } from './source-commands.ts';
 export const rehearseUpgrade = defineCommand({
   id: 'kubelab.rehearseUpgrade',
   title: 'Rehearse an Upgrade…',
+  picker: { name: 'files', hint: 'test the rollout from an older version' },
   menus: [
     {
       menu: 'explorer/context',
-      when: `${when.yaml} || ${whenSource.inExplorerNotYaml} || explorerResourceIsFolder && kubelab.hasWorkloads`,
+      when: `${when.maybeManifest} || ${whenSource.inExplorerNotYaml} || explorerResourceIsFolder && kubelab.hasWorkloads`,
       group: '7_kubelab@9',
     },
   ],

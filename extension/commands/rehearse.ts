@@ -6,13 +6,14 @@ export const rehearse = defineCommand({
   id: 'kubelab.rehearse',
   title: 'Rehearse',
   icon: '$(beaker)',
+  picker: { name: 'files', hint: 'test for downtime in rollouts, drains and node failures' },
   menus: [
     {
       menu: 'explorer/context',
-      when: `${when.yaml} || ${whenSource.inExplorerNotYaml} || explorerResourceIsFolder && kubelab.hasWorkloads`,
+      when: `${when.maybeManifest} || ${whenSource.inExplorerNotYaml} || explorerResourceIsFolder && kubelab.hasWorkloads`,
       group: '7_kubelab@8',
     },
-    { menu: 'editor/context', when: `${when.yaml} || ${whenSource.open}`, group: '7_kubelab@8' },
+    { menu: 'editor/context', when: `${when.manifest} || ${whenSource.open}`, group: '7_kubelab@8' },
   ],
   run: (app, uri, selected) => app.rehearsals().rehearse(uri, selected),
 });

@@ -5,7 +5,7 @@ import { defineCommand } from './command.ts';
 export const removeBookmark = defineCommand({
   id: 'kubelab.removeBookmark',
   title: 'Remove Bookmark',
-  palette: 'kubelab.hasBookmarks',
+  palette: false,
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.bookmarks', group: '2_change@2' }],
   run: async (app, argument) => (await loadTime()).changeBookmark(app, 'remove', argument),
 });

@@ -2,14 +2,15 @@
 import type { App } from '../app.ts';
 import { parseNodeId } from '../views/tree-node.ts';
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 const title = 'Remove a Control-Plane Node';
 
 export const removeControlPlane = defineCommand({
   id: 'kubelab.removeControlPlane',
   title,
-  palette: when.running,
+  picker: { name: 'cluster', hint: 'with its etcd member', when: hasCluster },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.replicated', group: '1_nodes@2' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -2,15 +2,16 @@
 import type { App } from '../app.ts';
 import { nodesId, parseNodeId } from '../views/tree-node.ts';
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { objectTarget } from './targets.ts';
+import { hasCluster } from './picker-conditions.ts';
 
-const title = 'Remove a Worker';
+const title = 'Remove a Worker Node';
 
 export const removeWorker = defineCommand({
   id: 'kubelab.removeWorker',
   title,
-  palette: when.running,
+  picker: { name: 'cluster', hint: 'delete the node and its disk', when: hasCluster },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == section.nodes', group: '1_nodes@2' },
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.nodes', group: '5_machine@9' },

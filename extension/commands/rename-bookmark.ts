@@ -5,7 +5,7 @@ import { defineCommand } from './command.ts';
 export const renameBookmark = defineCommand({
   id: 'kubelab.renameBookmark',
   title: 'Rename Bookmark',
-  palette: 'kubelab.hasBookmarks',
+  palette: false,
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.bookmarks', group: '2_change@1' }],
   run: async (app, argument) => (await loadTime()).changeBookmark(app, 'rename', argument),
 });

@@ -1,11 +1,11 @@
 // Ends all active faults.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const repairAllFaults = defineCommand({
   id: 'kubelab.repairAllFaults',
   title: 'Repair All Faults',
   icon: '$(tools)',
-  palette: when.running,
+  picker: { name: 'faults', hint: 'end every active fault' },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == faults', group: 'inline' },
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^faults?$/', group: '1_fault@2' },

@@ -1,11 +1,11 @@
 // Ends a fault with its reverse.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const repairFault = defineCommand({
   id: 'kubelab.repairFault',
   title: 'Repair a Fault',
   icon: '$(tools)',
-  palette: when.running,
+  picker: { name: 'faults', hint: 'choose one to end' },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == fault', group: 'inline@2' },
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == fault', group: '1_fault@1' },

@@ -1,10 +1,11 @@
 // Gives the cluster new keys for its tokens and certificates.
 import { loadTime } from '../time/load-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 export const replaceKeys = defineCommand({
   id: 'kubelab.replaceKeys',
-  title: 'Replace the Keys of the Cluster',
-  palette: when.running,
+  title: 'Replace the Cluster’s Keys',
+  picker: { name: 'cluster', hint: 'rotate certificates and tokens', when: hasCluster },
   run: async (app) => (await loadTime()).replaceKeys(app),
 });

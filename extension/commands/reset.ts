@@ -5,6 +5,7 @@ export const reset = defineCommand({
   id: 'kubelab.reset',
   title: 'Reset Cluster',
   icon: '$(discard)',
+  picker: { name: 'cluster', hint: 'delete everything and start over' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.explorer', group: '9_cluster@1' }],
   async run(app) {
     await app.starter.startAfresh();

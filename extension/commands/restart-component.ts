@@ -1,13 +1,13 @@
 // Restarts a killed process. It continues from the state in etcd.
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { componentTarget } from './targets.ts';
 
 export const restartComponent = defineCommand({
   id: 'kubelab.restartComponent',
   title: 'Restart a Component',
   icon: '$(debug-restart)',
-  palette: when.running,
+  picker: { name: 'faults', hint: 'bring a killed component back' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == component.down', group: 'inline' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

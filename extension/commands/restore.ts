@@ -1,11 +1,10 @@
 // Starts every process again, with etcd's state of an earlier revision.
 import { loadTime } from '../time/load-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const restore = defineCommand({
   id: 'kubelab.restore',
-  title: 'Restore a Past Revision and Restart Every Process',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '6_past@3' }],
+  title: 'Restore a Past Revision',
+  picker: { name: 'time', hint: 'roll etcd back, and restart every process' },
   run: async (app, argument) => (await loadTime()).restore(app, argument),
 });

@@ -7,6 +7,6 @@ export const rewind = defineCommand({
   title: 'Rewind Time',
   icon: '$(history)',
   palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '5_time@3' }],
+  picker: { name: 'time', hint: 'go back, and undo everything since' },
   run: async (app, argument) => (await loadTime()).rewind(app, argument),
 });

@@ -10,11 +10,13 @@ const labels = { application: 'Application', architecture: 'Architecture diagram
 export const savePicture = defineCommand({
   id: 'kubelab.savePicture',
   title: 'Save Picture',
+  picker: { name: 'share', hint: 'export the diagram as an SVG image' },
   async run({ clusterView, lab }, drawn) {
     // The view draws the pictures, and runs this command again with them.
     if (!Array.isArray(drawn)) {
       if (lab.isRunning || clusterView.hasPreview) clusterView.askPicture();
-      else void showInformation('There is no picture yet. Apply a manifest, or choose Preview Application.');
+      else
+        void showInformation('There is no picture yet. Apply a manifest, or run “Kubelab: Manifests and Charts… > Preview Application”.');
       return;
     }
     const items = (drawn as readonly SavedPicture[]).map((picture) => ({ label: labels[picture.kind], picture }));

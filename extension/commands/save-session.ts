@@ -1,11 +1,11 @@
 // Saves the cluster with its history as one file.
 import { loadTime } from '../time/load-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 export const saveSession = defineCommand({
   id: 'kubelab.saveSession',
   title: 'Save Session to a File',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '7_share@1' }],
+  picker: { name: 'share', hint: 'export the cluster with its history', when: hasCluster },
   run: async (app, argument) => (await loadTime()).saveSession(app, argument),
 });

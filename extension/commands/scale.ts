@@ -1,6 +1,6 @@
 // Changes the number of a workload's pods, as `kubectl scale` does. A second argument is the number; without it the user types one.
 import { vscode } from '../vscode.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { changeWorkload, rowsOf, type WorkloadTarget, workloadTarget } from './workload-change.ts';
 
 const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcontrollers'];
@@ -8,7 +8,7 @@ const scalable = ['deployments', 'statefulsets', 'replicasets', 'replicationcont
 export const scale = defineCommand({
   id: 'kubelab.scale',
   title: 'Scale Workload',
-  palette: when.running,
+  picker: { name: 'change', hint: 'change the number of replicas' },
   menus: [{ menu: 'view/item/context', when: rowsOf(scalable), group: '3_change@2' }],
   async run(app, argument, count) {
     const target = await workloadTarget(app, argument, 'Scale a workload', scalable);

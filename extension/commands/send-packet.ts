@@ -1,5 +1,5 @@
 // Sends a packet to a Service from outside the cluster, and shows its path in the cluster view.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { showPacketPath } from './packet-path.ts';
 import { serviceTarget } from './targets.ts';
 
@@ -7,7 +7,7 @@ export const sendPacket = defineCommand({
   id: 'kubelab.sendPacket',
   title: 'Send a Packet to a Service',
   icon: '$(rocket)',
-  palette: when.running,
+  picker: { name: 'network', hint: 'trace a request from outside to a pod' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.services', group: 'inline' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -1,6 +1,6 @@
 // Starts steady requests to a Service, Ingress, Gateway or route. The Application picture counts them on its lines.
 import { showInformation, showWarning } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { stopTraffic } from './stop-traffic.ts';
 import { pickObject, refOfArgument } from './targets.ts';
 import { TRAFFIC_PLURALS, trafficKey, trafficMenu } from './traffic-targets.ts';
@@ -9,7 +9,7 @@ export const sendTraffic = defineCommand({
   id: 'kubelab.sendTraffic',
   title: 'Send Traffic',
   icon: '$(pulse)',
-  palette: when.running,
+  picker: { name: 'network', hint: 'a steady load that reveals downtime' },
   menus: [trafficMenu(1)],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

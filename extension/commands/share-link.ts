@@ -1,11 +1,11 @@
 // Makes a link that opens the cluster at this instant, with its files and commands.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 export const shareLink = defineCommand({
   id: 'kubelab.shareLink',
   title: 'Share as a Link',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '7_share@0' }],
+  picker: { name: 'share', hint: 'opens this cluster with its files', when: hasCluster },
   async run(app) {
     const link = await app.links().make();
     if (link !== undefined) await app.links().screen.offer(link);

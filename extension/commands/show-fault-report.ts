@@ -1,11 +1,11 @@
 // Shows what has happened since a fault began, beside its forecast.
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const showFaultReport = defineCommand({
   id: 'kubelab.showFaultReport',
-  title: 'Show What a Fault Did',
+  title: 'Show Fault Report',
   icon: '$(output)',
-  palette: when.running,
+  picker: { name: 'faults', hint: 'compare the forecast with what happened' },
   menus: [
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == fault', group: 'inline@1' },
     { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == fault', group: '1_fault@0' },

@@ -1,14 +1,14 @@
 // Lists the versions of an object, with diffs and undo.
 import { loadTime } from '../time/load-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand, moreActions } from './command.ts';
 import { objectTarget } from './targets.ts';
 import { refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 
 export const showHistory = defineCommand({
   id: 'kubelab.showHistory',
-  title: 'Show History of an Object',
-  palette: when.running,
-  menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' }],
+  title: 'Show Object History',
+  picker: { name: 'inspect', hint: 'every version, with diffs and undo' },
+  menus: [{ menu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' }],
   async run(app, argument) {
     const ref = await objectTarget(app, argument, 'Show the history of an object');
     if (ref !== undefined) await (await loadTime()).showHistory(app, refText(ref));

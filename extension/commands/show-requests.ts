@@ -1,16 +1,13 @@
 // Opens the searchable list of past requests. From a row of the explorer, it searches for the name of the object.
 import { parseNodeId } from '../views/tree-node.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand, moreActions } from './command.ts';
 
 export const showRequests = defineCommand({
   id: 'kubelab.showRequests',
-  title: 'Search Past Requests (Who Deleted My Pod?)',
+  title: 'Search Past Requests',
   icon: '$(history)',
-  palette: when.running,
-  menus: [
-    { menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '5_time@3' },
-    { menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' },
-  ],
+  picker: { name: 'inspect', hint: 'like an audit log: who changed or deleted my pod?' },
+  menus: [{ menu: moreActions.id, when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@9' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
     app.clusterView.showRequests(nameOfRow(argument));

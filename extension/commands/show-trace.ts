@@ -3,8 +3,9 @@ import { defineCommand, when } from './command.ts';
 
 export const showTrace = defineCommand({
   id: 'kubelab.showTrace',
-  title: 'Show Trace of the Last Request',
+  title: 'Replay the Last Action',
   palette: when.running,
+  keywords: 'Step by Step, Sequence Diagram',
   async run(app) {
     if (!(await app.ensureCluster())) return;
     app.clusterView.show();

@@ -8,15 +8,14 @@ const looksLikePart =
   'resourceFilename =~ /^(Chart\\.yaml|kustomization\\.ya?ml|Kustomization|.*values.*\\.ya?ml)$/ || resourceLangId == helm || resourceExtname == .tpl';
 /** The menu of every folder in every project is no place for them. */
 const isFolder = 'explorerResourceIsFolder && kubelab.hasSources || explorerResourceIsFolder && kubelab.active';
-const isOtherLanguage = `!(${when.yaml})`;
+const isOtherLanguage = `!(${when.yaml}) && !(${when.manifest})`;
 
 export const whenSource = {
   open: isOpenPart,
   inExplorer: `${isOpenPart} || ${looksLikePart} || ${isFolder}`,
-  /** Apply File and its relatives are in the menus of YAML files, and do the same there. */
-  openNotYaml: `${isOpenPart} && ${isOtherLanguage}`,
-  inExplorerNotYaml: `${isOpenPart} && ${isOtherLanguage} || resourceLangId == helm || resourceExtname == .tpl || ${isFolder}`,
-  palette: 'kubelab.hasSources',
+  /** Apply File and its relatives are in the menus of manifests, and do the same there. */
+  openNotManifest: `${isOpenPart} && !(${when.manifest})`,
+  inExplorerNotYaml: `${isOpenPart} && ${isOtherLanguage} || resourceLangId == helm && ${isOtherLanguage} || resourceExtname == .tpl || ${isFolder}`,
 } as const;
 
 /** The file or folder of a menu or a CodeLens, otherwise the file in the active editor. */

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { Speed } from '../../lab-cluster/host/protocol.ts';
 import { speedText } from '../lab/virtual-time.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 const speeds: readonly (readonly [speed: Speed, description: string])[] = [
   [0.1, 'slow motion'],
@@ -16,10 +16,9 @@ const speeds: readonly (readonly [speed: Speed, description: string])[] = [
 
 export const speed = defineCommand({
   id: 'kubelab.speed',
-  title: 'Set Speed of Time',
+  title: 'Set Simulation Speed',
   icon: '$(dashboard)',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '5_time@2' }],
+  picker: { name: 'time', hint: 'slow down or speed up' },
   async run(app, argument) {
     const chosen = isSpeed(argument) ? argument : await pick(app.lab.state?.speed);
     if (chosen !== undefined) await app.lab.call('speed', { speed: chosen });

@@ -2,19 +2,19 @@
 import { vscode } from '../vscode.ts';
 import { presets } from '../../lab-cluster/index.ts';
 import { readSetting } from '../settings.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 
 export const startPreset = defineCommand({
   id: 'kubelab.startPreset',
-  title: 'Choose a Preset and Start Cluster',
-  palette: when.noCluster,
+  title: 'New Cluster from a Preset…',
+  picker: { name: 'cluster', hint: 'managed cloud, kubeadm or high availability' },
   async run(app) {
     const configuration = vscode.workspace.getConfiguration();
     const present = readSetting(configuration, 'kubelab.preset');
     const items = presets.map(({ name, summary }) => ({ label: `${name === present ? '$(check) ' : ''}${name}`, detail: summary, name }));
     const chosen = await vscode.window.showQuickPick(items, { title: 'Preset of the new cluster' });
     if (chosen === undefined) return;
-    const detail = 'A preset applies to a new cluster. The objects of the saved one will be lost. “Start Cluster” continues with them.';
+    const detail = 'A preset applies to a new cluster. The objects of your present one will be lost.';
     if (
       (await app.keeper.hasOwnCluster()) &&
       !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' }))

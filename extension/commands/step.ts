@@ -5,7 +5,7 @@ export const step = defineCommand({
   id: 'kubelab.step',
   title: 'Step One Event',
   icon: '$(debug-step-over)',
-  palette: when.running,
+  picker: { name: 'time', hint: 'pause, then run only the next event' },
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.paused}`, group: 'navigation@2' }],
   async run(app) {
     await app.lab.call('step', null);

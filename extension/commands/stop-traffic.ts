@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import { showInformation, showWarning } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { refOfArgument } from './targets.ts';
 import { trafficKey, trafficMenu } from './traffic-targets.ts';
 
@@ -11,7 +11,7 @@ const shownMs = 8000;
 export const stopTraffic = defineCommand({
   id: 'kubelab.stopTraffic',
   title: 'Stop Traffic',
-  palette: when.running,
+  picker: { name: 'network', hint: 'end the steady load' },
   menus: [trafficMenu(2)],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;
@@ -28,7 +28,7 @@ export const stopTraffic = defineCommand({
 /** Without a target, all traffic stops. */
 async function pickRunning(app: App): Promise<{ readonly target?: string } | undefined> {
   const rows = await app.lab.call('runningTraffic', null);
-  if (rows.length === 0) return void showInformation('No traffic runs. Start it with Send Traffic.');
+  if (rows.length === 0) return void showInformation('No traffic is running. Start it with “Kubelab: Test the Network… > Send Traffic”.');
   if (rows.length === 1) return {};
   const items = [
     { label: 'All traffic', order: {} },

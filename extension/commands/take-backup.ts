@@ -1,18 +1,18 @@
 // Takes a backup of etcd, which the fault "Restore a backup of etcd" can restore.
 import { showInformation } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
+import { hasCluster } from './picker-conditions.ts';
 
 export const takeBackup = defineCommand({
   id: 'kubelab.takeBackup',
-  title: 'Take a Backup of etcd',
-  palette: when.running,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '5_faults@2' }],
+  title: 'Back Up etcd',
+  picker: { name: 'share', hint: 'a snapshot that a fault can restore', when: hasCluster },
   async run(app) {
     if (!(await app.ensureCluster())) return;
     const { backup } = await app.lab.call('fault', { action: 'backup' });
     if (backup === undefined) return;
     const { name, keys, revision } = backup;
-    const text = `The backup ${name} has ${keys} keys, at revision ${revision}. Restore it with "Apply a Fault…".`;
+    const text = `The backup ${name} has ${keys} keys, at revision ${revision}. Restore it with “Kubelab: Break Something… > Inject a Fault…”.`;
     void showInformation(text);
   },
 });

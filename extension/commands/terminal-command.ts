@@ -3,15 +3,11 @@ import { vscode } from '../vscode.ts';
 import type { ContainerRef } from '../pods/container-ref.ts';
 import { PodTerminal, type StartContent } from '../pods/pod-terminal.ts';
 import { type Command, defineCommand, when } from './command.ts';
-import { containerTarget, rowsWithPods } from './container-target.ts';
+import { containerTarget } from './container-target.ts';
 
-interface TerminalCommand {
-  readonly id: string;
-  readonly title: string;
+interface TerminalCommand extends Pick<Command, 'id' | 'title' | 'keywords' | 'menus'> {
   /** The name of a theme icon, which the terminal has too. */
   readonly icon: string;
-  /** The place in the menu. */
-  readonly order: number;
   /** Whether init containers are offered that may have ended. */
   readonly withInit: boolean;
   /** What the terminal shows. */
@@ -21,13 +17,12 @@ interface TerminalCommand {
   readonly kubectl: { readonly verb: string; readonly end: string };
 }
 
-export function defineTerminalCommand({ id, title, icon, order, withInit, start, prefix, kubectl }: TerminalCommand): Command {
+export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, ...described }: TerminalCommand): Command {
+  const { title } = described;
   return defineCommand({
-    id,
-    title,
+    ...described,
     icon: `$(${icon})`,
     palette: when.running,
-    menus: [{ menu: 'view/item/context', when: rowsWithPods, group: `2_container@${order}` }],
     async run(app, argument) {
       if (!(await app.ensureCluster())) return;
       const container = await containerTarget(app, argument, { title, withInit });

@@ -6,7 +6,7 @@ import { refusal } from '../../lab-cluster/clients/kubectl/kubectl-words.ts';
 import { type Revision, revisionsOf } from '../../lab-cluster/clients/kubectl/revisions.ts';
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { showInformation } from '../notifications.ts';
-import { defineCommand, when } from './command.ts';
+import { defineCommand } from './command.ts';
 import { changeWorkload, rollingWorkloads, rowsOf, workloadTarget } from './workload-change.ts';
 
 const title = 'Undo a rollout';
@@ -14,7 +14,7 @@ const title = 'Undo a rollout';
 export const undoRollout = defineCommand({
   id: 'kubelab.undoRollout',
   title: 'Undo Rollout',
-  palette: when.running,
+  picker: { name: 'change', hint: 'roll back to an earlier revision' },
   menus: [{ menu: 'view/item/context', when: rowsOf(rollingWorkloads), group: '3_change@4' }],
   async run(app, argument) {
     const target = await workloadTarget(app, argument, title, rollingWorkloads);

@@ -13,6 +13,7 @@ export const why = defineCommand({
   id: 'kubelab.why',
   title: 'Why?',
   palette: when.running,
+  keywords: 'Troubleshoot',
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem =~ /^object\\./', group: '1_look@0' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

@@ -63,7 +63,7 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
     [],
   ]);
   expect(() => files.createDirectory(folder)).toThrow('NoPermissions');
-  expect(() => files.delete()).toThrow('Use the command Delete Object.');
+  expect(() => files.delete()).toThrow('Run “Kubelab: Change an Object… > Delete Object”.');
   expect(() => files.rename()).toThrow('The name of an object cannot change.');
 });
 

@@ -145,7 +145,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   }
 
   delete(): void {
-    throw vscode.FileSystemError.NoPermissions('Use the command Delete Object.');
+    throw vscode.FileSystemError.NoPermissions('Run “Kubelab: Change an Object… > Delete Object”.');
   }
 
   rename(): void {

@@ -52,7 +52,7 @@ async function pickKind(kinds: readonly Kind[], target: string | undefined): Pro
   const offered = kinds.filter((kind) => target === undefined || isFor(kind, target));
   if (offered.length === 0) throw new Error(`No fault can hit ${target}.`);
   const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: kind.summary, fault: kind }));
-  const title = target === undefined ? 'Apply a fault' : `Apply a fault to ${target}`;
+  const title = target === undefined ? 'Inject a fault' : `Inject a fault to ${target}`;
   const placeHolder = 'Which fault? You see its forecast before it begins.';
   return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.fault;
 }

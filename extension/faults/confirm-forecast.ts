@@ -4,5 +4,5 @@ import type { App } from '../app.ts';
 
 export function confirmForecast(app: App, { title, forecast, repair }: LabMethods['fault']['result']['faults'][number]): Promise<boolean> {
   const detail = [...forecast.map((text) => `• ${text}`), '', `The reverse: ${repair}.`].join('\n');
-  return app.confirm({ message: `What will happen if ${title}`, detail, action: 'Apply the Fault' });
+  return app.confirm({ message: `What will happen if ${title}`, detail, action: 'Inject Fault' });
 }

@@ -9,7 +9,7 @@ async function activeFaults(user: User): Promise<readonly string[]> {
   return (await user.call('activeFaults', null)).map(({ fault }) => fault);
 }
 
-scenario('questions', 'Apply a Fault asks for what its caller has not chosen, and applies nothing without a yes', {}, async (user) => {
+scenario('questions', 'Inject a Fault asks for what its caller has not chosen, and applies nothing without a yes', {}, async (user) => {
   await user.runs('applyFault');
   await user.runs('applyFault', null);
   await user.runs('applyFault', 'section:nodes');
@@ -32,12 +32,12 @@ scenario('apply-and-repair', 'a fault has a row and a report that follows the cl
   for (const command of ['repairFault', 'repairAllFaults', 'showFaultReport']) await user.runs(command);
   await user.showsTree('explorer');
   await user.expands('explorer', 'Nodes');
-  await user.answers('Apply the Fault').runs('applyFault', { fault: 'unplug', target: 'node-1', parameters: {} });
+  await user.answers('Inject Fault').runs('applyFault', { fault: 'unplug', target: 'node-1', parameters: {} });
   await user.runs('showFaultReport', 1);
   user.seesText();
   await user.waits(2);
   user.seesText(/Active|Over/);
-  await user.answers('Apply the Fault').runs('applyFault', { fault: 'kill', target: 'kube-scheduler', parameters: {} });
+  await user.answers('Inject Fault').runs('applyFault', { fault: 'kill', target: 'kube-scheduler', parameters: {} });
   await user.dismissesMessages();
   await user.waits(2);
   user.seesText(/Active|Over/);
@@ -79,7 +79,7 @@ scenario(
     await user.runs('killComponent');
     await user.runs('killComponent', 'component:kube-scheduler');
     expect(await activeFaults(user)).toEqual([]);
-    await user.answers('Apply the Fault').runs('killComponent', 'component:kube-scheduler');
+    await user.answers('Inject Fault').runs('killComponent', 'component:kube-scheduler');
     expect(user.window.panels.find('kubelab.cluster')?.received).toContainEqual({ type: 'showFault' });
     await user.runs('restartComponent');
     await user.answers('kube-scheduler').runs('restartComponent');
@@ -90,7 +90,7 @@ scenario(
     await user.runs('switchMachine', 'node:node-1');
     await user.answers('node-1').runs('fillMachine');
     await user.runs('fillMachine', 'node:node-1');
-    await user.answers('Apply the Fault').runs('plugMachine', 'node:node-1');
+    await user.answers('Inject Fault').runs('plugMachine', 'node:node-1');
     await user.answers('node-1').runs('plugMachine');
     for (const wanted of [['switch-off'], []]) {
       await user.runs('switchMachine', { plural: 'nodes', name: 'node-1' });

@@ -20,7 +20,7 @@ export async function repair(app: App, argument: unknown): Promise<void> {
 }
 
 export async function report(app: App, argument: unknown): Promise<void> {
-  const id = await faultOf(app, argument, 'Show what a fault did', 'any');
+  const id = await faultOf(app, argument, 'Show a fault report', 'any');
   if (id !== undefined) await showReport(app, id);
 }
 

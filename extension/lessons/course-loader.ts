@@ -54,6 +54,10 @@ export class CourseLoader implements vscode.Disposable {
     queueMicrotask(() => vscode.workspace.textDocuments.forEach(loadFor));
   }
 
+  get loaded(): Course | undefined {
+    return this.#course;
+  }
+
   load(): Course {
     this.#course ??= new (this.#loadCourse())(this.#services(), this.#view, () => this.#changes.fire(undefined), this.#createLayout);
     return this.#course;

@@ -129,6 +129,10 @@ export class Course implements vscode.Disposable {
     }
   }
 
+  get runningKind(): string | undefined {
+    return this.#running?.lesson.kind;
+  }
+
   /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or the start page. */
   async open(id?: string, task?: number): Promise<void> {
     const entry = id === undefined ? undefined : this.#catalog.find(id);
@@ -277,7 +281,8 @@ export class Course implements vscode.Disposable {
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
     await this.exams.leavePractice();
-    if (this.teacher.isRecording) throw new Error('A lesson is being recorded. Run “Kubelab: Stop Recording” first.');
+    if (this.teacher.isRecording)
+      throw new Error('A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.');
     const { lab, keeper } = this.#services;
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;

@@ -59,7 +59,7 @@ export class ProgressStore {
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${JSON.stringify(progressData(this.records), undefined, 2)}\n`));
-    void showInformation('Your progress is saved. On the other computer, run “Kubelab: Import Course Progress”.');
+    void showInformation('Your progress is saved. On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.');
   }
 
   async importFile(source?: vscode.Uri): Promise<void> {

@@ -1,11 +1,12 @@
 // Lets a cluster with objects from a session file, lesson or import call a webhook or an aggregated server on this computer.
 import { vscode } from '../vscode.ts';
 import { defineCommand, when } from '../commands/command.ts';
+import { isTrusted } from '../commands/picker-conditions.ts';
 
 export const allowPort = defineCommand({
   id: 'kubelab.allowPort',
   title: 'Allow Calls to a Local Port',
-  palette: when.running,
+  picker: { name: 'network', hint: 'for your own webhook or aggregated API server', when: isTrusted },
   enablement: when.trusted,
   async run(app, argument) {
     const port = typeof argument === 'number' ? argument : await askForPort();

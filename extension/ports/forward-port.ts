@@ -6,7 +6,7 @@ import { podOf, readObject } from '../pods/container-ref.ts';
 import { type ForwardablePort, portsOfPod, portsOfService } from '../pods/forwardable-ports.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
 import { defineCommand, when } from '../commands/command.ts';
-import { type PodTarget, podTarget, rowsWithPods } from '../commands/container-target.ts';
+import { type PodTarget, podMenus, podTarget } from '../commands/container-target.ts';
 import type { DesktopApp } from './desktop-app.ts';
 
 const title = 'Forward a port';
@@ -17,7 +17,8 @@ export const forwardPort = defineCommand({
   icon: '$(radio-tower)',
   palette: when.running,
   enablement: when.trusted,
-  menus: [{ menu: 'view/item/context', when: rowsWithPods, group: '2_container@3' }],
+  keywords: 'port-forward',
+  menus: podMenus(3, ['pods', 'services']),
   async run(app: DesktopApp, argument) {
     if (!(await app.ensureCluster())) return;
     const target = await podTarget(app, argument, title);

@@ -3,13 +3,15 @@ import { openKubectlTerminal } from '../lab/kubectl-terminal.ts';
 import { defineCommand, when } from '../commands/command.ts';
 import { serveThen } from './serve.ts';
 import type { DesktopApp } from './desktop-app.ts';
+import { isTrusted } from '../commands/picker-conditions.ts';
 
 export const openTerminal = defineCommand({
   id: 'kubelab.openTerminal',
   title: 'Open a Terminal for Your Own kubectl',
   icon: '$(terminal)',
+  palette: when.running,
+  picker: { name: 'cluster', hint: 'also for helm or k9s; sets KUBECONFIG', when: isTrusted },
   enablement: when.trusted,
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '8_kubectl@0' }],
   async run(app: DesktopApp) {
     if (!(await app.ensureCluster())) return;
     await serveThen(app, (served) => void openKubectlTerminal(served));

@@ -3,15 +3,18 @@ import { vscode } from '../vscode.ts';
 import { hasRealTerminals, type Served } from '../lab/kubectl-server.ts';
 import { isShellIntegrationOn } from '../lab/kubectl-terminal.ts';
 import { showInformation } from '../notifications.ts';
-import { defineCommand, when } from '../commands/command.ts';
+import { defineCommand } from '../commands/command.ts';
 import type { DesktopApp } from './desktop-app.ts';
 
 export const serve = defineCommand({
   id: 'kubelab.serve',
   title: 'Serve the Cluster to kubectl',
   icon: '$(plug)',
-  palette: '!kubelab.served',
-  menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running} && !kubelab.served`, group: '8_kubectl@1' }],
+  picker: {
+    name: 'cluster',
+    hint: 'write a kubeconfig, and listen on 127.0.0.1',
+    when: (app: DesktopApp) => app.kubectl.served === undefined,
+  },
   async run(app: DesktopApp) {
     if (!(await app.ensureCluster())) return;
     await serveThen(app, (served) => void offerTerminal(app, served));

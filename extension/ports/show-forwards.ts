@@ -2,13 +2,13 @@
 import { vscode } from '../vscode.ts';
 import { showInformation } from '../notifications.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
-import { defineCommand, when } from '../commands/command.ts';
+import { defineCommand } from '../commands/command.ts';
 import type { DesktopApp } from './desktop-app.ts';
 
 export const showForwards = defineCommand({
   id: 'kubelab.showForwards',
   title: 'Show Forwarded Ports',
-  palette: when.running,
+  picker: { name: 'network', hint: 'open or stop a port-forward' },
   async run(app: DesktopApp) {
     const items = app.forwards.list.flatMap((forward) => [
       { label: `$(globe) Open ${forward.target.name}`, description: forward.address, act: () => openInBrowser(forward) },

@@ -99,7 +99,7 @@ scenario(
     await sends(user, { type: 'applyFault', wish: { fault: 'kill', target: 'toaster' } });
     await sends(user, { type: 'repairFault', id: 'all' });
     await sends(user, { type: 'showFaultReport', id: 1 });
-    user.answers('Apply the Fault');
+    user.answers('Inject Fault');
     await sends(user, { type: 'call', id: 2, method: 'kill', params: { process: 'kube-scheduler' } });
     await sends(user, { type: 'call', id: 3, method: 'restart', params: { process: 'kube-scheduler' } });
     await sends(user, { type: 'call', id: 4, method: 'kill', params: null });

@@ -240,7 +240,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#deliver({ type: 'showStep', span });
   }
 
-  /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Cluster tab. */
+  /** Replays the newest request. `isFirst` marks the first Apply of this profile, whose replay plays in the Architecture tab. */
   async showNewestEpisode(options: { readonly isFirst?: true; readonly isAsked?: true } = {}): Promise<void> {
     const [newest] = await this.#lab.call('episodes', { limit: 1 });
     if (newest === undefined) return;

@@ -42,7 +42,7 @@ export const containers = [
 ] as const;
 
 export const views = [
-  { container: 'kubelab', id: 'kubelab.explorer', name: 'Cluster', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  { container: 'kubelab', id: 'kubelab.explorer', name: 'Resources', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab', ...etcdView, name: 'Keys in etcd', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab-course', id: lessonsViewId, name: 'Lessons', icon: 'media/lesson-dark.svg', contextualTitle: 'Lessons' },

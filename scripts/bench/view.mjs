@@ -1,4 +1,4 @@
-// Measures the cluster view in VS Code: its first paint, and the frame rate of the Cluster tab while 1,000 pods start.
+// Measures the cluster view in VS Code: its first paint, and the frame rate of the Architecture tab while 1,000 pods start.
 // Two versions take turns.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -47,7 +47,11 @@ export async function measureView({ quick, say, other }) {
   return [
     row('cluster view, from loading its page to the first paint', 'fromPageMs', 'ms'),
     row('cluster view, from the command to the first paint', 'fromCommandMs', 'ms'),
-    { ...row('Cluster tab, during a rollout of 1,000 pods', 'fps', 'frames/s'), aim: `≥ ${AIM_FPS}`, met: medians('fps')[0] >= AIM_FPS },
+    {
+      ...row('Architecture tab, during a rollout of 1,000 pods', 'fps', 'frames/s'),
+      aim: `≥ ${AIM_FPS}`,
+      met: medians('fps')[0] >= AIM_FPS,
+    },
     row('the longest frame of that rollout', 'longestMs', 'ms'),
     row('the measured part of that rollout', 'seconds', 's'),
   ];

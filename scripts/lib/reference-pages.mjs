@@ -6,13 +6,13 @@ import { root } from './paths.mjs';
 const GENERATED = '`npm run contributes` writes this page from the code.';
 
 /** Returns the text of each page by its path. */
-export function referencePages({ contributes, capabilities }) {
+export function referencePages({ contributes, capabilities }, commandSections) {
   return {
     'docs/reference/settings.md': settingsPage(
       contributes.configuration.properties,
       capabilities.untrustedWorkspaces.restrictedConfigurations,
     ),
-    'docs/reference/editor-commands.md': commandsPage(contributes),
+    'docs/reference/editor-commands.md': commandsPage(commandSections),
   };
 }
 
@@ -43,16 +43,22 @@ function valuesOf({ type, minimum, maximum, enum: values, enumDescriptions = [] 
   return { boolean: '`true` or `false`', string: 'text', array: 'a list' }[type] ?? type;
 }
 
-function commandsPage({ commands, menus }) {
+function commandsPage(sections) {
   const descriptions = commandDescriptions();
-  const rows = commands.map(({ command, title }) => {
-    const isHidden = menus.commandPalette.some((item) => item.command === command && item.when === 'false');
-    if (!descriptions.has(command)) throw new Error(`no file in extension/commands/ defines ${command}`);
-    return [`**${title}**<br>\`${command}\``, `${descriptions.get(command)}${isHidden ? ' It is not in the palette.' : ''}`];
-  });
-  const opening =
-    'In the command palette, each name begins with **Kubelab:**. Most commands appear only while a cluster runs. The id is for key bindings.';
-  return `# Commands in VS Code\n\n${opening}\n${GENERATED}\n\n${table(['command', 'what it does'], rows)}`;
+  const rowOf = ({ id, title }) => {
+    if (!descriptions.has(id)) throw new Error(`no file in extension/commands/ defines ${id}`);
+    const anchor = title.toLowerCase().replace('…', '').replaceAll(' ', '-');
+    return [`**${title}**<br>\`${id}\``, title in sections ? `Opens [a picker](#${anchor}).` : descriptions.get(id)];
+  };
+  const opening = [
+    'Press `F1`, and type `kubelab`. The palette has the common commands, and pickers that list the others. In the web app, the search also looks into the pickers.',
+    'The palette has at most 12 entries without a cluster, and 30 with one. That includes the entries "Focus on … View" that VS Code adds under our name.',
+    `Every id works in a key binding. ${GENERATED}`,
+  ];
+  const tables = Object.entries(sections).map(
+    ([heading, commands]) => `## ${heading}\n\n${table(['command', 'what it does'], commands.map(rowOf))}`,
+  );
+  return `# Commands in VS Code\n\n${opening.join('\n\n')}\n\n${tables.join('\n')}`;
 }
 
 /** The opening comment of a command's file describes it. */

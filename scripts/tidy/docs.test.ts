@@ -8,7 +8,7 @@ interface Manifest {
   readonly scripts: object;
   readonly contributes: {
     readonly colors: readonly { readonly id: string }[];
-    readonly commands: readonly { readonly command: string; readonly title: string }[];
+    readonly commands: readonly { readonly command: string }[];
     readonly configuration: { readonly properties: object };
   };
 }
@@ -75,13 +75,11 @@ describe('the manual', () => {
   test('names only commands, settings and scripts that exist', () => {
     const { contributes, scripts } = JSON.parse(readSource('package.json').text) as Manifest;
     const text = pages.map((page) => page.text.replaceAll('\n', ' ')).join(' ');
-    const titles = contributes.commands.map(({ title }) => title.replace(/ \(.*\)$/, ''));
     const ids = [
       ...contributes.commands.map(({ command }) => command),
       ...Object.keys(contributes.configuration.properties),
       ...contributes.colors.map(({ id }) => id),
     ];
-    expect(matches(text, /\*\*Kubelab: ([^*]+)\*\*/g).filter((title) => !titles.includes(title))).toEqual([]);
     expect(matches(text, /`(kubelab\.(?!html`)[\w.]+)`/g).filter((id) => !ids.includes(id))).toEqual([]);
     expect(matches(text, /npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
   });

@@ -50,7 +50,9 @@ test('the page has every command of VS Code that its code runs', () => {
 
 test('the page has every command that a lesson names', () => {
   const lessons = listFiles().filter((file) => /^walkthroughs\/.*\.yaml$/.test(file));
-  const titles = lessons.flatMap((file) => [...readSource(file).text.matchAll(/\*\*Kubelab: ([^*]+)\*\*/g)].map(([, title]) => title));
+  const titles = lessons.flatMap((file) =>
+    [...readSource(file).text.matchAll(/\*\*Kubelab: (?:[^*]+ > )?([^*]+)\*\*/g)].map(([, title]) => title),
+  );
   const commands = [...files].filter((file) => file.startsWith('extension/commands/')).map((file) => readSource(file).text);
   expect(titles).toContain('Rewind Time');
   expect(titles.filter((title) => !commands.some((text) => text.includes(`title: '${title}'`)))).toEqual([]);

@@ -17,7 +17,7 @@ interface Shown {
   readonly index: number;
 }
 
-/** Undefined if the explanation of the Cluster picture applies. */
+/** Undefined if the explanation of the Architecture picture applies. */
 export function applicationColumns(view: ViewData, { problems, index }: Shown, context: ExplanationContext): Columns | undefined {
   const application = shownApplication(view);
   const problem = problems[index];

@@ -303,7 +303,7 @@ describe('a preview', () => {
     await view.receive({ type: 'preview', preview: undefined });
     expect(view.sent()).toEqual([]);
     await view.receive({ type: 'preview', preview: preview('db') });
-    await click(button('Cluster'));
-    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([[{ type: 'closePreview' }], ['Cluster']]);
+    await click(button('Architecture'));
+    expect([view.sent(), texts('[role=tab][aria-selected=true]')]).toEqual([[{ type: 'closePreview' }], ['Architecture']]);
   });
 });

@@ -15,7 +15,7 @@ import { brokenShop, callsToDb, shop, shopScene } from '../testing/shop.ts';
 
 const task = (title: string, part: Partial<LessonStrip> = {}): LessonStrip => ({ place: 'Lesson 1', title, hidesCauses: false, ...part });
 
-test('the replay of Apply visits the Cluster picture, and ends with the application', async () => {
+test('the replay of Apply visits the Architecture picture, and ends with the application', async () => {
   const view = await connect(smallScene, { tab: 'none' });
   const tabs = [shownTab(view.state)];
   await view.receive({ type: 'showEpisode', episode: scaling, isAsked: true });
@@ -52,7 +52,7 @@ test('saved tabs and choices of a wrong type are left out', () => {
   });
 });
 
-test('a selected node is shown in the Cluster picture until the selection ends, but not one that the tree only highlights', async () => {
+test('a selected node is shown in the Architecture picture until the selection ends, but not one that the tree only highlights', async () => {
   const view = await connect(smallScene, { tab: 'application' });
   await view.receive({ type: 'highlight', object: 'nodes/node-1' });
   const tabs = [shownTab(view.state)];
@@ -90,13 +90,13 @@ test('the choices in the picture outlast a reload while a cluster starts, but no
   expect([view.state.drawing, view.state.endedClusters]).toEqual([firstChoices, 1]);
 });
 
-test('each tab has a dot for its own problems, except in a drill, and a stopped component offers the Cluster picture', async () => {
+test('each tab has a dot for its own problems, except in a drill, and a stopped component offers the Architecture picture', async () => {
   const view = await connect(shopScene(brokenShop, {}, { nodes: nodes(1).nodes.map((row) => ({ ...row, ready: 'Unknown' })) }), {
     tab: 'application',
   });
   expect([troubledTabs(view.state), answerOf(view.state).offer]).toEqual([
     ['cluster', 'application'],
-    { label: 'Show in Cluster', tab: 'cluster' },
+    { label: 'Show in Architecture', tab: 'cluster' },
   ]);
   view.conductor.accept({ tab: 'cluster' });
   await view.receive({ type: 'lesson', strip: task('Drill', { hidesCauses: true }) });
@@ -121,13 +121,13 @@ test('the view follows every change of the diagram only while it is on screen, a
   expect(shownApplication(view.state)).toBeUndefined();
 });
 
-test('the answer beside the Cluster picture does not say "ready" while calls fail', async () => {
+test('the answer beside the Architecture picture does not say "ready" while calls fail', async () => {
   const view = await connect(shopScene(shop, callsToDb(60, 2)), { tab: 'cluster' });
   await pass();
   expect(answerOf(view.state)).toMatchObject({ tone: 'bad', text: 'In the last 60 s, 2 of 60 calls from **web** to **db** were refused.' });
 });
 
-test('a fault opens the Cluster tab, which stays after a look at the past', async () => {
+test('a fault opens the Architecture tab, which stays after a look at the past', async () => {
   const view = await connect(smallScene, { tab: 'none' });
   for (const message of [{ type: 'showFault' }, { type: 'showPast', timeUs: 1 }, { type: 'showLive' }] as const)
     await view.receive(message);

@@ -1,4 +1,4 @@
-// The typical states of the Cluster tab. One live cluster goes through all states of a story, because starting a cluster costs most.
+// The typical states of the Architecture tab. One live cluster goes through all states of a story, because starting a cluster costs most.
 // `do` has actions of live-lab.ts, and the other fields are a `Wish` of show.ts.
 
 export const shell = (text) => `shell~${encodeURIComponent(text)}`;

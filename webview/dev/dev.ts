@@ -1,6 +1,6 @@
 // Shows the cluster view without VS Code. The hash of the URL selects the state and the theme: #state=follow&step=3&theme=light&font=1.15
 // With state=lab, a real cluster runs: #state=lab&preset=kubeadm&workers=2&do=deploy,idle
-// The page shows the Cluster picture, unless it has tab=application. preview=shop.yaml previews a file.
+// The page shows the Architecture picture, unless it has tab=application. preview=shop.yaml previews a file.
 import type { EditorApi } from '../store/host-link.ts';
 import { createFakeEditor } from './fake-editor.ts';
 import { createLiveLab, perform } from './live-lab.ts';

@@ -1,4 +1,4 @@
-// Shoots the Cluster tab of a live cluster: its typical states (cluster-stories.mjs), or each step of the replay of shell commands.
+// Shoots the Architecture tab of a live cluster: its typical states (cluster-stories.mjs), or each step of the replay of shell commands.
 // node webview/dev/shoot-cluster.mjs OUT [--themes dark,light] [--sizes 510x660,1400x850] [--scale 2] [STATE[:THEME:SIZE] …]
 // node webview/dev/shoot-cluster.mjs OUT [--preset NAME] [--workers N] [--setup COMMANDS] [--seconds 60] --replay COMMAND [--replay …]
 import path from 'node:path';

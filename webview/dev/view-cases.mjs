@@ -42,7 +42,7 @@ const atStep = (page, number) => page.locator(`.card[data-number="${number}"]`).
 
 const inRunningCluster = [
   {
-    name: 'the first Apply plays its whole replay in the Cluster tab, and a click ends it',
+    name: 'the first Apply plays its whole replay in the Architecture tab, and a click ends it',
     do: ['file~first-app.yaml'],
     tab: 'application',
     async use(page) {

@@ -8,6 +8,7 @@ import { componentChoices } from '../store/fault-choices.ts';
 import { nameOf } from '../store/format.ts';
 import { objectChoices } from '../store/object-choices.ts';
 import type { ViewStore } from '../store/view-store.ts';
+import { shortMenu } from '../theme/short-menu.ts';
 import { addStyles } from '../theme/styles.ts';
 import { type MenuItem, menuList, setOpenMenu } from './menu-list.ts';
 import { ViewElement } from '../elements/view-element.ts';
@@ -20,6 +21,9 @@ interface Opened {
   readonly x: number;
   readonly y: number;
 }
+
+/** These come last, so that a long menu folds them away first. */
+const RARE = /^(Send a packet (from|to) |Forward a port|Undo the rollout|Add a breakpoint|Run back|Copy name|History|Past requests)/;
 
 @customElement('kl-object-menu')
 export class ObjectMenu extends ViewElement {
@@ -43,7 +47,9 @@ export class ObjectMenu extends ViewElement {
 
   protected override render() {
     const { opened } = this;
-    return opened === undefined ? nothing : menuList(opened.name, opened.items, () => this.#close());
+    if (opened === undefined) return nothing;
+    const shown = shortMenu(opened.items, (label, items) => ({ label, act: () => void (this.opened = { ...opened, items }) }));
+    return menuList(opened.name, shown, () => this.#close());
   }
 
   protected override updated(): void {
@@ -76,7 +82,9 @@ export class ObjectMenu extends ViewElement {
     if (object === '') return [];
     const { own, isStored } = cardChoices(state, object, this.conductor);
     const usual = objectChoices(state, object, this.conductor);
-    return isStored ? [explain, ...own.filter((item) => usual.every(({ label }) => label !== item.label)), ...usual] : own;
+    if (!isStored) return own;
+    const all = [explain, ...own.filter((item) => usual.every(({ label }) => label !== item.label)), ...usual];
+    return all.toSorted((a, b) => Number(RARE.test(a.label)) - Number(RARE.test(b.label)));
   }
 
   #hide(): void {

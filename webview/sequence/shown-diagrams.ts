@@ -1,4 +1,4 @@
-// Draws the diagrams of the Cluster tab as SVG files. It reads their elements, so the files have what is on screen.
+// Draws the diagrams of the Architecture tab as SVG files. It reads their elements, so the files have what is on screen.
 import { sequenceFile } from '../../lab-cluster/clients/drawing/sequence/sequence-file.ts';
 import type { ArchitectureElement } from '../architecture/architecture-element.ts';
 import { architectureFile } from '../architecture/architecture-file.ts';

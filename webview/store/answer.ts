@@ -67,7 +67,7 @@ export type Deed =
   /** Plays an action. */
   | { readonly replay: SpanId }
   | { readonly command: ObjectCommand; readonly object: string }
-  /** Shows the Cluster picture for as long as the subject lasts. */
+  /** Shows the Architecture picture for as long as the subject lasts. */
   | { readonly tab: 'cluster' }
   | { readonly manifest: Repair }
   | { readonly fault: FaultWish }

@@ -35,7 +35,7 @@ export function doubtText(view: ViewData): string | undefined {
   return `The pods run, but calls from **${from.name}** to **${to.name}** may fail: ${why}.${more}`;
 }
 
-/** The sentence while all workloads are ready. It mentions calls only if there were some. Undefined in the Cluster picture. */
+/** The sentence while all workloads are ready. It mentions calls only if there were some. Undefined in the Architecture picture. */
 export function calmText(view: ViewData, own: readonly { readonly name: string }[], assumed: number): string | undefined {
   const application = shownApplication(view);
   if (application === undefined || own[0] === undefined) return undefined;
@@ -65,7 +65,7 @@ export function withApplication(view: ViewData, problem: Problem, answer: Answer
   const application = shownApplication(view);
   if (application === undefined || problem.isRefusal === true) return answer;
   if (isMachinery(problem.object)) {
-    return { ...answer, offer: answer.offer ?? { label: 'Show in Cluster', tab: 'cluster' } };
+    return { ...answer, offer: answer.offer ?? { label: 'Show in Architecture', tab: 'cluster' } };
   }
   const note = noteOf(application.diagram, problem);
   // The explanation has the button below the lines of the file.

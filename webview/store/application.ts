@@ -14,7 +14,7 @@ export function shownApplication(view: ViewData): Application | undefined {
   return needsDiagram(view) ? knownApplication(view) : undefined;
 }
 
-/** Beside the Cluster picture, it is up to date only while calls fail. */
+/** Beside the Architecture picture, it is up to date only while calls fail. */
 export function knownApplication(view: ViewData): Application | undefined {
   const { application, cursor, picture, sources, faultyLines } = view;
   if (application === undefined) return undefined;

@@ -129,7 +129,7 @@ describe('a replay', () => {
 
   const busy = { ...smallScene.lab, idle: false };
 
-  test('of the first action begins in the Cluster tab once all its steps are there', async () => {
+  test('of the first action begins in the Architecture tab once all its steps are there', async () => {
     let steps = 3;
     const flow = () => ({ ...scalingFlow, steps: scalingFlow.steps.slice(0, steps) });
     const view = await connect({ ...smallScene, lab: busy }, { tab: 'none', answers: { flow } });

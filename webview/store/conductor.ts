@@ -194,7 +194,7 @@ export class Conductor implements UserActions {
       this.selectObject(object);
   }
 
-  /** The fault outlasts a visit, so the Cluster tab stays. */
+  /** The fault outlasts a visit, so the Architecture tab stays. */
   #showForecast(): void {
     const { tabs } = this.#store.state;
     if (mayReplayVisit(tabs)) this.#store.dispatch({ do: 'restore', part: { tabs: { ...tabs, tab: 'cluster' } } });

@@ -7,7 +7,7 @@ import type { ViewStore } from './view-store.ts';
 
 const picturesPerSecond = 10;
 
-/** The answer always needs the objects of the Cluster picture. */
+/** The answer always needs the objects of the Architecture picture. */
 export function clusterFeed(host: HostLink): Feed {
   return {
     follow: (cursor) => host.call('follow', cursor === undefined ? { on: false } : { on: true, cursor, maxPerSecond: picturesPerSecond }),
@@ -15,7 +15,7 @@ export function clusterFeed(host: HostLink): Feed {
   };
 }
 
-/** Beside the Cluster picture, the answer only needs to know the calls that fail. */
+/** Beside the Architecture picture, the answer only needs to know the calls that fail. */
 export function applicationFeed(host: HostLink): Feed {
   return {
     follow: (cursor, need) =>

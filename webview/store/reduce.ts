@@ -52,7 +52,7 @@ export type Action =
   | { readonly do: 'packetSeen'; readonly walk: PacketWalk }
   /** The user's own choice. */
   | { readonly do: 'tab'; readonly tab: Tab }
-  /** Shows the Cluster picture until the subject is the live cluster again. */
+  /** Shows the Architecture picture until the subject is the live cluster again. */
   | { readonly do: 'visit' }
   | { readonly do: 'application'; readonly news: Extract<ToView, { readonly type: 'application' }> }
   | { readonly do: 'preview'; readonly preview: Preview | undefined }

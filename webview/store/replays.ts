@@ -35,7 +35,7 @@ export class Replays {
     this.#player.stop();
   }
 
-  /** Plays the user's first action in the Cluster tab once it has all its steps. A lesson keeps the tab that it chose. */
+  /** Plays the user's first action in the Architecture tab once it has all its steps. A lesson keeps the tab that it chose. */
   introduce(root: SpanId): void {
     const { tabs, lesson } = this.#store.state;
     if (lesson?.hidesCauses === true || (tabs.task !== '' && tabs.tab !== 'cluster')) return;

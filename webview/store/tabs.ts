@@ -5,7 +5,7 @@ export interface Tabs {
   readonly tab: Tab;
   /** The user has clicked a tab. From then on, a replay stays in the picture that is on screen. */
   readonly isChosen: boolean;
-  /** The Cluster picture shows something that only it can show. Afterwards `tab` returns. */
+  /** The Architecture picture shows something that only it can show. Afterwards `tab` returns. */
   readonly isVisiting: boolean;
   /** The task of a lesson that last chose the tab, so that it chooses only once. */
   readonly task: string;
@@ -28,7 +28,7 @@ export function withLesson(tabs: Tabs, strip: LessonStrip | undefined): Tabs {
   return task === tabs.task ? tabs : { ...tabs, tab: strip.picture, isVisiting: false, task };
 }
 
-/** A request travels through the components, so its replay visits the Cluster picture, unless the user or a lesson chose the tab. */
+/** A request travels through the components, so its replay visits the Architecture picture, unless the user or a lesson chose the tab. */
 export function mayReplayVisit({ isChosen, task }: Tabs): boolean {
   return !isChosen && task === '';
 }

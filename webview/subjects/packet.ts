@@ -25,7 +25,7 @@ export const packet = defineScene<PacketSubject>({
   question: () => undefined,
   answer({ walk }, view) {
     const { localPorts } = view;
-    // The Cluster picture draws the way to the first pod, which says too little if that pod is a proxy.
+    // The Architecture picture draws the way to the first pod, which says too little if that pod is a proxy.
     const summary = shownTab(view) === 'application' || walk.followed?.isProxied === true ? walk.followed?.summary : undefined;
     const { chain, hops, outcome, verdict, sent, reply, assumed } = walk;
     const page = localPorts.find(({ service }) => service === serviceOf(walk));

@@ -20,7 +20,7 @@ export interface ViewOptions {
   readonly answers?: Answers;
   /** What the editor saved for an earlier page. */
   readonly saved?: unknown;
-  /** The tab that the user clicks first. Without it, the Cluster picture. With `none`, the view chooses. */
+  /** The tab that the user clicks first. Without it, the Architecture picture. With `none`, the view chooses. */
   readonly tab?: Tab | 'none';
 }
 

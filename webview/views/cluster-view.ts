@@ -157,7 +157,7 @@ export class ClusterView extends ViewElement {
 
   #picture(view: ViewState, panel: PanelLayout) {
     if (shownTab(view) === 'application') {
-      // The Cluster tab does not wait for the code of this drawing.
+      // The Architecture tab does not wait for the code of this drawing.
       if (customElements.get('kl-application') === undefined) void import('../application/application-element.ts');
       return html`<kl-application .state=${view} .conductor=${this.conductor} .width=${panel.picture.width} .height=${panel.picture.height}
         .themeVersion=${this.themeVersion}></kl-application>`;

@@ -1,9 +1,9 @@
-// The tabs Application and Cluster. A red dot marks the picture that has a problem.
+// The tabs Application and Architecture. A red dot marks the picture that has a problem.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Tab } from '../protocol.ts';
 import { addStyles } from '../theme/styles.ts';
 
-const titles: Readonly<Record<Tab, string>> = { application: 'Application', cluster: 'Cluster' };
+const titles: Readonly<Record<Tab, string>> = { application: 'Application', cluster: 'Architecture' };
 
 export function tabList(shown: Tab, troubled: readonly Tab[], choose: (tab: Tab) => void): TemplateResult {
   const move = (event: KeyboardEvent): void => {

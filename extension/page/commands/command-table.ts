@@ -1,5 +1,5 @@
 // The commands and context keys of the page, and the choice of commands that a menu or the list on F1 offers now. It draws nothing.
-import type { Command } from '../../commands/command.ts';
+import { type Command, moreActions, paletteCondition } from '../../commands/command.ts';
 import { Disposable, EventEmitter } from '../values/api-values.ts';
 import { holds } from './when-clause.ts';
 
@@ -14,8 +14,16 @@ export interface Choice {
   run(): unknown;
 }
 
+export interface PaletteItem {
+  readonly id: string;
+  readonly label: string;
+  readonly description: string;
+}
+
 export class CommandTable {
-  readonly #described: Described[];
+  /** The commands that only the page has. One picker lists them. */
+  readonly own: PaletteItem[] = [];
+  readonly #described: readonly Described[];
   readonly #handlers = new Map<string, Handler>();
   readonly #keys = new Map<string, unknown>(['isWeb', 'isWorkspaceTrusted', 'kubelab.page'].map((key) => [key, true]));
   readonly #changes = new EventEmitter<void>();
@@ -23,7 +31,7 @@ export class CommandTable {
   readonly onKeys = this.#changes.event;
 
   constructor(described: readonly Described[]) {
-    this.#described = [...described];
+    this.#described = described;
     this.register('setContext', (key: string, value: unknown) => {
       this.#keys.set(key, value);
       this.#changes.fire();
@@ -43,8 +51,8 @@ export class CommandTable {
   };
 
   /** Adds a command that only the page has. */
-  offer(id: string, title: string, handler: () => unknown): void {
-    this.#described.push({ id, title, isForExams: true });
+  offer(id: string, label: string, handler: () => unknown): void {
+    this.own.push({ id, label, description: '' });
     this.register(id, handler);
   }
 
@@ -52,20 +60,23 @@ export class CommandTable {
     return holds(clause, (key) => keys[key] ?? this.#keys.get(key));
   }
 
-  palette(keys: Keys): readonly Choice[] {
-    return this.#enabled(keys)
-      .filter(({ palette }) => palette !== false && this.holds(palette, keys))
-      .map(({ id, title }) => ({ label: title, run: () => this.execute(id) }));
+  palette(keys: Keys): readonly PaletteItem[] {
+    return this.#enabled(keys).flatMap((command) => {
+      const condition = paletteCondition(command);
+      const { id, title, keywords = '' } = command;
+      return condition !== false && this.holds(condition, keys) ? [{ id, label: title, description: keywords }] : [];
+    });
   }
 
-  /** The buttons that VS Code shows beside a row or a title come first. */
+  /** The buttons that VS Code shows beside a row or a title come first, and the commands of its submenu last. */
   menu(name: string, keys: Keys, ...args: unknown[]): readonly Choice[] {
     const choices = this.#enabled(keys).flatMap(({ id, title, menus = [] }) => {
       const place = menus.findLast(({ menu, when }) => menu === name && this.holds(when, keys));
       const [group = '', order = '0'] = (place?.group ?? '').replace(/^(navigation|inline)/, '0').split('@');
       return place === undefined ? [] : [{ label: title, group, order: Number(order), run: () => this.execute(id, ...args) }];
     });
-    return choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
+    choices.sort((a, b) => (a.group === b.group ? a.order - b.order : a.group < b.group ? -1 : 1));
+    return name === 'view/item/context' ? [...choices, ...this.menu(moreActions.id, keys, ...args)] : choices;
   }
 
   #enabled(keys: Keys): readonly Described[] {

@@ -8,21 +8,24 @@ import type { Places } from '../frame/places.ts';
 import type { Shell } from '../shell.ts';
 import { toolButton } from '../theme/icons.ts';
 import { Uri } from '../values/api-values.ts';
+import type { PaletteItem } from './command-table.ts';
 import { changeSetting } from './configuration.ts';
+import { pagePicker, paletteItems } from './palette.ts';
 
 export function addPageCommands(shell: Shell, app: App, places: Places): void {
   const { commands, run, frame, status, terminals, themes, messages, header, debug } = shell;
-  commands.register('kubelab.page.showCommands', () => showCommands(shell));
+  commands.register('kubelab.page.showCommands', () => pickCommand(shell, 'Kubelab: commands', paletteItems(commands, app)));
+  commands.register(pagePicker.id, () => pickCommand(shell, 'Web App', commands.own));
   commands.offer('kubelab.page.openPlayground', 'Open the Playground', () => places.openPlayground());
   commands.offer('kubelab.page.newTerminal', 'New Terminal', () => places.addTerminal());
   commands.offer('kubelab.page.showOutput', 'Show the Output', () => app.showLog());
-  commands.offer('kubelab.page.showProblems', 'Show the Problems in Files', () => commands.execute('workbench.actions.view.problems'));
+  commands.offer('kubelab.page.showProblems', 'Show Problems', () => commands.execute('workbench.actions.view.problems'));
   commands.offer('kubelab.page.changeSetting', 'Settings…', () => changeSetting(shell.configuration));
-  commands.offer('kubelab.page.switchColours', 'Switch Between Light and Dark Colours', () => themes.toggle());
-  commands.offer('kubelab.page.switchScreenReader', 'Switch the Terminal’s Mode for Screen Readers', () =>
+  commands.offer('kubelab.page.switchColours', 'Toggle Light or Dark Theme', () => themes.toggle());
+  commands.offer('kubelab.page.switchScreenReader', 'Toggle Screen Reader Mode in the Terminal', () =>
     status.show(`The terminal’s mode for screen readers is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
   );
-  commands.offer('kubelab.page.showLicences', 'Show the Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
+  commands.offer('kubelab.page.showLicences', 'Show Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
   render(
     html`${status.element}<span class="muted ellipsis leave-hint"><kbd>F6</kbd> leaves the terminal · <kbd>Ctrl+Backspace</kbd> stands for Ctrl+W</span>
       ${toolButton('New terminal', icon('plus'), () => run('kubelab.page.newTerminal'))}`,
@@ -39,8 +42,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   addEventListener('keydown', press, { capture: true });
 }
 
-async function showCommands({ commands, workspace: { editors } }: Shell): Promise<void> {
-  const keys = { resourceLangId: editors.active?.document.languageId, editorTextFocus: editors.element.contains(document.activeElement) };
-  const choices = commands.palette(keys).toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
-  await (await showQuickPick(choices, { title: 'Kubelab: commands', placeHolder: 'Type the name of a command' }))?.run();
+async function pickCommand({ commands }: Shell, title: string, items: readonly PaletteItem[]): Promise<void> {
+  const chosen = await showQuickPick(items, { title, placeHolder: 'What do you want to do?', matchOnDescription: true });
+  if (chosen !== undefined) await commands.execute(chosen.id);
 }

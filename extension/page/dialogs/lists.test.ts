@@ -17,9 +17,12 @@ test('the exact label comes first, and a match in the description last', () => {
   expect([found('pause'), found('pause', { matchOnDetail: true })]).toEqual([[], ['Add a Breakpoint…']]);
 });
 
-test.each(['Kubelab: Add a Breakpoint…', '>kubelab: add a breakpoint...', 'break add'])('"%s" finds the command', (typed) => {
-  expect(found(typed)).toEqual(['Add a Breakpoint…']);
-});
+test.each(['Kubelab: Add a Breakpoint…', '>kubelab: add a breakpoint...', 'Kubelab: Inspect and Debug… > Add a Breakpoint…', 'break add'])(
+  '"%s" finds the command',
+  (typed) => {
+    expect(found(typed)).toEqual(['Add a Breakpoint…']);
+  },
+);
 
 test('arrows wrap around, and pages stop at the ends', () => {
   expect(['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'End', 'a'].map((key) => indexAfter(key, 0, 4))).toEqual([

@@ -1,11 +1,13 @@
 // A menu of commands, at a button or at the pointer.
 import { html } from 'lit';
+import { shortMenu } from '../../../webview/theme/short-menu.ts';
 import type { Choice } from '../commands/command-table.ts';
 import { type Anchor, showDialog } from './dialog.ts';
 import { indexAfter } from './list-keys.ts';
 
-export async function showMenu(title: string, choices: readonly Choice[], at: Anchor): Promise<void> {
-  if (choices.length === 0) return;
+export async function showMenu(title: string, all: readonly Choice[], at: Anchor): Promise<void> {
+  if (all.length === 0) return;
+  const choices = shortMenu(all, (label, rest) => ({ label, group: label, run: () => showMenu(title, rest, at) }));
   const chosen = await showDialog<Choice>(
     title,
     (close) => html`<div role="menu" aria-label=${title} @keydown=${move} @contextmenu=${(event: Event) => event.preventDefault()}>

@@ -63,7 +63,7 @@ test('the tree, its menu, the debugger and the settings work by keyboard', needs
   await press('ArrowRight');
   await tabTo(tab, page.getByRole('tree'));
   await press('ArrowDown', 'ArrowRight', 'Shift+F10');
-  await untilFocused(page.getByRole('menuitem', { name: 'Add a Worker' }));
+  await untilFocused(page.getByRole('menuitem', { name: 'Add a Worker Node' }));
   await audit(tab, 'the menu of a row');
   await press('Enter');
   await page.getByRole('treeitem', { name: /^node-4/ }).waitFor();

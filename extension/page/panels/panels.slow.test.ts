@@ -29,15 +29,15 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   await panel('lesson').locator('form:has(#script) button').first().press('Enter');
   await panel('lesson').getByText('pod/tried created').waitFor();
 
-  await run(/^Open the Playground/);
+  await run(/^Web App/, /^Open the Playground/);
   // A click on Apply would bring the picture to the front a moment later, and might cover the report.
   await page.locator('.xterm', { hasText: 'workspace $' }).locator('textarea').pressSequentially('kubectl apply -f first-app.yaml\n');
   await page.getByText('service/web created').waitFor();
-  for (const name of ['Cluster', 'Application']) {
+  for (const name of ['Architecture', 'Application']) {
     await panel('cluster').getByRole('tab', { name }).press('Enter');
     await panel('cluster').getByRole('tab', { name, selected: true }).waitFor();
   }
-  await run(/^Rehearse$/);
+  await run(/^Manifests and Charts/, /^Rehearse test/);
   await panel('rehearsal')
     .getByText(/run \d+ of/)
     .first()

@@ -121,7 +121,7 @@ test('an embedded link loads nothing before the click, and stores nothing', need
     for (const name of options) await frame.getByRole('option', { name }).first().click();
   };
   await run(/^Stop Cluster/);
-  await run(/^Choose a Preset/, /./);
+  await run(/^Manage Cluster/, /^New Cluster from a Preset/, /^managed/);
   await frame.getByRole('button', { name: 'New terminal' }).click();
   await frame.locator('.xterm-rows').filter({ hasText: 'workspace $' }).waitFor();
   const stored = frame.locator('body').evaluate(async () => [await indexedDB.databases(), localStorage.length, sessionStorage.length]);
@@ -146,7 +146,7 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
   await message(tab, 'stored objects').getByRole('button', { name: 'Resume' }).click();
   await tab.type('until kubectl logs log | grep script; do sleep 1; done');
   await tab.untilTerminalShows('</script>"\'><img data-planted');
-  for (const picture of ['Application', 'Cluster']) {
+  for (const picture of ['Application', 'Architecture']) {
     await cluster.getByRole('tab', { name: picture }).click();
     const marked = cluster.locator('[aria-label*="<img"], [title*="<img"], :text("<img")').filter({ visible: true });
     await shoot(tab, `markup-${picture}`);
@@ -156,7 +156,7 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
       await expectText();
     }
   }
-  await page.getByRole('tab', { name: 'Tree' }).click();
+  await page.getByRole('tab', { name: 'Resources' }).click();
   await runCommand(tab, 'Show the Output');
   await button(tab, 'Share').click();
   await page.locator('.share-warning').filter({ hasText: markup }).waitFor();

@@ -47,9 +47,8 @@ export class TreeViews {
   #addTab<Node>(id: string, tree: Tree<Node>, when: string | undefined): () => void {
     const { commands, side } = this.#parts;
     const element = Object.assign(document.createElement('div'), { className: 'tree-tab' });
-    // The picture has a tab named Cluster, too. Lessons call this view the tree.
     const tab: Tab = {
-      label: when === undefined ? 'Tree' : tree.title,
+      label: tree.title,
       rank: 2,
       element,
       setVisible: (isVisible) => void tree.setVisible(isVisible),

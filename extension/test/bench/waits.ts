@@ -37,7 +37,7 @@ async function ownCluster(page: Page, watch: Watch): Promise<void> {
   await runCommand(page, 'Kubelab: Open Cluster View');
   const view = await webview(page, 'kl-cluster-view > *');
   // Earlier versions have only this picture, and no tabs.
-  for (const tab of await view.getByRole('tab', { name: 'Cluster' }).all()) await tab.click();
+  for (const tab of await view.getByRole('tab', { name: /^(Architecture|Cluster)/ }).all()) await tab.click();
   await watch.command('Start Cluster', 'Kubelab: Start Cluster', [nodes]);
   await watch.command('opening the terminal', 'Kubelab: Open a Terminal', [prompt]);
   await page.locator('.xterm').click();

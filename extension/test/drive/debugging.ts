@@ -62,7 +62,7 @@ export const debugging: readonly Step[] = [
     async act({ page }) {
       await openFile(page, 'kept.yaml');
       await clickText(page, 'replicas');
-      await runCommand(page, 'Run Back to the Write of a Field');
+      await runCommand(page, 'Run Back to a Field’s Last Write');
       await topFrame(page, /You changed Deployment web/).waitFor();
       await press(page, 'Disconnect');
       await openFile(page, 'kept.yaml');

@@ -41,8 +41,8 @@ const quorum: readonly Step[] = [
       const { page } = context;
       await typeInTerminal(page, 'clear; kubectl delete configmap menu');
       await untilPrinted(page, /"menu" deleted/);
-      await runCommand(page, 'Kubelab: Apply a Fault', { search: 'Restore a backup' }, 'Restore a backup of etcd');
-      await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Apply the Fault' }).click();
+      await runCommand(page, 'Kubelab: Inject a Fault', { search: 'Restore a backup' }, 'Restore a backup of etcd');
+      await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Inject Fault' }).click();
       await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
       const text = await untilPrinted(page, /^menu\s.*end of list/ms);
       if (/^(?:today|again)\s/m.test(text)) throw new Error(`the restore kept a later ConfigMap:\n${text}`);
@@ -66,7 +66,7 @@ const timeTravel: readonly Step[] = [
       await inspect(context, '16-look');
       await answer(page, 'Four');
       await nextTask(page);
-      await runCommand(page, 'Kubelab: Show History of an Object', { search: 'menu' }, 'menu', 'created by', 'Undo to This Version');
+      await runCommand(page, 'Kubelab: Show Object History', { search: 'menu' }, 'menu', 'created by', 'Undo to This Version');
       await nextTask(page);
     },
   },

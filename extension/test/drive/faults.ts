@@ -12,11 +12,11 @@ export const faults: readonly Step[] = [
       await runCommand(page, 'Notifications: Clear All Notifications');
       await openSideBar(page, 'Kubelab');
       await expandRow(page, 'Nodes');
-      await answerQuestions(page, () => chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Apply a Fault'), ['Switch a machine off']);
+      await answerQuestions(page, () => chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Inject a Fault'), ['Switch a node off']);
       const dialog = page.locator('.monaco-dialog-box');
       await dialog.getByText(/After about \d+ s node-1 is NotReady/).waitFor();
       await shoot('22-forecast-dark');
-      await dialog.getByRole('button', { name: 'Apply the Fault' }).click();
+      await dialog.getByRole('button', { name: 'Inject Fault' }).click();
       await treeRow(page, 'node-1 is switched off').waitFor();
     },
   },
@@ -59,7 +59,7 @@ export const faults: readonly Step[] = [
   {
     name: 'the cluster view marks the fault and repairs it, and the report follows',
     async act({ page, shoot }) {
-      await chooseInMenu(page, treeRow(page, 'node-1 is switched off'), 'Show What a Fault Did');
+      await chooseInMenu(page, treeRow(page, 'node-1 is switched off'), 'Show Fault Report');
       await page.locator('.monaco-editor').getByText('What happened').first().waitFor();
       await runCommand(page, 'Kubelab: Open Cluster View');
       const view = await clusterPage(page);

@@ -51,7 +51,7 @@ export async function measureFirstPaint(page: Page, folder: string): Promise<Rec
 
 type FrameRate = Record<'fps' | 'longestMs' | 'seconds', number>;
 
-/** Measures the frame rate of the Cluster tab until 1,000 pods are ready. Call it after `measureFirstPaint`. */
+/** Measures the frame rate of the Architecture tab until 1,000 pods are ready. Call it after `measureFirstPaint`. */
 export async function measureRollout(page: Page): Promise<FrameRate> {
   const frame = await clusterPage(page);
   await editorTab(page, 'many.yaml').click();

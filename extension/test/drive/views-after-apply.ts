@@ -33,7 +33,7 @@ export const viewsAfterApply: readonly Step[] = [
     name: 'the arrow keys move through a replay, and its sequence diagram lists all components in causal order',
     async act(context) {
       const frame = await clusterPage(context.page);
-      await runCommand(context.page, 'Show Trace of the Last Request');
+      await runCommand(context.page, 'Replay the Last Action');
       await pauseAtStep(frame, 6);
       await card(frame, 'The scheduler chose').locator('.evidence tr.chosen').waitFor();
       await takeScreenshots(context, '05-step');
@@ -66,11 +66,11 @@ export const viewsAfterApply: readonly Step[] = [
       await page.mouse.move(track.x + track.width * 0.75, track.y + 24, { steps: 2 });
       await page.mouse.up();
       await card(frame, /as it was .* ago/).waitFor();
-      await page.locator('.part.sidebar > .title').getByText('Cluster (now)').waitFor();
+      await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor();
       await statusItem(page, 'Cluster now').waitFor();
       await takeScreenshots(context, '06-past');
       await returnToLive(frame);
-      await page.locator('.part.sidebar > .title').getByText('Cluster (now)').waitFor({ state: 'hidden' });
+      await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor({ state: 'hidden' });
       await statusItem(page, 'Cluster now').waitFor({ state: 'hidden' });
     },
   },

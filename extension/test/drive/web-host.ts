@@ -33,9 +33,9 @@ const withoutPorts: Step = {
     for (const name of [/ExtensionHostWorker/, /The cluster/]) assert.match(names.join(), name);
     await page.locator('.editor-group-container .xterm').click();
     await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget:visible input').first().fill('>Kubelab: Open a');
+    await page.locator('.quick-input-widget:visible input').first().fill('>Kubelab: Open');
     const list = page.locator('.quick-input-list');
-    await list.getByText('Sample Chart').waitFor();
+    await list.getByText('Architecture Diagram').waitFor();
     assert.doesNotMatch(await list.innerText(), /Your Own kubectl|in Browser/);
     await page.keyboard.press('Escape');
   },

@@ -1,6 +1,7 @@
-// Actions of a user in VS Code's workbench: open files, type, click CodeLenses, read trees. Nothing here is specific to this extension.
+// Actions of a user in VS Code's workbench: open files, type, click CodeLenses, read trees.
 import path from 'node:path';
 import type { Frame, Locator, Page } from 'playwright-core';
+import { pathTo } from '../command-paths.ts';
 
 /** Enough for every action, even on a slow and busy computer. Pages have the same default timeout. */
 const TIMEOUT_MS = 180_000;
@@ -31,12 +32,20 @@ export async function retry(
 /** The text of a row to pick, a text that filters the list, or the text for the input box that shows `prompt`. */
 type Answer = string | { readonly search: string } | { readonly prompt: string; readonly text: string };
 
-/** Runs the command that the palette shows as `title`. Reopens the palette if the command is not registered yet. */
+/** Runs a command from the palette, or from its picker. Reopens the palette if the command is not registered yet. */
 export function runCommand(page: Page, title: string, ...answers: readonly Answer[]): Promise<void> {
+  const [own, picked] = pathTo(title) ?? [];
+  const entry = own === undefined ? title : `Kubelab: ${own}`;
+  const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
   const open = async (timeout: number): Promise<void> => {
     await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget:visible input').first().fill(`>${title}`, { timeout });
-    await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: title }).first().click({ timeout });
+    await page.locator('.quick-input-widget:visible input').first().fill(`>${entry}`, { timeout });
+    await rows.filter({ hasText: entry }).first().click({ timeout });
+    if (picked === undefined) return;
+    const row = rows.filter({ has: page.getByText(picked, { exact: true }) });
+    await row.click({ timeout });
+    // The picker stays until the extension closes it, and must not get the next answer.
+    await row.waitFor({ state: 'hidden' });
   };
   return answerQuestions(page, open, answers);
 }

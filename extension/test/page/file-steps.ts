@@ -1,6 +1,7 @@
 // What a user of the page does with files, menus and commands.
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
+import { pathTo } from '../command-paths.ts';
 import type { PageTab } from './driver.ts';
 
 /** Waits until the playground shows a file and a prompt. */
@@ -29,10 +30,10 @@ export async function answer({ page }: PageTab, text: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** `texts`: the title, and then the answer to each question. */
-export async function runCommand(tab: PageTab, ...texts: readonly string[]): Promise<void> {
+/** Runs a command from the palette, or from its picker, and answers its questions. */
+export async function runCommand(tab: PageTab, title: string, ...answers: readonly string[]): Promise<void> {
   await tab.page.keyboard.press('F1');
-  for (const text of texts) await answer(tab, text);
+  for (const text of [...(pathTo(title) ?? [title]), ...answers]) await answer(tab, text);
 }
 
 export async function chooseForFile(tab: PageTab, file: string, item: string): Promise<void> {

@@ -58,7 +58,7 @@ export interface LessonTask {
   readonly reveal?: string;
   /** The picture that teaches the task: its own, or else that of the lesson. Without one, the view stays as it is. */
   readonly picture?: LessonPicture;
-  /** The parts that the learner knows by now: the task's own list, or else that of the lesson. The Cluster tab draws the others faint. */
+  /** The parts that the learner knows by now: the task's own list, or else that of the lesson. The Architecture tab draws the others faint. */
   readonly taught?: readonly PartKind[];
   /** A component or kind whose analogy the page shows, as in `cluster/view/roles.ts`. */
   readonly analogy: string | undefined;

@@ -28,7 +28,7 @@ tasks:
   - title: Delete a pod
     picture: application
     text: |
-      The cluster view has changed to its tab **Application**. It shows what you run, and **Cluster** shows where and how.
+      The cluster view has changed to its tab **Application**. It shows what you run, and **Architecture** shows where and how.
 
       List the pods:
 

@@ -1,6 +1,6 @@
 title: A node fails
 chapter: Failures
-summary: Switch a machine off, and follow the clock until its pods are replaced.
+summary: Switch a node off, and follow the clock until its pods are replaced.
 minutes: 7
 picture: cluster
 start: |

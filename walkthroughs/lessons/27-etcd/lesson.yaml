@@ -34,7 +34,7 @@ tasks:
         mistake: kubectl get pods
       - say: Without `--prefix`, etcd looks for exactly this key, and prints nothing.
     solution: etcdctl get /registry/pods/default --prefix --keys-only
-    explanation: "A key is `/registry/KIND/NAMESPACE/NAME`, and its value is the whole object. Select etcd in the cluster view to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Browse the Keys in etcd**."
+    explanation: "A key is `/registry/KIND/NAMESPACE/NAME`, and its value is the whole object. Select etcd in the cluster view to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Inspect and Debug… > Browse etcd Keys**."
 
   - title: Delete a key
     text: |

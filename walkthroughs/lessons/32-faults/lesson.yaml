@@ -52,7 +52,7 @@ tasks:
         mistake: kubectl cordon node-1
       - say: The node controller waits 50 s for a heartbeat. **Skip ahead** lets that time pass.
     solution: kubelab fault apply switch-off node-1
-    explanation: "The menu of a node or component in the cluster view has the same faults, under **Apply a Fault…**."
+    explanation: "The menus of nodes and components have the same faults, and so does **Kubelab: Break Something… > Inject a Fault…** (`F1`)."
 
   - title: Repair it, and read the report
     text: |

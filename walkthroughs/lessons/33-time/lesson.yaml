@@ -47,7 +47,7 @@ tasks:
 
   - title: Look
     text: |
-      Looking changes nothing. Run **Kubelab: Look at a Past Revision**, choose **Another instant…**, and type `0:50`.
+      Looking changes nothing. Run **Kubelab: Time Travel… > Look at a Past Revision**, choose **Another instant…**, and type `0:50`.
 
       Count the pods of `web` in the cluster view. After a reload of the window, the command offers a fork, which shows the same.
     question:
@@ -66,7 +66,7 @@ tasks:
     text: |
       The ConfigMap `menu` offers `salt`. Give it its first dish again, and leave all else as it is.
 
-      Run **Kubelab: Show History of an Object**, and choose `menu`. Choose its oldest version, and then **Undo to This Version**.
+      Run **Kubelab: Inspect and Debug… > Show Object History**, and choose `menu`. Choose its oldest version, and then **Undo to This Version**.
     goals:
       - title: menu has its first dish
         object: configmap/menu
@@ -80,7 +80,7 @@ tasks:
         mistake: kubectl rollout undo configmap/menu
       - say: Press `F1`, and type `History`. Each version names its writer and its changed lines.
     solution: |
-      # In the editor: "Kubelab: Show History of an Object", menu, the oldest version, "Undo to This Version".
+      # In the editor: "Kubelab: Inspect and Debug… > Show Object History", menu, the oldest version, "Undo to This Version".
       kubectl patch configmap menu -p '{"data":{"dish":"soup"}}'
     explanation: An undo is an ordinary write with the old content. Time goes on, and the history gets one more version.
 
@@ -92,7 +92,7 @@ tasks:
       kubectl delete deployment web
       ```
 
-      Then run **Kubelab: Restore a Past Revision and Restart Every Process**. Choose the first row, which is the instant before your deletion.
+      Then run **Kubelab: Time Travel… > Restore a Past Revision**. Choose the first row, which is the instant before your deletion.
     goals:
       - title: You have deleted web
         once: { not: { object: deployment/web } }
@@ -103,7 +103,7 @@ tasks:
     hints:
       - say: Use **Restore**, not **Rewind**. After a rewind you have never deleted `web`, so the first goal opens again.
     solution: |
-      # In the editor: delete web, then "Kubelab: Restore a Past Revision and Restart Every Process".
+      # In the editor: delete web, then "Kubelab: Time Travel… > Restore a Past Revision".
       # A script does the same with a backup.
       kubelab fault backup before
       kubectl delete deployment web
@@ -117,7 +117,7 @@ tasks:
     text: |
       Type `kubectl scale deployment web --replicas=6` in the terminal.
 
-      Then run **Kubelab: Fork from a Past Instant**, and choose the first row. Read the notification.
+      Then run **Kubelab: Time Travel… > Fork from a Past Instant**, and choose the first row. Read the notification.
     question:
       ask: What has become of the cluster with six pods?
       choices:
@@ -125,14 +125,14 @@ tasks:
           why: A fork is a rewind that keeps the timeline that you leave.
         - text: A bookmark keeps it
           right: true
-          why: "**Kubelab: Continue from a Bookmark** switches between the two timelines."
+          why: "**Kubelab: Time Travel… > Continue from a Bookmark** switches between the two timelines."
         - text: It keeps running beside this one
           why: Only one timeline runs. The other waits at its bookmark.
-    explanation: "**Continue from here** in the cluster view also forks, at the moment that you are looking at. To share a timeline, run **Kubelab: Save Session to a File**. With **Kubelab: Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
+    explanation: "**Continue from here** in the cluster view also forks, at the moment that you are looking at. To share a timeline, run **Kubelab: Save or Share… > Save Session to a File**. With **Kubelab: Save or Share… > Open a Session File**, a colleague gets the same cluster and its past. The file also holds your Secrets."
 
   - title: Pause at a write
     text: |
-      Run **Kubelab: Add a Breakpoint…**. Choose **A component writes**, and `kube-scheduler`. Then create a pod:
+      Run **Kubelab: Inspect and Debug… > Add a Breakpoint…**. Choose **A component writes**, and `kube-scheduler`. Then create a pod:
 
       ```sh
       kubectl run last --image=nginx:1.27
@@ -148,7 +148,7 @@ tasks:
         say: The pod cannot start while the cluster is paused. Click **Disconnect** or **Continue** in the debug toolbar.
       - say: Add the breakpoint first. Breakpoints need a trusted window; without one, only run the command.
     solution: |
-      # In the editor, first: "Kubelab: Add a Breakpoint…", "A component writes", kube-scheduler.
+      # In the editor, first: "Kubelab: Inspect and Debug… > Add a Breakpoint…", "A component writes", kube-scheduler.
       kubectl run last --image=nginx:1.27
     explanation: A breakpoint can also wait for an event or a field. While the cluster is paused, **Step Over** and **Step Back** move from write to write.
 review:

@@ -7,7 +7,7 @@ import { machineNamed, machineNames, namesOf, processesOn } from '../targets.ts'
 
 export const switchOff = defineFault({
   name: 'switch-off',
-  title: 'Switch a machine off',
+  title: 'Switch a node off',
   summary: 'Ends all processes and containers of a machine at once, as a power failure does.',
   target: 'machine',
   targets: machineNames,

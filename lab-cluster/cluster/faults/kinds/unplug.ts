@@ -5,7 +5,7 @@ import { machineNamed, machineNames } from '../targets.ts';
 
 export const unplug = defineFault({
   name: 'unplug',
-  title: 'Unplug a machine',
+  title: 'Unplug a node',
   summary: 'Takes a machine off the network, while its processes and containers keep running.',
   target: 'machine',
   targets: machineNames,
