@@ -40,9 +40,14 @@ const RULES: Readonly<Record<string, string>> = {
 
 export function drawCase(rng: Rng): KeyCase {
   const pick = <Item>(items: readonly Item[]): Item => items[rng.below(items.length)] as Item;
-  const expand = (text: string): string =>
-    text.replace(/\{([a-z]+)\}/g, (_, rule: string) => expand(pick((RULES[rule] ?? '').split(/\s+/))));
   const setup = pick(['yaml', 'yaml', 'vimrc', 'text'] as const);
   const start = `${pick([1, 2, 3, 4, 5, 7, 9, 10, 12, 14, 18, 20].filter((line) => setup !== 'text' || line < 10))}G${pick(['', 'w', '$', '3l'])}`;
-  return { setup, keys: start + expand('{command}'.repeat(pick([2, 3, 4, 5]))).replaceAll('␣', ' ') };
+  return { setup, keys: start + expandRules(RULES, '{command}'.repeat(pick([2, 3, 4, 5])), rng) };
+}
+
+export function expandRules(rules: typeof RULES, text: string, rng: Rng): string {
+  return text.replaceAll('␣', ' ').replace(/\{([a-z]+)\}/g, (_, rule: string) => {
+    const choices = (rules[rule] ?? '').split(/\s+/);
+    return expandRules(rules, choices[rng.below(choices.length)] ?? '', rng);
+  });
 }

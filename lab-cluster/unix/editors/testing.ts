@@ -26,7 +26,7 @@ const NAMED_KEYS: Readonly<Record<string, string>> = {
 export const KEY_NOTATION = new RegExp(`<(?:${Object.keys(NAMED_KEYS).join('|')}|[CM]-.)>`, 'g');
 const ROOT = { uid: 0, gid: 0, groups: [] };
 
-function bytesOfKey(notation: string): string {
+export function bytesOfKey(notation: string): string {
   const name = notation.slice(1, -1);
   return NAMED_KEYS[name] ?? (name.startsWith('M-') ? `\x1b${name.slice(2)}` : String.fromCharCode(name.charCodeAt(2) & 31));
 }

@@ -72,6 +72,24 @@ describe('an interactive shell', () => {
     expect(user.type('echo a b c\x17\x17z\r')).toMatch(/\r\na z\r\n\/ # $/);
   });
 
+  test('Ctrl-R shows its match, Enter runs it, and Esc leaves it for editing', () => {
+    const user = openShell();
+    user.type('echo one\r');
+    user.type('echo two\r');
+    expect(user.type('\x12one')).toContain("(reverse-i-search)`one': echo \x1b[7mone\x1b[27m");
+    expect(user.type('\r')).toMatch(/\/ # echo one\r\none\r\n\/ # $/);
+    expect(user.type('\x12twx')).toContain("(failed reverse-i-search)`twx': echo two");
+    expect(user.type('\x03')).toMatch(/\^C\r\n\/ # $/);
+    user.type('\x12tw\x1b');
+    expect(user.type('b\r')).toMatch(/\r\nbtwo\r\n\/ # $/);
+  });
+
+  test('reads a here-document between comments in a block', () => {
+    const user = openShell({ shell: 'bash' });
+    const lines = ['{', "# it's first", 'cat <<E # the text', "# isn't a comment }", 'E', '# last', 'cat <<-"F"', '# "', 'F', '}'];
+    expect(lines.map((line) => user.type(`${line}\r`)).at(-1)).toBe('}\r\n# isn\'t a comment }\r\n# "\r\nroot@test:/# ');
+  });
+
   test('Tab completes commands and files, and lists the choices', () => {
     const user = openShell();
     expect(user.type('ech\t /etc/pass\t\r')).toMatch(/\r\n\/etc\/passwd\r\n\/ # $/);

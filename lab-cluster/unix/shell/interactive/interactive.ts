@@ -12,7 +12,7 @@ import type { Script } from '../syntax.ts';
 import { complete } from './complete.ts';
 import { completeArguments } from './complete-arguments.ts';
 import { readKey } from './keys.ts';
-import { type Completion, LineEditor } from './line-editor.ts';
+import { type Completion, EditorMemory, LineEditor } from './line-editor.ts';
 import { formatPrompt } from './prompt.ts';
 
 const MAX_HISTORY = 500;
@@ -26,10 +26,11 @@ export function* runInteractively(shell: Shell, input: OpenFile): Task<number> {
   shell.process.onSignal('TSTP', () => {});
   const helper = input.terminal?.helper;
   shell.history.push(...(helper?.history ?? []));
+  const memory = new EditorMemory();
   for (;;) {
     helper?.beforePrompt(shell.process.pid);
     yield* reportJobs(shell);
-    const typed = yield* readCommand(shell, input);
+    const typed = yield* readCommand(shell, input, memory);
     if (typed === 'end of input') {
       yield* shell.process.complain(shell.dialect === 'bash' ? 'exit\n' : '\n');
       return shell.status;
@@ -70,10 +71,11 @@ function* reportJobs(shell: Shell): Task<void> {
 function* readCommand(
   shell: Shell,
   input: OpenFile,
+  memory: EditorMemory,
 ): Task<{ readonly script: Script; readonly text: Bytes } | 'end of input' | 'interrupt'> {
   let text = '';
   for (let prompt = 'PS1'; ; prompt = 'PS2') {
-    const line = yield* readTyped(shell, input, formatPrompt(shell, shell.variables.get(prompt) ?? ''));
+    const line = yield* readTyped(shell, input, memory, formatPrompt(shell, shell.variables.get(prompt) ?? ''));
     if (line === 'interrupt') return line;
     if (line === 'end of input') return text === '' ? line : { script: parse(text, shell.dialect), text };
     text += `${line.text}\n`;
@@ -93,7 +95,7 @@ function remember({ history }: Shell, line: Bytes): void {
 
 type Typed = { readonly text: Bytes } | 'end of input' | 'interrupt';
 
-function* readTyped(shell: Shell, input: OpenFile, prompt: Bytes): Task<Typed> {
+function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt: Bytes): Task<Typed> {
   yield* shell.process.complain(prompt);
   const { terminal } = input;
   if (terminal === undefined) {
@@ -105,18 +107,21 @@ function* readTyped(shell: Shell, input: OpenFile, prompt: Bytes): Task<Typed> {
   // Simplified: this variable replaces bash's completion functions. It names the programs that complete their own arguments.
   const completing = helper?.completing ?? shell.variables.get('COMPLETING_PROGRAMS')?.split(' ');
   let ofProgram: Completion | undefined;
-  const editor = new LineEditor({
-    prompt: prompt.slice(prompt.lastIndexOf('\n') + 1),
-    columns: columns(),
-    history: shell.history,
-    complete: (text) => ofProgram ?? complete(shell, text),
-  });
+  const editor = new LineEditor(
+    {
+      prompt: prompt.slice(prompt.lastIndexOf('\n') + 1),
+      columns: columns(),
+      history: shell.history,
+      complete: (text) => ofProgram ?? complete(shell, text),
+    },
+    memory,
+  );
   terminal.isRaw = true;
   // A client that attaches sends its size, and so it sees the prompt.
   shell.process.onSignal('WINCH', () => terminal.show(editor.resize(columns())));
   helper?.whileReading();
   for (;;) {
-    const key = yield* readKey(input);
+    const key = yield* readKey(input, editor);
     if (completing !== undefined && 'name' in key && key.name === 'complete') {
       if (helper !== undefined) yield* helper.beforeCompletion();
       ofProgram = yield* completeArguments(shell, editor.textBeforeCursor, completing);

@@ -24,7 +24,7 @@ test.each([
   ['printable characters', 'a ~', ['"a"', '" "', '"~"']],
   ['control keys that move', '\x01\x02\x05\x06\x0e\x10', ['start', 'left', 'end', 'right', 'down', 'up']],
   ['control keys that erase', '\b\x7f\x0b\x15\x17', ['erase', 'erase', 'erase to end', 'erase to start', 'erase word']],
-  ['other control keys', '\x03\t\n\r\x0c\x1f', ['interrupt', 'complete', 'enter', 'enter', 'clear', 'none']],
+  ['other control keys', '\x03\t\n\r\x0c\x1e', ['interrupt', 'complete', 'line feed', 'enter', 'clear', 'none']],
   ['arrows in both modes of a terminal', '\x1b[A\x1b[B\x1bOC\x1bOD', ['up', 'down', 'right', 'left']],
   ['Home, End and Delete', '\x1b[H\x1b[1~\x1b[F\x1b[4~\x1b[3~', ['start', 'start', 'end', 'end', 'delete']],
   ['moves by words', '\x1bb\x1bf\x1b[1;5D\x1b[1;5C', ['word left', 'word right', 'word left', 'word right']],

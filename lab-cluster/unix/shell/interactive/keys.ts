@@ -4,11 +4,14 @@ import type { Bytes, OpenFile } from '../../program.ts';
 
 export type KeyName =
   | 'enter'
+  | 'line feed'
   | 'end of input'
   | 'interrupt'
   | 'erase'
   | 'delete'
   | 'erase word'
+  | 'erase word left'
+  | 'erase word right'
   | 'erase to start'
   | 'erase to end'
   | 'left'
@@ -19,6 +22,19 @@ export type KeyName =
   | 'word right'
   | 'up'
   | 'down'
+  | 'oldest'
+  | 'newest'
+  | 'search'
+  | 'abort'
+  | 'escape'
+  | 'yank'
+  | 'yank earlier'
+  | 'last argument'
+  | 'swap characters'
+  | 'upper case'
+  | 'lower case'
+  | 'capitalise'
+  | 'undo'
   | 'complete'
   | 'clear'
   | 'none';
@@ -32,17 +48,39 @@ const CONTROLS: Readonly<Record<string, KeyName>> = {
   '\x04': 'end of input',
   '\x05': 'end',
   '\x06': 'right',
+  '\x07': 'abort',
   '\b': 'erase',
   '\t': 'complete',
-  '\n': 'enter',
+  '\n': 'line feed',
   '\x0b': 'erase to end',
   '\x0c': 'clear',
   '\r': 'enter',
   '\x0e': 'down',
   '\x10': 'up',
+  '\x12': 'search',
+  '\x14': 'swap characters',
   '\x15': 'erase to start',
   '\x17': 'erase word',
+  '\x19': 'yank',
+  '\x1f': 'undo',
   '\x7f': 'erase',
+};
+
+/** What follows `ESC`, which is how a terminal sends Alt. Simplified: there are no numeric arguments, marks or macros. */
+const ALT_KEYS: Readonly<Record<string, KeyName>> = {
+  '\b': 'erase word left',
+  '\x7f': 'erase word left',
+  '.': 'last argument',
+  _: 'last argument',
+  '<': 'oldest',
+  '>': 'newest',
+  b: 'word left',
+  c: 'capitalise',
+  d: 'erase word right',
+  f: 'word right',
+  l: 'lower case',
+  u: 'upper case',
+  y: 'yank earlier',
 };
 
 /** What follows `ESC [` or `ESC O`. */
@@ -58,16 +96,21 @@ const SEQUENCES: Readonly<Record<string, KeyName>> = {
   '4~': 'end',
   '7~': 'start',
   '8~': 'end',
+  '3;3~': 'erase word right',
+  '3;5~': 'erase word right',
+  '1;3C': 'word right',
+  '1;3D': 'word left',
   '1;5C': 'word right',
   '1;5D': 'word left',
 };
 
-export function* readKey(input: OpenFile): Task<Key> {
+/** Esc waits for the next key and stands for Alt, except in a search, which it ends. */
+export function* readKey(input: OpenFile, { isSearching = false } = {}): Task<Key> {
   const first = yield* input.read(1);
   if (first === '') return { name: 'end of input' };
   const control = CONTROLS[first];
   if (control !== undefined) return { name: control };
-  if (first === '\x1b') return { name: yield* readSequence(input) };
+  if (first === '\x1b') return { name: isSearching && input.terminal?.typedAhead.length === 0 ? 'escape' : yield* readSequence(input) };
   // After Ctrl-V, a tab is a character of the line.
   if (first === '\x16') return { text: (yield* input.read(1)).replace(/[^\t -~]/, '') };
   if (first < ' ') return { name: 'none' };
@@ -89,9 +132,7 @@ function* readRest(input: OpenFile, first: Bytes): Task<Bytes> {
 
 function* readSequence(input: OpenFile): Task<KeyName> {
   const kind = yield* input.read(1);
-  if (kind === 'b') return 'word left';
-  if (kind === 'f') return 'word right';
-  if (kind !== '[' && kind !== 'O') return 'none';
+  if (kind !== '[' && kind !== 'O') return ALT_KEYS[kind.toLowerCase()] ?? 'none';
   let sequence = '';
   // A letter or `~` ends the sequence.
   while (!/[A-Za-z~]$/.test(sequence)) {
