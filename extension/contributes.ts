@@ -7,7 +7,7 @@ import { commands as sharedCommands } from './commands/registry.ts';
 import { lessonLanguages, lessonYaml } from './lessons/lesson-languages.ts';
 import { portCommands } from './ports/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
-import { editorKeybindings } from './terminal/editor-keys.ts';
+import { terminalKeybindings } from './terminal/terminal-keys.ts';
 import {
   clusterViewType,
   containers,
@@ -118,7 +118,7 @@ export function contribution(): Contribution {
       })),
       menus: menus(),
       submenus: [moreActions],
-      keybindings: editorKeybindings,
+      keybindings: terminalKeybindings,
       terminal: { profiles: [terminalProfile] },
       viewsContainers: { activitybar: containers },
       views: viewsByContainer(),

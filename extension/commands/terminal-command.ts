@@ -28,7 +28,7 @@ export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, 
       const container = await containerTarget(app, argument, { title, withInit });
       if (container === undefined) return;
       app.log('', `$ kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`);
-      const pty = new PodTerminal({ lab: app.lab, api: app.api, container }, start);
+      const pty = new PodTerminal({ lab: app.lab, api: app.api, container, hasShell: kubectl.verb.startsWith('exec') }, start);
       vscode.window.createTerminal({ name: `${prefix}${nameOf(container)}`, pty, iconPath: new vscode.ThemeIcon(icon) }).show();
     },
   });

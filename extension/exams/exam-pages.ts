@@ -15,7 +15,7 @@ import {
   type Sitting,
 } from '../../lab-cluster/index.ts';
 import type { ExamPage, GradedTask, IntroPage } from '../../webview/exam/protocol.ts';
-import { counted, type CourseEntry, entryName } from '../../webview/lesson/protocol.ts';
+import { counted, type CourseEntry, entryName, type MissingTerminal } from '../../webview/lesson/protocol.ts';
 import type { Question } from '../notifications.ts';
 
 export interface PageFacts {
@@ -26,6 +26,7 @@ export interface PageFacts {
   readonly isBusy: boolean;
   readonly notice: string;
   readonly hasReview: boolean;
+  readonly missingTerminal?: MissingTerminal | undefined;
 }
 
 export function introOf(
@@ -46,16 +47,20 @@ export function introOf(
   };
 }
 
-export function pageOf(sitting: Sitting, { dateMs, lessons, wanted, isBusy, notice: given, hasReview }: PageFacts): ExamPage {
-  const { exam, seed, tasks, end } = sitting;
+export function pageOf(
+  sitting: Sitting,
+  { dateMs, lessons, wanted, isBusy, notice: given, hasReview, missingTerminal }: PageFacts,
+): ExamPage {
+  const { exam, seed, tasks, end, waitsForTerminal } = sitting;
   const current = wanted ?? sitting.current;
   const task = tasks[current] as SatTask;
   const notice = given || (task.problem === undefined ? '' : `This task does not count, because ${task.problem}.`);
   const leftMs = leftMsOf(sitting, dateMs) ?? 0;
-  if (exam === undefined) return { kind: 'practice', seed, task: gradedOf(task, lessons), hasReview, isBusy, notice };
+  if (exam === undefined) return { kind: 'practice', seed, task: gradedOf(task, lessons), hasReview, isBusy, notice, missingTerminal };
   if (end === undefined) {
     const marks = tasks.map(({ isFlagged, isSeen, weight }) => ({ isFlagged, isSeen, weight }));
-    return { kind: 'task', exam, seed, leftMs, minutes: EXAM_MINUTES, tasks: marks, current, text: task.text, isBusy, notice };
+    const shown = waitsForTerminal ? { text: '', waitsForTerminal } : { text: task.text };
+    return { kind: 'task', exam, seed, leftMs, minutes: EXAM_MINUTES, tasks: marks, current, ...shown, isBusy, notice, missingTerminal };
   }
   if (!isFinished(sitting)) return { kind: 'grading', graded: tasks.filter(isGraded).length, total: tasks.length };
   return {

@@ -54,10 +54,13 @@ export class MockExams implements vscode.Disposable {
   #running: SittingKind | undefined;
   #wanted: number | undefined;
   #isBusy = false;
+  #isArranging = false;
+  /** Whether the last attempt to open the terminal has worked. */
+  #hadTerminal = false;
   #notice = '';
 
   constructor(parts: ExamParts) {
-    const { extension, lab } = parts.services;
+    const { extension, lab, terminals } = parts.services;
     const storage = workspaceStorage(extension);
     this.#parts = parts;
     this.entries = readIndex(extension, 'exam-tasks') as TaskEntry[];
@@ -75,8 +78,11 @@ export class MockExams implements vscode.Disposable {
       lab.onState((state) => state === null && this.#loseCluster()),
       this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.#tell(textOf(error)))),
       this.panel.onClose(() => this.#running === 'practice' && void this.leavePractice()),
-      // A candidate easily types `exit` once too often.
-      vscode.window.onDidCloseTerminal(() => this.panel.isVisible && this.#isOpen && !this.#hasTerminal && void this.#arrange()),
+      terminals.onChange(() => {
+        this.#hadTerminal ||= terminals.isReady(this.#terminal);
+        this.#post();
+      }),
+      vscode.window.onDidCloseTerminal(() => this.#reopenTerminal()),
     );
   }
 
@@ -184,7 +190,7 @@ export class MockExams implements vscode.Disposable {
       case 'start': {
         const { exam, seed } = message;
         const tasks = await this.#filesOf(drawExam(exam, this.entries, seed));
-        return (await this.#mayStart('The exam')) && this.#start('exam', { from: { exam, seed, tasks } });
+        return (await this.#mayStart('The exam')) && this.#start('exam', { from: { exam, seed, tasks, waitsForTerminal: true } });
       }
       case 'show':
         await this.#show(message.task);
@@ -194,6 +200,8 @@ export class MockExams implements vscode.Disposable {
       case 'copy':
         await vscode.env.clipboard.writeText(message.text);
         return message.toTerminal && this.#focusTerminal();
+      case 'openTerminal':
+        return this.#isOpen && !this.#isArranging && this.#arrange({ mayAsk: true });
       case 'check':
         return this.#isBusy || this.#whileBusy(() => lab.call('actInExam', { action: 'check' }));
       case 'end':
@@ -235,6 +243,7 @@ export class MockExams implements vscode.Disposable {
       const samples = await readFolder(shippedPath(extension, 'walkthroughs/samples'));
       await lab.startExam({ ...start, samples });
       keeper.running = runningOf(kind);
+      this.#isArranging = true;
       this.#go({ at: 'sitting', kind });
     } catch (error) {
       this.#forgetRunning();
@@ -310,8 +319,25 @@ export class MockExams implements vscode.Disposable {
     this.#go({ at: 'stopped', problem: '', retry: () => this.continue(kind) });
   }
 
-  #arrange(): Promise<void> {
-    return this.#parts.layout.arrangeExam(this.#terminal, () => this.panel.reveal(vscode.ViewColumn.One));
+  /** VS Code's question about trust comes only after the page has explained it. */
+  async #arrange({ mayAsk = false } = {}): Promise<void> {
+    const { layout, services } = this.#parts;
+    const revealPage = (): void => this.panel.reveal(vscode.ViewColumn.One);
+    this.#isArranging = true;
+    try {
+      if (services.terminals.needsTrust && !mayAsk && !this.#hasTerminal) revealPage();
+      else await layout.arrangeExam(this.#terminal, revealPage);
+    } finally {
+      this.#isArranging = false;
+      this.#post();
+    }
+  }
+
+  /** A candidate easily types `exit` once too often. A terminal that VS Code has refused would only be refused again. */
+  #reopenTerminal(): void {
+    if (!this.#hadTerminal || this.#hasTerminal) return;
+    this.#hadTerminal = false;
+    if (this.panel.isVisible && this.#isOpen) void this.#arrange();
   }
 
   async #focusTerminal(): Promise<void> {
@@ -338,15 +364,16 @@ export class MockExams implements vscode.Disposable {
 
   #page(): ExamPage {
     const place = this.#place;
-    const { progress, lessons } = this.#parts;
+    const { progress, lessons, services } = this.#parts;
     if (place.at === 'stopped') return { kind: 'stopped', problem: place.problem };
     if (place.at === 'intro') {
       const bestPercent = progress.of(examId(place.exam)).score?.points;
       return introOf(place.exam, { seed: place.seed, bestPercent, last: this.#stores.exam.sitting });
     }
     const sitting = place.at === 'sitting' ? this.#stores[place.kind].sitting : undefined;
+    const missingTerminal = this.#isArranging && !services.terminals.needsTrust ? undefined : services.terminals.whyMissing(this.#terminal);
     const facts = { dateMs: Date.now(), lessons, wanted: this.#wanted, isBusy: this.#isBusy, notice: this.#notice };
-    return sitting === undefined ? { kind: 'starting' } : pageOf(sitting, { ...facts, hasReview: this.#hasReview });
+    return sitting === undefined ? { kind: 'starting' } : pageOf(sitting, { ...facts, missingTerminal, hasReview: this.#hasReview });
   }
 }
 

@@ -55,6 +55,7 @@ export class Course implements vscode.Disposable {
   #place: Place = { at: 'lesson' };
   #running: RunningLesson | undefined;
   #attempts = 0;
+  #isClockWaiting = false;
   #isStarting = false;
   #wasOver = false;
 
@@ -86,6 +87,10 @@ export class Course implements vscode.Disposable {
         else if (this.#running?.isSkipping !== true) this.#endRunning();
       }),
       this.#panel.onMessage((message) => void this.#receive(message)),
+      services.terminals.onChange(() => {
+        this.#startWaitingClock();
+        if (this.#running !== undefined) update();
+      }),
       this.#panel.onVisibility(update),
       this.#panel.onClose(() => this.#restoreAfterLesson()),
       this.#catalog.onChange(() => void this.#renewPreview().then(update)),
@@ -272,7 +277,10 @@ export class Course implements vscode.Disposable {
     this.#attempts += 1;
     this.#wasOver = isContinued && this.#running.isOver;
     this.#place = { at: 'lesson' };
-    if (this.progress.hasClock) this.#running.drill?.startClock();
+    // A drill that continues without its page gets no terminal.
+    if (this.progress.hasClock && isContinued) this.#running.drill?.startClock();
+    this.#isClockWaiting = true;
+    this.#startWaitingClock();
     void vscode.commands.executeCommand('setContext', 'kubelab.lesson', lesson.kind);
     this.#runningChanged();
   }
@@ -287,6 +295,14 @@ export class Course implements vscode.Disposable {
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
     return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
+  }
+
+  /** The clock of a drill starts when its terminal has opened. */
+  #startWaitingClock(): void {
+    const running = this.#running;
+    if (!this.#isClockWaiting || running === undefined || !this.#services.terminals.isReady(host.uriOf(running.files.folder))) return;
+    this.#isClockWaiting = false;
+    if (this.progress.hasClock) running.drill?.startClock();
   }
 
   async #act(action: LessonAction): Promise<void> {
@@ -351,6 +367,8 @@ export class Course implements vscode.Disposable {
         return this.open();
       case 'start':
         return this.start(message.id, message.task);
+      case 'openTerminal':
+        return this.#running && this.#layout.openTerminal(this.#running.files.folder, { preserveFocus: false });
       case 'clock':
         this.progress.hasClock = message.isOn;
         if (this.#place.at === 'lesson') this.#running?.drill?.[message.isOn ? 'startClock' : 'stopClock']();
@@ -400,6 +418,7 @@ export class Course implements vscode.Disposable {
     return {
       ...page,
       attempt: this.#attempts,
+      missingTerminal: this.#running.isOver ? undefined : this.#services.terminals.whyMissing(host.uriOf(this.#running.files.folder)),
       // The learner has done these tasks before the lesson continued in a new cluster.
       state: {
         ...state,

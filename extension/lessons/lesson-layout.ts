@@ -33,6 +33,8 @@ const readableColumnsPx = twoColumnsPx + 350;
 const drillColumnsPx = standardPx.lesson + 688;
 /** Of the height. A drill is solved in the terminal, and its picture explains nothing. */
 const terminalShares: Readonly<Record<Lesson['kind'], number>> = { lesson: 0.38, drill: 0.48 };
+/** The tab and 14 rows of the default font. A low window gives the terminal at most half of its height. */
+const minTerminalPx = 316;
 const terminalTimeoutMs = 5000;
 /** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
 const examPx = { page: 420, widePage: 560, terminal: 900 };
@@ -70,7 +72,9 @@ export class LessonLayout implements vscode.Disposable {
   async arrange(folder: string, file: string | undefined, kind: Lesson['kind']): Promise<void> {
     const { clusterView, columns, terminals, extension } = this.#services;
     await columns.whileArranging(async () => {
-      const isArranged = shape() === lessonShape(file !== undefined);
+      // The page first explains VS Code's question about trust, and has a button for the terminal.
+      const hasTerminal = !terminals.needsTrust;
+      const isArranged = hasTerminal && shape() === lessonShape(file !== undefined);
       const isSameKind = kind === this.#kind;
       this.#kind = kind;
       this.#hadThirdColumn = false;
@@ -83,7 +87,7 @@ export class LessonLayout implements vscode.Disposable {
       const area = await this.#makeRoom(file !== undefined ? readableColumnsPx : kind === 'drill' ? drillColumnsPx : twoColumnsPx);
       const hasFileColumn = file !== undefined && (isArranged || area.widthPx >= threeColumnsPx);
       // Keep the widths that the user has chosen, unless they hide a group.
-      if (!isArranged || !isSameKind || (await hasCollapsedGroup())) await setColumns(area, hasFileColumn, kind);
+      if (!isArranged || !isSameKind || (await hasCollapsedGroup())) await setColumns(area, hasFileColumn, kind, { hasTerminal });
       // An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it.
       const options = { viewColumn: hasFileColumn ? 2 : 1, preview: false, preserveFocus: true };
       if (file !== undefined) await vscode.window.showTextDocument(host.uriOf(file), options);
@@ -91,7 +95,7 @@ export class LessonLayout implements vscode.Disposable {
       const earlier = isArranged && String(this.#folder) !== String(host.uriOf(folder)) ? this.#folder : undefined;
       const opened = earlier && untilTerminalTab();
       this.#folder = host.uriOf(folder);
-      await terminals.open({ folder: this.#folder, viewColumn: hasFileColumn ? 4 : 3, preserveFocus: true });
+      if (hasTerminal) await terminals.open({ folder: this.#folder, viewColumn: hasFileColumn ? 4 : 3, preserveFocus: true });
       // VS Code would remove the group of the earlier terminal if it had no other tab yet.
       await opened;
       if (earlier !== undefined) terminals.close(earlier);
@@ -183,9 +187,24 @@ export class LessonLayout implements vscode.Disposable {
     await vscode.commands.executeCommand('vscode.diff', host.uriOf(copy), host.uriOf(file), title, options);
   }
 
-  run(folder: string, script: string): void {
-    // If the learner has closed the terminal, it returns in the panel and covers nothing.
-    this.#services.terminals.run(script, { folder: host.uriOf(folder), preserveFocus: true });
+  /** A missing terminal gets its place below the cluster view. In a window that the user has rearranged, it opens in the panel. */
+  async openTerminal(folder: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
+    const { columns, terminals } = this.#services;
+    const place = { folder: host.uriOf(folder), preserveFocus };
+    const wanted = `${shape()} terminal`;
+    const hasFileColumn = wanted === lessonShape(true);
+    if (terminals.has(place.folder) || !(hasFileColumn || wanted === lessonShape(false))) return terminals.open(place);
+    await columns.whileArranging(async () => {
+      // VS Code reports the height only once the groups are stacked.
+      for (let pass = 0; pass < 2; pass++) await setColumns(await editorArea(), hasFileColumn, this.#kind);
+      await terminals.open({ ...place, viewColumn: hasFileColumn ? 4 : 3 });
+    });
+  }
+
+  async run(folder: string, script: string): Promise<void> {
+    const { terminals } = this.#services;
+    if (!terminals.has(host.uriOf(folder))) await this.openTerminal(folder, { preserveFocus: true });
+    terminals.run(script, { folder: host.uriOf(folder), preserveFocus: true });
   }
 
   async #joinColumns(): Promise<void> {
@@ -262,15 +281,21 @@ async function hasCollapsedGroup(): Promise<boolean> {
 }
 
 /** The sizes are in pixels, because VS Code does not always scale those of nested groups. */
-async function setColumns({ widthPx, heightPx }: Area, hasFileColumn: boolean, kind: Lesson['kind']): Promise<void> {
+async function setColumns(
+  { widthPx, heightPx }: Area,
+  hasFileColumn: boolean,
+  kind: Lesson['kind'],
+  { hasTerminal = true } = {},
+): Promise<void> {
   const sparePx = Math.max(0, widthPx - (hasFileColumn ? readableColumnsPx : twoColumnsPx + 74));
   const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
   const restPx = widthPx - pagePx;
   const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - minGroupPx);
-  const terminalPx = Math.round(heightPx * terminalShares[kind]);
+  const terminalPx = Math.round(Math.max(heightPx * terminalShares[kind], Math.min(minTerminalPx, heightPx / 2)));
   const beside = hasFileColumn ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
   const right = { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] };
-  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: [{ size: pagePx }, right] });
+  const rest = hasTerminal ? [right] : (beside.groups ?? [{ size: restPx }]);
+  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: [{ size: pagePx }, ...rest] });
 }
 
 function untilTerminalTab(): Promise<void> {

@@ -13,6 +13,8 @@ export interface TerminalContext {
   readonly lab: SessionLab & Pick<LabClient, 'nowMs' | 'state'>;
   readonly api: KubeApi;
   readonly container: ContainerRef;
+  /** A shell gets the keys of bash. In a log, Ctrl+F still opens Find. */
+  readonly hasShell?: boolean;
 }
 
 /** The side of the terminal that its content writes to. */
@@ -53,6 +55,10 @@ export class PodTerminal implements Pseudoterminal {
   constructor(context: TerminalContext, start: StartContent) {
     this.#context = context;
     this.#start = start;
+  }
+
+  get hasShell(): boolean {
+    return this.#context.hasShell === true;
   }
 
   open(dimensions: TerminalDimensions | undefined): void {

@@ -1,13 +1,13 @@
 // A terminal of the editor that shows a shell of the simulated computer. The shell runs in the cluster's worker. When that is replaced,
-// the terminal gets a new shell.
-import type { Pseudoterminal, TerminalDimensions } from 'vscode';
+// the terminal gets a new shell. A shell can go on without a tab.
+import type { TerminalDimensions } from 'vscode';
 import type { FolderName, TerminalChange } from '../../lab-cluster/index.ts';
-import { LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../lab-cluster/base/text/alternate-screen.ts';
-import { Emitter } from '../lab/emitter.ts';
+import { latestOutput, LEAVE_ALTERNATE_SCREEN, screenAfter } from '../../lab-cluster/base/text/alternate-screen.ts';
 import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { noticeLines } from '../pods/pod-terminal.ts';
 import { WindowCommandFilter } from '../../lab-cluster/base/text/window-commands.ts';
+import { ShellTab } from './shell-tab.ts';
 
 export interface ShellContext {
   readonly number: number;
@@ -16,8 +16,10 @@ export interface ShellContext {
   readonly ensureCluster: () => Promise<boolean>;
   readonly history: () => readonly string[];
   readonly editor: 'tab' | 'terminal';
-  /** Called when `hasEditor` changes. */
-  readonly onScreen: () => void;
+  /** Whether its folder has no other terminal. Only then can the user get a closed tab back. */
+  readonly isAlone: () => boolean;
+  /** Called when a tab has opened, or has left the shell behind. */
+  readonly onTab: () => void;
   readonly onClose: () => void;
 }
 
@@ -27,37 +29,37 @@ interface Typed {
 }
 
 const NO_CLUSTER = 'No cluster is running. Press Enter to start one.';
+/** The bell, and the questions that a terminal answers by typing. */
+const NOT_REPEATED = /\x07|\x1b\[[?>]?\d*[cn]/g;
 
-export class ShellTerminal implements Pseudoterminal {
+export class ShellTerminal {
   readonly #context: ShellContext;
-  readonly #writes = new Emitter<string>();
-  readonly #closes = new Emitter<void>();
   readonly #filter = new WindowCommandFilter();
   #state: 'new' | 'starting' | 'connected' | 'stopped' | 'closed' = 'new';
   #size = { columns: 80, rows: 24 };
-  #screen: 'normal' | 'alternate' = 'normal';
   /** What was typed before the shell started. */
   readonly #early: Typed[] = [];
-
-  readonly onDidWrite = this.#writes.event;
-  readonly onDidClose = this.#closes.event;
+  #tab: ShellTab | undefined;
+  /** A new tab begins with it. */
+  #output = '';
 
   constructor(context: ShellContext) {
     this.#context = context;
   }
 
-  get hasEditor(): boolean {
-    return this.#screen === 'alternate';
+  get tab(): ShellTab | undefined {
+    return this.#tab;
   }
 
-  open(dimensions: TerminalDimensions | undefined): void {
-    if (dimensions !== undefined) this.setDimensions(dimensions);
-    void this.#start();
-  }
-
-  handleInput(text: string): void {
-    if (this.#state !== 'stopped') this.#type({ text });
-    else if (text.includes('\r')) void this.#start();
+  createTab(): ShellTab {
+    const tab: ShellTab = new ShellTab({
+      open: (dimensions) => this.#openTab(tab, dimensions),
+      close: () => this.#loseTab(tab),
+      handleInput: (text) => this.#handleInput(text),
+      setDimensions: (dimensions) => this.#resize(dimensions),
+    });
+    tab.keepsShell = this.#context.folder?.isLesson === true;
+    return (this.#tab = tab);
   }
 
   /** Types the lines of a script, one after the other. */
@@ -66,24 +68,19 @@ export class ShellTerminal implements Pseudoterminal {
     if (this.#state === 'stopped') void this.#start();
   }
 
-  setDimensions({ columns, rows }: TerminalDimensions): void {
-    if (columns < 1 || rows < 1) return;
-    this.#size = { columns, rows };
-    const { lab, number } = this.#context;
-    if (this.#state === 'connected') ignoreFailure(lab.call('resizeTerminal', { terminal: number, columns, rows }));
-  }
-
+  /** Ends the shell. */
   close(): void {
     const { lab, number, onClose } = this.#context;
+    if (this.#state === 'closed') return;
     if (this.#state === 'connected') ignoreFailure(lab.call('closeTerminal', { terminal: number }));
     this.#state = 'closed';
-    this.#followScreen('normal');
+    this.#tab?.close();
     onClose();
   }
 
   show(change: Extract<TerminalChange, { readonly type: 'output' | 'exit' }>): void {
     if (change.type === 'output') return this.#write(this.#filter.pass(change.text));
-    this.#closes.fire();
+    this.#tab?.exits.fire();
     this.close();
   }
 
@@ -91,8 +88,9 @@ export class ShellTerminal implements Pseudoterminal {
   loseShell(): void {
     if (this.#state !== 'connected') return;
     this.#state = 'stopped';
-    if (this.hasEditor) this.#write(LEAVE_ALTERNATE_SCREEN);
-    this.#writes.fire(`\r\n${noticeLines('The terminal continues in the next cluster. Enter starts one if needed.')}`);
+    if (this.#tab === undefined) return this.close();
+    if (this.#hasEditor) this.#write(LEAVE_ALTERNATE_SCREEN);
+    this.#write(`\r\n${noticeLines('The terminal continues in the next cluster. Enter starts one if needed.')}`);
   }
 
   /** Call this when a cluster has started. */
@@ -100,14 +98,45 @@ export class ShellTerminal implements Pseudoterminal {
     if (this.#state === 'stopped') void this.#start();
   }
 
+  get #hasEditor(): boolean {
+    return screenAfter(this.#output) === 'alternate';
+  }
+
+  #openTab(tab: ShellTab, dimensions: TerminalDimensions = this.#size): void {
+    if (this.#output !== '') tab.writes.fire(this.#output.replace(NOT_REPEATED, ''));
+    // An editor draws all its rows again when the size changes.
+    if (this.#hasEditor) this.#resize({ columns: dimensions.columns + 1, rows: dimensions.rows });
+    this.#resize(dimensions);
+    if (this.#state === 'new') void this.#start();
+    this.#context.onTab();
+  }
+
+  #loseTab({ keepsShell }: ShellTab): void {
+    this.#tab = undefined;
+    if (keepsShell && this.#state === 'connected' && this.#context.isAlone()) this.#context.onTab();
+    else this.close();
+  }
+
+  #handleInput(text: string): void {
+    if (this.#state !== 'stopped') this.#type({ text });
+    else if (text.includes('\r')) void this.#start();
+  }
+
+  #resize({ columns, rows }: TerminalDimensions): void {
+    if (columns < 1 || rows < 1) return;
+    this.#size = { columns, rows };
+    const { lab, number } = this.#context;
+    if (this.#state === 'connected') ignoreFailure(lab.call('resizeTerminal', { terminal: number, columns, rows }));
+  }
+
   async #start(): Promise<void> {
     const { lab, number, folder, ensureCluster, history, editor } = this.#context;
     this.#state = 'starting';
-    if (!lab.isRunning) this.#writes.fire(noticeLines('The cluster is starting…'));
+    if (!lab.isRunning) this.#write(noticeLines('The cluster is starting…'));
     const isRunning = await ensureCluster();
     if (this.#state !== 'starting') return;
     this.#state = isRunning ? 'connected' : 'stopped';
-    if (!isRunning) return this.#writes.fire(noticeLines(NO_CLUSTER));
+    if (!isRunning) return this.#write(noticeLines(NO_CLUSTER));
     const opened = lab.call('openTerminal', {
       terminal: number,
       ...this.#size,
@@ -119,19 +148,13 @@ export class ShellTerminal implements Pseudoterminal {
     await opened.catch((error: unknown) => {
       if (this.#state !== 'connected') return;
       this.#state = 'stopped';
-      this.#writes.fire(noticeLines(textOf(error)));
+      this.#write(noticeLines(textOf(error)));
     });
   }
 
   #write(text: string): void {
-    this.#writes.fire(text);
-    this.#followScreen(screenAfter(text) ?? this.#screen);
-  }
-
-  #followScreen(screen: 'normal' | 'alternate'): void {
-    if (screen === this.#screen) return;
-    this.#screen = screen;
-    this.#context.onScreen();
+    this.#output = latestOutput(this.#output + text);
+    if (this.#tab?.hasOpened === true) this.#tab.writes.fire(text);
   }
 
   #type(typed: Typed): void {

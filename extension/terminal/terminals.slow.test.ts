@@ -1,7 +1,7 @@
 // Tests the terminals of the simulated computer in a window: their shell, their history, and the files that they change and open.
 import { existsSync, readdirSync, symlinkSync } from 'node:fs';
-import { expect } from 'vitest';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { expect, test } from 'vitest';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import { EndOfLine, Range } from '../test/stand-in/values.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
@@ -134,24 +134,11 @@ scenario('virtual-folder', 'a terminal changes a virtual workspace through the f
   expect(readdirSync(user.uri('empty').fsPath)).toEqual([]);
 });
 
-const drawsInTerminal = { files, settings: { 'kubelab.terminal.editor': 'terminal' } };
-
-scenario('editor-keys', 'vi gets the keys of VS Code only while its own terminal is the active one', drawsInTerminal, async (user) => {
-  const { terminals, screen } = user.window;
-  const lastValue = (): string | undefined => screen.lines.findLast((line) => line.includes('editorInTerminal'))?.split(' = ')[1];
-  await user.runs('openKubelabTerminal');
-  const own = user.terminal;
-  const values: (string | undefined)[] = [];
-  await user.quietly(async () => {
-    for (const act of [
-      () => user.types('vi a.txt', own),
-      () => user.does('goes to a real shell', () => terminals.activate(terminals.window.createTerminal({ name: 'bash' }))),
-      () => user.does('returns', () => terminals.activate(own)),
-      () => user.types(':q', own),
-    ]) {
-      await act();
-      values.push(lastValue());
-    }
-  });
-  user.sees('the editor has the keys', values.join(', '));
-});
+test('the keys of bash are taken from VS Code only while a simulated shell is active', () =>
+  withUser({ files }, async (user) => {
+    const { terminals, screen } = user.window;
+    await user.runs('openKubelabTerminal');
+    const [own, real] = [user.terminal, terminals.window.createTerminal({ name: 'bash' })];
+    for (const terminal of [real, own, real, own]) await user.does('goes to a terminal', () => terminals.activate(terminal));
+    expect(screen.lines.flatMap((line) => /shellIsActive = (\w+)/.exec(line)?.[1] ?? [])).toEqual(['true', 'false', 'true']);
+  }));

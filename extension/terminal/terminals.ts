@@ -4,6 +4,7 @@ import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { globalStorage, hasPath, workspaceStorage } from '../host/places.ts';
 import type { NamedPath, TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
+import type { MissingTerminal } from '../../webview/lesson/protocol.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -14,9 +15,9 @@ import type { Columns } from '../views/editor-columns.ts';
 import { terminalProfile } from '../views/registry.ts';
 import { editCopy, editFile } from './edit-file.ts';
 import { EditorFolder } from './editor-folder.ts';
-import { EDITOR_IN_TERMINAL } from './editor-keys.ts';
 import { RealFiles } from './real-files.ts';
 import { ignoreFailure, ShellTerminal } from './shell-terminal.ts';
+import { SHELL_IS_ACTIVE } from './terminal-keys.ts';
 
 export interface TerminalPlace {
   /** The working folder. Without it: the workspace folder of the active file, or the first one. */
@@ -68,14 +69,17 @@ export class Terminals implements vscode.Disposable {
   readonly #services: TerminalServices;
   readonly #open = new Map<number, OpenTerminal>();
   readonly #files: RealFiles;
+  readonly #changes = new Emitter<void>();
   readonly #lines = new Emitter<FinishedLine>();
   readonly #paths = new Emitter<UsedPaths>();
   readonly #subscriptions: vscode.Disposable;
   #next = 1;
   /** Counts the workers, so that no answer reaches a later one. */
   #workers = 0;
-  #hasEditor = false;
+  #isShellActive = false;
 
+  /** Fires when the answer of `whyMissing` may have changed. */
+  readonly onChange = this.#changes.event;
   /** Fires when a typed command has ended, and its changes are in the workspace. */
   readonly onLine = this.#lines.event;
   /** Fires when a program in a terminal has used files or folders. */
@@ -101,9 +105,12 @@ export class Terminals implements vscode.Disposable {
         this.#files.forgetWorker();
         this.#open.forEach(({ pty }) => pty.loseShell());
       }),
-      vscode.window.onDidChangeActiveTerminal(() => this.#noteEditor()),
+      vscode.window.onDidChangeActiveTerminal(() => this.#noteActive()),
+      // VS Code does not call the pseudoterminal of a tab that it has refused to open.
+      vscode.window.onDidCloseTerminal((closed) => this.#open.forEach(({ pty: { tab } }) => tab === ptyOf(closed) && tab?.close())),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => this.#changes.fire()),
       vscode.window.registerTerminalProfileProvider(terminalProfile.id, {
-        provideTerminalProfile: () => new vscode.TerminalProfile(optionsOf(this.#add(this.#defaultFolder()))),
+        provideTerminalProfile: () => new vscode.TerminalProfile(newTabOf(this.#add(this.#defaultFolder()))),
       }),
     );
   }
@@ -134,29 +141,59 @@ export class Terminals implements vscode.Disposable {
     return this.#files.undo();
   }
 
+  /** Whether a terminal of the folder has a tab, which may still be opening. */
   has(folder: vscode.Uri): boolean {
-    return [...this.#open.values()].some((open) => String(open.folder) === String(folder));
+    return this.#of(folder).some(({ pty }) => pty.tab !== undefined);
   }
 
-  /** Closes the terminals of the folder, or all. */
+  /** Whether the user can type into a terminal of the folder. */
+  isReady(folder: vscode.Uri): boolean {
+    return this.#of(folder).some(({ pty }) => pty.tab?.hasOpened === true);
+  }
+
+  /** Why the folder has no terminal. Undefined if it has one, or gets one without a question. */
+  whyMissing(folder: vscode.Uri): MissingTerminal | undefined {
+    if (this.isReady(folder)) return undefined;
+    if (this.needsTrust) return 'untrusted';
+    if (this.has(folder)) return undefined;
+    return this.#of(folder).length > 0 ? 'hidden' : 'ended';
+  }
+
+  /** Whether VS Code asks for trust before it opens a terminal, even one that runs no program. The question is older than its setting. */
+  get needsTrust(): boolean {
+    if (vscode.workspace.isTrusted) return false;
+    const isAllowed = vscode.workspace.getConfiguration().get<boolean>('terminal.integrated.allowInUntrustedWorkspace');
+    return !(isAllowed ?? /^1\.10[0-5]\./.test(vscode.version));
+  }
+
+  /** Ends the shells of the folder, or all, and closes their tabs. */
   close(folder?: vscode.Uri): void {
-    for (const open of [...this.#open.values()]) {
-      if (folder !== undefined && String(open.folder) !== String(folder)) continue;
+    for (const open of folder === undefined ? [...this.#open.values()] : this.#of(folder)) {
+      const terminal = terminalOf(open);
       open.pty.close();
-      terminalOf(open)?.dispose();
+      terminal?.dispose();
     }
   }
 
+  #of(folder: vscode.Uri | undefined): readonly OpenTerminal[] {
+    return [...this.#open.values()].filter((open) => String(open.folder) === String(folder));
+  }
+
   #show({ folder = this.#defaultFolder(), viewColumn, preserveFocus = false, editor }: TerminalPlace): OpenTerminal {
-    const known = [...this.#open.values()].findLast((open) => String(open.folder) === String(folder) && terminalOf(open) !== undefined);
-    const open = known ?? this.#add(folder, editor);
+    const known = this.#of(folder).findLast((open) => terminalOf(open) !== undefined);
+    const open = known ?? this.#hidden(folder) ?? this.#add(folder, editor);
     if (known === undefined)
       open.created = vscode.window.createTerminal({
-        ...optionsOf(open),
+        ...newTabOf(open),
         location: viewColumn === undefined ? vscode.TerminalLocation.Panel : { viewColumn, preserveFocus },
       });
     if (known !== undefined || viewColumn === undefined) terminalOf(open)?.show(preserveFocus);
     return open;
+  }
+
+  /** The shell that has outlived its tab. */
+  #hidden(folder: vscode.Uri | undefined): OpenTerminal | undefined {
+    return this.#of(folder).find(({ pty }) => pty.tab === undefined);
   }
 
   #add(folder: vscode.Uri | undefined, editor = readSetting(vscode.workspace.getConfiguration(), 'kubelab.terminal.editor')): OpenTerminal {
@@ -171,20 +208,23 @@ export class Terminals implements vscode.Disposable {
       editor,
       folder: folder && { key: String(folder), name: nameOf(folder), isLesson },
       history: () => this.#history(history),
-      onScreen: () => this.#noteEditor(),
-      onClose: () => void this.#open.delete(number),
+      isAlone: () => this.#of(folder).length === 1,
+      onTab: () => this.#changes.fire(),
+      onClose: () => {
+        this.#open.delete(number);
+        this.#changes.fire();
+      },
     });
     const open = { pty, folder, history };
     this.#open.set(number, open);
     return open;
   }
 
-  /** A program in a terminal of the real computer must not change the keys. */
-  #noteEditor(): void {
-    const { activeTerminal } = vscode.window;
-    const hasEditor = [...this.#open.values()].some((open) => open.pty.hasEditor && [undefined, terminalOf(open)].includes(activeTerminal));
-    if (hasEditor !== this.#hasEditor) void vscode.commands.executeCommand('setContext', EDITOR_IN_TERMINAL, hasEditor);
-    this.#hasEditor = hasEditor;
+  #noteActive(): void {
+    const pty = ptyOf(vscode.window.activeTerminal);
+    const isShellActive = pty !== undefined && 'hasShell' in pty && pty.hasShell === true;
+    if (isShellActive !== this.#isShellActive) void vscode.commands.executeCommand('setContext', SHELL_IS_ACTIVE, isShellActive);
+    this.#isShellActive = isShellActive;
   }
 
   #history(key: string): readonly string[] {
@@ -245,11 +285,15 @@ function workspaceFolder(): vscode.Uri | undefined {
   return ((active && vscode.workspace.getWorkspaceFolder(active)) ?? vscode.workspace.workspaceFolders?.[0])?.uri;
 }
 
-function optionsOf({ pty }: OpenTerminal): vscode.ExtensionTerminalOptions {
+function newTabOf({ pty }: OpenTerminal): vscode.ExtensionTerminalOptions {
   // VS Code cannot restore the shell in a later window.
-  return { name: terminalProfile.title, pty, iconPath: new vscode.ThemeIcon(terminalProfile.icon), isTransient: true };
+  return { name: terminalProfile.title, pty: pty.createTab(), iconPath: new vscode.ThemeIcon(terminalProfile.icon), isTransient: true };
 }
 
-function terminalOf({ pty, created }: OpenTerminal): vscode.Terminal | undefined {
-  return created ?? vscode.window.terminals.find(({ creationOptions }) => 'pty' in creationOptions && creationOptions.pty === pty);
+function terminalOf({ pty: { tab }, created }: OpenTerminal): vscode.Terminal | undefined {
+  return tab && (created ?? vscode.window.terminals.find((terminal) => ptyOf(terminal) === tab));
+}
+
+function ptyOf(terminal: vscode.Terminal | undefined): vscode.Pseudoterminal | undefined {
+  return terminal !== undefined && 'pty' in terminal.creationOptions ? terminal.creationOptions.pty : undefined;
 }

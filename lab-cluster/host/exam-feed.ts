@@ -89,7 +89,9 @@ export class ExamFeed implements LabFeature {
 
   /** Commands on a node or in a pod end without a `line`, so every output counts as work. */
   onMessage(message: LabMessage): void {
-    if (this.#desk !== undefined && 'event' in message && message.event === 'terminal') this.#hasUnsaved = true;
+    if (this.#desk === undefined || !('event' in message) || message.event !== 'terminal') return;
+    this.#hasUnsaved = true;
+    if (message.change.type === 'output' && this.#running?.run.startClock() === true) this.#post();
   }
 
   /** The run of an exam that the candidate may still work on. */

@@ -1,5 +1,5 @@
 // Gives each task of a mock exam a computer of its own. The editor's terminals show the shells of the current task, and the others wait.
-import { ENTER_ALTERNATE_SCREEN, screenAfter } from '../base/text/alternate-screen.ts';
+import { latestOutput, screenAfter } from '../base/text/alternate-screen.ts';
 import type { LiveComputer } from '../features/computer/live-computer.ts';
 import { copyUserFiles, writeUserFiles } from '../features/computer/user-files.ts';
 import type { Desk } from '../features/exam/desk.ts';
@@ -17,7 +17,6 @@ interface Seat {
 type Size = Pick<TerminalOptions, 'columns' | 'rows'>;
 
 const RESET_SCREEN = '\x1bc';
-const MAX_SCREEN_CHARACTERS = 200_000;
 const MAX_HISTORY = 500;
 /** The real exams have no such programs. */
 const REMOVED_PROGRAMS = ['/usr/local/bin/kubelab', '/usr/bin/code'];
@@ -90,11 +89,4 @@ export class ExamTerminals {
     this.#seats.set(desk, seat);
     return seat;
   }
-}
-
-/** It begins on the screen that the omitted output has switched to. */
-function latestOutput(output: string): string {
-  if (output.length <= MAX_SCREEN_CHARACTERS) return output;
-  const start = output.length - MAX_SCREEN_CHARACTERS / 2;
-  return (screenAfter(output.slice(0, start)) === 'alternate' ? ENTER_ALTERNATE_SCREEN : '') + output.slice(start);
 }

@@ -28,7 +28,7 @@ addEventListener('message', ({ data }: MessageEvent<ExamPage>) => {
   if (document.hasFocus() && (isNewPage || focused?.isConnected === false || focused?.matches(':disabled') === true))
     document.querySelector('h1')?.focus({ preventScroll: true });
   clearInterval(clockTimer);
-  if (data.kind === 'task') clockTimer = setInterval(draw, CLOCK_MS);
+  if (data.kind === 'task' && data.waitsForTerminal !== true) clockTimer = setInterval(draw, CLOCK_MS);
 });
 editor.postMessage({ type: 'ready' });
 

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { banner, button, fold, footer, heading } from '../lesson/parts.ts';
 import { counted } from '../lesson/protocol.ts';
+import { terminalNote } from '../lesson/terminal-note.ts';
 import { copyableText, goalsOf, notice, type Send, solutionOf } from './parts.ts';
 import type { PracticePage } from './protocol.ts';
 
@@ -11,7 +12,8 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
   const isSolved = points === maxPoints;
   const result = html`<section class="checked" aria-label="Result"><h2>${points} of ${counted(maxPoints, 'point')}</h2>${goalsOf(task)}</section>`;
   return html`${isSolved ? banner('Solved', 'passed') : nothing}<p class="small">Exam task, planned for ${counted(task.minutes, 'minute')}</p>
-    ${heading(isSolved ? task.title : 'Practice')}${notice(page.notice)}${copyableText(task.text, send)}
+    ${heading(isSolved ? task.title : 'Practice')}${notice(page.notice)}${terminalNote(page.missingTerminal, send)}
+    ${copyableText(task.text, send)}
     ${button(isBusy ? 'Checking…' : 'Check my work', () => send({ type: 'check' }), isSolved ? 'second' : 'main')}
     ${task.results === undefined ? nothing : result}
     ${isSolved ? button('Again with other values', () => send({ type: 'practise', name })) : nothing}

@@ -1,5 +1,6 @@
 // The messages between the page of mock exams and the extension. While an exam runs, the page gets no title, goal or solution.
 import type { ExamName, ExamScore, GoalResult } from '../../lab-cluster/index.ts';
+import type { MissingTerminal } from '../lesson/protocol.ts';
 
 export interface IntroPage {
   readonly kind: 'intro';
@@ -22,6 +23,8 @@ export interface TaskPage {
   readonly seed: number;
   /** The time on the clock when this message was sent. */
   readonly leftMs: number;
+  /** The clock has not started yet, and `text` is empty. */
+  readonly waitsForTerminal?: true;
   readonly minutes: number;
   readonly tasks: readonly { readonly isFlagged: boolean; readonly isSeen: boolean; readonly weight: number }[];
   readonly current: number;
@@ -30,6 +33,7 @@ export interface TaskPage {
   /** The cluster of the current task is not there yet. */
   readonly isBusy: boolean;
   readonly notice: string;
+  readonly missingTerminal?: MissingTerminal | undefined;
 }
 
 export interface GradedTask {
@@ -71,6 +75,7 @@ export interface PracticePage {
   readonly hasReview: boolean;
   readonly isBusy: boolean;
   readonly notice: string;
+  readonly missingTerminal?: MissingTerminal | undefined;
 }
 
 export type ExamPage =
@@ -93,4 +98,4 @@ export type FromExamPage =
   /** Without `seed`, the task gets new values. */
   | { readonly type: 'practise'; readonly name: string; readonly seed?: number }
   | { readonly type: 'lesson'; readonly id: string }
-  | { readonly type: 'ready' | 'end' | 'check' | 'review' | 'continue' | 'leave' };
+  | { readonly type: 'ready' | 'end' | 'check' | 'review' | 'continue' | 'openTerminal' | 'leave' };

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { button, heading } from '../lesson/parts.ts';
 import { counted } from '../lesson/protocol.ts';
+import { terminalNote } from '../lesson/terminal-note.ts';
 import { icon } from '../theme/icons.ts';
 import { bar, clockText, copyableText, isPointer, notice, type Send } from './parts.ts';
 import type { TaskPage } from './protocol.ts';
@@ -32,7 +33,8 @@ export function taskPage(page: TaskPage, passedMs: number, send: Send): Template
     <div class="title">${heading(`Task ${current + 1}`)}<span class="muted">${weight} % of the score</span>
       <button class="flag" aria-pressed=${isFlagged} @click=${() => send({ type: 'flag', task: current, isFlagged: !isFlagged })}>
         ${icon('flag')}Flag</button></div>
-    ${notice(page.notice)}${keyed(current, copyableText(page.text, send))}
+    ${notice(page.notice)}${terminalNote(page.missingTerminal, send)}
+    ${page.waitsForTerminal ? html`<p class="muted">The task appears and the clock starts when the terminal is open.</p>` : keyed(current, copyableText(page.text, send))}
     <div class="foot">
       <p class="split"><span class="small">${page.isBusy ? 'The cluster of this task is starting…' : tally}</span>
         ${button('End the exam…', () => send({ type: 'end' }), 'link')}</p>

@@ -9,6 +9,7 @@ import { readingPage } from './reading-page.ts';
 import { startPage } from './start-page.ts';
 import './styles.ts';
 import { taskPage } from './task-page.ts';
+import { terminalNote } from './terminal-note.ts';
 
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
@@ -29,7 +30,8 @@ addEventListener('message', ({ data }: MessageEvent<Page>) => {
   receivedMs = performance.now();
   draw();
   const now = data.kind === 'running' ? data : undefined;
-  if (isNewPage || (now !== undefined && now.notice !== '' && now.notice !== before?.notice)) scrollTo(0, 0);
+  const hasLostTerminal = now?.missingTerminal !== undefined && before?.missingTerminal === undefined;
+  if (isNewPage || hasLostTerminal || (now !== undefined && now.notice !== '' && now.notice !== before?.notice)) scrollTo(0, 0);
   if (now?.whatIf !== undefined && JSON.stringify(now.whatIf) !== JSON.stringify(before?.whatIf)) {
     document.querySelector('.what-if')?.scrollIntoView({ block: 'nearest' });
   }
@@ -48,8 +50,9 @@ send({ type: 'ready' });
 function draw(): void {
   if (page === undefined) return;
   const isBusy = page.kind === 'starting' || (page.kind === 'running' && page.isBusy);
+  const note = terminalNote(page.kind === 'running' ? page.missingTerminal : undefined, send);
   render(
-    html`<main class=${page.kind === 'start' ? '' : 'page'} aria-busy=${isBusy}>${keyed(keyOf(page), content(page))}</main>
+    html`<main class=${page.kind === 'start' ? '' : 'page'} aria-busy=${isBusy}>${note}${keyed(keyOf(page), content(page))}</main>
       <div class="screen-reader" role="status">${spoken}</div>`,
     document.body,
   );

@@ -74,6 +74,9 @@ export interface ReadingPage {
   readonly running: string | undefined;
 }
 
+/** `untrusted`: VS Code asks before it opens one. `hidden`: the tab is closed, and the shell still runs. */
+export type MissingTerminal = 'untrusted' | 'hidden' | 'ended';
+
 export interface RunningPage {
   readonly kind: 'running';
   /** Differs for each start of a lesson. */
@@ -99,6 +102,7 @@ export interface RunningPage {
   readonly copies: readonly string[];
   readonly whatIf: WhatIf | undefined;
   readonly isBusy: boolean;
+  readonly missingTerminal?: MissingTerminal | undefined;
 }
 
 export type Page =
@@ -122,7 +126,7 @@ export type FromPage =
   | { readonly type: 'start'; readonly id: string; readonly task: number }
   | { readonly type: 'clock'; readonly isOn: boolean }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
-  | { readonly type: 'ready' | 'open' | 'chooseLesson' | 'ownManifests' | 'report' | 'leave' };
+  | { readonly type: 'ready' | 'open' | 'openTerminal' | 'chooseLesson' | 'ownManifests' | 'report' | 'leave' };
 
 /** `Lesson 5`, `Drill 12`; without a number for those of the workspace. */
 export function entryName({ kind, number }: CourseEntry): string {

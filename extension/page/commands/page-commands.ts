@@ -6,6 +6,7 @@ import { showQuickPick } from '../dialogs/quick-pick.ts';
 import { SHIPPED } from '../files/paths.ts';
 import type { Places } from '../frame/places.ts';
 import type { Shell } from '../shell.ts';
+import { askBeforeControlW, isMac } from '../terminal/browser-keys.ts';
 import { toolButton } from '../theme/icons.ts';
 import { Uri } from '../values/api-values.ts';
 import type { PaletteItem } from './command-table.ts';
@@ -26,8 +27,10 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
     status.show(`The terminal’s mode for screen readers is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
   );
   commands.offer('kubelab.page.showLicences', 'Show Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
+  askBeforeControlW(frame.terminals.body, (text) => void messages.show('warning', text));
+  const wordHint = isMac ? '' : html` · Use <kbd>Ctrl+Backspace</kbd> instead of Ctrl+W`;
   render(
-    html`${status.element}<span class="muted ellipsis leave-hint"><kbd>F6</kbd> leaves the terminal · <kbd>Ctrl+Backspace</kbd> stands for Ctrl+W</span>
+    html`${status.element}<span class="muted ellipsis leave-hint"><kbd>F6</kbd> leaves the terminal${wordHint}</span>
       ${toolButton('New terminal', icon('plus'), () => run('kubelab.page.newTerminal'))}`,
     frame.terminals.tools,
   );

@@ -27,11 +27,13 @@ export function createArrangement(places: Places): Arrangement {
 class PageLayout extends LessonLayout {
   readonly #page: LessonPanel;
   readonly #places: Places;
+  readonly #terminals: CourseServices['terminals'];
 
   constructor(services: CourseServices, page: LessonPanel, places: Places) {
     super(services, page);
     this.#page = page;
     this.#places = places;
+    this.#terminals = services.terminals;
   }
 
   override arrange(folder: string, file: string | undefined, kind: 'lesson' | 'drill'): Promise<void> {
@@ -55,8 +57,13 @@ class PageLayout extends LessonLayout {
     return Promise.resolve(this.#page.reveal());
   }
 
-  override run(folder: string, script: string): void {
-    super.run(folder, script);
+  override async openTerminal(folder: string, { preserveFocus }: { readonly preserveFocus: boolean }): Promise<void> {
     this.#places.uncoverTerminal();
+    await this.#terminals.open({ folder: Uri.file(folder), preserveFocus });
+  }
+
+  override run(folder: string, script: string): Promise<void> {
+    this.#places.uncoverTerminal();
+    return super.run(folder, script);
   }
 }

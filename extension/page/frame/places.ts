@@ -239,6 +239,7 @@ export class Places {
     if (!isMove) return;
     debug.disconnect();
     panels.get(rehearsalPageType)?.dispose();
+    this.#app().terminals.close();
     for (const terminal of terminals.all) terminal.dispose();
     await workspace.editors.close(workspace.editors.tabs.filter(({ editor }) => !editor.document.uri.path.startsWith(`${folder.path}/`)));
   }

@@ -3,6 +3,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import type { Themes } from '../theme/themes.ts';
+import { sequenceOf } from './browser-keys.ts';
 import './terminal.css';
 
 const inks = {
@@ -61,13 +62,14 @@ export class Screen {
     const { ctrlKey, shiftKey, altKey, type } = event;
     const key = event.key.toLowerCase();
     if ((key === 'tab' && shiftKey) || ['f5', 'f11', 'f12'].includes(key)) return false;
-    if (!ctrlKey || altKey || type !== 'keydown') return true;
-    if (key === 'backspace') {
-      // It stands for Ctrl+W, which the browser keeps.
+    if (type !== 'keydown') return true;
+    const sequence = sequenceOf(event);
+    if (sequence !== undefined) {
       event.preventDefault();
-      this.terminal.input('\x17');
+      this.terminal.input(sequence);
       return false;
     }
+    if (!ctrlKey || altKey) return true;
     // In vi, Ctrl+V selects a block.
     if (key === 'v') return !shiftKey && this.terminal.buffer.active.type === 'alternate';
     if (key !== 'c' || !(shiftKey || this.terminal.hasSelection())) return true;

@@ -1,5 +1,6 @@
 // The terminals of the extension as tabs below the picture. Each connects a screen to the extension's pseudoterminal.
 import type * as api from 'vscode';
+import { ShellTab } from '../../terminal/shell-tab.ts';
 import { terminalProfile } from '../../views/registry.ts';
 import type { Pane, Tab } from '../frame/pane.ts';
 import type { Themes } from '../theme/themes.ts';
@@ -27,7 +28,6 @@ export class TerminalTabs {
     this.#themes = themes;
     this.#memory = memory;
     themes.onChange(() => this.#configure());
-    askBeforeControlW(pane.body);
   }
 
   get all(): readonly PageTerminal[] {
@@ -36,6 +36,8 @@ export class TerminalTabs {
 
   readonly create = (creationOptions: api.ExtensionTerminalOptions): PageTerminal => {
     const { name, pty, location } = creationOptions;
+    // Unlike in VS Code, no shell here holds real files or ports, so that of the playground may go on too.
+    if (pty instanceof ShellTab) pty.keepsShell = true;
     const screen = new Screen();
     const { terminal } = screen;
     const dispose = (): void => {
@@ -95,13 +97,4 @@ export class TerminalTabs {
     this.active = terminal;
     this.#activations.fire(terminal);
   }
-}
-
-/** Ctrl+W deletes a word in a shell, but closes the tab of a browser. A page cannot take that key, and only sees that Ctrl is down. */
-function askBeforeControlW(terminals: HTMLElement): void {
-  let isControlDown = false;
-  for (const type of ['keydown', 'keyup'] as const)
-    terminals.addEventListener(type, ({ ctrlKey }) => (isControlDown = ctrlKey), { capture: true });
-  terminals.addEventListener('focusout', () => (isControlDown = false));
-  addEventListener('beforeunload', (event) => isControlDown && event.preventDefault());
 }

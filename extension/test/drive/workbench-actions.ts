@@ -77,7 +77,8 @@ async function give(page: Page, answer: Answer, timeout: number): Promise<void> 
 export function openFile(page: Page, name: string): Promise<void> {
   return retry(
     async (timeout) => {
-      await page.keyboard.press('Control+p');
+      // Ctrl+P would go to the shell if our terminal has the focus.
+      await page.keyboard.press('F1');
       await page.locator('.quick-input-widget:visible input').first().fill(name, { timeout });
       const hasText = path.basename(name);
       await page.locator('.quick-input-list .monaco-list-row').filter({ hasText }).first().click({ timeout });

@@ -25,7 +25,7 @@ export class Terminal {
     this.#onClose = onClose;
     this.pty = 'pty' in options ? options.pty : undefined;
     this.pty?.onDidWrite((text) => (this.raw += text));
-    this.pty?.onDidClose?.(() => this.#close());
+    this.pty?.onDidClose?.(() => this.end());
   }
 
   get name(): string {
@@ -54,10 +54,10 @@ export class Terminal {
 
   dispose(): void {
     if (this.exitStatus === undefined) this.pty?.close();
-    this.#close();
+    this.end();
   }
 
-  #close(): void {
+  end(): void {
     if (this.exitStatus !== undefined) return;
     this.exitStatus = {};
     this.#onClose();
@@ -83,6 +83,8 @@ export class Terminals {
   /** Also the closed ones. */
   readonly all: Terminal[] = [];
   active: Terminal | undefined;
+  /** As after Cancel in VS Code's question about trust: a new terminal closes, and its pseudoterminal hears nothing. */
+  isRefusing = false;
   readonly activations = new EventEmitter<Terminal | undefined>();
   readonly closed = new EventEmitter<Terminal>();
   readonly integrations = new EventEmitter<Pick<Terminal, 'shellIntegration'> & { readonly terminal: Terminal }>();
@@ -151,6 +153,7 @@ export class Terminals {
       `terminal in ${place}: ${joined(terminal.name, (options.iconPath as api.ThemeIcon | undefined)?.id)}${traits}`,
       ...shell,
     );
-    terminal.pty?.open({ columns: 200, rows: 40 });
+    if (this.isRefusing) terminal.end();
+    else terminal.pty?.open({ columns: 200, rows: 40 });
   }
 }

@@ -9,3 +9,12 @@ export function screenAfter(output: string): 'alternate' | 'normal' | undefined 
   const at = output.lastIndexOf('\x1b[?1049');
   return at < 0 ? undefined : output[at + 7] === 'h' ? 'alternate' : 'normal';
 }
+
+const MAX_KEPT_CHARACTERS = 200_000;
+
+/** The end of a long output, for drawing a terminal again. It begins on the screen that the omitted output has switched to. */
+export function latestOutput(output: string): string {
+  if (output.length <= MAX_KEPT_CHARACTERS) return output;
+  const start = output.length - MAX_KEPT_CHARACTERS / 2;
+  return (screenAfter(output.slice(0, start)) === 'alternate' ? ENTER_ALTERNATE_SCREEN : '') + output.slice(start);
+}

@@ -7,7 +7,7 @@ import { EXAM_MINUTES, isGraded, leftMsOf, type SatTask, SITTING_FORMAT, type Si
 import { type ExamTask, readTask } from './tasks/read-task.ts';
 import type { Samples } from './tasks/task-start.ts';
 
-export interface ExamOrder {
+export interface ExamOrder extends Pick<Sitting, 'waitsForTerminal'> {
   /** Absent: the learner practises one task. */
   readonly exam?: ExamName | undefined;
   readonly seed: number;
@@ -27,7 +27,7 @@ export interface ExamSources {
 const MAX_AWAY_MS = 60_000;
 
 /** Throws an error if a task cannot be read. */
-export function createSitting({ exam, seed, tasks: files }: ExamOrder, dateMs: number): Sitting {
+export function createSitting({ exam, seed, waitsForTerminal, tasks: files }: ExamOrder, dateMs: number): Sitting {
   const tasks = files.map(({ name, file }) => {
     const { title, lesson, minutes, text, solution, explanation, items, goals } = taskOf({ name, file }, seed);
     const domain = exam && domainOf(exam, items)?.title;
@@ -37,7 +37,15 @@ export function createSitting({ exam, seed, tasks: files }: ExamOrder, dateMs: n
   });
   const weights = exam === undefined ? [] : weightsOf(exam, tasks);
   const weighed = tasks.map((task, index) => ({ ...task, weight: weights[index] ?? 100 }));
-  return { format: SITTING_FORMAT, ...(exam && { exam }), seed, startedMs: dateMs, current: 0, tasks: weighed };
+  return {
+    format: SITTING_FORMAT,
+    ...(exam && { exam }),
+    seed,
+    startedMs: dateMs,
+    ...(waitsForTerminal && { waitsForTerminal }),
+    current: 0,
+    tasks: weighed,
+  };
 }
 
 export class ExamRun {
@@ -82,6 +90,14 @@ export class ExamRun {
     this.#sitting = { ...this.#sitting, current: index, ...(isFirst && { startedMs: nowMs }) };
     this.#change(index, { isSeen: true });
     return desk;
+  }
+
+  /** Starts a clock that has waited for the terminal. Returns false if it did not wait. */
+  startClock(): boolean {
+    const { waitsForTerminal, ...sitting } = this.#sitting;
+    if (waitsForTerminal !== true || sitting.end !== undefined) return false;
+    this.#sitting = { ...sitting, startedMs: this.#dateMs() };
+    return true;
   }
 
   flag(index: number, { isFlagged }: Pick<SatTask, 'isFlagged'>): void {

@@ -31,14 +31,17 @@ export interface Sitting {
   readonly seed: number;
   /** A date, in milliseconds since 1970. The clock also runs while the editor is closed. */
   readonly startedMs: number;
+  /** The clock has not started yet. */
+  readonly waitsForTerminal?: true;
   readonly current: number;
   readonly tasks: readonly SatTask[];
   readonly end?: { readonly atMs: number; readonly reason: 'ended' | 'time is up' };
 }
 
 /** Undefined without a clock. */
-export function leftMsOf({ exam, startedMs, end }: Sitting, dateMs: number): number | undefined {
+export function leftMsOf({ exam, startedMs, waitsForTerminal, end }: Sitting, dateMs: number): number | undefined {
   const wholeMs = EXAM_MINUTES * 60_000;
+  if (waitsForTerminal) return exam && wholeMs;
   return exam && Math.min(wholeMs, Math.max(0, startedMs + wholeMs - (end?.atMs ?? dateMs)));
 }
 

@@ -34,7 +34,8 @@ export function findParseError(source: Source, script: ParsedScript): FoundError
   const { text } = source;
   const { position: found, isFirstCommand = false } = findToken(text, script, first);
   // What follows the last command of an open block can be the text of its here-document. The error is then the end of the input.
-  const isHereDocument = /(?<!<)<<(?!<).*\n\s*$/.test(text.slice(0, found)) && text.slice(first.pos).trim() === '';
+  // Its first lines were skipped if they look like comments.
+  const isHereDocument = /(?<!<)<<(?!<).*\n(?:[\s;&]|#.*\n)*$/.test(text.slice(0, found)) && text.slice(first.pos).trim() === '';
   const position = isHereDocument ? text.length : found;
   return { position, isFirstCommand, first, all: script.errors ?? [], isOutside: first.message.startsWith('unexpected token') };
 }
