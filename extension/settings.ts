@@ -96,6 +96,13 @@ export const settings = {
     maximum: 65535,
     description: 'Port on which the cluster is served to kubectl. 0 uses any free port.',
   },
+  'kubelab.openServicePorts': {
+    type: 'string',
+    default: 'onDemand',
+    enum: ['onDemand', 'always'],
+    enumDescriptions: ['When you open the Service in the browser', 'As soon as the Service exists'],
+    description: 'When a LoadBalancer or NodePort Service gets a real port on 127.0.0.1.',
+  },
   'kubelab.terminal.editor': {
     type: 'string',
     default: 'tab',
@@ -118,7 +125,7 @@ export const settings = {
 } as const;
 
 /** VS Code ignores these settings of a folder that the user does not trust. */
-export const restrictedSettings: readonly SettingName[] = ['kubelab.kubectl.serve', 'kubelab.kubectl.port'];
+export const restrictedSettings: readonly SettingName[] = ['kubelab.kubectl.serve', 'kubelab.kubectl.port', 'kubelab.openServicePorts'];
 
 export type SettingName = keyof typeof settings;
 

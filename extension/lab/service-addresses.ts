@@ -1,5 +1,7 @@
 // Knows on which ports of this computer the cluster's Services are. The worker of the cluster opens these ports.
+import { vscode } from '../vscode.ts';
 import type { ServicePort } from '../../lab-cluster/host/protocol.ts';
+import { readSetting } from '../settings.ts';
 import { Emitter, type Subscription } from './emitter.ts';
 import type { LabClient } from './lab-client.ts';
 
@@ -17,6 +19,7 @@ export class ServiceAddresses {
     this.#isTrusted = isTrusted;
     this.#subscriptions = [
       lab.onNewCluster(() => this.openPorts()),
+      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.openServicePorts') && this.openPorts()),
       lab.onServices((ports) => this.#set(ports)),
       lab.onState((state) => {
         if (state === null && this.#ports.length > 0) this.#set([]);
@@ -32,13 +35,22 @@ export class ServiceAddresses {
 
   /** The addresses of a Service on this computer: `http://127.0.0.1:8080`. `key` is `namespace/name`. */
   of(key: string): readonly string[] {
-    return this.#ports.filter(({ service }) => service === key).map(({ local }) => local);
+    return this.#ports.filter(({ service, local }) => service === key && local !== '').map(({ local }) => local);
+  }
+
+  /** Returns the address on this computer. */
+  async open({ service, port }: ServicePort): Promise<string> {
+    await this.#lab.call('openService', { service });
+    const local = this.#ports.find((each) => each.service === service && each.port === port)?.local ?? '';
+    if (local === '') throw new Error(`No local port could be opened for Service ${service}.`);
+    return local;
   }
 
   /** Call this also when the user begins to trust the folder. */
   openPorts(): void {
+    const onDemand = readSetting(vscode.workspace.getConfiguration(), 'kubelab.openServicePorts') === 'onDemand';
     // Without a cluster there is nothing to open. The next one opens its ports itself.
-    if (this.#isTrusted()) this.#lab.call('reachServices', { on: true }).catch(() => undefined);
+    if (this.#isTrusted()) this.#lab.call('reachServices', { on: true, onDemand }).catch(() => undefined);
     for (const host of this.#hosts) void this.allowHost(host);
   }
 

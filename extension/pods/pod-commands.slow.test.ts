@@ -1,9 +1,9 @@
 // Tests the commands that open shells and logs of containers, forward ports, and open Services in the browser.
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { deploymentText, podText, serviceText, together } from '../test/manifests.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
+import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
@@ -131,7 +131,7 @@ scenario('forwards', 'a forwarded port leads to its pod, and has an item in the 
   expect(user.app.forwards.list).toEqual([]);
 });
 
-scenario('services', 'Services get ports of this computer once the folder is trusted', { isTrusted: false }, async (user) => {
+scenario('services', 'in a trusted folder, a Service gets a real port when it is opened', { isTrusted: false }, async (user) => {
   await user.has(together(deploymentText('web', 1), serviceText('web', 'NodePort')));
   await user.waits(0.5);
   await user.runs('openService');
@@ -140,6 +140,7 @@ scenario('services', 'Services get ports of this computer once the folder is tru
     user.window.trustGrants.fire();
   });
   await user.waits(0.5);
+  expect(user.app.addresses.ports).toMatchObject([{ service: 'default/web', local: '' }]);
   await user.runs('openService');
   await user.showsTree('explorer');
   await user.runs('describe', row('services', 'web'));
@@ -161,3 +162,13 @@ scenario('services', 'Services get ports of this computer once the folder is tru
   await user.runs('stop');
   expect(user.app.addresses.ports).toEqual([]);
 });
+
+test('with the setting, every Service gets its port at once', () =>
+  withUser({}, async (user) => {
+    await user.has(serviceText('web', 'NodePort'));
+    for (const [value, count] of Object.entries({ always: 1, onDemand: 0 })) {
+      user.window.changeSetting('kubelab.openServicePorts', value);
+      await user.waits(1);
+      expect(user.app.addresses.of('default/web')).toHaveLength(count);
+    }
+  }));

@@ -32,11 +32,11 @@ async function portsOf(app: App, argument: unknown): Promise<readonly ServicePor
 }
 
 async function openOne(app: App, ports: readonly ServicePort[]): Promise<void> {
-  const items = ports.map(({ service, port, local }) => ({
-    label: `${service.replace(/^default\//, '')}:${port}`,
-    description: local,
-    local,
+  const items = ports.map((each) => ({
+    label: `${each.service.replace(/^default\//, '')}:${each.port}`,
+    description: each.local || each.address,
+    port: each,
   }));
   const chosen = items.length === 1 ? items[0] : await vscode.window.showQuickPick(items, { title, placeHolder: 'Which Service?' });
-  if (chosen !== undefined) openAddress(chosen.local, app.addresses);
+  if (chosen !== undefined) openAddress(await app.addresses.open(chosen.port), app.addresses);
 }

@@ -103,7 +103,7 @@ export interface ServicePort {
   readonly port: number;
   /** The address in the simulated network: `198.51.100.1:80`. No packet to it ever leaves this computer. */
   readonly address: string;
-  /** `http://127.0.0.1:8080`, or `127.0.0.1:5432` if the port is not for HTTP. */
+  /** `http://127.0.0.1:8080`, or `127.0.0.1:5432` if the port is not for HTTP. Empty until the user opens the Service. */
   readonly local: string;
 }
 

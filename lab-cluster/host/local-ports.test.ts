@@ -7,7 +7,7 @@ import { portsFor } from './service-ports.ts';
 
 const SERVICES = '/api/v1/namespaces/default/services';
 
-test('a Service has a port as long as it exists and the lab may open ports', async () => {
+test('a Service has a port as long as it exists and the lab may open ports, or only once it is opened', async () => {
   const open = new Map<number, LocalPortOptions>();
   const lab = new HostedLab({
     listen(options) {
@@ -40,7 +40,14 @@ test('a Service has a port as long as it exists and the lab may open ports', asy
   expect(await listed()).toEqual(['default/blog:80']);
   expect([open.size, open.has(8080)]).toEqual([1, false]);
 
+  await lab.ask('reachServices', { on: true, onDemand: true });
+  await lab.ask('api', { method: 'POST', path: SERVICES, body: serviceManifest('wiki', 'LoadBalancer') });
+  expect([await listed(), open.size]).toEqual([['default/blog:80', 'default/wiki:80'], 0]);
+  await lab.ask('openService', { service: 'default/wiki' });
+  expect(lab.events('services').at(-1)?.ports).toMatchObject([{ local: '' }, { local: 'http://127.0.0.1:8080' }]);
+
   await lab.ask('reachServices', { on: false });
+  await lab.ask('openService', { service: 'default/blog' });
   await listed();
   expect(open.size).toBe(0);
 });

@@ -8,6 +8,8 @@ import { ServicePorts } from './service-ports.ts';
 export class LocalPorts implements LabFeature {
   /** The names of the editor's proxy, under which browsers may use the ports. */
   readonly browserHosts = new Set<string>();
+  /** The Services that the user has opened, as `namespace/name`. */
+  readonly openedServices = new Set<string>();
   readonly #lab: Lab;
   #open: { readonly listen: ListenLocally; readonly services: ServicePorts } | undefined;
 
@@ -20,17 +22,18 @@ export class LocalPorts implements LabFeature {
     return this.#open;
   }
 
-  /** Makes the cluster's Services available on ports of this computer, or ends that. */
-  reachServices(on: boolean): void {
+  /** Makes the cluster's Services available on ports of this computer, or ends that. With `onDemand`, only the opened ones. */
+  reachServices(on: boolean, { onDemand = false } = {}): void {
     this.#open?.services.close();
     this.#open = undefined;
     const { extras, gateway, post, platform } = this.#lab;
     const listenLocally = extras.listen;
     if (!on || this.#lab.isIsolated || listenLocally === undefined) return;
     const listen: ListenLocally = (options) => listenLocally({ ...options, hosts: this.browserHosts });
+    const isWanted = (service: string): boolean => !onDemand || this.openedServices.has(service);
     this.#open = {
       listen,
-      services: new ServicePorts({ listen, visit: (visit, receiver) => gateway.visit(visit, receiver), post, platform }),
+      services: new ServicePorts({ listen, isWanted, visit: (visit, receiver) => gateway.visit(visit, receiver), post, platform }),
     };
   }
 

@@ -18,10 +18,14 @@ interface OpenPort {
   scheme: Scheme;
   /** Undefined until the port is open. */
   local: LocalPort | undefined;
+  /** Undefined while the Service is not wanted on this computer. */
+  opening?: Promise<void>;
 }
 
 export interface ServicePortsOptions {
   readonly listen: ListenLocally;
+  /** Other Services are listed, but get no port. */
+  readonly isWanted: (service: string) => boolean;
   readonly visit: (visit: Visit, receiver: SessionReceiver) => SessionLink;
   readonly post: (message: LabMessage) => void;
   readonly platform: Platform;
@@ -47,6 +51,13 @@ export class ServicePorts {
       this.#cancelCheck = undefined;
       this.#check();
     });
+  }
+
+  /** Call this when another Service is wanted. It resolves when the ports are open and announced. */
+  async openWanted(cluster: Cluster): Promise<void> {
+    this.#cluster = cluster;
+    this.#check();
+    await Promise.all([...this.#open.values()].flatMap(({ opening }) => opening ?? []));
   }
 
   /** Where a port of this computer leads. */
@@ -76,22 +87,21 @@ export class ServicePorts {
     for (const [key, visit] of wanted) {
       const known = this.#open.get(key);
       const scheme = schemeOf(cluster.parts, visit);
-      if (known === undefined) this.#listen(key, visit, scheme);
-      else if (addressOf(known.visit) !== addressOf(visit) || known.scheme !== scheme) {
-        Object.assign(known, { visit, scheme });
-        hasChanged = true;
-      }
+      if (known === undefined && this.#open.size >= MAX_PORTS) continue;
+      const isWanted = this.#options.isWanted(visit.service);
+      hasChanged ||= known === undefined ? !isWanted : addressOf(known.visit) !== addressOf(visit) || known.scheme !== scheme;
+      const port: OpenPort = Object.assign(known ?? { local: undefined }, { visit, scheme });
+      this.#open.set(key, port);
+      if (isWanted) port.opening ??= this.#listen(key, port);
     }
     if (hasChanged) this.#tell();
   }
 
-  #listen(key: string, visit: Visit, scheme: Scheme): void {
-    if (this.#open.size >= MAX_PORTS) return;
-    const port: OpenPort = { visit, scheme, local: undefined };
-    this.#open.set(key, port);
+  #listen(key: string, port: OpenPort): Promise<void> {
+    const { visit } = port;
     const connect = (receiver: SessionReceiver): SessionLink => this.#options.visit(port.visit, receiver);
     // The path of the packet says why a connection fails.
-    this.#options.listen({ ports: portsFor(visit), connect, onProblem: () => {} }).then(
+    return this.#options.listen({ ports: portsFor(visit), connect, onProblem: () => {} }).then(
       (local) => {
         if (this.#open.get(key) !== port) return local.close();
         port.local = local;
@@ -104,14 +114,14 @@ export class ServicePorts {
 
   #tell(): void {
     const ports: ServicePort[] = [];
-    for (const { visit, scheme, local } of this.#open.values()) {
-      if (local === undefined) continue;
+    for (const { visit, scheme, local, opening } of this.#open.values()) {
+      if (local === undefined && opening !== undefined) continue;
       const { service, port, to } = visit;
       ports.push({
         service,
         port,
         address: `${to.address}:${to.port}`,
-        local: `${scheme === 'other' ? '' : `${scheme}://`}127.0.0.1:${local.port}`,
+        local: local === undefined ? '' : `${scheme === 'other' ? '' : `${scheme}://`}127.0.0.1:${local.port}`,
       });
     }
     this.#options.post({ event: 'services', ports });

@@ -91,7 +91,7 @@ function linksOf({ repair, page, offer, links = [] }: Answer): readonly Offer[] 
   const file = repair?.source === undefined ? 'Open YAML' : `Open ${repair.source.file}, line ${repair.line}`;
   return [
     ...(repair ? [{ label: file, manifest: repair }] : []),
-    ...(page ? [{ label: page.address, open: page }] : []),
+    ...(page ? [{ label: page.address || 'Open in browser', open: page }] : []),
     ...links,
     ...(offer ? [offer] : []),
   ];

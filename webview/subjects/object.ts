@@ -37,12 +37,14 @@ export const object = defineSelection<ObjectSubject>({
     const marked = (answer: Answer): Answer => (isAssumed ? asAssumed(answer) : answer);
     const port = goal.at === 'live' ? localPorts.find(({ service }) => subject.object === `services/${service}`) : undefined;
     if (port === undefined) {
-      const offer = trafficOffer(view, subject.object);
-      return marked(offer === undefined ? plain : { ...plain, offer });
+      const traffic = trafficOffer(view, subject.object);
+      return marked(traffic === undefined ? plain : { ...plain, offer: traffic });
     }
+    const offer = { label: 'Open in browser', open: { object: subject.object, address: port.local } };
+    if (port.local === '') return marked({ ...plain, offer });
     // A short panel cuts the end off.
     const text = `**${title}** is ${port.local} on this computer.${problem === undefined ? state.replace(/^:/, '') : ` It${problem}`}`;
-    return marked({ ...plain, text, offer: { label: 'Open in browser', open: { object: subject.object, address: port.local } } });
+    return marked({ ...plain, text, offer });
   },
   explanation(subject, view, context) {
     const { actions, isWaiting } = context;

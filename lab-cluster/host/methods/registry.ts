@@ -56,6 +56,7 @@ import { kill } from './kill.ts';
 import { packet } from './packet.ts';
 import { pause } from './pause.ts';
 import { picture } from './picture.ts';
+import { openService } from './open-service.ts';
 import { reachServices } from './reach-services.ts';
 import { installRelease, releases, uninstallRelease } from './releases.ts';
 import { replaceKeys } from './replace-keys.ts';
@@ -160,6 +161,7 @@ export const methods = [
   runBack,
   callStack,
   reachServices,
+  openService,
   callComputer,
   allowPort,
   allowHost,
