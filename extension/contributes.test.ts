@@ -5,14 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { contribution } from './contributes.ts';
 import { portCommands } from './ports/registry.ts';
-import { lessonsViewId } from './views/registry.ts';
 
 interface Contributes {
   readonly commands: readonly { readonly command: string; readonly title: string }[];
   readonly menus: Readonly<Record<string, readonly { readonly command: string; readonly when?: string }[]>>;
   readonly viewsContainers: { readonly activitybar: readonly { readonly icon: string }[] };
   readonly walkthroughs: readonly {
-    readonly steps: readonly { readonly description: string; readonly media: { readonly image: string } }[];
+    readonly steps: readonly { readonly description: string; readonly media: { readonly image: Readonly<Record<string, string>> } }[];
   }[];
 }
 
@@ -55,11 +54,9 @@ describe('package.json', () => {
   test('has one entry in Get Started, whose pictures and buttons exist', () => {
     const steps = contributes.walkthroughs.flatMap((walkthrough) => walkthrough.steps);
     expect(contributes.walkthroughs).toHaveLength(1);
-    expect(steps.map((step) => step.media.image).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
+    expect(steps.flatMap((step) => Object.values(step.media.image)).filter((file) => !existsSync(path.join(root, file)))).toEqual([]);
     const called = steps.flatMap((step) => [...step.description.matchAll(/\(command:([\w.]+)/g)].map((match) => match[1] ?? ''));
-    expect(called).toHaveLength(steps.length);
-    // VS Code adds this command for the view.
-    expect([...ids, `${lessonsViewId}.focus`]).toEqual(expect.arrayContaining(called));
+    expect(ids).toEqual(expect.arrayContaining(called));
   });
 
   test('refers to icons that exist', () => {

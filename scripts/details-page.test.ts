@@ -9,7 +9,7 @@ import { root } from './tidy/sources.ts';
 
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 const source = read('media/details.md');
-const pictures = walkthrough.steps.map(({ media }) => media.image);
+const pictures = walkthrough.steps.flatMap(({ media }) => Object.values(media.image));
 
 function targetsOf(page: string, attribute: 'src' | 'href'): readonly string[] {
   const html = new MarkdownIt({ html: true, linkify: true }).render(page);
@@ -28,7 +28,9 @@ test.each([
   ['https://github.com/OWNER/NAME.git', 'https://github.com/OWNER/NAME/raw/HEAD/', 'https://github.com/OWNER/NAME/blob/HEAD/'],
 ])('with the address %s, each picture and link names a file of the repository', (url, picturesAt, pagesAt) => {
   const page = detailsPage(source, publicAddresses(url));
-  expect(targetsOf(page, 'src').toSorted()).toEqual(pictures.map((file) => picturesAt + file).toSorted());
+  const shown = targetsOf(page, 'src');
+  expect(shown.length).toBeGreaterThan(3);
+  expect(shown.filter((link) => !link.startsWith(picturesAt) || !existsSync(path.join(root, link.slice(picturesAt.length))))).toEqual([]);
   const links = targetsOf(page, 'href');
   expect(links.length).toBeGreaterThan(3);
   expect(links.filter((link) => !link.startsWith(pagesAt) || !existsSync(path.join(root, link.slice(pagesAt.length))))).toEqual([]);
@@ -40,7 +42,9 @@ test.each(['', 'example.com', 'http://example.com', 'https://example.com/?page=1
 );
 
 test('the pictures of the walkthrough are in the package, and have at most 1.5 MB in all', () => {
-  expect(read('.vscodeignore').split(/\r?\n/)).toEqual(expect.arrayContaining(pictures.map((file) => `!${file}`)));
+  expect(read('.vscodeignore').split(/\r?\n/)).toEqual(
+    expect.arrayContaining(pictures.map((file) => `!${path.posix.dirname(file)}/*.svg`)),
+  );
   expect(pictures.reduce((sum, file) => sum + statSync(path.join(root, file)).size, 0)).toBeLessThan(1_500_000);
 });
 

@@ -15,6 +15,7 @@ import { readSetting } from '../settings.ts';
 import { confirmDeletion } from './confirm-deletion.ts';
 import { acceptedText, outcomeText } from './outcome-text.ts';
 import { showFailure } from '../bug-report.ts';
+import { walkthroughKeys } from '../views/walkthrough.ts';
 
 const hasReplayedKey = 'kubelab.hasReplayedApply';
 
@@ -29,6 +30,7 @@ export interface ManifestText {
 export async function applyText(app: App, manifest: ManifestText): Promise<void> {
   const sent = await send(app, manifest, 'apply');
   if (sent === undefined) return;
+  if (sent.outcomes.some(({ ok }) => ok)) void vscode.commands.executeCommand('setContext', walkthroughKeys.applied, true);
   if (sent.outcomes.some(({ change }) => change === 'created' || change === 'configured')) await showRequest(app);
   showOutcomes(app, sent.outcomes, { ...sent, verdicts: await verdictsOf(app) });
 }

@@ -2,15 +2,18 @@
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
+import type { App } from '../app.ts';
 import { defineCommand } from './command.ts';
+
+export const firstSample = 'first-app.yaml';
 
 export const openSample = defineCommand({
   id: 'kubelab.openSample',
   title: 'Open a Sample Manifest',
   picker: { name: 'samples', hint: 'an example Deployment and Service' },
   async run(app, argument) {
-    const name = typeof argument === 'string' ? argument : 'first-app.yaml';
-    const content = await textOf(vscode.Uri.joinPath(app.extension.extensionUri, 'walkthroughs', 'samples', name));
+    const name = typeof argument === 'string' ? argument : firstSample;
+    const content = await sampleText(app, name);
     const [namesake] = await host.findFiles(name, undefined, 1);
     // The user's own file may have the same name.
     const document =
@@ -20,6 +23,10 @@ export const openSample = defineCommand({
     await vscode.window.showTextDocument(document, { viewColumn: await app.columns.forFiles(), preview: false });
   },
 });
+
+export function sampleText({ extension }: App, name: string): Promise<string> {
+  return textOf(vscode.Uri.joinPath(extension.extensionUri, 'walkthroughs', 'samples', name));
+}
 
 async function textOf(file: vscode.Uri): Promise<string> {
   return decodeText(await vscode.workspace.fs.readFile(file));

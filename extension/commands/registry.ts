@@ -10,6 +10,7 @@ import { showFaultReport } from './show-fault-report.ts';
 import { applyFile } from './apply-file.ts';
 import { applySource } from './apply-source.ts';
 import { chooseForSource } from './choose-for-source.ts';
+import { applySample } from './apply-sample.ts';
 import { applySelection } from './apply-selection.ts';
 import { browseEtcd } from './browse-etcd.ts';
 import { checkLesson } from './check-lesson.ts';
@@ -111,6 +112,7 @@ export const commands: readonly Command[] = [
   showTrace,
   applyFile,
   applyDocument,
+  applySample,
   deleteDocument,
   diffSource,
   deleteSource,

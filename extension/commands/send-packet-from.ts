@@ -3,7 +3,7 @@ import { defineCommand, moreActions } from './command.ts';
 import { showPacketPath } from './packet-path.ts';
 import { objectTarget, pickObject } from './targets.ts';
 
-const title = 'Send a Packet from a Pod or Node';
+const title = 'Send a Request from a Pod or Node';
 const isSender = /^(pods|nodes)$/;
 
 export const sendPacketFrom = defineCommand({
@@ -16,7 +16,7 @@ export const sendPacketFrom = defineCommand({
     const given = argument === undefined ? undefined : await objectTarget(app, argument, title);
     const sender = given !== undefined && isSender.test(given.plural) ? given : await pickObject(app, `${title}: from`, ['pods', 'nodes']);
     if (sender === undefined) return;
-    const target = await pickObject(app, `Send a packet from ${sender.name} to`, ['services', 'pods']);
+    const target = await pickObject(app, `Send a request from ${sender.name} to`, ['services', 'pods']);
     if (target === undefined) return;
     const to = `${target.namespace}/${target.name}`;
     await showPacketPath(app, {

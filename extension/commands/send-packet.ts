@@ -5,9 +5,9 @@ import { serviceTarget } from './targets.ts';
 
 export const sendPacket = defineCommand({
   id: 'kubelab.sendPacket',
-  title: 'Send a Packet to a Service',
+  title: 'Send a Request to a Service',
   icon: '$(rocket)',
-  picker: { name: 'network', hint: 'trace a request from outside to a pod' },
+  picker: { name: 'network', hint: 'trace its packet from outside to a pod' },
   menus: [{ menu: 'view/item/context', when: 'view == kubelab.explorer && viewItem == object.services', group: 'inline' }],
   async run(app, argument) {
     if (!(await app.ensureCluster())) return;

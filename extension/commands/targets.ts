@@ -135,7 +135,7 @@ export async function serviceTarget(app: App, argument: unknown): Promise<string
     return undefined;
   }
   if (ref !== undefined && items.length === 1) return items[0]?.key;
-  return (await vscode.window.showQuickPick(items, { title: 'Send a packet', placeHolder: 'To which Service?', matchOnDescription: true }))
+  return (await vscode.window.showQuickPick(items, { title: 'Send a request', placeHolder: 'To which Service?', matchOnDescription: true }))
     ?.key;
 }
 

@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { App } from '../app.ts';
 import { parseNodeId } from '../views/tree-node.ts';
+import { walkthroughKeys } from '../views/walkthrough.ts';
 import { confirmForecast } from './confirm-forecast.ts';
 
 type Kind = LabMethods['fault']['result']['kinds'][number];
@@ -31,6 +32,7 @@ export async function askAndApply(app: App, argument: unknown): Promise<void> {
   const [applied] = (await app.lab.call('fault', { action: 'apply', ...order })).faults;
   if (applied === undefined) return;
   vscode.window.setStatusBarMessage(`$(zap) Fault ${applied.id}: ${applied.title}`, 8000);
+  void vscode.commands.executeCommand('setContext', walkthroughKeys.broke, true);
   app.clusterView.showFault();
 }
 

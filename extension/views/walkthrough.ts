@@ -1,58 +1,62 @@
-// The entry in VS Code's Get Started. `npm run pictures` renews its pictures.
-import { lessonsViewId } from './registry.ts';
+// The walkthrough in VS Code's Get Started. `npm run walkthrough` paints its pictures.
+
+/** Context keys that complete a step. VS Code does not notice the commands that a CodeLens, a picker or the cluster view runs. */
+export const walkthroughKeys = { applied: 'kubelab.tried.apply', sent: 'kubelab.tried.packet', broke: 'kubelab.tried.fault' } as const;
+
+const steps = [
+  {
+    id: 'sample',
+    title: 'Apply a manifest',
+    text: `${link('The sample', 'openSample')} asks for three web servers behind one Service. Apply it, and a cluster starts beside this page. In your own files, click **Apply** above an object.`,
+    button: link('Apply the Sample', 'applySample'),
+    altText: 'The sample application: the Service web leads to a Deployment with three ready pods.',
+    completionEvents: [`onContext:${walkthroughKeys.applied}`],
+  },
+  {
+    id: 'replay',
+    title: 'Replay what happened',
+    text: 'Follow your manifest from kubectl through the API server, etcd and the scheduler to the pods. Step with the arrows below the diagram, and click **Why?** to see the cause of a step.',
+    button: link('Replay the Last Action', 'showTrace'),
+    altText: 'The architecture diagram with numbered steps. The scheduler is choosing a node for each pod.',
+    completionEvents: ['onCommand:kubelab.showTrace'],
+  },
+  {
+    id: 'request',
+    title: 'Follow a request',
+    text: 'See how a visitor reaches your application. The load balancer picks a node, and the rules of kube-proxy pick a pod. Try it a few times: the path changes.',
+    button: link('Send a Request', 'sendPacket', { plural: 'services', name: 'web' }),
+    altText: 'A packet travels from a client through the load balancer and the rules of kube-proxy to a pod.',
+    completionEvents: [`onContext:${walkthroughKeys.sent}`],
+  },
+  {
+    id: 'failure',
+    title: 'Survive a node failure',
+    text: `Kubernetes notices a dead node within a minute, then waits five more before it replaces the pods. Click **Skip ahead** below the diagram to jump there. Then ${link('repair the node', 'repairAllFaults')}.`,
+    button: link('Switch node-1 Off', 'applyFault', { fault: 'switch-off', target: 'node-1', parameters: {} }),
+    altText: 'The node node-1 is switched off. A countdown shows when its pod will be evicted.',
+    completionEvents: [`onContext:${walkthroughKeys.broke}`],
+  },
+  {
+    id: 'open',
+    title: 'Start the course',
+    text: 'Learn one component at a time, with tasks that the cluster checks. The first lesson takes three minutes. Drills and mock exams prepare you for the CKA and CKAD.',
+    button: link('Open the Course', 'openLesson'),
+    altText: 'The diagram as the course begins: only kubectl, the API server and the pods stand out.',
+    completionEvents: ['onCommand:kubelab.openLesson', 'onContext:kubelab.lesson'],
+  },
+];
 
 export const walkthrough = {
   id: 'course',
   title: 'Learn Kubernetes',
-  description: 'Lessons and drills on a simulated cluster. There is nothing to install.',
-  steps: [
-    {
-      id: 'open',
-      title: 'Start the course',
-      description:
-        'A whole cluster runs inside VS Code, and your own clusters are never touched. The first lesson takes three minutes.\n[Open the Course](command:kubelab.openLesson)',
-      media: {
-        image: 'media/first-lesson.gif',
-        altText: 'The first lesson: a command creates three pods, which appear on the nodes of the architecture diagram.',
-      },
-      completionEvents: ['onCommand:kubelab.openLesson'],
-    },
-    {
-      id: 'lessons',
-      title: 'Predict, then watch',
-      description: `A lesson gives you one task at a time, and the state of the cluster checks it. Sometimes the cluster pauses and asks what will happen next.\n[Show the Lessons](command:${lessonsViewId}.focus)`,
-      media: {
-        image: 'media/lesson.png',
-        altText: 'A lesson asks which node the scheduler will choose, beside the manifest and the paused cluster.',
-      },
-    },
-    {
-      id: 'sample',
-      title: 'Apply a manifest',
-      description:
-        'Open the sample, and click **Apply file (2 objects)** above it. The architecture diagram replays your request, from kubectl through the API server and etcd to the pods. Your own files work the same way.\n[Open a Sample Manifest](command:kubelab.openSample)',
-      media: {
-        image: 'media/cluster-view.png',
-        altText: 'A manifest beside the cluster view, in which the scheduler chooses a node for a pod.',
-      },
-      completionEvents: ['onCommand:kubelab.openSample'],
-    },
-    {
-      id: 'application',
-      title: 'See where an application breaks',
-      description:
-        'Open one of your manifests beside this page. The preview shows which part calls which, and marks a broken link before you apply it.\n[Preview Application](command:kubelab.previewApplication)',
-      media: {
-        image: 'media/application.png',
-        altText: 'An application beside its manifest: a red cross and a note show the Service whose selector matches no pod.',
-      },
-      completionEvents: ['onCommand:kubelab.previewApplication'],
-    },
-    {
-      id: 'drills',
-      title: 'Practise for CKA and CKAD',
-      description: `Drills are broken clusters for you to repair, sorted by the domains of the exams. They are below the lessons.\n[Show the Drills](command:${lessonsViewId}.focus)`,
-      media: { image: 'media/drill.png', altText: 'A drill with its goals and points, beside a cluster whose pods do not start.' },
-    },
-  ],
-} as const;
+  description: 'Five minutes with a simulated cluster. Your real clusters are never touched.',
+  steps: steps.map(({ text, button, altText, ...step }) => {
+    const file = (theme: string): string => `media/walkthrough/${step.id}-${theme}.svg`;
+    const image = { light: file('light'), dark: file('dark'), hc: file('hc'), hcLight: file('hc-light') };
+    return { ...step, description: `${text}\n${button}`, media: { image, altText } };
+  }),
+};
+
+function link(label: string, command: string, ...args: readonly object[]): string {
+  return `[${label}](command:kubelab.${command}${args.length === 0 ? '' : `?${encodeURIComponent(JSON.stringify(args))}`})`;
+}

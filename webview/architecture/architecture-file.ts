@@ -1,6 +1,8 @@
 // The architecture diagram as an SVG file that stands alone, for Save Picture.
+import type { ArchitectureScene } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
 import { paintArchitecture } from '../../lab-cluster/clients/drawing/architecture/paint-architecture.ts';
 import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { FileTheme } from '../../lab-cluster/clients/drawing/paint/file-styles.ts';
 import { boxAt, short } from '../../lab-cluster/clients/drawing/paint/geometry.ts';
 import { Pen } from '../../lab-cluster/clients/drawing/paint/pen.ts';
 import { wrapped } from '../../lab-cluster/clients/drawing/paint/words.ts';
@@ -10,7 +12,7 @@ import type { Picture } from '../store/picture.ts';
 import { architectureOf } from './architecture-of.ts';
 import type { PodChoice } from './shown-pods.ts';
 
-interface ArchitectureInput extends PodChoice {
+interface ArchitectureInput extends PodChoice, Pick<ArchitectureScene, 'taught'> {
   readonly picture: Picture;
   readonly flow?: Flow | undefined;
   readonly step?: number | undefined;
@@ -24,10 +26,7 @@ const LINE_HEIGHT = 22;
 /** In a replay, the sentence of the step stands below the diagram. */
 export function architectureFile(
   input: ArchitectureInput,
-  {
-    title = 'Kubernetes cluster',
-    theme = 'auto',
-  }: { readonly title?: string | undefined; readonly theme?: 'auto' | 'light' | 'dark' } = {},
+  { title = 'Kubernetes cluster', theme = 'auto' }: { readonly title?: string | undefined; readonly theme?: FileTheme } = {},
 ): string {
   const { picture, flow, step, nowUs = picture.timeUs } = input;
   const size = { width: input.width ?? 1100, height: input.height ?? 680 };
@@ -38,6 +37,7 @@ export function architectureFile(
     nowUs,
     flow,
     step,
+    taught: input.taught,
   });
   const [width, bottom] = [Math.round(plan.width * plan.scale), Math.round(plan.height * plan.scale)];
   const text = stops.find(({ key }) => key === `step ${step}`)?.label;

@@ -23,7 +23,7 @@ interface Opened {
 }
 
 /** These come last, so that a long menu folds them away first. */
-const RARE = /^(Send a packet (from|to) |Forward a port|Undo the rollout|Add a breakpoint|Run back|Copy name|History|Past requests)/;
+const RARE = /^(Send a request (from|to) |Forward a port|Undo the rollout|Add a breakpoint|Run back|Copy name|History|Past requests)/;
 
 @customElement('kl-object-menu')
 export class ObjectMenu extends ViewElement {

@@ -15,7 +15,7 @@ const commands: readonly Offered[] = [
   ['Follow logs', 'followLogs', withPods],
   ['Open a shell', 'openShell', withPods],
   ['Forward a port', 'forwardPort', withPods],
-  ['Send a packet from here', 'sendPacketFrom', ['pods', 'nodes']],
+  ['Send a request from here', 'sendPacketFrom', ['pods', 'nodes']],
   ['Unplug or plug in', 'plugMachine', ['nodes']],
   ['Fill or free the disk', 'fillMachine', ['nodes']],
 ];
@@ -93,7 +93,7 @@ function liveChoices(view: ViewData, object: string, actions: UserActions): read
   // A pod or workload offers a packet to the Service with the same name.
   const hasService = picture.services.some((row) => row.namespace === namespace && row.name === name);
   const packet = {
-    label: plural === 'services' ? 'Send a packet' : `Send a packet to Service ${name}`,
+    label: plural === 'services' ? 'Send a request' : `Send a request to Service ${name}`,
     act: () => actions.sendPacket({ service: `${namespace}/${name}` }),
   };
   const traffic = picture.trafficTo?.includes(object) === true ? run('Stop traffic', 'stopTraffic') : run('Send traffic', 'sendTraffic');

@@ -62,10 +62,10 @@ export const insideContainers: readonly Step[] = [
       await codeLens(page, 'From this computer: http://127.0.0.1:').first().waitFor();
       await openSideBar(page, 'Kubelab');
       await treeRow(page, /shop.*here :\d+/).waitFor();
-      await runCommand(page, 'Send a Packet to a Service', 'shop');
+      await runCommand(page, 'Send a Request to a Service', 'shop');
       await frame.getByRole('button', { name: 'Send again' }).waitFor();
       // A short view has the address only in its explanation.
-      const address = frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ });
+      const address = frame.getByRole('button', { name: 'Open in browser' });
       if (!(await address.isVisible())) await frame.locator('.why-button').click();
       await address.waitFor();
       await takeAll(context, 'service-address');

@@ -74,7 +74,7 @@ export const runningDeployment: readonly Step[] = [
     async act(context) {
       const { page } = context;
       // VS Code reuses the rows of earlier lists. Their hidden forecasts contain "web", too.
-      await runCommand(page, 'Send a Packet to a Service', 'LoadBalancer');
+      await runCommand(page, 'Send a Request to a Service', 'LoadBalancer');
       const frame = await clusterPage(page);
       await card(frame, 'answered').waitFor();
       await takeScreenshots(context, '12-packet');

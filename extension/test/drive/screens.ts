@@ -84,7 +84,7 @@ export const screenSizes: readonly Step[] = [
       await codeLens(page, /\d+\.\d+\.\d+\.\d+/)
         .first()
         .waitFor();
-      await runCommand(page, 'Send a Packet to a Service', 'web');
+      await runCommand(page, 'Send a Request to a Service', 'web');
       await untilAnswer(page, /answered/);
       await takeScreens(context, 'packet');
       await frame.getByRole('button', { name: /Clear selection/ }).click();

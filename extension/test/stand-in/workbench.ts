@@ -156,6 +156,8 @@ export class Workbench {
   }
 
   #runBuiltIn(id: string, args: readonly unknown[]): unknown {
+    // The progress of the walkthrough would be in most transcripts.
+    if (id === 'setContext' && String(args[0]).startsWith('kubelab.tried.')) return this.context.set(String(args[0]), args[1]);
     if (id === 'setContext') {
       const [key, value] = args as [string, unknown];
       // Nearly every transcript would have the key for manifests.

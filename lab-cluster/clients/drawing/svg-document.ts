@@ -1,6 +1,6 @@
 // Wraps painted markup in an SVG file that stands alone. It has no script, no link and no font of its own.
 import { escapeXml } from '../../base/text/xml.ts';
-import { fileStyles } from './paint/file-styles.ts';
+import { type FileTheme, fileStyles } from './paint/file-styles.ts';
 
 interface Page {
   readonly width: number;
@@ -8,7 +8,7 @@ interface Page {
   readonly title: string;
   /** The picture as text, for screen readers. */
   readonly description: string;
-  readonly theme?: 'auto' | 'light' | 'dark' | undefined;
+  readonly theme?: FileTheme | undefined;
 }
 
 const FONTS = '-apple-system,BlinkMacSystemFont,Segoe UI,Inter,Helvetica,Arial,Liberation Sans,sans-serif';

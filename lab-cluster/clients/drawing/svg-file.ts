@@ -4,6 +4,7 @@ import type { CardKey, Diagram, Traffic } from './diagram-types.ts';
 import { boundsOf, grown } from './layout/boxes.ts';
 import { layOut } from './layout/lay-out.ts';
 import type { Level } from './layout-types.ts';
+import type { FileTheme } from './paint/file-styles.ts';
 import { boxAt, short } from './paint/geometry.ts';
 import { legend } from './paint/legend.ts';
 import { paint } from './paint/paint.ts';
@@ -16,7 +17,7 @@ import { tableMeasure } from './table-measure.ts';
 export interface SvgFileOptions {
   readonly title?: string | undefined;
   /** `auto`, the default, is light, and dark where the reader prefers that. */
-  readonly theme?: 'auto' | 'light' | 'dark' | undefined;
+  readonly theme?: FileTheme | undefined;
   /** By default the most detailed level that suits the width of a README, but at least Pods. */
   readonly level?: Level | 'fit' | undefined;
   /** By default the system namespaces without problems. */

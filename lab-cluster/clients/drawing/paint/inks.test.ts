@@ -4,14 +4,6 @@ import { FILE_THEMES, plainColours } from './file-styles.ts';
 import { HUES, WORKLOAD_COLOURS } from './inks.ts';
 import { pictureStyles } from './styles.ts';
 
-const { dark, light } = FILE_THEMES;
-const THEMES = {
-  dark,
-  light,
-  'high contrast': { ...dark, isHighContrast: true, background: '#000000', foreground: '#ffffff', link: '#21a6ff', red: '#f48771' },
-  'light high contrast': { ...light, isHighContrast: true, foreground: '#292929', link: '#0f4a85', red: '#b5200d' },
-};
-
 const hued = (name: string): string[] => HUES.slice(1).map((hue) => `${name}${hue}`);
 const bodies = ['paper', 'frame', 'raised', 'requestFace', 'badFace', ...hued('face')];
 
@@ -44,7 +36,7 @@ function luminance(colour = ''): number {
 }
 
 describe('inks', () => {
-  test.each(Object.entries(THEMES))('each text has a contrast of 4.5 in the %s theme', (_, theme) => {
+  test.each(Object.entries(FILE_THEMES))('each text has a contrast of 4.5 in the %s theme', (_, theme) => {
     const inks = plainColours(theme);
     const weak = Object.entries(BACKGROUNDS).flatMap(([ink, backgrounds]) =>
       backgrounds.flatMap((background) => {
@@ -68,7 +60,7 @@ describe('inks', () => {
   );
 
   test('high contrast has no tints, glow, grid or fading', () => {
-    const inks = plainColours(THEMES['high contrast']);
+    const inks = plainColours(FILE_THEMES.hc);
     expect(['face1', 'dots', 'squares', 'glow1', 'shadow', 'soft1'].map((name) => inks.get(name))).toEqual([
       '#000000',
       '#000000',

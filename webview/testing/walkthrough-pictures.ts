@@ -1,0 +1,37 @@
+// Paints the pictures of VS Code's walkthrough from simulated clusters that do what its steps ask for.
+import type { FileTheme } from '../../lab-cluster/clients/drawing/paint/file-styles.ts';
+import { svgFile } from '../../lab-cluster/clients/drawing/svg-file.ts';
+import { completeWalk } from '../../lab-cluster/cluster/observe/observe-request.ts';
+import { type Cluster, flowOf } from '../../lab-cluster/index.ts';
+import { playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
+import { architectureFile } from '../architecture/architecture-file.ts';
+import { applyDelta, emptyPicture } from '../store/picture.ts';
+
+type Painter = (theme: FileTheme) => string;
+
+const APPLY = 'kubectl apply -f first-app.yaml';
+/** The narrowest diagram, because a laptop shows a picture about 430 pixels wide. */
+const SIZE = { width: 500, height: 440 };
+
+/** A painter for the id of each step. */
+export function walkthroughPainters(): Readonly<Record<string, Painter>> {
+  const { cluster, root } = playScenario({ action: APPLY });
+  const application = cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, cluster.verdicts()));
+  const flow = flowOf(cluster, root);
+  const scheduling = flow.steps.find(({ actors }) => actors[0].part === 'scheduler');
+  const request = playScenario({ setup: APPLY, action: 'kubelab packet service/web' });
+  const packet = request.walk && completeWalk(request.cluster, request.walk).flow;
+  const failure = playScenario({ setup: APPLY, action: 'kubelab fault apply switch-off node-1', seconds: 70 });
+  return {
+    sample: (theme) => svgFile(application, { theme, title: 'first-app.yaml', width: 440, height: 520 }),
+    replay: architecture(cluster, { flow, step: scheduling?.number, nowUs: scheduling?.atUs }),
+    request: architecture(request.cluster, { flow: packet, step: packet?.steps.find(({ actors }) => actors[0].part === 'proxy')?.number }),
+    failure: architecture(failure.cluster, {}),
+    open: architecture(cluster, { taught: ['you', 'kubectl', 'api', 'pod'] }),
+  };
+}
+
+function architecture(cluster: Cluster, scene: Omit<Parameters<typeof architectureFile>[0], 'picture'>): Painter {
+  const picture = applyDelta(emptyPicture, { ...cluster.picture(scene.nowUs), reset: true });
+  return (theme) => architectureFile({ ...SIZE, ...scene, picture }, { theme });
+}
