@@ -92,7 +92,7 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   preview: { params: { readonly anchor: string; readonly cluster: Diagram | undefined }; result: PreviewAnswer | null };
   /** A text says why the preview cannot be applied. */
   previewManifests: { params: { readonly anchor: string }; result: PreviewManifests | string | null };
-  /** The files that a preview would draw, or the folder of their kustomization. Empty for an unknown file. */
+  /** The file and those that belong to it, or the folder of their kustomization. Empty for an unknown file. */
   applicationParts: { params: { readonly anchor: string }; result: readonly string[] };
   /** Forgets the last valid versions of manifests. */
   endPreview: { params: null; result: null };

@@ -12,6 +12,7 @@ import { KUSTOMIZATION, Kustomizations } from '../../lab-cluster/clients/manifes
 import type { ManifestFile, PlacedDocument } from '../../lab-cluster/clients/manifests/warnings/written-document.ts';
 import type { PreviewAnswer, PreviewManifests } from './manifest-protocol.ts';
 import { manifestsToApply } from './preview-manifests.ts';
+import { relatedFiles } from './related-files.ts';
 import type { WorkspaceState } from './workspace-warnings.ts';
 
 const NOTHING: Diagram = { source: 'files', cards: [], lines: [], problems: [], namespaces: [] };
@@ -113,9 +114,9 @@ export class WorkspacePreview {
   }
 }
 
-export function applicationParts(anchor: string, { files, warnings }: WorkspaceState): readonly string[] {
-  const kustomization = kustomizationOf(anchor, new Kustomizations(files));
-  return kustomization === undefined ? looseFiles(anchor, warnings) : [kustomization];
+export function applicationParts(anchor: string, state: WorkspaceState): readonly string[] {
+  const kustomization = kustomizationOf(anchor, new Kustomizations(state.files));
+  return kustomization === undefined ? relatedFiles(anchor, looseFiles(anchor, state.warnings), state) : [kustomization];
 }
 
 /** Of two versions of an object, the later one counts. */

@@ -48,7 +48,8 @@ test('underlines findings, follows edits, and passes after its quick fixes', () 
     await user.opens('app/web.yaml');
     await user.runs('rehearse');
     expect(pageOf(user)).toMatchObject({ outcome: 'failed', files: ['app/service.yaml', 'app/web.yaml'], openRepairs: 2 });
-    expect(pagesOf(user)).toContainEqual(expect.objectContaining({ kind: 'running', isProof: true, done: 0 }));
+    const firstProof = pagesOf(user).find((page) => page.kind === 'running' && page.done === 3);
+    expect(firstProof).toMatchObject({ scenarios: [{ name: 'drain', outcome: 'failed' }], findings: { length: 2 } });
     expect([user.app.lab.state, user.thread('The rehearsal').hasEnded]).toEqual([null, true]);
     await clicks(user, { type: 'openPlace', id: 1 });
     expect([user.editor.viewColumn, user.editor.selection.start.line, underlined(user)]).toEqual([1, 15, ['replicas: 2', 'name: web']]);
@@ -62,7 +63,7 @@ test('underlines findings, follows edits, and passes after its quick fixes', () 
     const { document } = user.editor;
     const diagnostics = marksOf(user, 'app/web.yaml').slice(1);
     const fixes = await user.window.languages.ask<api.CodeAction[]>('provideCodeActions', document, diagnostics[0]?.range, { diagnostics });
-    expect(fixes?.map(({ title }) => title)).toEqual([expect.stringContaining('preStop'), 'Apply all 2 repairs of the rehearsal']);
+    expect(fixes?.map(({ title }) => title)).toEqual([expect.stringContaining('preStop'), 'Apply all repairs from the rehearsal (2)']);
     await user.does('fixes', () => user.window.workspace.applyEdit(fixes?.[0]?.edit as never));
     expect([pageOf(user).state, underlined(user)]).toEqual(['repaired', ['replicas: 2']]);
     await clicks(user, { type: 'repairAll' });

@@ -101,14 +101,8 @@ export class Rehearsals implements vscode.Disposable {
   }
 
   async #run(worker: Worker, { title, order }: Subject): Promise<RehearsedFiles> {
-    this.#show({ kind: 'running', title, done: 0, total: 0, text: 'reading the files', isProof: false });
-    let round = { first: 0, total: 0 };
-    worker.onEvent((message) => {
-      if (message.event !== 'rehearsal') return;
-      const { done, total, text } = message.progress;
-      if (total > round.total) round = { first: done, total };
-      this.#show({ kind: 'running', title, text, done: done - round.first, total: total - round.first, isProof: round.first > 0 });
-    });
+    this.#show({ kind: 'running', title, done: 0, total: 0, text: 'Reading the files', scenarios: [], findings: [] });
+    worker.onEvent((message) => message.event === 'rehearsal' && this.#show({ kind: 'running', title, ...message.progress }));
     const { images, problems } = await readUserImages();
     // Without its file, an image would be assumed to work.
     if (problems.length > 0) throw new Error(problems.join('\n'));

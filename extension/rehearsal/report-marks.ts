@@ -71,7 +71,7 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
       .map((findings) => {
         const repair = findings[0]?.repair;
         const limit = repair?.isProvenWithOthers === true ? ' (proven only with the other repairs)' : '';
-        const title = findings.length > 1 ? `Apply all ${findings.length} repairs of the rehearsal` : `${repair?.text}${limit}`;
+        const title = findings.length > 1 ? `Apply all repairs from the rehearsal (${findings.length})` : `${repair?.text}${limit}`;
         const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
         return Object.assign(action, {
           edit: this.#editFor(findings),

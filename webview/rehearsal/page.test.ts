@@ -63,3 +63,10 @@ test('shows the names of a finding as text, and offers its repair only while it 
   await show({ outcome: 'failed', state: 'stale', findings: [finding] });
   expect(texts('article button')).not.toContain('Apply repair');
 });
+
+test('names the cause in the titles of findings with the same effect', async () => {
+  const first = { ...finding, what: 'web fails' };
+  await show({ outcome: 'failed', findings: [first, { ...first, id: 5, because: 'it has no probe, so it gets requests early' }] });
+  expect(texts('article h2')).toEqual(['web fails: it ends', 'web fails: it has no probe']);
+  expect(texts('article h2 + p')).toContain('As a result, it gets requests early.');
+});

@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { counted } from '../lesson/protocol.ts';
 import { icon, type IconName } from '../theme/icons.ts';
 import { findingCard, remarkRow, type Send } from './remarks.ts';
-import type { RehearsalPage, ReportPage } from './protocol.ts';
+import type { RehearsalPage, ReportPage, RunningPage } from './protocol.ts';
 
-type Tone = ReportPage['scenarios'][number]['outcome'];
+type Tone = RunningPage['scenarios'][number]['outcome'];
 
 interface Verdict {
   readonly tone: Tone | 'busy';
@@ -14,7 +14,14 @@ interface Verdict {
   readonly text: string;
 }
 
-const MARKS: Readonly<Record<Tone, IconName>> = { passed: 'check', failed: 'close', 'not-judged': 'warning', skipped: 'minus' };
+const MARKS: Readonly<Record<Tone, IconName>> = {
+  passed: 'check',
+  failed: 'close',
+  'not-judged': 'warning',
+  skipped: 'minus',
+  running: 'play',
+  waiting: 'clock',
+};
 
 export function rehearsalPage(page: RehearsalPage, send: Send): TemplateResult {
   const { tone, mark, title, text } = verdictOf(page);
@@ -29,7 +36,7 @@ export function rehearsalPage(page: RehearsalPage, send: Send): TemplateResult {
 
 function verdictOf(page: RehearsalPage): Verdict {
   if (page.kind === 'running')
-    return page.isProof
+    return isProving(page)
       ? { tone: 'busy', mark: 'replay', title: 'Proving the repairs', text: 'The scenarios run again, with a repaired copy of your files.' }
       : { tone: 'busy', mark: 'play', title: 'Rehearsing', text: 'Each run has a cluster of its own. Yours stays as it is.' };
   if (page.kind === 'ended')
@@ -69,26 +76,49 @@ function bodyOf(page: RehearsalPage, send: Send): TemplateResult {
   if (page.kind === 'ended')
     return html`${page.errors.map((error) => html`<p class="note wrong">${error}</p>`)}
       <div class="actions"><button class="main" @click=${() => send({ type: 'again' })}>Rehearse again</button></div>`;
-  return html`<progress aria-label="Finished runs" max=${Math.max(1, page.total)} value=${page.done}></progress>
-    <p class="split muted"><span>${page.text}</span><span>${page.total === 0 ? '' : `run ${page.done + 1} of ${page.total}`}</span></p>
-    <div class="actions"><button class="second" @click=${() => send({ type: 'cancel' })}>Cancel</button></div>`;
+  return runningBody(page, send);
+}
+
+function isProving({ scenarios }: RunningPage): boolean {
+  return scenarios.length > 0 && scenarios.every(({ outcome }) => outcome !== 'running');
+}
+
+/** The proofs have no bar, because each result decides how many runs follow. */
+function runningBody(page: RunningPage, send: Send): TemplateResult {
+  const { scenarios, findings, done, total, text } = page;
+  const running = scenarios.find(({ outcome }) => outcome === 'running');
+  const hasBar = !isProving(page);
+  return html`${scenarioTiles(scenarios, 'current')}
+    ${hasBar ? html`<progress aria-label="Finished runs" max=${Math.max(1, total)} value=${done}></progress>` : nothing}
+    <p class="split muted run"><span>${running === undefined ? text : `Now ${running.summary}.`}</span>
+      <span>${total === 0 ? '' : `run ${done + 1}${hasBar ? ` of ${total}` : ''}`}</span></p>
+    <div class="actions"><button class="second" @click=${() => send({ type: 'cancel' })}>Cancel</button></div>
+    ${section(
+      'warning',
+      'Found so far',
+      findings.map(({ what, because }) => html`<b>${what}</b>, because ${because}.`),
+    )}`;
+}
+
+function scenarioTiles(scenarios: RunningPage['scenarios'], state: ReportPage['state']): TemplateResult {
+  return html`<ul class="scenarios ${state}" aria-label="Scenarios">
+    ${scenarios.map(
+      ({ name, summary, outcome }) => html`<li class=${outcome} title=${summary}>
+        ${icon(MARKS[outcome])}<b>${name}</b><span class="small">${state === 'current' ? '' : 'before: '}${outcome.replace('-', ' ')}</span></li>`,
+    )}
+  </ul>`;
 }
 
 function reportBody(page: ReportPage, send: Send): TemplateResult {
   const { state, openRepairs, scenarios, previousFiles } = page;
   const offersAll = openRepairs > 1;
-  return html`<ul class="scenarios ${state}" aria-label="Scenarios">
-      ${scenarios.map(
-        ({ name, summary, outcome }) => html`<li class=${outcome} title=${summary}>
-          ${icon(MARKS[outcome])}<b>${name}</b><span class="small">${state === 'current' ? '' : 'before: '}${outcome.replace('-', ' ')}</span></li>`,
-      )}
-    </ul>
+  return html`${scenarioTiles(scenarios, state)}
     <div class="actions">
-      ${offersAll ? html`<button class="main" @click=${() => send({ type: 'repairAll' })}>Apply all ${openRepairs} repairs</button>` : nothing}
+      ${offersAll ? html`<button class="main" @click=${() => send({ type: 'repairAll' })}>Apply all repairs (${openRepairs})</button>` : nothing}
       <button class=${state === 'current' || offersAll ? 'second' : 'main'} @click=${() => send({ type: 'again' })}>Rehearse again</button>
       <button class="link" @click=${() => send({ type: 'upgrade' })}>Upgrade from…</button>
     </div>
-    ${page.findings.map((finding) => findingCard(finding, state, send))}
+    ${page.findings.map((finding) => findingCard(finding, page, send))}
     ${section(
       'warning',
       'Not judged',
@@ -102,7 +132,9 @@ function reportBody(page: ReportPage, send: Send): TemplateResult {
     ${section(
       'clock',
       'Losses that no manifest prevents',
-      page.unavoidable.map((loss) => remarkRow({ ...loss, advice: `Here that lasted ${loss.duration}, and it is no failure` }, send)),
+      page.unavoidable.map((loss) =>
+        remarkRow({ ...loss, advice: `Here that lasted ${loss.duration}. This does not count as a failure` }, send),
+      ),
     )}
     ${section('assumed', 'Assumed', page.assumptions)}
     ${section(

@@ -1,12 +1,16 @@
 // The messages between the extension and the page of a rehearsal. No timeline reaches the page, because it contains the user's Secrets.
-import type { RehearsalReport, Remark } from '../../lab-cluster/index.ts';
+import type { RehearsalProgress, RehearsalReport, Remark } from '../../lab-cluster/index.ts';
 
 export type RehearsalPage = { readonly title: string } & (
-  | { readonly kind: 'running'; readonly done: number; readonly total: number; readonly text: string; readonly isProof: boolean }
+  | RunningPage
   /** Without errors, the user has cancelled. */
   | { readonly kind: 'ended'; readonly errors: readonly string[] }
   | ReportPage
 );
+
+export interface RunningPage extends RehearsalProgress {
+  readonly kind: 'running';
+}
 
 export interface ReportPage extends Pick<RehearsalReport, 'outcome' | 'scenarios' | 'assumptions'> {
   readonly kind: 'report';

@@ -5,15 +5,16 @@ import type { FromRehearsalPage, ReportPage, ShownRemark, ShownRepair } from './
 
 export type Send = (message: FromRehearsalPage) => void;
 
-export function findingCard(finding: ShownRemark, state: ReportPage['state'], send: Send): TemplateResult {
-  const { id, what, because, repair, advice } = finding;
+export function findingCard(finding: ShownRemark, { state, findings }: ReportPage, send: Send): TemplateResult {
+  const { id, repair, advice } = finding;
+  const [title, text] = wordsOf(finding, findings);
   const isApplied = repair?.state === 'applied';
   const isOffered = repair?.state === 'offered' && state !== 'stale';
   // All cards have the same buttons, so a screen reader needs the heading with each.
   const heading = `finding-${id}`;
   return html`<article class=${state === 'stale' ? 'skipped' : isApplied ? 'busy' : 'failed'} tabindex="-1" aria-labelledby=${heading}>
-    <h2 id=${heading}>${what}</h2>
-    <p>because ${because}.</p>
+    <h2 id=${heading}>${title}</h2>
+    <p>${text}</p>
     ${facts(finding, send)}
     ${repair === undefined ? (advice ? html`<p class="repair"><b>Not proven:</b> ${advice}.</p>` : nothing) : repairPart(repair)}
     <div class="actions">
@@ -22,6 +23,13 @@ export function findingCard(finding: ShownRemark, state: ReportPage['state'], se
       <button class="link" aria-describedby=${heading} @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the failing instant</button>
     </div>
   </article>`;
+}
+
+/** Findings with the same effect have their cause in the title. */
+function wordsOf({ id, what, because }: ShownRemark, all: readonly ShownRemark[]): readonly [title: string, text: string] {
+  if (!all.some((other) => other.id !== id && other.what === what)) return [what, `because ${because}.`];
+  const [cause, result] = because.split(/, so (?!that )(.*)/s);
+  return [`${what}: ${cause}`, result === undefined ? '' : `As a result, ${result}.`];
 }
 
 export function remarkRow(remark: ShownRemark, send: Send): TemplateResult {

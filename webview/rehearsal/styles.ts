@@ -7,14 +7,16 @@ addStyles(`
 .passed{--tone:var(--ok)}
 .failed{--tone:var(--bad)}
 .not-judged{--tone:var(--warn)}
-.busy{--tone:var(--acc)}
-.skipped,.scenarios:not(.current) li{--tone:color-mix(in srgb,var(--fg) 60%,var(--bg))}
+.busy,.running{--tone:var(--acc)}
+.skipped,.waiting,.scenarios:not(.current) li{--tone:color-mix(in srgb,var(--fg) 60%,var(--bg))}
 .verdict{display:flex;align-items:center;gap:12px;margin:8px 0 12px}
 .verdict h1,.verdict p{margin:0}
 .seal{display:grid;place-items:center;flex:none;width:42px;height:42px;border-radius:50%;color:var(--tone);
   background:color-mix(in srgb,var(--tone) 14%,var(--bg));box-shadow:inset 0 0 0 1.5px var(--tone)}
 .seal .icon{width:22px;height:22px;stroke-width:1.5}
 progress::-webkit-progress-value{background:var(--acc)}
+.rehearsal progress,.rehearsal .run{margin-top:10px}
+.run span+span{flex:none}
 .note{white-space:pre-wrap}
 .rehearsal ul{list-style:none;margin:0;padding:0}
 .scenarios{display:grid;grid-template-columns:repeat(auto-fit,minmax(102px,1fr));gap:5px}

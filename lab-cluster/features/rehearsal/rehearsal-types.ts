@@ -46,6 +46,13 @@ export interface Progress {
   readonly total: number;
   /** The next run: `rollout, seed 2`. */
   readonly text: string;
+  /** What the runs without repairs have shown so far. */
+  readonly scenarios: readonly ScenarioProgress[];
+  readonly findings: readonly Pick<Remark, 'what' | 'because'>[];
+}
+
+interface ScenarioProgress extends Pick<ScenarioResult, 'name' | 'summary'> {
+  readonly outcome: ScenarioResult['outcome'] | 'running' | 'waiting';
 }
 
 /** Called before each run. A caller in an event loop waits for a turn of that loop here. */

@@ -76,7 +76,8 @@ test('reports its progress, and can be cancelled between runs', async () => {
   const result = await rehearse({ sources: [{ path: 'app.yaml', text: plain.weak }] }, (progress) =>
     seen.push(progress) > 1 ? 'cancel' : 'continue',
   );
-  expect([result, seen.at(-1)]).toEqual([{ type: 'cancelled' }, { done: 1, total: 21, text: 'start, seed 2' }]);
+  expect([result, seen.at(-1)]).toMatchObject([{ type: 'cancelled' }, { done: 1, total: 21, text: 'start, seed 2' }]);
+  expect(seen.at(-1)?.scenarios.slice(0, 2)).toMatchObject([{ outcome: 'running' }, { outcome: 'waiting' }]);
 });
 
 test('a request that was refused during the start does not make a Service broken', async () => {

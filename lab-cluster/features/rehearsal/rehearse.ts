@@ -10,6 +10,7 @@ import { type Merged, type Round, Rounds } from './rounds.ts';
 import { isIgnored } from './run/observations.ts';
 import type { Setup } from './run/run.ts';
 import { scenarios } from './scenarios/registry.ts';
+import type { Scenario } from './scenarios/scenario.ts';
 import { variationsFrom } from './variations.ts';
 
 export async function rehearse(
@@ -25,11 +26,12 @@ export async function rehearse(
   if (typeof size === 'string') return { type: 'refused', errors: [`error: ${size}`] };
   const setup: Setup = { release, previous, size, images, ignored, changes: [] };
   const variations = variationsFrom(seed);
-  const rounds = new Rounds(setup, variations, beforeRun);
   const chosen = scenarios.filter(({ name, startsWithPrevious }) =>
     only.length > 0 ? only.includes(name) : !startsWithPrevious || previous,
   );
-  const round = await rounds.play(chosen);
+  let round: Round | undefined = undefined;
+  const rounds = new Rounds(setup, variations, (run, soFar) => beforeRun({ ...run, ...standingOf(round ?? soFar, chosen, ignored) }));
+  round = await rounds.play(chosen);
   const repairs = round && (await proveRepairs(rounds, round));
   if (round === undefined || repairs === undefined) return { type: 'cancelled' };
   const assumptions = [...assumptionsOf(size, variations), ...round.assumptions];
@@ -75,10 +77,7 @@ function resultsOf(
   const notJudged = having('not-judged')
     .filter((seen) => !isIgnored(seen, ignored))
     .map(remarkOf);
-  const results = round.played.map(({ scenario: { name, summary }, runs, isSkipped }): Types.ScenarioResult => {
-    const isIn = (remarks: readonly Types.Remark[]): boolean => remarks.some((remark) => remark.scenarios.includes(name));
-    return { name, summary, runs, outcome: isIn(findings) ? 'failed' : isIn(notJudged) ? 'not-judged' : isSkipped ? 'skipped' : 'passed' };
-  });
+  const results = scenarioResults(round, ignored);
   const isJudged = notJudged.length === 0 && results.some(({ outcome }) => outcome === 'passed');
   return {
     outcome: findings.length > 0 ? 'failed' : isJudged ? 'passed' : 'not-judged',
@@ -87,6 +86,30 @@ function resultsOf(
     ignored: round.seen.filter((seen) => isIgnored(seen, ignored)).map(findingOf),
     unavoidable: having('unavoidable').map((seen) => ({ ...remarkOf(seen), seconds: seen.seconds, isOpenEnded: seen.isOpenEnded })),
     notJudged,
+  };
+}
+
+function scenarioResults({ played, seen }: Round, ignored: readonly string[]): readonly Types.ScenarioResult[] {
+  return played.map(({ scenario: { name, summary }, runs, isSkipped }) => {
+    const has = (verdict: Merged['verdict']): boolean =>
+      seen.some((each) => each.verdict === verdict && each.scenarios.includes(name) && !isIgnored(each, ignored));
+    return {
+      name,
+      summary,
+      runs,
+      outcome: has('finding') ? 'failed' : has('not-judged') ? 'not-judged' : isSkipped ? 'skipped' : 'passed',
+    };
+  });
+}
+
+function standingOf(round: Round, chosen: readonly Scenario[], ignored: readonly string[]): Pick<Types.Progress, 'scenarios' | 'findings'> {
+  const ended = scenarioResults(round, ignored);
+  const findings = round.seen.filter((seen) => seen.verdict === 'finding' && !isIgnored(seen, ignored));
+  return {
+    scenarios: chosen.map(
+      ({ name, summary }, index) => ended[index] ?? { name, summary, outcome: index === ended.length ? 'running' : 'waiting' },
+    ),
+    findings: findings.map(({ what, because }) => ({ what, because })),
   };
 }
 

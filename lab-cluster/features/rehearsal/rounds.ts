@@ -1,6 +1,6 @@
 // A round runs scenarios with all variations on one version of the application, and merges what the runs have in common.
 import { grouped } from '../../clients/application/surroundings.ts';
-import type { BeforeRun, FailingInstant, ObjectChange, Variation } from './rehearsal-types.ts';
+import type { BeforeRun, FailingInstant, ObjectChange, Progress, Variation } from './rehearsal-types.ts';
 import type { Observation } from './run/observations.ts';
 import { play } from './run/play.ts';
 import type { Setup } from './run/run.ts';
@@ -17,15 +17,18 @@ export interface Round {
   readonly assumptions: ReadonlySet<string>;
 }
 
+/** `soFar` is the unfinished round. */
+type BeforeRoundRun = (run: Pick<Progress, 'done' | 'total' | 'text'>, soFar: Round) => ReturnType<BeforeRun>;
+
 export class Rounds {
   readonly setup: Setup;
   readonly #variations: readonly Variation[];
-  readonly #beforeRun: BeforeRun;
+  readonly #beforeRun: BeforeRoundRun;
   /** The work of all rounds so far. */
   events = 0;
   #done = 0;
 
-  constructor(setup: Setup, variations: readonly Variation[], beforeRun: BeforeRun) {
+  constructor(setup: Setup, variations: readonly Variation[], beforeRun: BeforeRoundRun) {
     this.setup = setup;
     this.#variations = variations;
     this.#beforeRun = beforeRun;
@@ -38,12 +41,17 @@ export class Rounds {
     const played: Round['played'][number][] = [];
     const seen: Merged[] = [];
     const assumptions = new Set<string>();
+    const soFar = (): Round => ({
+      played,
+      assumptions,
+      seen: [...grouped(seen, ({ key }) => [key]).values()].map((same) => same.reduce(merge)),
+    });
     for (const scenario of scenarios) {
       let isSkipped = true;
       let events = 0;
       for (const variation of this.#variations) {
         const text = `${scenario.name}${changes.length > 0 ? ' with the repairs' : ''}, seed ${variation.seed}`;
-        if ((await this.#beforeRun({ done: this.#done++, total, text })) === 'cancel') return undefined;
+        if ((await this.#beforeRun({ done: this.#done++, total, text }, soFar())) === 'cancel') return undefined;
         const result = await play({ ...this.setup, changes }, scenario, variation);
         events += result.events;
         isSkipped &&= result.isSkipped;
@@ -54,7 +62,7 @@ export class Rounds {
       this.events += events;
       played.push({ scenario, runs, events, isSkipped });
     }
-    return { played, assumptions, seen: [...grouped(seen, ({ key }) => [key]).values()].map((same) => same.reduce(merge)) };
+    return soFar();
   }
 }
 

@@ -20,6 +20,6 @@ export const notSpread = defineCause({
         because: `${field.at(-1)} can keep all its pods ${place}`,
         advice: 'Allow nodes in several zones',
       };
-    return { field: [...path, 'spec', 'topologySpreadConstraints'], because: `no rule prevents that all its pods run ${place}` };
+    return { field: [...path, 'spec', 'topologySpreadConstraints'], because: `all its pods could land ${place}` };
   },
 });
