@@ -23,14 +23,32 @@ export function resemblesManifest(value: JsonMap): boolean {
   return ['apiversion', 'kind', 'metadata'].filter((key) => keys.has(key)).length >= 2 && !isForOtherTool(value);
 }
 
-const TOOL_VERSIONS = /^(?:[\w.-]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io|k3d\.io|skaffold)\/|^builtin$/;
+/** The files of these tools have the form of a custom resource, so only their group tells them apart. */
+const TOOL_GROUPS: ReadonlySet<string> = new Set([
+  'audit.k8s.io',
+  'backstage.io',
+  'ctlptl.dev',
+  'eksctl.io',
+  'k0sctl.k0sproject.io',
+  'k3d.io',
+  'kind.x-k8s.io',
+  'kubeadm.k8s.io',
+  'scaffolder.backstage.io',
+  'score.dev',
+  'skaffold',
+]);
 
-/** True for the settings of a known tool: kubectl, kustomize, kubeadm, kind, k3d, Skaffold, Helm or docker-compose. */
+function isToolVersion(apiVersion: string): boolean {
+  const [group = ''] = apiVersion.split('/');
+  return apiVersion === 'builtin' || TOOL_GROUPS.has(group) || group.endsWith('.config.k8s.io');
+}
+
+/** True for the settings of a known tool, such as kubectl, kustomize, Backstage or docker-compose. */
 export function isForOtherTool(value: JsonMap): boolean {
   const apiVersion = stringAt(value, 'apiVersion');
   const kind = stringAt(value, 'kind');
   if (kind === undefined && apiVersion === undefined) return isMap(value['services']) || Array.isArray(value['resources']);
-  return kind === 'Config' || kind === 'Kustomization' || TOOL_VERSIONS.test(apiVersion ?? '');
+  return kind === 'Config' || kind === 'Kustomization' || isToolVersion(apiVersion ?? '');
 }
 
 /** Like `isManifest`, for text that cannot be parsed. Uses only the fields in the first column. */
@@ -45,12 +63,12 @@ export function looksLikeManifest(text: string): boolean {
   });
 }
 
-/** Only Kubernetes has groups without a dot. `*.config.k8s.io` is for configuration files. */
+/** Only Kubernetes has groups without a dot. */
 function couldBeServed(apiVersion: string): boolean {
   const match = API_VERSION.exec(apiVersion);
   const group = match?.[1];
   if (match === null) return false;
   if (group === undefined) return apiVersion === 'v1';
   if (!group.includes('.')) return isBuiltInGroup(group) || group === 'extensions';
-  return !group.endsWith('.config.k8s.io') && group !== 'kubeadm.k8s.io';
+  return !isToolVersion(apiVersion);
 }

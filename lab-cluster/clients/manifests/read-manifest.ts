@@ -37,7 +37,8 @@ export function readManifest(
   const isOutput = role === 'rendered';
   if (role === 'configuration' || !(isOutput || TYPED.test(text))) return notAManifest;
   const isDense = isTooDense(text);
-  if (isDense && purpose === 'editor') return { outline: undefined, problems: [tooDense(text)] };
+  if (isDense && purpose === 'editor')
+    return isOutput || /^\W{0,5}apiVersion/m.test(text) ? { outline: undefined, problems: [tooDense(text)] } : notAManifest;
   const read = readDocument(text);
   if (!read.ok) {
     if (!isOutput && !looksLikeManifest(text)) return notAManifest;
