@@ -7,11 +7,12 @@ import type { Command } from './commands/command.ts';
 import { commands } from './commands/registry.ts';
 import { DebugSupport } from './debug/debug-support.ts';
 import { ApplicationWarnings } from './editor/application-warnings.ts';
-import { createCodeLenses } from './editor/code-lens.ts';
+import { createCodeLenses } from './editor/lenses/code-lens.ts';
 import { createDiagnostics } from './editor/diagnostics.ts';
 import { createFieldHelp } from './editor/field-help.ts';
 import { LiveFiles } from './editor/live-files.ts';
 import { ManifestClient } from './editor/manifest-client.ts';
+import { createManifestKeys } from './editor/manifest-keys.ts';
 import { Manifests } from './editor/manifests.ts';
 import { Refusals } from './editor/refusals.ts';
 import { WorkspaceFiles } from './editor/workspace-files.ts';
@@ -141,6 +142,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
     files,
     createFieldHelp(app, files),
+    createManifestKeys(manifests),
   ];
 }
 

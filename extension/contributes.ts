@@ -97,6 +97,7 @@ export function contribution(): Contribution {
       'onLanguage:yaml',
       // Other extensions give the templates of a chart this language.
       'onLanguage:helm',
+      'onLanguage:json',
       `onLanguage:${lessonYaml}`,
       `onDebugResolve:${debugConfiguration.type}`,
       `onFileSystem:${liveScheme}`,

@@ -1,6 +1,6 @@
 // Draws the application of a file and its neighbours in the cluster view, before it is applied. It starts no cluster.
 import { vscode } from '../vscode.ts';
-import { yamlFiles } from '../editor/manifests.ts';
+import { manifestFiles } from '../editor/manifests.ts';
 import { isFolder } from '../editor/workspace-files.ts';
 import { showInformation } from '../notifications.ts';
 import { defineCommand, when } from './command.ts';
@@ -20,7 +20,7 @@ export const previewApplication = defineCommand({
   ],
   async run(app, uri) {
     if (app.warnings.isHidden) return void showInformation('A drill has no preview, because it would show the causes.');
-    const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(yamlFiles(), document) > 0;
+    const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(manifestFiles(), document) > 0;
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
     const visible = editors.map((each) => each.document).find((each) => isManifest(each) || app.sources.claims(each));

@@ -10,7 +10,7 @@ import { throttle } from '../lab/throttle.ts';
 import { readUserImages } from '../lab/user-images.ts';
 import { showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
-import { yamlFiles } from './manifests.ts';
+import { manifestFiles } from './manifests.ts';
 import type { WorkspaceFiles } from './workspace-files.ts';
 
 /** Changes on disk and in the cluster reach the warnings this often. */
@@ -103,7 +103,9 @@ export class ApplicationWarnings implements vscode.Disposable {
   #open(): vscode.TextDocument[] {
     const { manifests } = this.#app;
     if (this.#isDisposed) return [];
-    return vscode.workspace.textDocuments.filter((each) => manifests.hasManifests(each) && vscode.languages.match(yamlFiles(), each) > 0);
+    return vscode.workspace.textDocuments.filter(
+      (each) => manifests.hasManifests(each) && vscode.languages.match(manifestFiles(), each) > 0,
+    );
   }
 
   /** A drill that ran before a reload hides its causes before its cluster is back. */

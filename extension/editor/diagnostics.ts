@@ -1,6 +1,6 @@
 // Underlines errors in open manifests, with the messages of the API server, and the warnings about their application. It offers quick fixes.
 import { vscode } from '../vscode.ts';
-import { type Manifests, yamlDocuments } from './manifests.ts';
+import { type Manifests, manifestDocuments } from './manifests.ts';
 import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 /** More problems in one file would slow down the editor. */
@@ -39,7 +39,7 @@ export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri
       errors.delete(uri);
       warnings.delete(uri);
     }),
-    vscode.languages.registerCodeActionsProvider(yamlDocuments(), fixes, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
+    vscode.languages.registerCodeActionsProvider(manifestDocuments(), fixes, { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] }),
   );
 }
 

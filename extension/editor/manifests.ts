@@ -1,7 +1,8 @@
-// Keeps a reading of every open YAML document: its manifests and their problems. The worker reads each document again after a change.
+// Keeps a reading of every open YAML or JSON document: its manifests and their problems. The worker reads each document again after a change.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { lessonYaml } from '../lessons/lesson-languages.ts';
+import { jsonFixes } from './json-fixes.ts';
 import { isLessonFile } from './lesson-file.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { ReadingAnswer, SentText } from './manifest-protocol.ts';
@@ -9,16 +10,31 @@ import type { Problem, Reading, TextChange } from '../../lab-cluster/clients/man
 import { liveScheme } from '../../lab-cluster/clients/manifests/live-edit.ts';
 import { changedReading } from '../../lab-cluster/clients/manifests/reading-change.ts';
 
-/** The user's own files. */
-export function yamlFiles(): readonly vscode.DocumentFilter[] {
-  const schemes = new Set([...host.fileSchemes(), 'untitled', 'vscode-remote', 'vscode-vfs']);
-  return [...schemes].flatMap((scheme) => ['yaml', lessonYaml].map((language) => ({ language, scheme })));
+/** Other extensions give the language `helm` to all YAML files in a folder named templates. */
+const yamlLanguages = ['yaml', 'helm', lessonYaml];
+
+/** The user's files that may have manifests. Their content decides. */
+export function manifestFiles(): readonly vscode.DocumentFilter[] {
+  return filesIn([...yamlLanguages, 'json']);
 }
 
-/** The user's files, and the objects of the cluster that are open for editing. */
-export function yamlDocuments(): vscode.DocumentSelector {
-  return [...yamlFiles(), { scheme: liveScheme }];
+/** The same, and the objects of the cluster that are open for editing. */
+export function manifestDocuments(): vscode.DocumentSelector {
+  return [...manifestFiles(), { scheme: liveScheme }];
 }
+
+/** The same without JSON, for features that write YAML. */
+export function yamlDocuments(): vscode.DocumentSelector {
+  return [...filesIn(yamlLanguages), { scheme: liveScheme }];
+}
+
+function filesIn(languages: readonly string[]): readonly vscode.DocumentFilter[] {
+  const schemes = new Set([...host.fileSchemes(), 'untitled', 'vscode-remote', 'vscode-vfs']);
+  return [...schemes].flatMap((scheme) => languages.map((language) => ({ language, scheme })));
+}
+
+/** Most JSON files are not manifests, and some are huge. The worker gets only those with an apiVersion within so many lines. */
+const jsonHeadLines = 1000;
 
 /** After more edits than this between two readings, the whole text is sent, because it is shorter. */
 const maxEdits = 500;
@@ -99,6 +115,12 @@ export class Manifests implements vscode.Disposable {
     return (this.#tracked.get(document.uri.toString())?.reading?.documents.length ?? 0) > 0;
   }
 
+  /** Also true for a manifest that is too large to be checked, which has only a notice. */
+  canApply(document: vscode.TextDocument): boolean {
+    const { documents = [], problems = [] } = this.#tracked.get(document.uri.toString())?.reading ?? {};
+    return documents.some(({ isTemplate }) => !isTemplate) || problems.length > 0;
+  }
+
   /** `warnings` are for the document's present text. */
   setWarnings(document: vscode.TextDocument, warnings: readonly Problem[]): void {
     const tracked = this.#tracked.get(document.uri.toString());
@@ -110,7 +132,9 @@ export class Manifests implements vscode.Disposable {
   problemsIn(document: vscode.TextDocument, range: vscode.Range): readonly Problem[] {
     const start = document.offsetAt(range.start);
     const end = document.offsetAt(range.end);
-    return (this.of(document)?.problems ?? []).filter((problem) => problem.start <= end && start <= problem.end);
+    const problems = (this.of(document)?.problems ?? []).filter((problem) => problem.start <= end && start <= problem.end);
+    if (document.languageId !== 'json') return problems;
+    return problems.map((problem) => ({ ...problem, fixes: jsonFixes(document.getText(), problem.fixes) }));
   }
 
   /** Reads the documents with custom resources again, because a definition has changed. */
@@ -137,7 +161,8 @@ export class Manifests implements vscode.Disposable {
   }
 
   #track(document: vscode.TextDocument): void {
-    if (vscode.languages.match(yamlDocuments(), document) === 0 || isLessonFile(document)) return;
+    if (vscode.languages.match(manifestDocuments(), document) === 0 || isLessonFile(document)) return;
+    if (document.languageId === 'json' && !document.getText(new vscode.Range(0, 0, jsonHeadLines, 0)).includes('"apiVersion"')) return;
     const key = document.uri.toString();
     if (this.#tracked.has(key)) return;
     const tracked: TrackedDocument = {
@@ -155,7 +180,7 @@ export class Manifests implements vscode.Disposable {
 
   #note({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
     const tracked = this.#tracked.get(document.uri.toString());
-    // A file named lesson.yaml may just have become a manifest.
+    // A JSON file or a lesson.yaml may just have become a manifest.
     if (tracked === undefined) return this.#track(document);
     // VS Code also fires this event when a document is saved.
     if (tracked.version === document.version) return;

@@ -6,7 +6,8 @@ import { collectionPath, resourceByKind } from '../../lab-cluster/clients/kubect
 import { type Definition, definitionsPlural, isCustomObject, resourceByPlural, setDefinitions } from './resources.ts';
 import type { KubeEvent, Pod } from './shapes.ts';
 import { keyText } from './owners.ts';
-import { healthOf } from './summary.ts';
+import { hasReadyEndpoint, serviceOf, slicesPlural } from './endpoints.ts';
+import { healthOf, type Surroundings } from './summary.ts';
 import { trim } from './trim.ts';
 
 export interface Change {
@@ -27,7 +28,7 @@ interface Held {
   /** How often `hold` was called for the resource and not disposed yet. */
   holders: number;
   readonly objects: Map<string, KubeObject>;
-  /** `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `probe:UID of the pod` → keys. */
+  /** `namespace:default`, `unowned:default`, `owner:UID`, `broken:UID of the owner`, `node:NAME`, `probe:UID`, `serves:SERVICE` → keys. */
   readonly index: Map<string, Set<string>>;
   /** True if the existing objects have arrived. An object that is not here is then not in the cluster. */
   isListed: boolean;
@@ -117,6 +118,12 @@ export class LiveStore {
 
   countUnowned(plural: string, namespace: string): number {
     return this.#held.get(plural)?.index.get(`unowned:${namespace}`)?.size ?? 0;
+  }
+
+  /** What other objects say about the state of this one. */
+  surroundingsOf(object: KubeObject): Surroundings {
+    if (object.kind !== 'Service' || isCustomObject(object)) return { brokenPod: this.brokenPod(object) };
+    return { hasEndpoints: this.#indexed(slicesPlural, `serves:${keyText(object.metadata)}`).length > 0 };
   }
 
   /** A broken pod of a workload. Pods and ReplicaSets must be held. */
@@ -301,6 +308,7 @@ function entriesOf(object: KubeObject): readonly string[] {
   if (isCustomObject(object)) return entries;
   if (owner !== undefined && object.kind === 'Pod' && isBroken(object)) entries.push(`broken:${owner.uid}`);
   if (spec?.nodeName !== undefined) entries.push(`node:${spec.nodeName}`);
+  if (object.kind === 'EndpointSlice' && hasReadyEndpoint(object)) entries.push(`serves:${keyText(serviceOf(object))}`);
   const event: KubeEvent = object;
   if (event.kind === 'Event' && failedProbeOf(event) !== undefined) entries.push(`probe:${event.involvedObject?.uid}`);
   return entries;

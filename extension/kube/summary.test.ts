@@ -65,7 +65,7 @@ describe('summary', () => {
   test('of a kind without a controller says so, and has the state of the object', () => {
     const note = 'Stored and checked as in Kubernetes; no controller adds its routes yet.';
     const ingress = { kind: 'Ingress', metadata: { name: 'web' }, status: { phase: 'Pending' } } as unknown as KubeObject;
-    expect(summarize(ingress, { note })).toEqual({ text: 'Pending, no controller adds its routes yet', health: 'plain', reason: note });
+    expect(summarize(ingress, { note })).toEqual({ text: 'Pending, simplified', health: 'plain', reason: note });
     expect(of({ kind: 'PersistentVolumeClaim', status: { phase: 'Pending' } })).toMatchObject({ text: 'Pending' });
   });
 

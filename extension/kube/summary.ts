@@ -9,7 +9,6 @@ import {
   taskState,
   workloadCounts,
 } from '../../lab-cluster/index.ts';
-import { shortDifference } from '../editor/kind-difference.ts';
 import { claimSummary, volumeSummary } from './claim-summary.ts';
 import { isCustomObject } from './resources.ts';
 import { stateWords } from './state-words.ts';
@@ -32,11 +31,13 @@ export interface Surroundings {
   readonly note?: string;
   /** One of its broken pods. */
   readonly brokenPod?: Pod | undefined;
+  /** Whether a Service has a ready endpoint. */
+  readonly hasEndpoints?: boolean;
   /** Where a Service is on this computer: `http://127.0.0.1:8080`. */
   readonly localAddresses?: readonly string[];
 }
 
-export function summarize(object: KubeObject, { note = '', brokenPod }: Surroundings = {}): Summary {
+export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoints }: Surroundings = {}): Summary {
   if (isCustomObject(object)) return customSummary(object);
   switch (object.kind) {
     case 'Pod':
@@ -52,7 +53,7 @@ export function summarize(object: KubeObject, { note = '', brokenPod }: Surround
     case 'HorizontalPodAutoscaler':
       return taskSummary(object, brokenPod);
     case 'Service':
-      return serviceSummary(object);
+      return hasEndpoints === false ? unservedSummary(object) : serviceSummary(object);
     case 'Node':
       return nodeSummary(object);
     case 'Namespace':
@@ -92,7 +93,7 @@ function customSummary(object: KubeObject): Summary {
 
 /** The health is `plain`: without a controller for the kind, the state will not change. */
 function otherSummary(object: KubeObject, note: string): Summary {
-  const text = [stateWords(object), shortDifference(note)].filter((words) => words !== '').join(', ');
+  const text = [stateWords(object), note && 'simplified'].filter((words) => words !== '').join(', ');
   return { text, health: 'plain', reason: note };
 }
 
@@ -202,6 +203,17 @@ function serviceSummary(service: Service): Summary {
   const address = externalAddress(service);
   if (address !== undefined) return { text: `${type} ${address}:${ports}`, health: 'ok', reason: '' };
   return { text: `${type} pending`, health: 'busy', reason: 'No load balancer has given it an address yet.' };
+}
+
+function unservedSummary({ spec }: Service): Summary {
+  if (spec?.type === 'ExternalName') return plain(spec.type);
+  const text = spec?.selector === undefined ? 'no ready endpoints' : 'no ready pods';
+  return { text, health: 'busy', reason: `The Service has ${text} to send requests to.` };
+}
+
+/** Shortens the summary of a Service to its address: `198.51.100.1:80`. */
+export function withoutServiceType(text: string): string {
+  return text.replace(/^ClusterIP None\S*/, 'headless').replace(/^(?:ClusterIP|NodePort|LoadBalancer) (?=\S*:)/, '');
 }
 
 function nodeSummary(node: Node): Summary {

@@ -69,8 +69,3 @@ export class ServiceAddresses {
     this.#changes.fire();
   }
 }
-
-/** `:8080` for `http://127.0.0.1:8080`. */
-export function portOf(address: string): string {
-  return address.slice(address.lastIndexOf(':'));
-}

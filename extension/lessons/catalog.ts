@@ -6,7 +6,7 @@ import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { hasPath, readIndex, shippedPath } from '../host/places.ts';
 import type { Lesson, LessonFolder } from '../../lab-cluster/index.ts';
 import type { CourseEntry } from '../../webview/lesson/protocol.ts';
-import { isLessonFile } from '../editor/lesson-file.ts';
+import { hasLessonKeys, isLessonFile } from '../editor/lesson-file.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -121,7 +121,7 @@ export class Catalog implements vscode.Disposable {
   async #scan(): Promise<void> {
     const files = await host.findFiles(`**/${lessonFile}`, '**/node_modules/**', maxWorkspaceLessons);
     const sorted = files.filter(hasPath).sort((a, b) => (a.path < b.path ? -1 : 1));
-    const read = await Promise.all(sorted.map((file) => this.#read(file)));
+    const read = (await Promise.all(sorted.map((file) => this.#read(file)))).filter((each) => each !== undefined);
     this.#workspace = read.map(({ entry }) => entry);
     this.#diagnostics.clear();
     for (const { file, diagnostics } of read) this.#diagnostics.set(file, diagnostics);
@@ -133,6 +133,9 @@ export class Catalog implements vscode.Disposable {
     const id = `workspace/${posix.dirname(vscode.workspace.asRelativePath(file, true))}`;
     const typed = typedText(folder);
     const loaded = await this.load(folder, typed);
+    const text = typed ?? (await savedText(file));
+    // Other tools use the same file name.
+    if ('problems' in loaded && !hasLessonKeys(text) && this.find(id) === undefined) return undefined;
     const findings: LessonFindings = 'problems' in loaded ? loaded : (this.#checked.get(id) ?? { problems: [] });
     const unread = {
       kind: 'lesson',
@@ -146,7 +149,7 @@ export class Catalog implements vscode.Disposable {
     const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
     const taskTitles = tasks.map((task) => task.title);
     const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: findings.problems.length };
-    return { file, entry, diagnostics: await diagnosticsOf(file, findings, typed) };
+    return { file, entry, diagnostics: diagnosticsOf(text, findings) };
   }
 }
 
@@ -157,18 +160,14 @@ export function typedText(folder: string): string | undefined {
     ?.getText();
 }
 
-async function diagnosticsOf(
-  file: vscode.Uri,
-  { problems, warnings = [] }: LessonFindings,
-  typed: string | undefined,
-): Promise<vscode.Diagnostic[]> {
-  if (problems.length + warnings.length === 0) return [];
-  const text =
-    typed ??
-    (await vscode.workspace.fs.readFile(file).then(
-      (bytes) => decodeText(bytes),
-      () => '',
-    ));
+function savedText(file: vscode.Uri): Thenable<string> {
+  return vscode.workspace.fs.readFile(file).then(
+    (bytes) => decodeText(bytes),
+    () => '',
+  );
+}
+
+function diagnosticsOf(text: string, { problems, warnings = [] }: LessonFindings): vscode.Diagnostic[] {
   const lines = text.split('\n');
   return [...problems, ...warnings].map((problem, index) => {
     const severity = index < problems.length ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;

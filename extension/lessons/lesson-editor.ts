@@ -1,5 +1,5 @@
 // Helps a teacher in a lesson.yaml: completion, and the CodeLenses Preview and Check.
-import { isLessonFile } from '../editor/lesson-file.ts';
+import { hasLessonKeys, isLessonFile } from '../editor/lesson-file.ts';
 import { vscode } from '../vscode.ts';
 import { fileSelector } from '../host/places.ts';
 import type { LessonWorker } from './lesson-worker.ts';
@@ -8,7 +8,7 @@ export function createLessonEditor(worker: LessonWorker): vscode.Disposable {
   const files = fileSelector({ language: 'yaml' });
   return vscode.Disposable.from(
     vscode.languages.registerCodeLensProvider(files, {
-      provideCodeLenses: (document) => (isLessonFile(document) ? lensesOf(document) : []),
+      provideCodeLenses: (document) => (isLessonFile(document) && hasLessonKeys(document.getText()) ? lensesOf(document) : []),
     }),
     vscode.languages.registerCompletionItemProvider(files, {
       async provideCompletionItems(document, position) {

@@ -36,6 +36,8 @@ export async function createShell({ storage, isEmbedded = false }: PageOptions) 
   const run = (command: string, ...args: unknown[]): void => void commands.execute(command, ...args).catch(report);
   const host: WorkspaceHost = {
     executeCommand: commands.execute,
+    holds: (clause, keys) => commands.holds(clause, keys),
+    onKeys: commands.onKeys,
     showInputBox,
     showQuickPick,
     confirm: async (question, button) => (await askQuestion(question, '', [button])) === button,

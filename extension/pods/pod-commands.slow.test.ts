@@ -147,7 +147,7 @@ scenario('services', 'in a trusted folder, a Service gets a real port when it is
   user.seesText(/From this/);
   await user.has(serviceText('idle', 'NodePort', '[{ port: 81 }]', 'none'), 2);
   await user.waits(1);
-  user.seesTree('explorer', 'default', 'Network');
+  user.seesTree('explorer', 'default');
   await user.runs('openService');
   user.window.env.remoteName = 'code-server';
   await user.answers('idle').runs('openService');

@@ -3,7 +3,7 @@ import { vscode } from '../vscode.ts';
 import { hasPath } from '../host/places.ts';
 import type { RehearsalOrder } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
-import { yamlFiles } from '../editor/manifests.ts';
+import { manifestFiles } from '../editor/manifests.ts';
 import { isFolder } from '../editor/workspace-files.ts';
 import { showInformation } from '../notifications.ts';
 import { titleOf, valuesText } from '../sources/file-names.ts';
@@ -29,8 +29,10 @@ export function chosenUris(app: App, clicked: unknown, selected: unknown): reado
   const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter((each) => each instanceof vscode.Uri);
   if (given.length > 0) return given;
   const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat().map(({ document }) => document);
-  const open = documents.find((each) => vscode.languages.match(yamlFiles(), each) > 0 || app.sources.claims(each));
-  if (open === undefined) void showInformation('Open a YAML file of the application that you want to rehearse.');
+  const mayBeManifest = (document: vscode.TextDocument): boolean =>
+    vscode.languages.match(manifestFiles(), document) > 0 && (document.languageId !== 'json' || app.manifests.canApply(document));
+  const open = documents.find((each) => mayBeManifest(each) || app.sources.claims(each));
+  if (open === undefined) void showInformation('Open a manifest of the application that you want to rehearse.');
   return open === undefined ? [] : [open.uri];
 }
 
@@ -74,7 +76,7 @@ function namesOf(paths: readonly string[]): string {
   return paths.length > 2 ? `${shownName(paths.at(-1) ?? '')} and ${paths.length - 1} more files` : paths.map(shownName).join(' and ');
 }
 
-/** A single manifest file comes with the files that its preview draws, because its Service is often in another one. */
+/** A single manifest file comes with the files that belong to it, because its Service is often in another one. */
 async function pathsOf(app: App, uris: readonly vscode.Uri[], otherVersion: readonly vscode.Uri[]): Promise<readonly string[]> {
   const [only, second] = uris;
   const isAlone =

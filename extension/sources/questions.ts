@@ -17,7 +17,7 @@ export interface Asking {
   readonly releases: readonly Installed[];
 }
 
-const placeHolder = 'Your choice is remembered. The CodeLens above the file changes it.';
+const placeHolder = 'Your choice is remembered. To change it, click “More…” above the file.';
 /** Models the rule of Helm for the name of a release, behind an optional namespace. */
 const RELEASE = /^(?:([a-z\d](?:[-a-z\d]{0,61}[a-z\d])?)\/)?((?=.{1,53}$)[a-z\d](?:[-a-z\d]*[a-z\d])?(?:\.[a-z\d](?:[-a-z\d]*[a-z\d])?)*)$/;
 

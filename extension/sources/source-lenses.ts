@@ -1,10 +1,11 @@
-// The CodeLenses at the top of each file of a chart or an overlay: what Apply would do, with which values, and the state in the cluster.
+// The row of CodeLenses at the top of each file of a chart or an overlay: what Apply would do, and the state in the cluster.
 import { vscode } from '../vscode.ts';
 import { fileSelector, hasPath } from '../host/places.ts';
 import { counted } from '../../lab-cluster/base/text/phrases.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
-import { rehearseCommand, whyCommand } from '../editor/code-lens.ts';
-import { LensRequests } from '../editor/lens-requests.ts';
+import { type Action, createAction, lensesOfRow, LOADING, rehearseAction, type State, whyAction } from '../editor/lenses/lens-row.ts';
+import { LensRequests } from '../editor/lenses/lens-requests.ts';
+import { withEndpoints } from '../kube/endpoints.ts';
 import { keyText } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { summarize } from '../kube/summary.ts';
@@ -22,6 +23,8 @@ import type { Membership } from './source-protocol.ts';
 /** As for the CodeLenses of manifests. */
 const refreshMs = 500;
 const whyMs = 1000;
+/** A longer title would leave no room for the state. */
+const maxApplyCharacters = 26;
 
 export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #app: App;
@@ -69,14 +72,10 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    const rows = this.#rowsOf(document);
+    const row = this.#rowOf(document);
     this.#requests.noteRequest(String(document.uri));
-    this.#given.set(document, JSON.stringify(rows));
-    // In one row, most of them would be outside a narrow editor.
-    return rows.flatMap((commands, row) => {
-      const line = Math.min(row, document.lineCount - 1);
-      return commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
-    });
+    this.#given.set(document, JSON.stringify(row));
+    return row.map((command) => new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), command));
   }
 
   dispose(): void {
@@ -94,7 +93,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
 
   /** Each announcement delays the CodeLenses of all editors, so there is none without a change. */
   #announce(): void {
-    if (this.#visible().some((document) => this.#given.get(document) !== JSON.stringify(this.#rowsOf(document)))) this.#requests.announce();
+    if (this.#visible().some((document) => this.#given.get(document) !== JSON.stringify(this.#rowOf(document)))) this.#requests.announce();
   }
 
   #letGo(): void {
@@ -103,16 +102,22 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     this.#answers.clear();
   }
 
-  #rowsOf(document: vscode.TextDocument): readonly (readonly vscode.Command[])[] {
+  #rowOf(document: vscode.TextDocument): readonly vscode.Command[] {
     const member = this.#memberOf(document);
     if (member === undefined) return [];
     const plan = this.#open.planOf(member);
     const refs = this.#releases.isKnown ? this.#refsOf(plan) : [];
     const present = refs.filter((ref) => this.#app.store.get(ref.plural, keyText(ref)) !== undefined);
     const why = this.#why(present);
-    const state = this.#releases.isKnown ? [this.#state(plan, refs, present, why.length > 0)] : [];
-    const rehearse = this.#app.clusterView.hidesCauses ? [] : [rehearseCommand(document.uri)];
-    return [[...actionsOf(plan, document.uri), ...rehearse], [...state, ...choicesOf(member, plan, document.uri)], why];
+    const state = this.#releases.isKnown ? this.#state(plan, refs, present, why.length > 0) : undefined;
+    const rehearse = this.#app.clusterView.hidesCauses ? [] : [rehearseAction(document.uri)];
+    const { apply, diff, preview, remove } = actionsOf(plan, document.uri);
+    const isApplied = plan.installed !== undefined || present.length > 0;
+    // Until the user has chosen a release or an overlay, any of them may be in the cluster.
+    const mayExist = isApplied || (state !== undefined && (plan.open === 'release' || plan.open === 'overlay'));
+    const menu = [...why, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
+    const subject = titleOf(plan.target).replace(/^./, (first) => first.toUpperCase());
+    return lensesOfRow({ subject, apply: [apply], state, suggested: why[0] ?? (isApplied ? diff : preview), menu });
   }
 
   #refsOf(plan: Plan): readonly ObjectRef[] {
@@ -121,19 +126,20 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     if (source.type === 'overlay' && check !== undefined && check.failure === undefined) this.#lastObjects.set(source.path, check.objects);
     const objects = (source.type === 'chart' ? plan.installed?.objects : this.#lastObjects.get(source.path)) ?? [];
     const refs = objects.flatMap((names) => refOfManifest(names, namespace) ?? []);
-    for (const plural of refs.length === 0 ? [] : ['pods', 'replicasets', ...refs.map((ref) => ref.plural)])
+    for (const plural of refs.length === 0 ? [] : ['pods', 'replicasets', ...refs.flatMap((ref) => withEndpoints(ref.plural))])
       if (!this.#held.has(plural)) this.#held.set(plural, this.#app.store.hold(plural));
     return refs;
   }
 
   /** Only the objects that look wrong are asked about, because a chart may have hundreds. */
-  #why(present: readonly ObjectRef[]): readonly vscode.Command[] {
+  #why(present: readonly ObjectRef[]): readonly Action[] {
     const { verdicts, clusterView } = this.#app;
     if (clusterView.hidesCauses) return [];
-    for (const ref of present) {
+    // A Service without ready pods only repeats the problem of its workload.
+    for (const ref of present.toSorted((a, b) => Number(a.plural === 'services') - Number(b.plural === 'services'))) {
       if (verdicts.isSettling(refText(ref)) || !['bad', 'busy'].includes(this.#healthOf(ref))) continue;
       const answer = this.#answers.of(ref);
-      if (answer?.isProblem === true && answer.next !== '') return [whyCommand(ref, answer)];
+      if (answer?.isProblem === true && answer.next !== '') return [whyAction(ref, answer)];
     }
     return [];
   }
@@ -142,22 +148,22 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     const { store, verdicts } = this.#app;
     const object = store.get(ref.plural, keyText(ref));
     if (verdicts.problemsOf(refText(ref)).length > 0) return 'bad';
-    return object === undefined ? 'plain' : summarize(object, { brokenPod: store.brokenPod(object) }).health;
+    return object === undefined ? 'plain' : summarize(object, store.surroundingsOf(object)).health;
   }
 
   /** A release is "deployed" even if its pods fail, so the mark comes from its objects. */
-  #state({ target, installed }: Plan, refs: readonly ObjectRef[], present: readonly ObjectRef[], hasProblem: boolean): vscode.Command {
+  #state({ target, installed }: Plan, refs: readonly ObjectRef[], present: readonly ObjectRef[], hasProblem: boolean): State {
     const { store, verdicts } = this.#app;
     const isChart = target.source.type === 'chart';
-    if (refs.some(({ plural }) => !store.isListed(plural))) return { title: '$(loading~spin) looking', command: '' };
+    if (refs.some(({ plural }) => !store.isListed(plural))) return LOADING;
     if (isChart ? installed === undefined : present.length === 0)
-      return { title: `$(circle-outline) ${isChart ? 'not installed' : 'not in the cluster'}`, command: '' };
+      return isChart ? { mark: 'absent', text: 'not installed' } : { mark: 'absent', text: 'not in the cluster', short: 'not applied' };
     const healths = present.map((ref) => this.#healthOf(ref));
     const isWhole = present.length === refs.length;
     const assumed = present.flatMap((ref) => verdicts.assumptionOf(refText(ref)) ?? []);
     const isBad = hasProblem || healths.includes('bad') || installed?.status === 'failed';
     const isBusy = healths.includes('busy') || installed?.status.startsWith('pending') === true;
-    const mark = isBad ? '$(error)' : isBusy ? '$(sync)' : !isWhole ? '$(circle-outline)' : assumed.length > 0 ? '≈' : '$(pass)';
+    const mark = isBad ? 'bad' : isBusy ? 'busy' : !isWhole ? 'absent' : assumed.length > 0 ? 'assumed' : 'ok';
     const planned = target.source.type === 'chart' ? target.source.valueFiles : [];
     const hasOtherValues = installed !== undefined && (installed.otherKeys.length > 0 || String(installed.valueFiles) !== String(planned));
     const parts = [
@@ -165,53 +171,44 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
         ? []
         : [`revision ${installed.revision} ${installed.status}${hasOtherValues ? ' with other values' : ''}`]),
       ...(isWhole && isChart ? [] : [`${isWhole ? '' : `${present.length} of `}${counted(refs.length, 'object')} in the cluster`]),
-      ...(mark === '≈' ? ['assumed'] : []),
+      ...(mark === 'assumed' ? ['assumed'] : []),
     ];
-    const tooltip = mark === '≈' ? assumed.flatMap(assumedLines).join('\n') : 'Open the cluster view';
-    return { title: `${mark} ${parts.join(', ')}`, command: 'kubelab.openClusterView', tooltip };
+    const tooltip = mark === 'assumed' ? assumed.flatMap(assumedLines).join('\n') : 'Open the cluster view';
+    const count = `${present.length}/${refs.length} objects`;
+    const short =
+      installed === undefined || !isWhole ? count : hasOtherValues && !isBad ? 'other values' : `revision ${installed.revision}`;
+    return { mark, text: parts.join(', '), short, command: 'kubelab.openClusterView', tooltip };
   }
 }
 
-function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): readonly vscode.Command[] {
-  const isChart = target.source.type === 'chart';
+function actionsOf({ target, installed, open }: Plan, uri: vscode.Uri): Record<'apply' | 'diff' | 'preview' | 'remove', Action> {
+  const { source, namespace } = target;
+  const isChart = source.type === 'chart';
   const verb = isChart ? (installed === undefined ? 'Install' : 'Upgrade') : 'Apply';
-  const what = open === 'overlay' ? 'an overlay…' : open === 'release' ? 'a release…' : titleOf(target);
-  const lens = (title: string, id: string, tooltip: string): vscode.Command => ({
-    title,
-    command: `kubelab.${id}`,
-    arguments: [uri],
-    tooltip,
-  });
-  return [
-    lens(
-      `$(play) ${verb} ${what}`,
-      'applySource',
-      `Send its objects to the API server (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`,
-    ),
-    lens('$(diff) Diff', 'diffSource', 'Show what that would change on the server'),
-    lens('$(trash) Delete', 'deleteSource', isChart ? 'Uninstall the release (helm uninstall)' : 'Delete its objects (kubectl delete -k)'),
-    lens('$(eye) Preview', 'previewSource', 'Show the rendered objects beside this file'),
-  ];
+  const whole = `${verb} ${open === 'overlay' ? 'an overlay…' : open === 'release' ? 'a release…' : titleOf(target)}`;
+  const named = whole.length <= maxApplyCharacters ? whole : whole.replace(/ \w+/, '');
+  const title = named.length <= maxApplyCharacters ? named : `${named.slice(0, maxApplyCharacters - 1)}…`;
+  const how = isChart && open === undefined ? ` in namespace ${namespace} with ${valuesText(source)}` : '';
+  const removal = isChart ? 'Uninstall the release (helm uninstall)' : 'Remove its objects from the cluster (kubectl delete -k)';
+  return {
+    apply: createAction('play', title, 'applySource', `${whole}${how} (${isChart ? 'helm upgrade --install' : 'kubectl apply -k'})`, uri),
+    diff: createAction('diff', 'Diff', 'diffSource', `Show what ${verb} would change`, uri),
+    preview: createAction('eye', 'Preview', 'previewSource', 'Show the rendered objects beside this file', uri),
+    remove: createAction('trash', 'Delete', 'deleteSource', removal, uri),
+  };
 }
 
-function choicesOf({ options, home }: Membership, { target, installed, open }: Plan, uri: vscode.Uri): readonly vscode.Command[] {
-  const lens = (title: string, topic: string, tooltip: string): vscode.Command => ({
-    title,
-    command: 'kubelab.chooseForSource',
-    arguments: [uri, topic],
-    tooltip,
-  });
+function choicesOf({ options, home }: Membership, { target, installed, open }: Plan, uri: vscode.Uri): readonly Action[] {
+  const choice = (icon: string, topic: string, chosen: string): Action =>
+    createAction(icon, `Choose ${topic}…`, 'chooseForSource', chosen, uri, topic);
   if (target.source.type === 'overlay') {
-    const title =
-      open === undefined
-        ? 'Another overlay…'
-        : `${counted(options.filter((path) => path !== home).length, 'overlay')} of ${lastParts(home, 1)}`;
-    return options.length > 1 ? [lens(`$(layers) ${title}`, 'overlay', 'Choose the overlay that this file is applied with')] : [];
+    const overlays = counted(options.filter((path) => path !== home).length, 'overlay');
+    return options.length > 1 ? [choice('layers', 'overlay', `${lastParts(home, 1)} has ${overlays}`)] : [];
   }
   const others = installed?.otherKeys ?? [];
-  const note = others.length === 0 ? '' : `\nThe installed release also has values that are in none of these files: ${others.join(', ')}`;
+  const note = others.length === 0 ? '' : `. The installed release also sets ${others.join(', ')}`;
   return [
-    lens(`$(settings) ${open === 'values' ? 'Choose values…' : valuesText(target.source)}`, 'values', `Choose the values files${note}`),
-    lens(`in ${target.namespace}`, 'release', 'Choose the name and the namespace of the release'),
+    choice('settings', 'values', `${open === 'values' ? 'Not chosen yet' : valuesText(target.source)}${note}`),
+    choice('tag', 'release', `${target.release} in namespace ${target.namespace}`),
   ];
 }

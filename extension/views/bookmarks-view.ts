@@ -1,4 +1,4 @@
-// The view that lists the bookmarks of the cluster below the explorer. It appears with the first bookmark.
+// The view that lists the bookmarks of the cluster below the explorer. It appears when the user adds one.
 import { vscode } from '../vscode.ts';
 import type { BookmarkRow } from '../../lab-cluster/host/protocol.ts';
 import { clockText } from '../../webview/protocol.ts';
@@ -13,6 +13,7 @@ export function createBookmarksView(lab: LabClient): vscode.Disposable {
     const next = state?.past?.bookmarks ?? [];
     const text = JSON.stringify(next);
     if (text === shown) return;
+    if (hasOwn(next) !== hasOwn(rows)) void vscode.commands.executeCommand('setContext', bookmarksView.when, hasOwn(next));
     [rows, shown] = [next, text];
     if (view === undefined) {
       const changes = new vscode.EventEmitter<undefined>();
@@ -20,9 +21,13 @@ export function createBookmarksView(lab: LabClient): vscode.Disposable {
       view = { changes, provider: vscode.window.registerTreeDataProvider(bookmarksView.id, tree) };
     }
     view.changes.fire(undefined);
-    void vscode.commands.executeCommand('setContext', bookmarksView.when, rows.length > 0);
   });
   return new vscode.Disposable(() => [subscription, view?.changes, view?.provider].forEach((part) => part?.dispose()));
+}
+
+/** A reload or a rewind also leaves a bookmark. */
+function hasOwn(rows: readonly BookmarkRow[]): boolean {
+  return rows.some(({ isFork }) => !isFork);
 }
 
 export function bookmarkIcon({ isHere }: BookmarkRow): string {

@@ -37,7 +37,8 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
   user.seesTree('explorer');
   await changes(user, together(deploymentText('web', 2), serviceText('web', 'ClusterIP'), configMapText('paint'), ...others), 10);
   for (const group of ['Configuration', 'Storage', 'Access']) await user.expands('explorer', 'default', group);
-  user.seesTree('explorer', 'Namespaces');
+  user.seesTree('explorer');
+  await user.expands('explorer', 'once');
   for (const labels of [['Nodes'], ['Nodes', 'node-1'], ['Control plane'], ['Cluster-wide'], ['Cluster-wide', 'StorageClass']])
     await user.expands('explorer', ...labels);
   for (const section of ['Control plane', 'Nodes', 'Cluster-wide']) user.seesTree('explorer', section);
@@ -47,7 +48,7 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
     ['Nodes'],
     ['node-1'],
     ['default', 'web'],
-    ['default', '…'],
+    ['once', 'once-'],
     ['data'],
     ['reader'],
   ])
@@ -61,7 +62,7 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
     ),
     10,
   );
-  user.seesTree('explorer', 'default', 'Workloads');
+  user.seesTree('explorer', 'default', 'web');
   await hovers(user, 'default', 'web');
   await hovers(user, 'default', 'huge');
   await user.expands('explorer', 'default', 'Events');
@@ -69,7 +70,13 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
   user.sees('newest events', ...user.tree('explorer').lines(user.tree('explorer').row('default', 'Events')).slice(0, 4));
   await changes(user, boatDefinitionText(9), 1);
   await changes(user, boatText, 0.1);
-  user.seesTree('explorer', 'default', 'Custom resources');
+  user.sees(
+    'custom',
+    ...user
+      .tree('explorer')
+      .lines()
+      .filter((line) => line.includes('boats')),
+  );
   await user.quietly(async () => {
     await user.runs('delete', { plural: 'persistentvolumeclaims', namespace: 'default', name: 'data' });
     await user.runs('delete', 'namespace:shop');
@@ -86,7 +93,7 @@ scenario('explorer', 'the explorer shows the objects of the cluster, and follows
       .lines()
       .filter((line) => /Control plane|scheduler|Nodes|shop|Storage ·|NotReady/.test(line)),
   );
-  await hovers(user, 'default', 'Workloads', '…');
+  await hovers(user, 'default', 'web', '…', '…');
   await user.runs('lookAt', { timeUs: 3_000_000 });
   user.window.panels
     .find('kubelab.cluster')

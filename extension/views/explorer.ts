@@ -16,7 +16,8 @@ import { Components } from './components.ts';
 import { RefreshQueue } from './refresh-queue.ts';
 import { watchedByTree } from './tree-groups.ts';
 import { TreeModel, treeSource } from './tree-model.ts';
-import { controlPlaneId, nodeId, nodesId, objectId, type TreeNode } from './tree-node.ts';
+import { controlPlaneId, nodeId, nodesId, objectId, rootId, type TreeNode } from './tree-node.ts';
+import { detailsOf } from './tree-rows.ts';
 
 const refreshMs = 250;
 /** The watches stay open for this time after the view is hidden, because users often return to it soon. */
@@ -176,6 +177,8 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   readonly #changed = new vscode.EventEmitter<string[] | undefined>();
   /** The rows that VS Code has requested. Only these need to be refreshed. */
   readonly #shown = new Set<string>();
+  /** The rows that have unfolded by themselves. They stay open, because a crashing pod would open and close them again and again. */
+  readonly #unfolded = new Set<string>();
   readonly #queue = new RefreshQueue(refreshMs, (ids) => this.#fireChanged(ids));
 
   constructor(
@@ -197,7 +200,11 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     if (id === undefined && this.#isRunning()) await this.#untilListed();
     if (!this.#isRunning()) return [];
     const children = [...this.#model.children(id)];
-    for (const child of children) this.#shown.add(child);
+    this.#shown.add(rootId);
+    for (const child of children) {
+      this.#shown.add(child);
+      if (this.#mustUnfold(child)) this.#unfolded.add(child);
+    }
     return children;
   }
 
@@ -209,7 +216,10 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
     this.#queue.requested(id);
     const row = this.#model.row(id);
     // The object was deleted after VS Code requested the children. The parent is refreshed soon.
-    return row === undefined ? new vscode.TreeItem('…') : itemOf(id, row);
+    if (row === undefined) return new vscode.TreeItem('…');
+    if (!this.#unfolded.has(id)) return itemOf(id, row);
+    // VS Code keeps a row closed as long as it knows its id.
+    return Object.assign(itemOf(id, row.open === 'closed' ? { ...row, open: 'open' } : row), { id: `${id} unfolded` });
   }
 
   /** VS Code calls this when it shows the tooltip. */
@@ -231,6 +241,7 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
   }
 
   refreshAll(): void {
+    this.#forgetDeleted();
     this.#shown.clear();
     this.#queue.clear();
     this.#changed.fire(undefined);
@@ -243,9 +254,24 @@ class ExplorerProvider implements vscode.TreeDataProvider<string> {
 
   /** Refreshes the rows that still exist, and returns them. For the others, the parent is refreshed. */
   #fireChanged(ids: readonly string[]): readonly string[] {
-    const present = ids.filter((id) => this.#model.row(id) !== undefined);
-    if (present.length > 0) this.#changed.fire(present);
-    return present;
+    this.#forgetDeleted();
+    const present = ids.filter((id) => id === rootId || this.#model.row(id) !== undefined);
+    // A row gets its new id when its parent lists it.
+    const changed = [...new Set(present.map((id) => (this.#mustUnfold(id) ? (this.#model.parent(id) ?? rootId) : id)))];
+    if (changed.includes(rootId)) {
+      this.#changed.fire(undefined);
+      return [controlPlaneId];
+    }
+    if (changed.length > 0) this.#changed.fire(changed);
+    return changed;
+  }
+
+  #mustUnfold(id: string): boolean {
+    return !this.#unfolded.has(id) && this.#model.row(id)?.open === 'open';
+  }
+
+  #forgetDeleted(): void {
+    for (const id of this.#unfolded) if (!this.#isRunning() || this.#model.row(id) === undefined) this.#unfolded.delete(id);
   }
 }
 
@@ -262,13 +288,13 @@ function itemOf(id: string, row: TreeNode): vscode.TreeItem {
   };
   const item = new vscode.TreeItem(row.label, states[row.open]);
   item.id = id;
-  item.description = row.description;
+  item.description = detailsOf(row);
   item.contextValue = row.context;
   const color = colors[row.health];
   if (row.icon !== '') item.iconPath = new vscode.ThemeIcon(row.icon, color === undefined ? undefined : new vscode.ThemeColor(color));
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = row.tooltip;
-  item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${row.description.replace(' ≈ ', ', ')}`.trim() };
+  item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [·≈])+ /g, ', ')}`.trim() };
   if (row.ref !== undefined && row.open === 'none') {
     item.command = { command: 'kubelab.openYaml', title: 'Open YAML', arguments: [id] };
   }

@@ -19,11 +19,11 @@ function seen(user: User) {
       .flatMap(({ source, range, message }) => (source === 'kubelab cluster' ? [`${range.start.line + 1} ${message.split(':')[0]}`] : []));
   const yaml = yamlUri({ plural: 'services', namespace: 'default', name: 'lost' });
   return {
-    tree: [['default'], ['default', 'Network'], ['default', 'Network', 'web'], ['default', 'own']].map((labels) =>
-      tree.row(...labels).item.accessibilityInformation?.label.replace(/[\d.]+:80/, 'ADDRESS'),
-    ),
+    tree: [tree.row('default'), ...(tree.row('default').children ?? [])]
+      .map(({ item }) => item.accessibilityInformation?.label.replace(/[\d.]+:80/, 'ADDRESS') ?? '')
+      .filter((label) => /^(?:default|own|web Service)/.test(label)),
     lenses: (languages.lenses.get(user.editor.document) ?? []).flatMap(({ command }) =>
-      /describe|why/.test(command?.command ?? '') ? [command?.title.replace(/[\d.]+:80/, 'ADDRESS').replace(/(Why\?).*/, '$1')] : [],
+      /describe|why/.test(command?.command ?? '') ? [command?.title.replace(/[\d.]+:80/, 'ADDRESS').replace(/\s/, ' ')] : [],
     ),
     inFile: listed(user.editor.document.uri),
     inYaml: listed(yaml as never).map((line) => line.replace(/^\d+ /, '')),
@@ -39,8 +39,8 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     expect(user.transcript).toContain('status for 8 s: ≈ Deployment own is only assumed to work · service/web created');
     await user.waits(6);
     const healthy = {
-      tree: ['default', 'Network 2', 'web ADDRESS', 'own 1/1, assumed'],
-      lenses: ['$(pass) ClusterIP ADDRESS', '$(pass) 1/1 ready', '≈ 1/1 ready, assumed'],
+      tree: ['default Namespace', 'own Deployment, 1/1, assumed', 'web Service, ADDRESS'],
+      lenses: ['$(pass) ADDRESS', '$(pass) 1/1 ready', '≈ 1/1 ready, assumed'],
       inFile: [],
       inYaml: [],
     };
@@ -50,8 +50,8 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
     await user.has(together(service('wbe'), serviceText('lost', 'ClusterIP', undefined, 'none')), 3);
     await user.waits(3);
     const broken = {
-      tree: ['default 2 problems', 'Network 3 with 2 problems', 'web has no endpoints, ADDRESS', 'own 1/1, assumed'],
-      lenses: ['$(error) has no endpoints', '$(question) Why?', ...healthy.lenses.slice(1)],
+      tree: ['default Namespace, 2 problems', 'own Deployment, 1/1, assumed', 'web Service, has no endpoints'],
+      lenses: ['$(error) has no endpoints', ...healthy.lenses.slice(1)],
       inFile: [expect.stringMatching(/^[78] In the cluster, Service web has no endpoints$/)],
       inYaml: ['In the cluster, Service lost has no endpoints'],
     };
@@ -59,12 +59,14 @@ test('a broken Service is a problem in the tree, the CodeLens and the list until
 
     user.app.clusterView.showLesson(drill);
     await user.waits(2);
-    expect(seen(user)).toEqual({ ...healthy, tree: healthy.tree.with(1, 'Network 3') });
+    expect(seen(user)).toEqual({
+      ...healthy,
+      tree: healthy.tree.with(2, 'web Service, no ready pods'),
+      lenses: healthy.lenses.with(0, '$(sync) no ready pods'),
+    });
     const tree = user.tree('explorer');
-    const hovered = await user.quietly(() =>
-      tree.provider.resolveTreeItem?.({}, tree.row('default', 'Network', 'web').element, undefined as never),
-    );
-    expect(hovered?.tooltip).toMatch(/^Service web\nClusterIP [\d.:]+$/);
+    const hovered = await user.quietly(() => tree.provider.resolveTreeItem?.({}, 'object::services/default/web', undefined as never));
+    expect(hovered?.tooltip).toBe('Service web\nno ready pods\nThe Service has no ready pods to send requests to.');
     user.app.clusterView.showLesson(undefined);
     await user.waits(2);
     expect(seen(user)).toEqual(broken);

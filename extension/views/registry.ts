@@ -30,8 +30,8 @@ export const welcomeMarker = '.vscode/kubelab-welcome';
 
 export const lessonsViewId = 'kubelab.lessons';
 
-/** `when` is the context key that is true while the cluster has bookmarks. */
-export const bookmarksView = { id: 'kubelab.bookmarks', when: 'kubelab.hasBookmarks' } as const;
+/** `when` is the context key that is true while the cluster has a bookmark that the user has added. */
+export const bookmarksView = { id: 'kubelab.bookmarks', when: 'kubelab.hasOwnBookmarks' } as const;
 
 /** `when` is the context key that is true once the user has asked for the view. */
 export const etcdView = { id: 'kubelab.etcd', when: 'kubelab.browsesEtcd' } as const;
@@ -42,9 +42,16 @@ export const containers = [
 ] as const;
 
 export const views = [
-  { container: 'kubelab', id: 'kubelab.explorer', name: 'Resources', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
-  { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
-  { container: 'kubelab', ...etcdView, name: 'Keys in etcd', icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  {
+    container: 'kubelab',
+    id: 'kubelab.explorer',
+    name: 'Resources',
+    initialSize: 3,
+    icon: 'media/activity-bar.svg',
+    contextualTitle: 'Kubelab',
+  },
+  { container: 'kubelab', ...bookmarksView, name: 'Bookmarks', initialSize: 1, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
+  { container: 'kubelab', ...etcdView, name: 'Keys in etcd', initialSize: 3, icon: 'media/activity-bar.svg', contextualTitle: 'Kubelab' },
   { container: 'kubelab-course', id: lessonsViewId, name: 'Lessons', icon: 'media/lesson-dark.svg', contextualTitle: 'Lessons' },
 ] as const;
 

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { App } from '../app.ts';
-import { yamlFiles } from '../editor/manifests.ts';
+import { manifestFiles } from '../editor/manifests.ts';
 import { keyText, ownersOf } from '../kube/owners.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import type { Explorer } from './explorer.ts';
@@ -47,7 +47,7 @@ export class SharedSelection implements vscode.Disposable {
     const wanted = [ref, ...(stored === undefined ? [] : ownersOf(stored, store))].map(refText);
     for (const editor of vscode.window.visibleTextEditors) {
       const { document } = editor;
-      if (vscode.languages.match(yamlFiles(), document) === 0) continue;
+      if (vscode.languages.match(manifestFiles(), document) === 0) continue;
       const outline = manifests.of(document)?.documents.find((each) => {
         const named = refOfManifest(each, namespace);
         return named !== undefined && wanted.includes(refText(named));

@@ -1,9 +1,14 @@
 // Assigns each kind to a group of the explorer, by its API group. Pure.
 import { type Resource, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
+import { withEndpoints } from '../kube/endpoints.ts';
 import { customPlurals } from '../kube/resources.ts';
 
-/** The groups below a namespace, in order. */
-export const groups = ['workloads', 'services', 'configuration', 'storage', 'access', 'custom', 'events'] as const;
+/** The objects of these groups are directly below their namespace, in this order. */
+export const mainGroups = ['workloads', 'services', 'custom'] as const;
+/** These groups follow, each with a row of its own. */
+export const folders = ['configuration', 'storage', 'access', 'events'] as const;
+const groups = [...mainGroups, ...folders];
+export type Folder = (typeof folders)[number];
 export type Group = (typeof groups)[number];
 
 /** Not shown: the cluster writes these often for its own use, and the user sees their content at a Service or a workload. */
@@ -34,13 +39,17 @@ const shown = storedResources.filter(({ plural }) => !internal.has(plural));
 const clusterWide = shown.filter(({ namespaced, kind }) => !namespaced && kind !== 'Node' && kind !== 'Namespace');
 
 /** The built-in resources that the explorer watches. It also watches all custom ones. */
-export const watchedByTree: readonly string[] = shown.map(({ plural }) => plural);
+export const watchedByTree: readonly string[] = shown.flatMap(({ plural }) => withEndpoints(plural));
 
 const plurals = new Map(groups.map((group) => [group, pluralsOf(group)]));
 const places = new Map(groups.flatMap((group) => pluralsOf(group).map((plural) => [plural, group] as const)));
 
 export function clusterWidePlurals(): readonly string[] {
   return [...clusterWide.map(({ plural }) => plural), ...customPlurals(false)];
+}
+
+export function isFolderGroup(group: Group): group is Folder {
+  return folders.some((folder) => folder === group);
 }
 
 export function pluralsIn(group: Group): readonly string[] {

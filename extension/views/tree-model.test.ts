@@ -77,14 +77,14 @@ test('a custom object has a row with its condition, also if its kind has the nam
   store.hold('services.harbor.example', 'docks.harbor.example');
   const conditions = [{ type: 'Ready', status: 'False', reason: 'NoCrew', message: 'nobody is on board' }];
   const service = { apiVersion: 'harbor.example/v1', kind: 'Service', metadata: meta('ferry'), status: { conditions } };
-  expect(send('services', 'ADDED', service)).toContain('group:default/custom');
-  const [id = ''] = model.children('group:default/custom');
-  expect(model.row(id)).toMatchObject({ label: 'ferry', description: 'Service not Ready (NoCrew)', health: 'bad' });
+  expect(send('services', 'ADDED', service)).toContain('namespace:default');
+  const [id = ''] = model.children('namespace:default');
+  expect(model.row(id)).toMatchObject({ label: 'ferry', kind: 'Service', description: 'not Ready (NoCrew)', health: 'bad' });
   send('docks', 'ADDED', { apiVersion: 'harbor.example/v1', kind: 'Dock', metadata: { name: 'north' }, status: { conditions: 7 } });
   expect(model.children('section:cluster-wide').map((kind) => model.row(kind)?.label)).toEqual(['CustomResourceDefinition', 'Dock']);
   expect(model.row('object::docks.harbor.example/north')?.health).toBe('plain');
   send('customresourcedefinitions', 'DELETED', ...definitions);
-  expect(model.children('group:default/custom')).toEqual([]);
+  expect(model.children('namespace:default')).toEqual([]);
 });
 
 function filledTree() {
@@ -105,10 +105,14 @@ describe('explorer tree', () => {
   test('has workloads below their namespace, and ReplicaSets and pods below their owner', () => {
     const { model, send } = filledTree();
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
-    expect(model.children()).toEqual(['section:control-plane', 'section:nodes', 'section:namespaces', 'section:cluster-wide']);
-    expect(model.children('section:namespaces')).toEqual(['namespace:default', 'namespace:kube-system']);
-    expect(model.children('namespace:default')).toEqual(['group:default/workloads']);
-    expect(model.children('group:default/workloads')).toEqual(['object::deployments/default/web']);
+    expect(model.children()).toEqual([
+      'section:control-plane',
+      'section:nodes',
+      'namespace:default',
+      'namespace:kube-system',
+      'section:cluster-wide',
+    ]);
+    expect(model.children('namespace:default')).toEqual(['object::deployments/default/web']);
     expect(model.children('object::deployments/default/web')).toEqual(['object::replicasets/default/web-1']);
     expect(model.children('object::replicasets/default/web-1')).toEqual(['object::pods/default/web-1-a']);
     expect(model.children('node:node-1')).toEqual(['component:kubelet/node-1', 'object:node-1:pods/default/web-1-a']);
@@ -135,7 +139,12 @@ describe('explorer tree', () => {
 
   test('shows the state of a workload', () => {
     const { model, send } = filledTree();
-    expect(model.row('object::deployments/default/web')).toMatchObject({ label: 'web', description: '1/3', health: 'busy' });
+    expect(model.row('object::deployments/default/web')).toMatchObject({
+      label: 'web',
+      description: '1/3',
+      health: 'busy',
+      open: 'closed',
+    });
     send('deployments', 'MODIFIED', deployment(3));
     expect(model.row('object::deployments/default/web')).toMatchObject({ description: '3/3', health: 'ok', context: 'object.deployments' });
   });
@@ -150,26 +159,26 @@ describe('explorer tree', () => {
     const rows = ['object::replicasets/default/web-1', 'object::deployments/default/web'];
     expect([...send('pods', 'MODIFIED', failing)]).toEqual(expect.arrayContaining(rows));
     for (const row of rows)
-      expect(model.row(row)).toMatchObject({ health: 'bad', description: expect.stringContaining('ImagePullBackOff') });
+      expect(model.row(row)).toMatchObject({ health: 'bad', open: 'open', description: expect.stringContaining('ImagePullBackOff') });
     expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: '0/1 ImagePullBackOff' });
     send('pods', 'MODIFIED', pod('web-1-a', 'node-1'));
     expect(model.row(rows[1] ?? '')).toMatchObject({ health: 'busy' });
   });
 
-  test('lists objects of every kind, and says if their kind has no controller', () => {
+  test('lists objects of every kind, and says if their kind is simplified', () => {
     const { model, send } = filledTree();
     const other = (apiVersion: string, kind: string, part: object = {}): object => ({ apiVersion, kind, metadata: meta('db'), ...part });
-    expect([...send('statefulsets', 'ADDED', other('apps/v1', 'StatefulSet'))]).toEqual(['group:default/workloads']);
+    expect([...send('statefulsets', 'ADDED', other('apps/v1', 'StatefulSet'))]).toEqual(['namespace:default']);
     send('jobs', 'ADDED', other('batch/v1', 'Job'));
     send('ingresses', 'ADDED', other('networking.k8s.io/v1', 'Ingress'));
-    expect(model.children('group:default/workloads')).toEqual([
+    expect(model.children('namespace:default')).toEqual([
       'object::deployments/default/web',
       'object::statefulsets/default/db',
       'object::jobs/default/db',
+      'object::ingresses/default/db',
     ]);
-    expect(model.row('object::statefulsets/default/db')).toMatchObject({ description: 'StatefulSet 0/1', health: 'busy' });
-    expect(model.row('object::ingresses/default/db')).toMatchObject({ description: 'Ingress no controller', health: 'plain' });
-    expect(model.children('group:default/services')).toEqual(['object::ingresses/default/db']);
+    expect(model.row('object::statefulsets/default/db')).toMatchObject({ kind: 'StatefulSet', description: '0/1', health: 'busy' });
+    expect(model.row('object::ingresses/default/db')).toMatchObject({ kind: 'Ingress', description: 'simplified', health: 'plain' });
     send('storageclasses', 'ADDED', { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: 'fast', uid: 'f' } });
     expect(model.children('section:cluster-wide')).toEqual(['kind:storageclasses']);
     expect(model.children('kind:storageclasses')).toEqual(['object::storageclasses/fast']);
@@ -196,7 +205,7 @@ describe('explorer tree', () => {
     send('pods', 'ADDED', pod('web-1-a', 'node-1'));
     expect(model.row('object::pods/default/web-1-a')).toMatchObject({ label: '…-a', spoken: 'web-1-a', description: '0/1 Pending' });
     expect(model.row('object:node-1:pods/default/web-1-a')).toMatchObject({ label: 'web-1-a', spoken: 'web-1-a' });
-    expect(model.row('object::pods/default/web-1-a')?.tooltip).toMatch(/^web-1-a\n/);
+    expect(model.row('object::pods/default/web-1-a')?.tooltip).toMatch(/^Pod web-1-a\n/);
   });
 
   test('refreshes the pods of a node that becomes NotReady, and shows that at each pod', () => {
@@ -227,6 +236,6 @@ describe('explorer tree', () => {
     const { model, send } = filledTree();
     send('deployments', 'DELETED', deployment(1));
     expect(model.row('object::deployments/default/web')).toBeUndefined();
-    expect(model.children('group:default/workloads')).toEqual([]);
+    expect(model.children('namespace:default')).toEqual([]);
   });
 });

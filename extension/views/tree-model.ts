@@ -1,12 +1,13 @@
 // Computes the rows of the explorer and their children from the watched objects, and which rows a change affects. Pure.
 import type { ComponentRow, FaultMark, KubeObject } from '../../lab-cluster/index.ts';
 import type { VerdictSource } from '../kube/cluster-verdicts.ts';
+import { changedService, slicesPlural } from '../kube/endpoints.ts';
 import { type Change, isBroken, type LiveStore } from '../kube/live-store.ts';
 import { keyText, ownerOf, ownersOf, refOf } from '../kube/owners.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
-import { summarize } from '../kube/summary.ts';
-import { clusterWidePlurals, type Group, groupOf, groups, pluralsIn } from './tree-groups.ts';
+import { type Surroundings, summarize } from '../kube/summary.ts';
+import { clusterWidePlurals, folders, type Group, groupOf, isFolderGroup, mainGroups, pluralsIn } from './tree-groups.ts';
 import {
   clusterWideId,
   componentId,
@@ -17,11 +18,11 @@ import {
   kindId,
   moreId,
   namespaceId,
-  namespacesId,
   nodeId,
   nodesId,
   objectId,
   parseNodeId,
+  rootId,
   type TreeNode,
 } from './tree-node.ts';
 import {
@@ -34,9 +35,9 @@ import {
   faultsRow,
   groupRow,
   kindRow,
+  markedAsAssumed,
   moreRow,
   namespaceRow,
-  namespacesRow,
   nodeRow,
   nodesRow,
   objectRow,
@@ -61,8 +62,7 @@ export interface TreeSource {
   /** The most recently changed objects, newest first. */
   newest(plural: string, namespace: string, limit: number): readonly KubeObject[];
   ownedBy(plural: string, uid: string): readonly KubeObject[];
-  /** A broken pod of this workload. */
-  brokenPod(workload: KubeObject): Pod | undefined;
+  surroundingsOf(object: KubeObject): Surroundings;
   onNode(node: string): readonly KubeObject[];
   readonly components: readonly ComponentRow[];
   /** What the cluster does not simulate of a kind. */
@@ -87,7 +87,7 @@ export function treeSource(
     countUnowned: (plural, namespace) => store.countUnowned(plural, namespace),
     newest: (plural, namespace, limit) => store.newest(plural, namespace, limit),
     ownedBy: (plural, uid) => store.ownedBy(plural, uid),
-    brokenPod: (workload) => store.brokenPod(workload),
+    surroundingsOf: (object) => store.surroundingsOf(object),
     onNode: (node) => store.onNode(node),
     note,
     localAddresses,
@@ -112,7 +112,8 @@ export class TreeModel {
 
   /** The ids of the rows below `id`. Without `id`, those of the top rows. */
   children(id?: string): readonly string[] {
-    if (id === undefined) return [...(this.#faults().length > 0 ? [faultsId] : []), controlPlaneId, nodesId, namespacesId, clusterWideId];
+    if (id === undefined)
+      return [...(this.#faults().length > 0 ? [faultsId] : []), controlPlaneId, nodesId, ...this.#namespaces(), clusterWideId];
     const node = parseNodeId(id);
     switch (node?.type) {
       case 'section':
@@ -120,7 +121,11 @@ export class TreeModel {
       case 'node':
         return this.#ofNode(node.name);
       case 'namespace':
-        return groups.filter((group) => this.#sizeOfGroup(node.name, group) > 0).map((group) => groupId(node.name, group));
+        return [
+          ...mainGroups.flatMap((group) => this.#ofGroup(node.name, group).slice(0, maxChildren)),
+          ...(this.#hiddenBelow(id) > 0 ? [moreId(id)] : []),
+          ...folders.filter((folder) => this.#sizeOfGroup(node.name, folder) > 0).map((folder) => groupId(node.name, folder)),
+        ];
       case 'kind':
         return limited(id, this.#ofKind(node.plural));
       case 'group':
@@ -167,7 +172,6 @@ export class TreeModel {
   parent(id: string): string | undefined {
     const node = parseNodeId(id);
     if (node?.type === 'node') return nodesId;
-    if (node?.type === 'namespace') return namespacesId;
     if (node?.type === 'kind') return clusterWideId;
     if (node?.type === 'group') return namespaceId(node.namespace);
     if (node?.type !== 'object') return undefined;
@@ -177,7 +181,8 @@ export class TreeModel {
     if (group === undefined) return kindId(plural);
     const object = group === 'workloads' ? this.#source.get(plural, keyText(node.ref)) : undefined;
     const owner = object && ownerOf(object);
-    return owner === undefined ? groupId(namespace, group) : objectId(owner);
+    if (owner !== undefined) return objectId(owner);
+    return isFolderGroup(group) ? groupId(namespace, group) : namespaceId(namespace);
   }
 
   /** The row of an object. Undefined if the explorer does not show it. */
@@ -198,6 +203,9 @@ export class TreeModel {
   affected(changes: readonly Change[]): ReadonlySet<string> {
     const ids = new Set<string>();
     for (const change of changes) {
+      const service = changedService(change);
+      if (service !== undefined) ids.add(objectId(service));
+      if (change.plural === slicesPlural) continue;
       if (change.type === 'changed') this.#addChanged(change.object, change.previous, change.plural, ids);
       else for (const parent of this.#parents(change.plural, change.object)) ids.add(parent);
     }
@@ -215,12 +223,15 @@ export class TreeModel {
     return withProblemCount(row, refs.filter(isBelow).length);
   }
 
-  /** Pods and ReplicaSets have the assumptions of their workload. */
+  /** Pods, ReplicaSets and Services have the assumptions of their workload. Only its row is marked; theirs have the tooltip. */
   #judged(row: TreeNode | undefined, ref: ObjectRef): TreeNode | undefined {
     const object = this.#source.get(ref.plural, keyText(ref));
     if (row === undefined || object === undefined) return row;
-    const assumptions = [ref, ...ownersOf(object, this.#source)].flatMap((each) => this.#verdicts.assumptionOf(refText(each)) ?? []);
-    return withVerdict(row, this.#verdicts.problemsOf(refText(ref)), assumptions[0]);
+    const owners = ownersOf(object, this.#source);
+    const assumptions = [ref, ...owners].flatMap((each) => this.#verdicts.assumptionOf(refText(each)) ?? []);
+    const judged = withVerdict(row, this.#verdicts.problemsOf(refText(ref)), assumptions[0]);
+    const isRepeated = ref.plural === 'services' || owners.some((owner) => this.#verdicts.assumptionOf(refText(owner)) !== undefined);
+    return assumptions.length === 0 || isRepeated ? judged : markedAsAssumed(judged);
   }
 
   #addChanged(object: KubeObject, previous: KubeObject | undefined, plural: string, ids: Set<string>): void {
@@ -250,7 +261,7 @@ export class TreeModel {
       case 'nodes':
         return [nodesId];
       case 'namespaces':
-        return [namespacesId];
+        return [rootId];
       case 'pods': {
         const node = (object as Pod).spec?.nodeName;
         return [...this.#ownerRows(object, namespace), ...(node === undefined ? [] : [nodeId(node)])];
@@ -270,6 +281,7 @@ export class TreeModel {
 
   /** The row of the group, and also the namespace's row if the group appears or disappears. */
   #groupRows(namespace: string, group: Group): readonly string[] {
+    if (!isFolderGroup(group)) return [namespaceId(namespace)];
     return this.#sizeOfGroup(namespace, group) <= 1 ? [namespaceId(namespace), groupId(namespace, group)] : [groupId(namespace, group)];
   }
 
@@ -277,11 +289,13 @@ export class TreeModel {
     if (section === 'faults') return this.#faults().map(({ id }) => faultId(id));
     if (section === 'control-plane') return this.#controlPlane().map((component) => componentId(component.name));
     if (section === 'nodes') return names(this.#source.list('nodes')).map(nodeId);
-    if (section === 'cluster-wide')
-      return clusterWidePlurals()
-        .filter((plural) => this.#source.list(plural).length > 0)
-        .map(kindId);
-    // The user's namespaces come before those of the system.
+    return clusterWidePlurals()
+      .filter((plural) => this.#source.list(plural).length > 0)
+      .map(kindId);
+  }
+
+  /** The user's namespaces come before those of the system. */
+  #namespaces(): readonly string[] {
     return names(this.#source.list('namespaces'))
       .sort((a, b) => Number(isSystemNamespace(a)) - Number(isSystemNamespace(b)))
       .map(namespaceId);
@@ -336,7 +350,7 @@ export class TreeModel {
     if (section === 'faults') return faultsRow(this.#faults().length);
     if (section === 'control-plane') return controlPlaneRow(this.#controlPlane());
     if (section === 'cluster-wide') return this.#counted(clusterWideRow, ({ namespace }) => namespace === undefined);
-    return section === 'nodes' ? nodesRow(this.#source.list('nodes')) : namespacesRow;
+    return nodesRow(this.#source.list('nodes'));
   }
 
   #componentRow(name: string): TreeNode | undefined {
@@ -352,7 +366,7 @@ export class TreeModel {
   #namespaceRow(name: string): TreeNode | undefined {
     const namespace = this.#source.get('namespaces', name);
     if (namespace === undefined) return undefined;
-    const isEmpty = this.children(namespaceId(name)).length === 0;
+    const isEmpty = [...mainGroups, ...folders].every((group) => this.#sizeOfGroup(name, group) === 0);
     const row = namespaceRow(namespace, isEmpty ? 'none' : isSystemNamespace(name) ? 'closed' : 'open');
     return this.#counted(row, (ref) => ref.namespace === name);
   }
@@ -365,10 +379,10 @@ export class TreeModel {
       const pod = object as Pod;
       return podRow(pod, ref, this.#source.get('nodes', pod.spec?.nodeName ?? '') as Node | undefined, below);
     }
-    const isOpen = ref.plural === 'deployments' || this.#hasChildren(object);
+    const canOpen = ref.plural === 'deployments' || this.#hasChildren(object);
     const localAddresses = ref.plural === 'services' ? this.#source.localAddresses(keyText(ref)) : [];
-    const surroundings = { note: this.#source.note(object.kind), brokenPod: this.#source.brokenPod(object), localAddresses };
-    return objectRow(object, ref, isOpen ? 'open' : 'none', surroundings);
+    const surroundings = { note: this.#source.note(object.kind), ...this.#source.surroundingsOf(object), localAddresses };
+    return objectRow(object, ref, canOpen ? 'closed' : 'none', surroundings);
   }
 
   #hasChildren({ metadata }: KubeObject): boolean {
@@ -378,6 +392,8 @@ export class TreeModel {
   #hiddenBelow(id: string): number {
     const node = parseNodeId(id);
     if (node?.type === 'object') return this.#ofObject(node.ref).length - maxChildren;
+    if (node?.type === 'namespace')
+      return mainGroups.reduce((sum, group) => sum + Math.max(0, this.#sizeOfGroup(node.name, group) - maxChildren), 0);
     if (node?.type === 'kind') return this.#source.list(node.plural).length - maxChildren;
     if (node?.type === 'group') return this.#sizeOfGroup(node.namespace, node.group) - maxChildren;
     return node?.type === 'node' ? this.#source.onNode(node.name).length - maxChildren : 0;

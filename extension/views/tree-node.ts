@@ -1,5 +1,5 @@
 // Defines the rows of the explorer and their ids. An id is a text, so that a row can be refreshed without the object that created it. Pure.
-import type { Group } from './tree-groups.ts';
+import type { Folder } from './tree-groups.ts';
 import type { Health } from '../kube/summary.ts';
 import { type ObjectRef, parseRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 
@@ -7,6 +7,8 @@ export interface TreeNode {
   readonly label: string;
   /** The text for screen readers, if the label is shortened. */
   readonly spoken?: string;
+  /** Absent for a row that only groups others. */
+  readonly kind?: string;
   readonly description: string;
   readonly tooltip: string;
   /** Name of a product icon. */
@@ -21,21 +23,21 @@ export interface TreeNode {
 
 /** The parts of a row's id. */
 export type NodeId =
-  | { readonly type: 'section'; readonly section: 'control-plane' | 'nodes' | 'namespaces' | 'cluster-wide' | 'faults' }
+  | { readonly type: 'section'; readonly section: 'control-plane' | 'nodes' | 'cluster-wide' | 'faults' }
   | { readonly type: 'fault'; readonly name: string }
   | { readonly type: 'component'; readonly name: string }
   | { readonly type: 'node'; readonly name: string }
   | { readonly type: 'namespace'; readonly name: string }
   | { readonly type: 'kind'; readonly plural: string }
-  | { readonly type: 'group'; readonly namespace: string; readonly group: Group }
+  | { readonly type: 'group'; readonly namespace: string; readonly group: Folder }
   | { readonly type: 'object'; readonly ref: ObjectRef; readonly below: string }
   | { readonly type: 'more'; readonly below: string };
 
+/** The invisible parent of the top rows. */
+export const rootId = 'root';
 export const faultsId = 'section:faults';
 export const controlPlaneId = 'section:control-plane';
 export const nodesId = 'section:nodes';
-export const namespacesId = 'section:namespaces';
-
 export const clusterWideId = 'section:cluster-wide';
 
 /** The row above all objects of a cluster-wide kind. */
@@ -59,7 +61,7 @@ export function namespaceId(name: string): string {
   return `namespace:${name}`;
 }
 
-export function groupId(namespace: string, group: Group): string {
+export function groupId(namespace: string, group: Folder): string {
   return `group:${namespace}/${group}`;
 }
 
@@ -86,7 +88,7 @@ export function parseNodeId(id: string): NodeId | undefined {
       return { type, plural: rest };
     case 'group': {
       const [namespace = '', group = ''] = splitOnce(rest, '/');
-      return { type, namespace, group: group as Group };
+      return { type, namespace, group: group as Folder };
     }
     case 'object': {
       const [below = '', ref = ''] = splitOnce(rest, ':');

@@ -11,11 +11,10 @@ import {
 import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { resourceByPlural } from '../kube/resources.ts';
 import type { KubeEvent, Node, Pod } from '../kube/shapes.ts';
-import { portOf } from '../lab/service-addresses.ts';
-import { countOf, type Surroundings, summarize, summarizePod } from '../kube/summary.ts';
+import { countOf, type Surroundings, summarize, summarizePod, withoutServiceType } from '../kube/summary.ts';
 import { assumedLines } from '../kube/verdict-texts.ts';
 import type { TreeComponent } from './member-rows.ts';
-import type { Group } from './tree-groups.ts';
+import type { Folder } from './tree-groups.ts';
 import type { TreeNode } from './tree-node.ts';
 
 const icons: Readonly<Record<string, string>> = {
@@ -37,32 +36,14 @@ const icons: Readonly<Record<string, string>> = {
   nodes: 'server',
 };
 
-/** Kinds whose rows do not name the kind. */
-const plainIcons: ReadonlySet<string> = new Set(['deployments', 'replicasets', 'pods', 'services', 'configmaps', 'secrets']);
-
-const groupIcons: Readonly<Record<Group, string>> = {
-  workloads: 'server-process',
-  services: 'type-hierarchy-sub',
-  configuration: 'settings',
-  storage: 'archive',
-  access: 'key',
-  custom: 'extensions',
-  events: 'history',
-};
-
-const groupLabels: Readonly<Record<Group, string>> = {
-  workloads: 'Workloads',
-  services: 'Network',
-  configuration: 'Configuration',
-  storage: 'Storage',
-  access: 'Access',
-  custom: 'Custom resources',
-  events: 'Events',
+const folderLooks: Readonly<Record<Folder, Pick<TreeNode, 'label' | 'icon'>>> = {
+  configuration: { label: 'Configuration', icon: 'settings' },
+  storage: { label: 'Storage', icon: 'archive' },
+  access: { label: 'Access', icon: 'key' },
+  events: { label: 'Events', icon: 'history' },
 };
 
 const plainRow = { description: '', tooltip: '', health: 'plain', open: 'none' } as const;
-
-export const namespacesRow: TreeNode = { ...plainRow, label: 'Namespaces', icon: 'folder-library', open: 'open', context: 'section' };
 
 export const clusterWideRow: TreeNode = { ...plainRow, label: 'Cluster-wide', icon: 'globe', open: 'closed', context: 'section' };
 
@@ -90,6 +71,7 @@ export function faultRow({ id, title, repair }: FaultMark): TreeNode {
   return {
     ...plainRow,
     label: title,
+    kind: 'Fault',
     tooltip: `Fault ${id}: ${title}\nThe reverse: ${repair}`,
     icon: 'zap',
     health: 'bad',
@@ -109,19 +91,27 @@ export function withFaults(row: TreeNode, name: string, faults: readonly FaultMa
   };
 }
 
-/** The row of an object begins with its broken link, or ends with the mark for an assumed result. */
+/** The row of an object shows its broken link, and its tooltip says what is assumed. */
 export function withVerdict(row: TreeNode, [problem]: readonly ProblemRow[], assumption: AssumptionRow | undefined): TreeNode {
   if (problem === undefined && assumption === undefined) return row;
   const tooltip = [row.tooltip, ...(assumption === undefined ? [] : assumedLines(assumption))].filter((line) => line !== '').join('\n');
-  if (row.health === 'bad') return { ...row, tooltip };
-  if (problem === undefined) return { ...row, tooltip, description: `${row.description} ≈ assumed`.trim() };
-  return { ...row, tooltip, health: 'bad', description: [problem.state, row.description].filter((part) => part !== '').join(', ') };
+  if (row.health === 'bad' || problem === undefined) return { ...row, tooltip };
+  return { ...row, tooltip, health: 'bad', description: problem.state };
 }
 
-/** A row that can be closed counts the broken links below it. */
+export function markedAsAssumed(row: TreeNode): TreeNode {
+  return row.health === 'bad' ? row : { ...row, description: `${row.description} ≈ assumed`.trim() };
+}
+
+/** A row that can be closed counts the broken links below it, and unfolds. */
 export function withProblemCount(row: TreeNode, count: number): TreeNode {
   if (count === 0) return row;
-  return { ...row, health: 'bad', description: [row.description, countOf(count, 'problem')].filter((part) => part !== '').join(' with ') };
+  return {
+    ...row,
+    health: 'bad',
+    open: 'open',
+    description: [row.description, countOf(count, 'problem')].filter((part) => part !== '').join(' with '),
+  };
 }
 
 export function nodesRow(nodes: readonly KubeObject[]): TreeNode {
@@ -142,6 +132,7 @@ export function componentRow(component: TreeComponent): TreeNode {
   return {
     ...plainRow,
     label: name.split('/')[0] ?? name,
+    kind: 'Component',
     description: [isInstance(component) ? host : '', standing ?? member?.text ?? '', state].filter((text) => text !== '').join(', '),
     tooltip: `${name} on ${host}${watches.length > 0 ? `\nwatches ${watches.join(', ')}` : ''}`,
     icon: up ? 'pulse' : 'debug-disconnect',
@@ -157,6 +148,7 @@ export function nodeRow(node: KubeObject, pods: number): TreeNode {
   const { text, health, reason } = summarize(node);
   return {
     label: name,
+    kind: 'Node',
     description: `${text}, ${countOf(pods, 'pod')}`,
     tooltip: reason,
     icon: 'server',
@@ -172,31 +164,40 @@ export function namespaceRow(namespace: KubeObject, open: TreeNode['open']): Tre
   const { text, health } = summarize(namespace);
   const description = text || (open === 'none' ? 'empty' : '');
   const ref = { plural: 'namespaces', name };
-  return { ...plainRow, label: name, description, icon: 'symbol-namespace', health, open, context: 'object.namespaces', ref };
+  return {
+    ...plainRow,
+    label: name,
+    kind: 'Namespace',
+    description,
+    icon: 'symbol-namespace',
+    health,
+    open,
+    context: 'object.namespaces',
+    ref,
+  };
 }
 
-export function groupRow(group: Group, count: number): TreeNode {
-  const open = ['workloads', 'services', 'custom'].includes(group) ? 'open' : 'closed';
-  return { ...plainRow, label: groupLabels[group], description: String(count), icon: groupIcons[group], open, context: 'group' };
+export function groupRow(folder: Folder, count: number): TreeNode {
+  return { ...plainRow, ...folderLooks[folder], description: String(count), open: 'closed', context: 'group' };
 }
 
+/** A closed row unfolds if one of its pods is broken. */
 export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['open'], surroundings: Surroundings): TreeNode {
   const { text, health, reason } = summarize(object, surroundings);
   const kind = resourceByPlural(ref.plural)?.kind ?? ref.plural;
-  // These kinds need no name in the row, because no other kind has their icons.
-  const isKnown = plainIcons.has(ref.plural) || ref.namespace === undefined;
-  const { localAddresses = [] } = surroundings;
-  const local = localAddresses.map(portOf).join(', ');
-  const words = `${local === '' ? '' : `here ${local}, `}${health === 'ok' ? withoutWords(text) : text}`;
+  const { localAddresses = [], brokenPod } = surroundings;
+  const local = localAddresses.map((address) => address.replace(/^\w+:\/\//, ''));
   return {
-    label: ref.name,
-    description: isKnown ? words : [kind, words].filter((part) => part !== '').join(' '),
+    label: shortName(object, 'Deployment'),
+    spoken: ref.name,
+    kind,
+    description: health === 'ok' ? [...local, withoutServiceType(text)].join(', ') : text,
     tooltip: [`${kind} ${ref.name}`, text, reason, ...localAddresses.map((address) => `From this computer: ${address}`)]
       .filter((line) => line !== '')
       .join('\n'),
     icon: icons[ref.plural] ?? 'symbol-object',
     health,
-    open,
+    open: health === 'bad' && brokenPod !== undefined ? 'open' : open,
     context: `object.${ref.plural}`,
     ref,
   };
@@ -205,15 +206,14 @@ export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['op
 /** `below`: the node above the row. If it is empty, the row is below the pod's owner, and the label leaves out the owner's name. */
 export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: string): TreeNode {
   const { text, health, reason } = summarizePod(pod, node);
-  const owner = controllerOf(pod);
-  const isShort = below === '' && owner?.kind === 'ReplicaSet' && ref.name.startsWith(`${owner.name}-`);
   // The row of the node above already shows that the node is not ready.
   const words = below === '' ? text : text.replace(/^node NotReady, /, '');
   return {
-    label: isShort ? `…${ref.name.slice(owner.name.length)}` : ref.name,
+    label: below === '' ? shortName(pod, 'ReplicaSet') : ref.name,
+    kind: 'Pod',
     spoken: ref.name,
-    description: health === 'ok' ? withoutWords(words) : words,
-    tooltip: [ref.name, text, reason].filter((line) => line !== '').join('\n'),
+    description: words,
+    tooltip: [`Pod ${ref.name}`, text, reason].filter((line) => line !== '').join('\n'),
     icon: icons['pods'] ?? '',
     health,
     open: 'none',
@@ -225,14 +225,31 @@ export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: 
 export function eventRow(event: KubeEvent, ref: ObjectRef): TreeNode {
   const { text, health } = summarize(event);
   const icon = event.type === 'Warning' ? 'warning' : (icons['events'] ?? '');
-  return { label: event.reason ?? ref.name, description: text, tooltip: text, icon, health, open: 'none', context: 'object.events', ref };
+  return {
+    label: event.reason ?? ref.name,
+    kind: 'Event',
+    description: text,
+    tooltip: text,
+    icon,
+    health,
+    open: 'none',
+    context: 'object.events',
+    ref,
+  };
 }
 
 export function moreRow(hidden: number): TreeNode {
   return { ...plainRow, label: `${hidden} more`, icon: 'ellipsis', context: 'more' };
 }
 
-/** Shortens the text of a healthy object to `1/1` or `198.51.100.1:80`. The tooltip has the whole text. */
-function withoutWords(text: string): string {
-  return text.replace(/ Running$/, '').replace(/^(?:ClusterIP|NodePort|LoadBalancer) (?=\S*:)/, '');
+/** The text beside the label. Components have long names, so their state comes before their kind. */
+export function detailsOf({ kind = '', description, component }: TreeNode): string {
+  return (component === undefined ? [kind, description] : [description, kind]).filter((part) => part !== '').join(' · ');
+}
+
+/** Leaves out the owner's name, which is in the row above. */
+function shortName(object: KubeObject, ownerKind: string): string {
+  const { name } = object.metadata;
+  const owner = controllerOf(object);
+  return owner?.kind === ownerKind && name.startsWith(`${owner.name}-`) ? `…${name.slice(owner.name.length)}` : name;
 }

@@ -13,6 +13,7 @@ import { distinctLabel } from './tab-label.ts';
 import type { TextEditor } from './text-editor.ts';
 
 const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? 'Cmd+' : 'Ctrl+';
+const CAN_APPLY = 'resourcePath in kubelab.manifestPaths || resourcePath in kubelab.sourceFiles';
 
 export interface EditorTab {
   readonly label: string;
@@ -84,7 +85,7 @@ function mainAction({ activeTab, documents, host, close }: Pane): { label: strin
   if (!documents.isEditable(document) || document.isUntitled) return undefined;
   if (isEditedCopy(uri.path)) return { label: 'Save and close', icon: 'check', run: () => close(activeTab) };
   if (uri.scheme !== 'file') return { label: 'Save', icon: 'check', run: () => document.save() };
-  const isManifest = /\.ya?ml$/i.test(uri.path) && nameOf(uri.path) !== 'lesson.yaml' && activeTab.original === undefined;
+  const isManifest = host.holds(CAN_APPLY, menuKeys(uri)) && activeTab.original === undefined;
   return isManifest ? { label: 'Apply', icon: 'play', run: () => host.executeCommand('kubelab.applyFile', uri) } : undefined;
 }
 

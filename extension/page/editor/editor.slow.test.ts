@@ -119,7 +119,7 @@ test('shows the line that a task is about in a small window, also after a reload
   const isInView = async (): Promise<boolean> => {
     // The CodeLenses and the count of problems come later, and take room from the text.
     await tab.pane.getByText('Show 1 problem').waitFor();
-    await tab.editor.getByText('Apply this one').first().waitFor({ state: 'attached' });
+    await tab.editor.getByText('More…').first().waitFor({ state: 'attached' });
     const line = await tab.editor.locator('.cm-line', { hasText: 'targetPort' }).boundingBox();
     const view = await tab.pane.locator('.cm-scroller:visible').boundingBox();
     return line !== null && view !== null && line.y >= view.y && line.y + line.height <= view.y + view.height;

@@ -35,6 +35,7 @@ export class Editors {
   constructor(services: EditorServices) {
     this.#services = services;
     new ResizeObserver(() => revealName(this.element)).observe(this.element);
+    services.host.onKeys(() => this.#draw());
     const { workspace } = services.documents;
     workspace.onDidCloseTextDocument((document) => document.isClosed && this.#remove(this.#tabsOf(document)));
     workspace.onDidChangeTextDocument(({ document }) => {

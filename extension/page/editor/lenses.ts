@@ -50,7 +50,7 @@ class LensRow extends WidgetType {
   override updateDOM(row: HTMLElement): boolean {
     const parts = this.#commands.map(({ title, command, tooltip = '', arguments: values = [] }) => {
       const name = ICONS[/^\$\(([\w~-]+)\)/.exec(title)?.[1] ?? ''];
-      const label = html`${name && icon(name, name)}${title.replace(/\$\([\w~-]+\) ?/g, '')}`;
+      const label = html`${name && icon(name, name)}${title.replace(/\$\([\w~-]+\)\s?/g, '')}`;
       const run = (): void => attempt(this.#host, () => this.#host.executeCommand(command, ...values));
       return command === '' ? html`<span title=${tooltip}>${label}</span>` : html`<button title=${tooltip} @click=${run}>${label}</button>`;
     });

@@ -34,7 +34,9 @@ export function isEditedCopy(path: string): boolean {
 export function languageOf({ path }: Uri): string {
   if (matchesGlob('/in the cluster/**/*.yaml', path)) return 'kubelab-yaml';
   const ofLesson = lessonLanguages.languages.find(({ filenamePatterns }) => filenamePatterns.some((glob) => matchesGlob(glob, path)));
-  return ofLesson?.id ?? (/\.ya?ml$/i.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : 'plaintext');
+  return (
+    ofLesson?.id ?? (/\.ya?ml$/i.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : path.endsWith('.json') ? 'json' : 'plaintext')
+  );
 }
 
 /** What the conditions of the extension's menus know about a file. */

@@ -4,6 +4,9 @@ import type { Uri } from '../values/api-values.ts';
 
 export interface WorkspaceHost {
   executeCommand(id: string, ...args: unknown[]): PromiseLike<unknown>;
+  /** Evaluates a `when` clause with the context keys and `keys`. */
+  holds(clause: string, keys: Record<string, unknown>): boolean;
+  onKeys(listener: () => void): unknown;
   showInputBox(options: api.InputBoxOptions): PromiseLike<string | undefined>;
   showQuickPick(items: readonly string[], options: api.QuickPickOptions): PromiseLike<string | undefined>;
   confirm(question: string, button: string): PromiseLike<boolean>;

@@ -12,7 +12,7 @@ export async function run(): Promise<void> {
   await until(
     'the documents are read',
     () => lensesOf(document),
-    (lenses) => lenses.filter((lens) => lens === 'Apply this one').length === deployments,
+    (lenses) => lenses.filter((lens) => lens === 'Apply').length === deployments,
   );
   const histogram = monitorEventLoopDelay({ resolution: 1 });
   const begun = Date.now();

@@ -64,9 +64,9 @@ export const apiServer: readonly Step[] = [
       const { page } = context;
       writeFileSync(path.join(context.folder, 'priority-level.yaml'), priorityLevel);
       await openFile(page, 'priority-level.yaml');
-      await codeLens(page, 'In this cluster requests are not queued').first().waitFor();
+      await codeLens(page, 'Simplified').and(page.locator('[title*="requests are not queued"]')).first().waitFor();
       await context.shoot('15-simplified-dark');
-      await clickLens(page, 'In this cluster requests', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
+      await clickLens(page, 'Simplified', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
       await webview(page, 'h1:has-text("What kubelab implements")');
       await takeScreenshots(context, '16-coverage');
       await closeTab(page, 'coverage');

@@ -21,8 +21,8 @@ export const brokenLink: readonly Step[] = [
       const answer = (await clusterPage(page)).locator('kl-card');
       await answer.getByText('app=cart exists').first().waitFor();
       await openSideBar(page, 'Kubelab');
-      for (const row of ['Namespaces', 'default']) await expandRow(page, row);
-      await treeRow(page, /default\s*1 problem/).waitFor();
+      await expandRow(page, 'default');
+      await treeRow(page, /default.*1 problem/).waitFor();
       await codeLens(page, /≈\s1\/1\sready,\sassumed/).waitFor();
       await runCommand(page, 'Problems: Focus on Problems View');
       const listed = page.locator('.markers-panel .monaco-list-row').filter({ hasText: 'app=cart exists' });
@@ -30,7 +30,7 @@ export const brokenLink: readonly Step[] = [
       await takeScreenshots(context, '25-broken-link');
       await typeOver(page, 'crat', 'app: cart');
       await page.keyboard.press('Control+s');
-      await apply(/≈\sClusterIP/);
+      await apply(/≈\s[\d.]+:80/);
       await listed.first().waitFor({ state: 'hidden' });
       await treeRow(page, /1 problem/)
         .first()

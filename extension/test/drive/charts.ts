@@ -4,6 +4,7 @@ import { clusterView } from './cluster-page.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import {
   answerQuestions,
+  chooseInLensMenu,
   clickLens,
   clickText,
   codeLens,
@@ -42,7 +43,8 @@ export const charts: readonly Step[] = [
       await clickLens(page, 'Why?', (timeout) => page.getByRole('button', { name: 'Open values.yaml, line 7' }).click({ timeout }));
       await statusItem(page, 'Ln 7,').waitFor();
       await takeScreenshots(context, '31-chart-why');
-      await clickLens(page, 'Delete', (timeout) => page.getByRole('button', { name: /^Delete \d Objects/ }).click({ timeout }));
+      await chooseInLensMenu(page, 'Delete');
+      await page.getByRole('button', { name: /^Delete \d Objects/ }).click();
       await codeLens(page, /not\sinstalled/).waitFor();
       await page.keyboard.press('Control+s');
 

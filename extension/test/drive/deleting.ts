@@ -1,13 +1,13 @@
 // A step that deletes an object: the dialog lists its dependents. It needs the Deployment `web` with 3 pods.
-import { clickLens, codeLens, runCommand } from './workbench-actions.ts';
+import { chooseInLensMenu, codeLens, runCommand } from './workbench-actions.ts';
 import type { Step } from './step.ts';
 
 export const deleting: readonly Step[] = [
   {
-    name: 'the Delete lens of a Deployment lists its pods in a dialog, and Cancel deletes nothing',
+    name: 'Delete above a Deployment lists its pods in a dialog, and Cancel deletes nothing',
     async act({ page, shoot }) {
       const dialog = page.locator('.monaco-dialog-box');
-      await clickLens(page, 'Delete', (timeout) => dialog.waitFor({ timeout }));
+      await chooseInLensMenu(page, 'Delete');
       await dialog.getByText('Delete Deployment web?').waitFor();
       const text = await dialog.innerText();
       if ((text.match(/Pod web-/g) ?? []).length !== 3) throw new Error(`the dialog does not name three pods: ${text}`);

@@ -47,7 +47,12 @@ export const firstApply: readonly Step[] = [
     async act(context) {
       const { page } = context;
       await codeLens(page, '3/3 ready').first().waitFor();
-      await codeLens(page, 'From this computer').first().waitFor();
+      await clickText(page, 'Three');
+      await page.keyboard.press('Control+End');
+      await codeLens(page, /198\.51\.100\.\d+:80/)
+        .first()
+        .waitFor();
+      await page.keyboard.press('Control+Home');
       const frame = await clusterView(page);
       await readyPods(frame, 'web', 3);
       await card(frame, 'web is ready').waitFor();

@@ -59,9 +59,9 @@ export const insideContainers: readonly Step[] = [
       await apply(context, 'shop.yaml', `${service}---\n${clock}---\n${deploymentText('shop', 2, 'nginx:1.27')}`);
       const frame = await clusterPage(page);
       await readyPods(frame, 'shop', 2);
-      await codeLens(page, 'From this computer: http://127.0.0.1:').first().waitFor();
+      await codeLens(page, /\d:80/).first().waitFor();
       await openSideBar(page, 'Kubelab');
-      await treeRow(page, /shop.*here :\d+/).waitFor();
+      await treeRow(page, /shop.*Service/).waitFor();
       await runCommand(page, 'Send a Request to a Service', 'shop');
       await frame.getByRole('button', { name: 'Send again' }).waitFor();
       // A short view has the address only in its explanation.

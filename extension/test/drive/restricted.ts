@@ -29,7 +29,7 @@ const restricted: readonly Step[] = [
       mkdirSync(images, { recursive: true });
       writeFileSync(path.join(images, 'nginx.yaml'), 'image: nginx\ntags: { newest: [v9] }\n');
       await clickLens(page, 'Apply', (timeout) =>
-        codeLens(page, /the cluster is starting|looking|not in the cluster|ready|\d\/3/i)
+        codeLens(page, /the cluster is starting|loading|not in the cluster|ready|\d\/3/i)
           .first()
           .waitFor({ timeout }),
       );

@@ -37,8 +37,8 @@ export const runningDeployment: readonly Step[] = [
       const { page } = context;
       const frame = await clusterPage(page);
       const before = await readyPods(frame, 'web', 3);
-      await expandRow(page, 'web');
-      await expandRow(page, /^web-[a-z0-9]+(?!-)/);
+      await expandRow(page, /^web\s*Deployment/);
+      await expandRow(page, 'ReplicaSet');
       const victim = /web-[\w-]+/.exec(before[0] ?? '')?.[0] ?? '';
       await chooseInMenu(page, treeRowNamed(page, victim), 'Delete Object');
       const isReplaced = (labels: readonly string[]): boolean => labels.length === 3 && !labels.some((label) => label.includes(victim));

@@ -21,7 +21,8 @@ export const unusualStates: readonly Step[] = [
       );
       await expandRow(page, 'Nodes');
       const showsNotReady = (rows: readonly string[]): boolean =>
-        rows.some((row) => row.startsWith('node-1 NotReady')) && rows.some((row) => /^web-\S+ node NotReady, 1\/1 Running/.test(row));
+        rows.some((row) => row.startsWith('node-1 Node, NotReady')) &&
+        rows.some((row) => /^web-\S+ Pod, node NotReady, 1\/1 Running/.test(row));
       await until('node-1 and its pod are NotReady', () => treeRows(page), showsNotReady);
       await takeScreenshots(context, '20-failure');
       await runCommand(page, 'Restart a Component', 'kubelet/node-1');
@@ -55,7 +56,7 @@ export const unusualStates: readonly Step[] = [
       await until(
         '250/250 in the tree',
         () => treeRows(page),
-        (rows) => rows.some((row) => row.startsWith('many 250/250')),
+        (rows) => rows.some((row) => row.startsWith('many Deployment, 250/250')),
       );
       await takeScreenshots(context, '21-many');
     },
@@ -82,7 +83,7 @@ export const unusualStates: readonly Step[] = [
       writeFileSync(path.join(context.folder, 'shop.yaml'), shop());
       await openFile(page, 'shop.yaml');
       const marks = (title: string) => (timeout: number) => frame.locator('.timeline').getByTitle(title).waitFor({ timeout });
-      await clickLens(page, 'Apply this one', marks('apply ConfigMap settings-0'));
+      await clickLens(page, /^Apply$/, marks('apply ConfigMap settings-0'));
       await clickLens(page, 'Apply file (35 objects)', marks('apply shop.yaml'));
       await card(frame, 'All 12 workloads are ready').getByRole('button', { name: 'Replay your apply' }).click();
       await pauseAtStep(frame, 1);

@@ -19,9 +19,7 @@ export const viewsAfterApply: readonly Step[] = [
     name: 'the tree shows 3/3 ready pods after Apply, without a refresh',
     async act({ page }) {
       await openSideBar(page, 'Kubelab');
-      await expandRow(page, 'Namespaces');
       await expandRow(page, 'default');
-      await expandRow(page, 'Workloads');
       await until(
         '3/3 in the tree',
         () => treeRows(page),

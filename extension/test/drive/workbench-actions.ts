@@ -101,7 +101,7 @@ export function codeLens(page: Page, text: string | RegExp): Locator {
  * Clicks a CodeLens, and repeats the click if `effect` times out. After a change of tabs, VS Code first shows cached CodeLenses without
  * commands, so this waits for the link.
  */
-export async function clickLens(page: Page, text: string, effect: (timeout: number) => Promise<unknown>): Promise<void> {
+export async function clickLens(page: Page, text: string | RegExp, effect: (timeout: number) => Promise<unknown>): Promise<void> {
   const lens = page.locator('.codelens-decoration > a').filter({ hasText: text }).first();
   await lens.waitFor();
   // A second click would run the command twice, so the first attempt has a long timeout.
@@ -113,6 +113,20 @@ export async function clickLens(page: Page, text: string, effect: (timeout: numb
     },
     { firstMs },
   );
+}
+
+/** Chooses an action in the menu of the first row of CodeLenses. The menu is opened again until it has that action. */
+export function chooseInLensMenu(page: Page, action: string): Promise<void> {
+  const more = page.locator('.codelens-decoration > a').filter({ hasText: 'More…' }).first();
+  const open = async (timeout: number): Promise<void> => {
+    await more.click();
+    await page
+      .locator('.quick-input-widget:visible .monaco-list-row .label-name:visible')
+      .filter({ hasText: action })
+      .first()
+      .click({ timeout });
+  };
+  return answerQuestions(page, open, []);
 }
 
 /** Places the caret before the first occurrence of `text` that the editor shows, by clicking it. */

@@ -127,5 +127,5 @@ export class Documents {
 function languageOf({ path }: Uri): string {
   if (/^\/in the cluster\/.*\.yaml$/.test(path)) return 'kubelab-yaml';
   if (/\/global-storage\/course\/.*\.yaml$/.test(path)) return 'kubelab-lesson-yaml';
-  return /\.ya?ml$/.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : 'plaintext';
+  return /\.ya?ml$/.test(path) ? 'yaml' : path.endsWith('.md') ? 'markdown' : path.endsWith('.json') ? 'json' : 'plaintext';
 }

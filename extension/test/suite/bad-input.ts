@@ -103,5 +103,5 @@ export const badInput: readonly SuiteTest[] = [
 ];
 
 async function applyLenses(document: vscode.TextDocument): Promise<number> {
-  return (await lensesOf(document)).filter((lens) => lens === 'Apply this one').length;
+  return (await lensesOf(document)).filter((lens) => lens === 'Apply').length;
 }

@@ -47,7 +47,7 @@ export const customResources: readonly SuiteTest[] = [
       await until(
         'the state of the boat',
         () => lensesOf(both),
-        (titles) => titles[4] === '≈ in the cluster, assumed',
+        (titles) => titles[2] === '≈ in the cluster',
       );
       await untilProblems(await openText(boat.replace('5', '8')), /less than or equal to 7/);
       await executeCommand('kubelab.editObject', { plural: 'boats.harbor.example', namespace: 'default', name: 'ada' });

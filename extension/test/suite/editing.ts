@@ -48,7 +48,7 @@ export const editing: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'a manifest has the CodeLenses Apply, Diff and Delete',
+    name: 'a workload has Apply, Rehearse and a menu before a cluster runs',
     async run() {
       const document = await openSample('deployment.yaml');
       const lenses = await until(
@@ -56,7 +56,7 @@ export const editing: readonly SuiteTest[] = [
         () => lensesOf(document),
         (found) => found.length >= 3,
       );
-      assert.deepEqual(lenses.slice(0, 3), ['Apply', 'Diff', 'Delete']);
+      assert.deepEqual(lenses, ['Apply', 'Rehearse', 'More…']);
     },
   },
   {

@@ -1,5 +1,6 @@
 // Helpers for tests in the extension host: they open documents, read problems and CodeLenses, and wait for them.
 import * as vscode from 'vscode';
+import { MORE_COMMAND } from '../../editor/lenses/lens-row.ts';
 import { EXTENSION_ID } from '../../extension-id.ts';
 import type { Exports } from '../../main.ts';
 
@@ -33,13 +34,15 @@ const maxLenses = 5000;
 /** The titles of a document's CodeLenses, without icons. */
 export async function lensesOf(document: vscode.TextDocument): Promise<readonly string[]> {
   const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri, maxLenses);
-  return lenses.map(({ command }) => (command?.title ?? '').replaceAll(/\$\([a-z~-]+\)\s*/g, ''));
+  return lenses.map(({ command }) => (command?.title ?? '').replaceAll(/\$\([a-z~-]+\)\s*/g, '').replace(/\s/, ' '));
 }
 
-/** Runs the command of the CodeLens with this text. */
+/** Runs the command of the CodeLens with this text, or of such an action in its menu. */
 export async function clickLens(document: vscode.TextDocument, text: string): Promise<void> {
   const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri, maxLenses);
-  const command = lenses.find((lens) => lens.command?.title.includes(text))?.command;
+  const shown = lenses.flatMap((lens) => lens.command ?? []);
+  const inMenus = shown.flatMap((each) => (each.command === MORE_COMMAND ? (each.arguments?.[1] as readonly vscode.Command[]) : []));
+  const command = [...shown, ...inMenus].find(({ title }) => title.includes(text));
   if (command === undefined) throw new Error(`there is no lens “${text}”`);
   await vscode.commands.executeCommand(command.command, ...((command.arguments ?? []) as unknown[]));
 }

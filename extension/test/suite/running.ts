@@ -155,18 +155,18 @@ export const running: readonly SuiteTest[] = [
       let isGone = false;
       const look = lab.onState((state) => {
         isGone ||= state === null;
-        if (isGone) void lensesOf(document).then((lenses) => seen.add(lenses.at(-2) ?? ''));
+        if (isGone) void lensesOf(document).then((lenses) => seen.add(lenses[1] ?? ''));
       });
       await lab.stop();
-      assert.deepEqual(await lensesOf(document), ['Apply', 'Diff', 'Delete', 'Rehearse']);
+      assert.deepEqual(await lensesOf(document), ['Apply', 'Rehearse', 'More…']);
       await vscode.commands.executeCommand('kubelab.reset');
       await until(
         'not in the cluster',
         () => lensesOf(document),
-        (lenses) => lenses.at(-2) === 'not in the cluster',
+        (lenses) => lenses[1] === 'not in the cluster',
       );
       look.dispose();
-      const allowed = ['Delete', 'the cluster is starting', 'looking', 'not in the cluster'];
+      const allowed = ['Rehearse', 'the cluster is starting', 'loading', 'not in the cluster'];
       assert.deepEqual(
         [...seen].filter((lens) => !allowed.includes(lens)),
         [],

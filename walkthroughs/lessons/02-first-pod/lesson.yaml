@@ -159,7 +159,7 @@ tasks:
       - when: { printed: "doesn't have a resource type" }
         say: "kubectl needs the kind before the name: `pod hello`."
         mistake: kubectl delete hello
-      - say: Run the command, or click **Delete** above the manifest in `hello.yaml`.
+      - say: Run the command, or click **More…** above the manifest in `hello.yaml` and choose **Delete**.
     solution: kubectl delete pod hello
     explanation: The kubelet stops the container, and the API server removes the record. Nothing replaces a pod that you created yourself. The next lesson changes that.
 review:

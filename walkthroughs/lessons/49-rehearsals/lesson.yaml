@@ -106,7 +106,7 @@ tasks:
     open: web.yaml
     reveal: "containers:"
     text: |
-      Click **Rehearse** above the Deployment. It runs all scenarios, and then runs them again with the repairs that it suggests.
+      Click **More…** above the Deployment, and choose **Rehearse**. It runs all scenarios, and then runs them again with the repairs that it suggests.
 
       One finding is left: the scheduler prefers different nodes for the two pods, but no rule demands them. Click **Apply repair** in the report, read the new lines, and apply the file.
     goals:

@@ -1,22 +1,36 @@
 // Tests the CodeLenses above manifests as the editor shows them, also after changes of the text and of the cluster.
 import { expect } from 'vitest';
-import { configMapText, deploymentText, podText, serviceText, together } from '../test/manifests.ts';
-import { scenariosIn } from '../test/stand-in/scenario.ts';
-import { joined } from '../test/stand-in/screen.ts';
-import type { User } from '../test/stand-in/user.ts';
+import type * as api from 'vscode';
+import { configMapText, deploymentText, podText, serviceText, together } from '../../test/manifests.ts';
+import { scenariosIn } from '../../test/stand-in/scenario.ts';
+import type { User } from '../../test/stand-in/user.ts';
+import { vscode } from '../../vscode.ts';
+import { ROW_CHARACTERS, widthOf } from './lens-row.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 
-/** Waits for the editor, and shows the CodeLenses whose command matches. */
-async function seesLenses(user: User, commands = /^(?!.*(?:apply|diff|delete))/, seconds = 2): Promise<void> {
+function rowsOf(user: User): ReadonlyMap<number, readonly api.Command[]> {
+  const rows = new Map<number, api.Command[]>();
+  for (const { range, command } of user.window.languages.lenses.get(user.editor.document) ?? [])
+    if (command !== undefined) rows.set(range.start.line, [...(rows.get(range.start.line) ?? []), command]);
+  return rows;
+}
+
+/** Waits for the editor, checks the place and size of each row, and shows it with its menu. */
+async function seesLenses(user: User, seconds = 2): Promise<void> {
   await user.waits(seconds);
-  const lines = (user.window.languages.lenses.get(user.editor.document) ?? [])
-    .filter(({ command }) => commands.test(command?.command ?? ''))
-    .map(
-      ({ range, command }) =>
-        `line ${range.start.line + 1}: ${joined(command?.title, command?.command, JSON.stringify(command?.arguments), command?.tooltip)}`,
-    );
+  const lines = [...rowsOf(user)].map(([line, row]) => {
+    expect(user.editor.document.lineAt(line).text).toMatch(/^(?:#|\{|apiVersion)/);
+    expect(row.length).toBeLessThanOrEqual(4);
+    expect(widthOf(row)).toBeLessThanOrEqual(ROW_CHARACTERS);
+    return `line ${line + 1}: ${row.map(({ title, tooltip }) => (title === 'More…' ? `${title} (${tooltip})` : title)).join(' | ')}`;
+  });
   user.sees('CodeLenses', ...lines);
+}
+
+async function clicks(user: User, title: string): Promise<void> {
+  const lens = [...rowsOf(user).values()].flat().find((each) => each.title.includes(title)) ?? expect.fail(`no CodeLens says ${title}`);
+  await user.does(`clicks ${title}`, () => vscode.commands.executeCommand(lens.command, ...((lens.arguments ?? []) as unknown[])));
 }
 
 const item = (name: string): string => `  - { apiVersion: v1, kind: ConfigMap, metadata: { name: ${name} } }\n`;
@@ -30,12 +44,12 @@ const texts = {
 
 scenario(
   'lenses-without-cluster',
-  'each manifest has Apply, Diff and Delete, and a large file only Apply',
+  'each manifest has one row, and a large file only Apply',
   { files: texts, hasCluster: false },
   async (user) => {
     for (const name of Object.keys(texts)) {
       await user.opens(name);
-      await seesLenses(user, /^/, 0.3);
+      await seesLenses(user, 0.3);
     }
     const counts = [];
     for (const count of [200, 201]) {
@@ -45,7 +59,7 @@ scenario(
       });
       counts.push(user.window.languages.lenses.get(user.editor.document)?.length);
     }
-    expect(counts).toEqual([1 + 200 * 3, 1 + 201]);
+    expect(counts).toEqual([1 + 200 * 2, 1 + 201]);
   },
 );
 
@@ -71,14 +85,14 @@ scenario(
     await user.has(shop);
     await seesLenses(user);
     await user.has(deploymentText('web', 1, 'ngnix'), 0.2);
-    await seesLenses(user, /describe/, 0.6);
-    await seesLenses(user, /describe|why/, 4);
+    await seesLenses(user, 0.6);
+    await seesLenses(user, 4);
     await user.quietly(async () => {
       await user.runs('delete', 'object::configmaps/default/paint');
       await user.runs('delete', 'object::pods/default/huge');
       await user.has(deploymentText('web', 1));
     });
-    await seesLenses(user, /^(?:.*describe|.*why)?$/);
+    await seesLenses(user);
     await user.opens('paint.yaml');
     await user.closesTab('shop.yaml');
     await seesLenses(user);
@@ -87,12 +101,26 @@ scenario(
     await user.runs('lookAt', { timeUs: 3_000_000 });
     const params = { on: true, cursor: { at: 'past', timeUs: 3_000_000 } };
     user.window.panels.find('kubelab.cluster')?.fromPage.fire({ type: 'call', id: 1, method: 'follow', params });
-    await seesLenses(user, undefined, 0.5);
+    await seesLenses(user, 0.5);
     await user.closesTab('paint.yaml');
     expect(['pods', 'configmaps'].map((plural) => user.app.store.isListed(plural))).toEqual([false, false]);
     await user.opens('paint.yaml');
     await seesLenses(user);
     await user.runs('stop');
-    await seesLenses(user, undefined, 0.2);
+    await seesLenses(user, 0.2);
   },
 );
+
+const served = { 'web.yaml': together(serviceText('web', 'ClusterIP'), deploymentText('web', 1, 'ngnix')) };
+
+scenario('service-lens', 'a Service has a tick only while it has a ready pod, and its menu deletes it', { files: served }, async (user) => {
+  await user.opens('web.yaml');
+  await user.has(served['web.yaml'], 5);
+  await seesLenses(user);
+  for (const replicas of [1, 0]) {
+    await user.has(deploymentText('web', replicas), 8);
+    await seesLenses(user);
+  }
+  await clicks(user.answers('Delete'), 'More…');
+  await seesLenses(user);
+});

@@ -1,0 +1,131 @@
+// Decides what the CodeLenses of one manifest say and offer, from the state of its object in the cluster. Pure.
+import type * as vscode from 'vscode';
+import type { AssumptionRow, KubeObject, ProblemRow, Why } from '../../../lab-cluster/index.ts';
+import { counted } from '../../../lab-cluster/base/text/phrases.ts';
+import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
+import type { ManifestOutline } from '../../../lab-cluster/clients/manifests/manifest-types.ts';
+import { refOf } from '../../kube/owners.ts';
+import { type Surroundings, summarize, withoutServiceType } from '../../kube/summary.ts';
+import { assumedLines, problemText } from '../../kube/verdict-texts.ts';
+import { type Action, createAction, LOADING, type Row, rehearseAction, type State, whyAction } from './lens-row.ts';
+
+/** Resources whose state depends on their pods. */
+export const withPods: ReadonlySet<string> = new Set([
+  'deployments',
+  'replicasets',
+  'statefulsets',
+  'daemonsets',
+  'replicationcontrollers',
+  'jobs',
+]);
+
+/** The argument of the commands that CodeLenses run. */
+export interface LensTarget {
+  readonly uri: string;
+  /** Offset of the manifest in the text. */
+  readonly start: number;
+}
+
+interface Stored extends Surroundings {
+  readonly ref: ObjectRef;
+  readonly object: KubeObject;
+  readonly problem: ProblemRow | undefined;
+  readonly assumption: AssumptionRow | undefined;
+  /** Only for a problem that the user must solve. */
+  readonly answer: Why | undefined;
+}
+
+/** `none`: no cluster runs, or it lacks the kind. `unknown`: the objects were not looked up, as those of a List. */
+export type Presence = 'none' | 'starting' | 'loading' | 'unknown' | 'absent' | Stored;
+
+export interface RowContext {
+  readonly uri: vscode.Uri;
+  readonly showsPast: boolean;
+  readonly hidesCauses: boolean;
+  readonly canOpenPorts: boolean;
+}
+
+export function objectRow(outline: ManifestOutline, presence: Presence, context: RowContext): Row {
+  const { uri, hidesCauses } = context;
+  const target: LensTarget = { uri: uri.toString(), start: outline.start };
+  const stored = typeof presence === 'string' ? undefined : presence;
+  const subject = `${outline.kind} ${outline.name}`.trim();
+  const why = stored?.answer && whyAction(stored.ref, stored.answer);
+  const note = outline.note === '' ? undefined : createAction('info', 'Simplified', 'showCoverage', outline.note);
+  const diff = createAction('diff', 'Diff', 'diffDocument', 'Show what Apply would change (kubectl diff)', target);
+  const rehearse = isRehearsable(outline) && !hidesCauses ? rehearseAction(uri) : undefined;
+  const requests = stored?.ref.plural === 'services' ? requestActions(stored, context) : [];
+  const preview = createAction('eye', 'Preview', 'previewApplication', 'Draw the application without applying it', uri);
+  const remove = createAction('trash', 'Delete', 'deleteDocument', 'Remove it from the cluster (kubectl delete)', target);
+  const mayExist = stored !== undefined || presence === 'unknown';
+  const menu = [
+    why,
+    ...requests,
+    diff,
+    ...(stored ? inspectActions(stored.ref) : [preview]),
+    rehearse,
+    note,
+    mayExist ? remove : undefined,
+  ];
+  const what = outline.items > 0 ? ` ${counted(outline.items, 'object')}` : '';
+  return {
+    subject,
+    apply: [createAction('play', `Apply${what}`, 'applyDocument', `Send ${subject} to the API server (kubectl apply)`, target)],
+    state: stateOf(presence, context),
+    suggested: why ?? note ?? (stored?.hasEndpoints === true ? requests[0] : mayExist ? diff : rehearse),
+    menu: menu.filter((action) => action !== undefined),
+  };
+}
+
+export function isRehearsable({ kind, isTemplate }: ManifestOutline): boolean {
+  return !isTemplate && /^(?:Deployment|StatefulSet|DaemonSet)$/.test(kind);
+}
+
+function requestActions({ ref, localAddresses: [address = 'the Service'] = [] }: Stored, { canOpenPorts }: RowContext): readonly Action[] {
+  return [
+    createAction('send', 'Send request', 'sendPacket', 'Follow a request through the cluster to a pod', ref),
+    ...(canOpenPorts ? [createAction('link-external', 'Open in browser', 'openService', `Open ${address} on this computer`, ref)] : []),
+  ];
+}
+
+function inspectActions(ref: ObjectRef): readonly Action[] {
+  const hasLogs = ref.plural === 'pods' || withPods.has(ref.plural);
+  return [
+    createAction('list-flat', 'Describe', 'describe', 'Show its details and events (kubectl describe)', ref),
+    ...(hasLogs ? [createAction('output', 'Logs', 'followLogs', 'Follow the output of a container (kubectl logs)', ref)] : []),
+    createAction('edit', 'Edit', 'editObject', 'Change the object in the cluster (kubectl edit)', ref),
+  ];
+}
+
+function stateOf(presence: Presence, context: RowContext): State | undefined {
+  if (presence === 'none' || presence === 'unknown') return undefined;
+  if (presence === 'starting') return { mark: 'loading', text: 'the cluster is starting', short: 'starting' };
+  if (presence === 'loading') return LOADING;
+  const state: State =
+    presence === 'absent' ? { mark: 'absent', text: 'not in the cluster', short: 'not applied' } : storedState(presence, context);
+  // The CodeLens shows the present, even while the cluster view shows the past.
+  return context.showsPast ? { short: state.text, ...state, text: `${state.text} now` } : state;
+}
+
+function storedState(stored: Stored, { hidesCauses }: RowContext): State {
+  const { ref, object, problem, assumption, answer, brokenPod } = stored;
+  const { reason, health, text: summary } = summarize(object, stored);
+  const counts = summary.replace(/^\d+\/\d+/, object.kind === 'Job' ? '$& succeeded' : '$& ready');
+  const text = (withPods.has(ref.plural) ? counts : withoutServiceType(summary)) || 'in the cluster';
+  const why = { command: 'kubelab.why', arguments: [ref] };
+  if (problem !== undefined && health !== 'bad')
+    return { ...why, mark: 'bad', text: problem.state, tooltip: `${problemText(problem)}\n${problem.repair}` };
+  if (answer !== undefined && health !== 'bad') return { ...why, mark: 'bad', text, tooltip: `${answer.text}\n${answer.next}` };
+  if (assumption !== undefined && (health === 'ok' || health === 'plain'))
+    return { ...why, mark: 'assumed', text: `${text}, assumed`, short: text, tooltip: assumedLines(assumption).join('\n') };
+  return {
+    // A drill hides broken links, so a Service with ready pods may still fail.
+    mark: hidesCauses && ref.plural === 'services' && health === 'ok' ? 'plain' : health,
+    text,
+    short: (health === 'bad' ? summary.replace(/^\d+\/\d+,? /, '') : text).replace(/, .*/, '') || text,
+    command: 'kubelab.describe',
+    // The events of the broken pod say what failed; those of its Deployment do not.
+    arguments: [health === 'bad' && brokenPod !== undefined ? refOf('pods', brokenPod) : ref],
+    tooltip: answer?.text ?? (reason || 'Show its details and events'),
+  };
+}

@@ -1,0 +1,57 @@
+// Tests that the content of a file decides whether it gets buttons, CodeLenses and underlines.
+import { expect, test } from 'vitest';
+import type * as api from 'vscode';
+import { configMapText } from '../test/manifests.ts';
+import { finish } from '../test/stand-in/clock.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { User } from '../test/stand-in/user.ts';
+
+const container = { name: 'web', imagePullPolicy: 'always', ports: [{ containerPort: '80' }], env: [{ name: 'A', value: true }] };
+const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', lables: { a: 'b' } }, spec: { containers: [container] } };
+const manifests = { 'pod.json': JSON.stringify(pod, undefined, '\t'), 'templates/paint.yaml': `${configMapText('paint')}dtaa: {}\n` };
+const foreign = {
+  'cours/lesson.yaml': 'title: Les articles\nminutes: 5\nexercices:\n  - question: Le ou la\n    solution: la\n',
+  'catalog-info.yaml': 'apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata:\n  name: shop\nspec:\n  type: service\n',
+  '.drone.yml': 'kind: pipeline\ntype: kubernetes\nmetadata:\n  namespace: ci\n---\nkind: secret\nname: token\n',
+  'skaffold.yaml': 'apiVersion: skaffold/v4beta11\nkind: Config\nmetadata:\n  name: shop\n',
+  'azure.json': '{ "apiVersion": "2021-04-01", "kind": "StorageV2" }',
+  'package.json': '{ "name": "shop" }',
+};
+
+async function signsOf(user: User, name: string): Promise<readonly unknown[]> {
+  const { languages, context } = user.window;
+  await user.opens(name);
+  const { document } = user.editor;
+  if (name.startsWith('templates/')) await languages.api.setTextDocumentLanguage(document, 'helm');
+  await user.waits(1);
+  return [
+    context.get('kubelab.manifestActive'),
+    (context.get('kubelab.manifestPaths') as readonly string[]).includes(document.uri.path),
+    (languages.lenses.get(document) ?? []).length > 0,
+    languages.api.getDiagnostics(document.uri).length > 0,
+  ];
+}
+
+test('recognises manifests in JSON and in the language helm, and leaves the files of other tools alone', () =>
+  withUser({ files: { ...manifests, ...foreign }, hasCluster: false }, async (user) => {
+    for (const name of Object.keys({ ...manifests, ...foreign }))
+      expect(await signsOf(user, name), name).toEqual(Array.from({ length: 4 }, () => name in manifests));
+  }));
+
+test('keeps a JSON manifest valid through its quick fixes, and completes no YAML there', () =>
+  withUser({ files: manifests, hasCluster: false }, async (user) => {
+    const { languages, workspace } = user.window;
+    await user.opens('pod.json');
+    const { document } = user.editor;
+    for (const wrong of ['"80"', 'true', 'lables', 'always']) {
+      await user.waits(0.3);
+      const diagnostics = languages.api.getDiagnostics(document.uri);
+      const fixes = await languages.ask<api.CodeAction[]>('provideCodeActions', document, user.rangeOf(wrong), { diagnostics });
+      await user.does('fixes', () => workspace.applyEdit((fixes?.[0]?.edit ?? expect.fail(`${wrong} has no fix`)) as never));
+    }
+    expect(JSON.parse(document.getText())).toMatchObject({
+      metadata: { labels: { a: 'b' } },
+      spec: { containers: [{ imagePullPolicy: 'Always', ports: [{ containerPort: 80 }], env: [{ value: 'true' }] }] },
+    });
+    expect((await finish(languages.ask('provideCompletionItems', document, user.rangeOf('labels').end))) ?? []).toEqual([]);
+  }));
