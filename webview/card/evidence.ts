@@ -42,8 +42,9 @@ function cell({ title, value, count, mark, badge, time, button }: Cell, classes:
     sign === nothing && time === undefined ? html`<span class="quiet">${shortNamesIn(title)}</span>` : html`<b>${shortNamesIn(title)}</b>`;
   // A screen reader would read the card again every second.
   const clock = time && html`<span class="number ${time.isDue ? 'due' : 'quiet'}" role="timer" aria-live="off">${time.text}</span>`;
+  const isBrief = value.length === 1 && typeof value[0] === 'string' && value[0].length <= 12;
   const content = html`<span class="cell-title">${sign}${name} ${clock}</span>
-    <span class="cell-value">${count === undefined ? nothing : html`<b class="count">${count}</b> `}${phrase(value)}</span>`;
+    <span class="cell-value ${isBrief ? 'brief' : ''}">${count === undefined ? nothing : html`<b class="count">${count}</b> `}${phrase(value)}</span>`;
   return button === undefined
     ? html`<div class=${classes}>${content}</div>`
     : html`<button class=${classes} @click=${() => act(button.deed)}>${content}</button>`;
@@ -84,6 +85,7 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .cell{background:none}
 .cell-title>svg{flex:none}
 .cell-title>:is(b,.due){font-size:max(12px,1em)}
 .cell-value{overflow-wrap:anywhere}
+.cell-value.brief{overflow-wrap:normal}
 .cell .count{font-size:20px;line-height:22px;margin-right:3px;vertical-align:-2px}
 button.cell{min-height:24px;transition:border-color .15s}
 button.cell:hover{border-color:var(--acc)}

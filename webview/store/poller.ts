@@ -10,6 +10,8 @@ import { placeOf } from './places.ts';
 const shortestPauseMs = 250;
 /** The revisions, and the steps of a large action, cost more and change little, so they are updated less often. */
 const longPauseMs = 1000;
+/** An action that is stuck gets its last, red step only after a quiet time (lab-cluster/cluster/view/flow/stuck-step.ts). */
+const recheckAfterUs = [3_000_000, 30_000_000, 60_000_000];
 const maxActions = 40;
 const maxKeys = 200;
 
@@ -34,6 +36,7 @@ export class Poller {
   #epoch = 0;
   /** Names the last request for steps, if the cluster was idle then. */
   #idleFlow = '';
+  #idleSinceUs = 0;
 
   constructor(store: ViewStore, host: HostLink) {
     this.#store = store;
@@ -146,7 +149,10 @@ export class Poller {
     const epoch = this.#epoch;
     const { actions, showsEveryMessage, lab, episode, flow: known } = this.#store.state;
     const root = this.#followed() || actions.at(-1)?.root;
-    const request = lab?.idle === true ? `${epoch} ${root} ${showsEveryMessage}` : '';
+    if (this.#idleFlow === '' || known?.root !== root) this.#idleSinceUs = lab?.timeUs ?? 0;
+    const quietUs = (lab?.timeUs ?? 0) - this.#idleSinceUs;
+    const age = lab?.paused === true ? quietUs : recheckAfterUs.filter((us) => quietUs >= us).length;
+    const request = lab?.idle === true ? `${epoch} ${root} ${showsEveryMessage} ${age}` : '';
     // Heartbeats alone must not make the cluster go through a large action every second.
     const isKnown = request !== '' && request === this.#idleFlow && known?.root === root && episode?.truncated === true;
     this.#idleFlow = request;
