@@ -123,7 +123,10 @@ function machineOf(
     name,
     isNode: node !== undefined,
     hasKubelet,
-    status: main === undefined ? [] : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : main.endsWith('Pressure') ? 'pressure' : (states[0] ?? '')] : [])],
+    status:
+      main === undefined
+        ? []
+        : [whole, main, ...(main.length > 10 ? [badge ? 'fault' : main.endsWith('Pressure') ? 'pressure' : (states[0] ?? '')] : [])],
     tone: outage === 'off' || outage === 'cut' || isLost ? 'bad' : hasWarning ? 'warn' : node ? 'ok' : 'absent',
     outage,
     isIsolated: outage === 'off' || faults.some(({ fault, machines }) => LINK_FAULTS[fault] === 'cut' && machines.length === 1),

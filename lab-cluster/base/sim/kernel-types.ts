@@ -16,6 +16,8 @@ export interface ProcessState {
   /** When its present run began. Undefined while it is down. */
   readonly startedUs: Micros | undefined;
   readonly restarts: number;
+  /** The latest instants at which it ended or started, after it was added to its machine. */
+  readonly changesUs: readonly Micros[];
   /** Something inside the cluster starts it again. */
   readonly isSupervised: boolean;
 }

@@ -36,11 +36,14 @@ export function createKernel(options: KernelOptions): Kernel {
   return new KernelState(options);
 }
 
+const KEPT_CHANGES = 1000;
+
 interface ProcessEntry {
   readonly spec: ProcessSpec;
   readonly machine: Machine;
   life: Life | undefined;
   lives: number;
+  readonly changesUs: Micros[];
   /** The step that ended the process; undefined while it runs. */
   endedBy: Context | undefined;
 }
@@ -99,9 +102,10 @@ class KernelState implements Kernel {
     const known = this.#processes.get(spec.name);
     const isNext = known?.life === undefined && known?.spec.onEnd !== undefined;
     invariant(known === undefined || isNext, () => `two processes named ${spec.name}`);
-    const entry: ProcessEntry = { spec, machine, life: undefined, lives: known?.lives ?? 0, endedBy: undefined };
+    const entry: ProcessEntry = { spec, machine, life: undefined, lives: known?.lives ?? 0, changesUs: [], endedBy: undefined };
     this.#processes.set(spec.name, entry);
     if (spec.isWanted?.() !== false) this.#begin(entry, cause);
+    entry.changesUs.length = 0;
     this.settle();
   }
 
@@ -137,6 +141,7 @@ class KernelState implements Kernel {
       isPaused: entry.life?.postponed !== undefined,
       startedUs: entry.life?.startedUs,
       restarts: Math.max(0, entry.lives - 1),
+      changesUs: entry.changesUs,
       isSupervised: entry.spec.onEnd !== undefined,
     }));
   }
@@ -334,9 +339,14 @@ class KernelState implements Kernel {
     const { life } = entry;
     if (life === undefined) return undefined;
     this.#endLife(life, cause);
-    entry.life = undefined;
+    this.#setLife(entry, undefined);
     entry.endedBy = cause;
     return life;
+  }
+
+  #setLife(entry: ProcessEntry, life: Life | undefined): void {
+    entry.life = life;
+    if (entry.changesUs.push(this.nowUs) > KEPT_CHANGES) entry.changesUs.shift();
   }
 
   #endLife(life: Life, cause: Context): void {
@@ -349,7 +359,7 @@ class KernelState implements Kernel {
 
   #begin(entry: ProcessEntry, startedBy: Context): void {
     const life = createLife(entry.spec.name, entry.machine, startedBy, this.nowUs);
-    entry.life = life;
+    this.#setLife(entry, life);
     entry.endedBy = undefined;
     entry.lives++;
     const streamName = this.#newStream(life.name);

@@ -36,7 +36,9 @@ describe('a process', () => {
     sim.clock.after(1, false, () => {});
     expect([kernel.idle, kernel.restart('q'), kernel.restart('p', CAUSE)]).toEqual([true, false, true]);
     expect([sims[1]?.startedBy, sim.trace.endOf('p')]).toEqual([CAUSE, undefined]);
-    expect(kernel.processes()).toEqual([{ name: 'p', machine, up: true, isPaused: false, startedUs: 5, restarts: 1, isSupervised: false }]);
+    expect(kernel.processes()).toEqual([
+      { name: 'p', machine, up: true, isPaused: false, startedUs: 5, restarts: 1, changesUs: [5, 5], isSupervised: false },
+    ]);
   });
 
   test('keeps its name until it has ended and is forgotten', () => {

@@ -116,12 +116,14 @@ export class PictureMaker {
     const watches = openWatches(kernel);
     // A process in a container is absent while its container waits for a restart. The pod shows why.
     const shown = kernel.processes().filter(({ up, isSupervised, name }) => (up || !isSupervised) && name !== 'internet');
-    return shown.map(({ name, machine, up, restarts }) => {
+    return shown.map(({ name, machine, up, restarts, isSupervised, changesUs }) => {
       const past = timeUs === undefined ? { up, restarts } : this.#lifeAt(name, timeUs);
       return {
         name,
         host: machine.name,
         ...past,
+        // Not only faults start and stop a daemon: systemctl and kubeadm do too.
+        ...(timeUs !== undefined && !isSupervised && { up: changesUs.filter((atUs) => atUs > timeUs).length % 2 === 0 ? up : !up }),
         watches: watches.get(name) ?? [],
         controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
       };
