@@ -39,7 +39,7 @@ export function arrowsOfStep(sheet: Sheet, step: FlowStep): readonly Arrow[] {
       paths.push(routeOf(sheet, { part: 'api', machine }, { part: 'etcd' }));
     }
     const balancer = step.actors.find(({ part }) => part === 'balancer');
-    if (from.part === 'cloud' && balancer) paths.unshift(routeOf(sheet, from, balancer));
+    if (from.part === 'cloud' && to.part === 'api' && balancer) paths.unshift(routeOf(sheet, from, balancer));
     const pod = step.objects.find((object) => sheet.tiles.get(to.machine ?? '')?.has(object));
     if (to.part === 'runtime' && pod && !step.isFailed) paths.push(routeOf(sheet, to, { ...to, part: 'pod', pod }));
     for (const path of paths) {
