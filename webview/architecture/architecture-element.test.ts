@@ -1,9 +1,9 @@
 // Tests what the architecture diagram says about a cluster, and its keys, events and beads.
 import { expect, test } from 'vitest';
-import type { Flow } from '../../lab-cluster/clients/drawing/flow-types.ts';
+import type { Flow, Message } from '../../lab-cluster/clients/drawing/flow-types.ts';
 import type { DueRow } from '../../lab-cluster/index.ts';
-import { click, find, focused, openBrowser, pass, press, values } from '../testing/browser.ts';
-import { crashing, fault, nodes, noQuorum, pictureWith, unschedulable, webPod, webPods } from '../testing/pictures.ts';
+import { click, find, focused, openBrowser, pass, press, texts, values } from '../testing/browser.ts';
+import { crashing, fault, nodes, noQuorum, pictureWith, service, unschedulable, webPod, webPods } from '../testing/pictures.ts';
 import type { ArchitectureElement } from './architecture-element.ts';
 import { architectureFile } from './architecture-file.ts';
 
@@ -186,4 +186,30 @@ test('a request from the user straight to etcd has an arrow', async () => {
   const messages = [{ span: 8, timeUs: 0, kind: 'request', from: { part: 'you' }, to: { part: 'etcd' }, labels: ['put'] }] as const;
   await show({ flow: { ...flow, steps: flow.steps.map((step) => ({ ...step, messages })) }, step: 1 });
   expect(values('[data-span]', 'data-span')).toContain('8');
+});
+
+/** The second step is the cloud controller's. */
+function cloudFlow(to: Message['to'], address = ''): Flow {
+  const flow = flowTo('node-1');
+  const actors = [{ part: 'cloud' }, { part: 'balancer' }] as const;
+  const messages = [{ span: 8, timeUs: 0, kind: 'request', from: actors[0], to, labels: ['change'] }] as const;
+  return { ...flow, steps: flow.steps.flatMap((step) => [step, { ...step, number: 2, actors, messages, address }]) };
+}
+
+test('the cloud controller has an arrow to the load balancer, whether it calls it or only reports its address', async () => {
+  const { set } = await show({ flow: cloudFlow({ part: 'balancer' }), step: 2 });
+  const arrows = () => [...document.querySelectorAll('[data-span="8"]')].map(({ innerHTML }) => innerHTML);
+  const direct = arrows();
+  expect(direct).toHaveLength(1);
+  expect(texts('text')).toContain('change');
+  await set({ flow: cloudFlow({ part: 'api' }) });
+  expect(arrows()).toEqual([...direct, expect.any(String)]);
+});
+
+test('the load balancer gets its address only in the step of the cloud controller', async () => {
+  const services = [{ ...service('web', 1), type: 'LoadBalancer', externalIp: '198.51.100.1' }];
+  const { element, set } = await show({ picture: pictureWith({ services }), flow: cloudFlow({ part: 'api' }, '198.51.100.1'), step: 1 });
+  expect(element.innerHTML).not.toContain('198.51.100.1');
+  await set({ step: 2 });
+  expect(element.innerHTML).toContain('198.51.100.1');
 });

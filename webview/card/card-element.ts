@@ -44,11 +44,12 @@ export class CardElement extends ViewElement {
       links.push(html`<button class="link" data-menu-of=${answer.menuOf} aria-haspopup="menu">Actions</button>`);
     const foot = html`<div class="card-foot">${note === '' ? nothing : html`<p class="card-note">${note}</p>`}
       ${links.length === 0 ? nothing : html`<span class="card-links">${links}</span>`}</div>`;
+    const caveat = answer.caveat === undefined ? nothing : html` <span class="card-caveat">${answer.caveat}</span>`;
     // A rollout changes the card many times a second. The view announces its end.
     const isBusy = answer.icon === 'clock' && step === undefined;
     return html`<section class="card ${this.shape} ${tone} ${step?.kind ?? ''}" aria-label="Card" aria-live=${isBusy ? 'off' : 'polite'}
       data-number=${step?.number ?? nothing}>
-      <div class="card-head"><span class="card-sign">${signOf(answer)}</span><p class="card-sentence">${marked(answer.text)}</p>
+      <div class="card-head"><span class="card-sign">${signOf(answer)}</span><p class="card-sentence">${marked(answer.text)}${caveat}</p>
         <span class="card-buttons">${this.#pager()}${this.#why()}${this.canClose ? tool('Clear selection (Esc)', 'close', conductor.clear) : nothing}</span>
       </div>
       <div class="card-body">${evidencePart(evidenceOf(answer), conductor.accept)}${note === '' && links.length === 0 ? nothing : foot}</div>

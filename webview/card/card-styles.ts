@@ -19,18 +19,19 @@ addStyles(`
 .card-sentence b{font-weight:600;color:var(--kl-strong)}
 .card-buttons{display:flex;align-items:center;flex:none;margin:-2px -4px -2px 0}
 .card-buttons .bar-button{height:24px}
-.card-place,.card-note{color:var(--kl-muted);font-size:11px;line-height:14px}
+.card-place,.card-note,.card-caveat{color:var(--kl-muted);font-size:11px;line-height:14px}
 .why-button{padding:0 4px;border-radius:4px}
 .card .why-button[aria-expanded=true]{background:var(--pressed);color:var(--kl-strong);box-shadow:inset 0 0 0 1px var(--ring)}
 .card-body{display:flex;flex-direction:column;gap:inherit;flex:1 0 auto}
 .card-body:not(:has(*)){display:none}
 .card-foot{display:flex;align-items:center;gap:12px;margin-top:auto}
 .card-note{flex:1}
+.card-caveat{display:block}
 .card-links{display:flex;flex-wrap:wrap;justify-content:flex-end;gap:0 12px;margin:-5px 0 -5px auto;font-size:11px}
 .card:is(.usual,.roomy) .cell:has(.kl-tile){justify-content:flex-start}
 .card.roomy{padding:12px 14px;gap:8px}
 .roomy .card-sentence{font-size:15px;line-height:20px}
-.roomy :is(.evidence,.card-note,.card-links){font-size:13px;line-height:17px}
+.roomy :is(.evidence,.card-note,.card-caveat,.card-links){font-size:13px;line-height:17px}
 .roomy .cell{padding:3px 12px}
 .card:is(.side,.column){padding:12px;gap:10px}
 .card:is(.side,.column) .card-head{flex-wrap:wrap}
@@ -48,7 +49,7 @@ addStyles(`
 .card.card[data-fit~=snug] .cell{padding:1px 5px;gap:0}
 .card[data-fit~=snug] .evidence{gap:4px;line-height:1.27}
 .card[data-fit~=small] .card-sentence{font-size:12px;line-height:15px}
-.card[data-fit~=small] :is(.evidence,.card-note,.card-links,.cell-title>*){font-size:11px}
+.card[data-fit~=small] :is(.evidence,.card-note,.card-caveat,.card-links,.cell-title>*){font-size:11px}
 .card[data-fit~=flat] .evidence{gap:3px 12px}
 .card.card[data-fit~=flat] .cell{padding:0;border:0;background:none;justify-content:flex-start}
 .card[data-fit~=flat] .count{font-size:13px;line-height:1;vertical-align:0}

@@ -5,7 +5,7 @@ import { member, members, node } from '../dev/rows.ts';
 import { packetFlow, scalingFlow } from '../dev/written-flows.ts';
 import { markedText } from '../store/steps.ts';
 import { answerOf } from '../store/subject.ts';
-import { button, click, find, measure, pass, press, texts, values } from '../testing/browser.ts';
+import { button, click, find, measure, openBrowser, pass, press, texts, values } from '../testing/browser.ts';
 import { type Answers, openView, withPicture } from '../testing/open-view.ts';
 import * as the from '../testing/pictures.ts';
 
@@ -157,4 +157,14 @@ test('the last step keeps its note when the list of messages is cut', () => {
   const flow = { ...scalingFlow, steps: scalingFlow.steps.slice(0, 3), isTruncated: true };
   const subject = { kind: 'step', number: 3, timeUs: 0, walk: undefined } as const;
   expect(answerOf(the.stateWith({}, { flow, subject })).note).toBe('It has no node yet.');
+});
+
+test('the caveat of a step stands beside its sentence, where a small card keeps it', async () => {
+  openBrowser();
+  await import('./card-element.ts');
+  const flow = { ...scalingFlow, steps: scalingFlow.steps.map((step) => ({ ...step, caveat: 'It is a guess.' })) };
+  const answer = answerOf(the.stateWith({}, { flow, subject: { kind: 'step', number: 3, timeUs: 0, walk: undefined } }));
+  document.body.append(Object.assign(document.createElement('kl-card'), { answer, conductor: {} }));
+  await pass();
+  expect(texts('.card-sentence .card-caveat')).toEqual(['It is a guess.']);
 });

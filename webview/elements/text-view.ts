@@ -65,10 +65,10 @@ export class TextView extends ViewElement {
     const flow = shownFlow(this.state);
     if (flow === undefined || flow.steps.length === 0 || this.state.lesson?.hidesCauses === true) return nothing;
     const items = flow.steps.map(
-      ({ number, sentence: text, evidence, note = '' }) =>
+      ({ number, sentence: text, evidence, note = '', caveat = '' }) =>
         html`<li aria-current=${number === pictureOf(this.state).step ? 'step' : nothing}>
         <button @click=${() => this.conductor.goToStep(number)}>${plainText(text)}</button>
-        <p class="muted">${evidenceText(evidence)} ${note}</p></li>`,
+        <p class="muted">${evidenceText(evidence)} ${note} ${caveat}</p></li>`,
     );
     return html`<h2>Replay “${flow.title}”, ${plural(items.length, 'step')}</h2><ol>${items}</ol>`;
   }

@@ -19,6 +19,8 @@ export interface Answer {
   /** Without it, the three facts are the evidence. */
   readonly evidence?: CardEvidence | undefined;
   readonly note?: string | undefined;
+  /** Follows the sentence, also where the note has no room. */
+  readonly caveat?: string | undefined;
   /** The object whose menu a button opens. */
   readonly menuOf?: string;
   /** Further buttons. */

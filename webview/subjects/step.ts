@@ -39,6 +39,7 @@ export const step = defineScene<StepSubject>({
       step: { number, of: flow.steps.length, kind: flow.kind },
       evidence: shown.evidence,
       note: shown.note,
+      caveat: shown.caveat,
     };
   },
   explanation: ({ walk }, view, context) =>

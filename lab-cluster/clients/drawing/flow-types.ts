@@ -87,10 +87,14 @@ export interface FlowStep {
   readonly summary?: Phrase;
   readonly evidence: Evidence;
   readonly note?: string;
+  /** What is assumed, inferred or drawn inexactly. Unlike the note, it stays on a card that is short of room. */
+  readonly caveat?: string;
   /** In the order of time. Steps that ran in parallel overlap. */
   readonly messages: readonly Message[];
   /** As `plural/namespace/name`, the most important first. */
   readonly objects: readonly string[];
+  /** The address that the load balancer gets in this step. Earlier steps draw it as pending. */
+  readonly address?: string;
   readonly gates?: readonly Gate[];
   /** What etcd shows. `titles` are wordings, the longest first. */
   readonly stored?: { readonly revision: number; readonly titles: readonly string[] };

@@ -43,7 +43,12 @@ export function addGuest(sheet: Sheet): void {
 
 export function addTraffic(sheet: Sheet): void {
   const { plan, cluster } = sheet;
-  const { balancer } = cluster;
+  // The cloud works while the pods start, so it can finish before its step.
+  const later = sheet.current && sheet.scene.flow?.steps.slice(sheet.steps.length);
+  const isAhead = later?.some(({ address }) => address !== undefined && cluster.balancer.addresses.includes(address));
+  const balancer = isAhead
+    ? { ...cluster.balancer, state: 'absent' as const, addresses: ['address pending', 'pending'] }
+    : cluster.balancer;
   const state = cluster.api.state === 'absent' ? 'absent' : 'up';
   addBox(sheet, { kind: 'client', process: { key: 'internet', machine: '', state, trouble: '', detail: '' }, box: plan.client });
   const process = balancer.state === 'absent' && sheet.involvedAs('balancer') ? { ...balancer, state: 'up' as const } : balancer;

@@ -4,6 +4,7 @@ import { listsBy } from '../layout/lists.ts';
 import type { Point } from '../layout-types.ts';
 import { around, pair } from '../paint/geometry.ts';
 import { paintNumber } from '../paint/marks.ts';
+import { sentenceText } from '../sequence/texts.ts';
 import { at } from './area.ts';
 import { hasGateRow } from './floor-plan.ts';
 import { spokeOf } from './routes.ts';
@@ -29,7 +30,7 @@ export function addNumbers(sheet: Sheet): void {
     return shown.map(({ step }, index) => ({ step, centre: slots[index] as Point, pile: index === 0 ? group.slice(0, hidden) : [] }));
   });
   for (const { step, centre, pile } of discs.sort((a, b) => a.step.number - b.step.number)) {
-    const sentence = step.sentence.flatMap((piece) => (typeof piece === 'string' ? piece : Object.values(piece))).join('');
+    const sentence = `${sentenceText(step.sentence)} ${step.caveat ?? ''}`.trim();
     const earlier = pile.length === 0 ? '' : ` Earlier here: ${pile.map((each) => `step ${each.step.number}`).join(', ')}.`;
     const box = around(centre, 9);
     const ink = step.isFailed ? 'bad' : sheet.isPacket ? 'traffic' : 'lit';

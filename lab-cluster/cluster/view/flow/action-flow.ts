@@ -6,15 +6,16 @@ import { fileTitle, isCommand, type SentFile } from '../file-episode.ts';
 import type { SpanRow } from '../picture-types.ts';
 import type { StepDraft } from './card.ts';
 import { observed } from './cards/observed.ts';
+import { withCaveats } from './caveats.ts';
 import { spansAround, spansOfAction } from './collect-spans.ts';
 import { withDirectWrite } from './direct-write.ts';
+import { withEnding } from './ending.ts';
 import type { FlowSource } from './flow-source.ts';
 import { foldSteps, stepOf } from './fold-steps.ts';
 import { inputStep } from './input-step.ts';
 import { hasArrow, messageOf } from './messages.ts';
 import { mainRequest, requestSteps } from './request-steps.ts';
 import { endOf, isWork, type SpanTree } from './span-tree.ts';
-import { stuckStep } from './stuck-step.ts';
 
 const USUAL_STEPS = 12;
 /** A client sends the next object of a file within this time. */
@@ -33,7 +34,7 @@ export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessag
   const tree = span.kind === 'input' ? spansOfAction(source, span, file?.roots ?? [root]) : spansAround(source, span);
   const opening = openingSteps(tree, file);
   const drafts = [...opening, ...foldSteps(tree, new Set(opening.flatMap(({ spans }) => spans)), USUAL_STEPS - opening.length)];
-  const steps = numbered(span.kind === 'input' ? [...drafts, ...stuckStep(tree, drafts, { hasEnded })] : withFocus(tree, span, drafts));
+  const steps = numbered(span.kind === 'input' ? withEnding(tree, drafts, { hasEnded }) : withCaveats(tree, withFocus(tree, span, drafts)));
   const arrows = everyMessage === true ? tree.spans.filter((each) => hasArrow(tree, each)) : undefined;
   return {
     kind: 'action',
@@ -48,7 +49,7 @@ export function actionFlow(source: FlowSource, root: SpanId, { file, everyMessag
 
 export function numbered(drafts: readonly StepDraft[]): readonly FlowStep[] {
   let atUs = 0;
-  return drafts.map(({ note, ...draft }, index) => {
+  return drafts.map(({ note, shownUs: _shownUs, isAssumed: _isAssumed, ...draft }, index) => {
     atUs = Math.max(atUs, draft.atUs);
     const messages = draft.messages.toSorted((one, other) => one.timeUs - other.timeUs);
     return { ...draft, number: index + 1, atUs, messages, ...(note && { note }) };

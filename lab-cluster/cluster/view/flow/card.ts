@@ -20,7 +20,13 @@ export interface Act {
 
 export type Acts = readonly [Act, ...Act[]];
 
-export type StepDraft = Omit<FlowStep, 'number' | 'note'> & { readonly note?: string | undefined };
+export type StepDraft = Omit<FlowStep, 'number' | 'note'> & {
+  readonly note?: string | undefined;
+  /** When the picture first shows a part of its result. */
+  readonly shownUs?: Micros;
+  /** It starts a program that the simulation does not know. */
+  readonly isAssumed?: true;
+};
 
 export interface Card {
   /**

@@ -26,9 +26,11 @@ export function spansOfAction(source: FlowSource, first: SpanRow, roots: readonl
       ofLaterActions.add(span.id);
       if (span.kind === 'commit' && !isEarly) changedLater.add(source.objectOfKey(span.object));
     } else if (cause === undefined) {
-      const adopter = shared.causeOf(span);
+      const known = shared.knownCauseOf(span);
+      const adopter = known ?? shared.likelyCauseOf(span);
       if (adopter === undefined) continue;
       tree.add({ ...span, cause: adopter });
+      if (known === undefined) tree.guesses.set(span.id, span.id);
       shared.note(span);
     } else if (follows(span, cause) && !changedLater.has(span.object)) {
       tree.add(span);

@@ -8,6 +8,7 @@ import { podStart } from './cards/pod-start.ts';
 import { podStop } from './cards/pod-stop.ts';
 import { proxyRules } from './cards/proxy-rules.ts';
 import { cards } from './cards/registry.ts';
+import { firstShownUs } from './caveats.ts';
 import { repetition } from './repetition.ts';
 import { isWork, type SpanTree } from './span-tree.ts';
 import { distinct, kindOf, titleOfAll } from './wording.ts';
@@ -54,6 +55,7 @@ export function stepOf(tree: SpanTree, card: Pick<Card, 'describe'>, acts: Acts)
     span: span.id,
     spans: distinct(acts.map((act) => act.span.id)),
     atUs: latestUs(acts),
+    shownUs: acts.reduce((first, act) => Math.min(first, firstShownUs(act)), Infinity),
     actors: [actor],
     name: actorName(actor).replace(/ (?:controller|operator)$/, ''),
     objects: distinct([...written, ...subjects.map(({ object }) => object)]).slice(0, MAX_OBJECTS),

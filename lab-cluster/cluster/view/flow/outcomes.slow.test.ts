@@ -52,7 +52,7 @@ test('a new Service lists the pod of an earlier action that becomes ready later'
 test('counts the assumed pods, and the objects that kubectl did not send', () => {
   const removed = 'apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: old}';
   const text = tell({ action: `set +e\n${apply(pod('web', 'nginx'), removed, pod('shop', 'ghcr.io/acme/shop'))}`, seconds: 20 });
-  expect(text).toMatch(/Not sent: 1 object.*only assumes that 1 of the 2 works.*start \(assumed\)/s);
+  expect(text).toMatch(/Not sent: 1 object.*only assumes that 1 of the 2 pods works.*start \(assumed\)/s);
 });
 
 test('kube-proxy comes after the EndpointSlice controller if a headless Service changes last', () => {
@@ -156,4 +156,44 @@ test('a taint that pods do not tolerate evicts them without a wait', () => {
 test('the processes of a node that is switched off do not act', () => {
   const { cluster, root } = playScenario({ action: 'kubelab fault apply switch-off node-2', seconds: 1 });
   expect(flowOf(cluster, root).steps[0]?.actors).toEqual([{ part: 'you' }]);
+});
+
+test('a pod that hangs is named beside another pod that failed', () => {
+  const text = tell({
+    action: apply(
+      pod('typo', 'ngnix'),
+      pod('web', 'nginx', 'volumes: [{name: key, secret: {secretName: key}}]').replace(
+        'nginx',
+        'nginx, volumeMounts: [{name: key, mountPath: /key}]',
+      ),
+    ),
+  });
+  expect(text).toMatch(/✗ .*could not pull.*✗ Pod web is not ready.*Secret key/s);
+});
+
+test('a deleted volume that its claim holds is still Terminating', () => {
+  const spec = 'storageClassName: standard, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}';
+  const setup = apply(core('PersistentVolume', 'disk', `${spec}, claimRef: {namespace: default, name: data}`), claim('ReadWriteOnce'));
+  expect(tell({ setup, action: 'kubectl delete pv disk --wait=false', seconds: 35 })).toContain(
+    'PersistentVolume disk is still Terminating',
+  );
+});
+
+test('a claim that waits for its first pod says so', () => {
+  expect(tell({ action: apply(claim('ReadWriteOnce')) })).toContain('! PersistentVolumeClaim data is pending: no pod uses it yet.');
+});
+
+test('a change that breaks a working Service is red', () => {
+  const text = tell({ setup: apply(pod('web', 'nginx'), service('web')), action: 'kubectl set selector service web app=wbe' });
+  expect(text).toContain('✗ Service web');
+});
+
+test('the last step repeats that the app is assumed, and names the Service of its rules', () => {
+  const text = tell({
+    action: apply(pod('shop', 'ghcr.io/acme/shop'), service('shop'), pod('web', 'nginx', init('sleep 4')), service('web')),
+    seconds: 15,
+  });
+  expect(text).toMatch(
+    /kube-proxy wrote the rules of several.*! The simulation only assumes that the app works.*table is for Service web/s,
+  );
 });

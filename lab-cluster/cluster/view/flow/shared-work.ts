@@ -9,6 +9,8 @@ import { followsFromEdit } from './ssh-session.ts';
 export const SHARED_WORK_US = 30_000_000;
 /** How long an action waits for work on a timer, such as that of an autoscaler or a standby. */
 export const TIMER_US = 120_000_000;
+/** kube-proxy applies an event within this time, if the event changes any rule. */
+const PROXY_SYNC_US = 2_000_000;
 /** Faults that a component notices on a timer. */
 const NODE_FAULTS = /^(?:cut|lose packets|slow down|fill the disk|free the disk|repair|plug in|expire|renew)/;
 
@@ -23,6 +25,7 @@ export class SharedWork {
   readonly #pending = new Map<string, SpanId>();
   /** The requests that created Services. The pods behind a new Service can come from an earlier action, and become ready later. */
   readonly #newServices = new Map<string, SpanId>();
+  readonly #created = new Set<string>();
   readonly #input: SpanRow;
   #session: SpanRow | undefined;
 
@@ -36,20 +39,32 @@ export class SharedWork {
     if (span.kind === 'decide' && span.did.startsWith('found no node')) this.#pending.set(span.object, span.id);
     else if (span.kind === 'decide') this.#pending.delete(span.object);
     if (span.kind === 'request' && span.code === 201 && span.object.startsWith('services/')) this.#newServices.set(span.object, span.id);
+    if (span.kind === 'watch' && span.verb === 'added') this.#created.add(span.object);
     if (span.kind === 'watch') this.#waiting.set(queueKey(span), span.id);
     else if (isWork(span)) this.#waiting.delete(queueKey(span));
     else if (span.kind === 'life' && !span.verb.endsWith('start')) this.#ended.set(`leases/kube-system/${pluralOf(span.component)}`, span);
   }
 
-  causeOf(span: SpanRow): SpanId | undefined {
-    if (this.#session && followsFromEdit(this.#session, span)) return this.#session.id;
+  /** For work that needs the action, such as work on an object that the action created. */
+  knownCauseOf(span: SpanRow): SpanId | undefined {
     if (!isWork(span)) return this.#takeOver(span);
-    const ageUs = span.startUs - this.#input.startUs;
     if (span.kind === 'decide' && this.#pending.has(span.object)) return this.#pending.get(span.object);
-    if (ageUs > TIMER_US) return undefined;
+    const event = this.#queuedEvent(span);
+    if (event === undefined || this.#created.has(span.object)) return event;
+    const waitedUs = span.startUs - (this.#source.span(event)?.startUs ?? 0);
+    return span.component.startsWith('kube-proxy/') && waitedUs < PROXY_SYNC_US ? event : undefined;
+  }
+
+  /** For work that only fits the action in time and place. Something else may have caused it. */
+  likelyCauseOf(span: SpanRow): SpanId | undefined {
+    if (this.#session && followsFromEdit(this.#session, span)) return this.#session.id;
+    if (!isWork(span) || span.startUs - this.#input.startUs > TIMER_US) return undefined;
     if (span.verb === 'scale up') return this.#pending.values().next().value;
-    if (this.#isEffectOfFault(span)) return this.#input.id;
-    if (ageUs >= SHARED_WORK_US || span.background) return undefined;
+    return this.#isEffectOfFault(span) ? this.#input.id : this.#queuedEvent(span);
+  }
+
+  #queuedEvent(span: SpanRow): SpanId | undefined {
+    if (span.startUs - this.#input.startUs >= SHARED_WORK_US || span.background) return undefined;
     return (
       this.#waiting.get(queueKey(span)) ?? (span.component === 'endpointslice-controller' ? this.#newServices.get(span.object) : undefined)
     );

@@ -20,6 +20,8 @@ export class SpanTree {
   readonly spans: SpanRow[] = [];
   /** The instant before the user's next action, or the present. */
   undisturbedUntilUs: Micros;
+  /** Maps each span whose cause is only a guess, and all its effects, to that span. */
+  readonly guesses = new Map<SpanId, SpanId>();
   readonly #byId = new Map<SpanId, SpanRow>();
   readonly #children = new Map<SpanId, SpanRow[]>();
   readonly #work = new Map<string, SpanRow[]>();
@@ -32,6 +34,8 @@ export class SpanTree {
   add(span: SpanRow): void {
     this.spans.push(span);
     this.#byId.set(span.id, span);
+    const guess = this.guesses.get(span.cause);
+    if (guess !== undefined) this.guesses.set(span.id, guess);
     addTo(this.#children, span.cause, span);
     if (isWork(span)) addTo(this.#work, span.object, span);
   }

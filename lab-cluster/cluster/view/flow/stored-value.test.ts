@@ -14,3 +14,7 @@ test('names the environment variable that changed', () => {
 test('shows the group of a CRD, and no field of its schema', () => {
   expect(storedValue(undefined, object('CustomResourceDefinition', { schema: { type: 'string' } }))).toBe('group: example.com, …');
 });
+
+test('skips the empty fields of a new object', () => {
+  expect(storedValue(undefined, object('PersistentVolume', { hostPath: { type: '', path: '/data' } }))).toBe('path: /data, …');
+});

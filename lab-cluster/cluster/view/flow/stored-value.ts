@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { brief } from './wording.ts';
 
 /** The most telling fields, in this order. */
-const PREFERRED = ['deletionTimestamp', 'replicas', 'schedule', 'image', 'maxReplicas', 'type'];
+const PREFERRED = ['deletionTimestamp', 'replicas', 'schedule', 'image', 'maxReplicas', 'storage', 'type'];
 const MAX_FIELDS = 200;
 
 /** `replicas: 3, …` for a new object, `replicas: 3 → 5` for a change. It never shows the content of a Secret. */
@@ -15,6 +15,7 @@ export function storedValue(before: KubeObject | undefined, after: KubeObject): 
   const changes: (readonly [field: string, old: unknown, value: unknown])[] = [];
   const compare = (field: string, old: unknown, value: unknown): void => {
     if (old === value || changes.length >= MAX_FIELDS || field.endsWith('last-applied-configuration')) return;
+    if (before === undefined && value === '') return;
     if (typeof (value ?? old) !== 'object') return void changes.push([field, old, value]);
     const [from, to] = [Object(old), Object(value)] as [Record<string, unknown>, Record<string, unknown>];
     const label = (key: string): string => (key === 'value' && typeof to['name'] === 'string' ? to['name'] : key);

@@ -2,7 +2,7 @@
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { SpanRow } from '../../picture-types.ts';
 import { actorOf, subjectOf } from '../actors.ts';
-import { defineCard } from '../card.ts';
+import { defineCard, resultUs } from '../card.ts';
 import { messageOf, watchBefore } from '../messages.ts';
 import { endOf, type SpanTree } from '../span-tree.ts';
 import { cell, code, durationText, nameOf, say, titleOfAll } from '../wording.ts';
@@ -36,8 +36,11 @@ export const loadBalancer = defineCard({
     const [nodes = 'the nodes'] = /\d+ nodes?$/.exec(span.saw) ?? [];
     const port = service?.spec.ports?.[0]?.nodePort;
     const labels = [`Service ${nameOf(span.object)} has the address ${address}`, `address ${address}`, 'address'];
+    const balanced = tree.source.listAt<Service>('services', span.endUs).filter(({ spec }) => spec.type === 'LoadBalancer');
     return {
       ...common,
+      // The diagram can hold back a single address until this step. Of several, it shows only the count.
+      ...(balanced.length > 1 ? { shownUs: resultUs(acts[0]) } : { address }),
       sentence: say`${subjectOf(actor)} got a load balancer for ${/^\d/.test(services) ? 'each of ' : ''}${services}.`,
       evidence: {
         cells: [

@@ -57,11 +57,9 @@ export const observed = defineCard({
       reasons.length > 0 && acts.length === 1 && !span.saw.includes('its owner') ? `Reason: ${brief(reasons.join(': '), 80)}.` : '',
       others > 0 ? `The same happened ${others === 1 ? 'once more' : `${others} more times`}.` : '',
       isRelease ? 'The API server removes a deleted object once it has no finalizers.' : '',
-      span.did.startsWith('marked the Job as complete') && isAssumedAt(tree, span)
-        ? 'The simulation only assumes that its program succeeds.'
-        : '',
       span.did.endsWith('(simulated)') ? 'Simplified: this operator follows rules that imitate the real one.' : '',
     ];
+    const isAssumed = span.did.startsWith('marked the Job as complete') && isAssumedAt(tree, span);
     const order = isRelease ? 'finalize' : (write?.verb ?? '');
     const labels = isUniform
       ? [`${order} ${title}`, `${order} ${objects.length > 1 ? title : kindOf(write.object, catalog)}`, order]
@@ -74,6 +72,7 @@ export const observed = defineCard({
         cells: observedCells(isSweep ? { ...span, saw: '', decided: 'delete the contents, then remove its finalizer' } : span, allWritten),
       },
       note: notes.filter(Boolean).join(' '),
+      ...(isAssumed && { caveat: 'The simulation only assumes that its program succeeds.' }),
       messages: [...watchBefore(tree, span), messageOf(tree, write?.request ?? span, ...labels)],
       ...((span.code >= 400 || /^(?:could not|marked the Job as failed)/.test(span.did)) && { isFailed: true }),
     };

@@ -54,7 +54,8 @@ export const podStart = defineCard({
       ...podsSummary(acts, `${topic}ed containers in`),
       evidence: { cells: runtimeCells(calls) },
       ...(isFailed && { isFailed }),
-      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : `${others} ${assumed}`.trim(),
+      note: isFailed ? `Its ${probe} failed, so the kubelet had stopped it.` : others,
+      ...(assumed !== '' && !isFailed && { caveat: assumed, isAssumed: true }),
       messages: [
         ...watchBefore(tree, first, ...labels),
         messageOf(tree, calls[0] ?? span, ...[verbs.join(', ').replace('sandbox', 'sandbox, IP'), 'start'].map(marked), 'start'),
@@ -72,6 +73,6 @@ function assumption(acts: Acts, { source }: SpanTree): string {
     if (!byOwner.has(uid)) byOwner.set(uid, source.isAssumed(pod));
     return byOwner.get(uid);
   });
-  const which = pods.length === 1 ? 'this pod' : length === pods.length ? 'they' : `${length} of the ${pods.length}`;
+  const which = pods.length === 1 ? 'this pod' : length === pods.length ? 'these pods' : `${length} of the ${pods.length} pods`;
   return length === 0 ? '' : `The simulation only assumes that ${which} ${length === 1 ? 'works' : 'work'}.`;
 }

@@ -47,10 +47,13 @@ export const proxyRules = defineCard({
     const areTerminating = count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
     const notes = [
       areTerminating ? 'With no ready pod left, Terminating pods still get traffic.' : '',
+      detail && isSeveral && count > 0 ? `The table is for Service ${nameOf(detail.service)}.` : '',
       count > 3 ? `These are the first 3 of ${count} rules.` : '',
     ];
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
     const isGone = detail !== undefined && !source.objectAt(`services/${detail.service}`, span.endUs);
+    const isNew =
+      detail?.before === undefined || tree.spans.some(({ code, object }) => code === 201 && object === `services/${detail.service}`);
     const labels =
       count > 0
         ? [`${counted(count, 'endpoint')}: rewrite the rules`, counted(count, 'endpoint')]
@@ -62,7 +65,7 @@ export const proxyRules = defineCard({
     return {
       span: span.id,
       actors: [actorOf(tree, span), ...newest.filter((each) => each !== span).map((each) => actorOf(tree, each))],
-      sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : detail?.before === undefined ? 'wrote' : 'updated'} the rules of ${service} on ${place}.`,
+      sentence: say`${strong('kube-proxy')} ${topic === 'removed' ? 'removed' : isNew ? 'wrote' : 'updated'} the rules of ${service} on ${place}.`,
       evidence:
         table && count > 0
           ? ruleTable(table, pods)

@@ -36,6 +36,7 @@ export function lossStep(journey: Journey): StepDraft {
         ),
       ],
     },
+    ...(isPolicy && { caveat: 'The network plugin does this; it is drawn in kube-proxy’s place.' }),
     note: walk.outcome === 'dropped' ? 'No reply comes, so the sender waits until it times out.' : undefined,
     messages: (back.length > 0 ? back : own).map((message) => ({ ...message, isFailed: true })),
     isFailed: true,

@@ -1,10 +1,11 @@
-// The last step of an action in which nothing failed, but whose result does not come: a probe never passes, or a Service selects no pod.
+// Ends a flow as the cluster ends. A result may not come although no step failed: a probe never passes, or a Service selects no pod.
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodActive, isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Actor } from '../../../clients/drawing/flow-types.ts';
 import type { StepDraft } from './card.ts';
-import type { SpanTree } from './span-tree.ts';
+import { withCaveats } from './caveats.ts';
+import type { SpanTree, Write } from './span-tree.ts';
 import { brief, cell, distinct, nameOf, say, strong, titleOf, upperFirst } from './wording.ts';
 
 /** The state is judged between these times after the last step. */
@@ -13,6 +14,9 @@ const LATEST_US = 60_000_000;
 /** A pod that only takes time is worth a step after this long. */
 const SLOW_US = 30_000_000;
 const CAUSE = '; the cause is that ';
+const LIMIT = '; kubelab ';
+/** A change can break these without touching a pod. Other objects can stop working on purpose, such as a cordoned node. */
+const LINKING = /^(?:services|ingresses|httproutes|horizontalpodautoscalers)[./]/;
 const MAX_PODS = 8;
 const MAX_OBJECTS = 50;
 
@@ -21,6 +25,7 @@ interface Problem {
   readonly because: string;
   /** It may end by itself, so its step is not red. */
   readonly isOpen?: boolean;
+  readonly isUnreadyPod?: true;
 }
 
 interface Moment {
@@ -29,42 +34,58 @@ interface Moment {
   readonly quietUs: number;
 }
 
-export function stuckStep(tree: SpanTree, steps: readonly StepDraft[], { hasEnded }: { readonly hasEnded: boolean }): readonly StepDraft[] {
-  const { source } = tree;
+export function withEnding(
+  tree: SpanTree,
+  steps: readonly StepDraft[],
+  { hasEnded }: { readonly hasEnded: boolean },
+): readonly StepDraft[] {
   const last = steps.at(-1);
   const lastUs = Math.max(...steps.map(({ atUs }) => atUs));
   const atUs = Math.min(tree.undisturbedUntilUs, lastUs + LATEST_US);
   const moment = { atUs, quietUs: hasEnded ? Infinity : atUs - lastUs };
-  if (last === undefined || last.isFailed || atUs < lastUs || moment.quietUs < EARLIEST_US) return [];
-  const pods = waitingPods(tree, steps, atUs);
-  const problem = pods.length > 0 ? podProblem(tree, pods, moment) : objectProblem(tree, steps, moment);
-  if (problem === undefined) return [];
-  const { object, because, isOpen } = problem;
+  if (last === undefined || atUs < lastUs || moment.quietUs < EARLIEST_US) return withCaveats(tree, steps);
+  const problem = problemAfter(tree, steps, moment);
+  if (problem !== undefined) return withCaveats(tree, [...steps, stuckStep(tree, problem, last, atUs)]);
+  return withCaveats(tree, steps, last.isFailed ? undefined : remarkOn(tree, steps, atUs));
+}
+
+function problemAfter(tree: SpanTree, steps: readonly StepDraft[], moment: Moment): Problem | undefined {
+  const last = steps.at(-1);
+  // A refusal stays the last step.
+  if (last?.isFailed && !last.objects[0]?.startsWith('pods/')) return undefined;
+  const pods = waitingPods(tree, steps, moment.atUs);
+  const problem = pods.length > 0 ? podProblem(tree, pods, moment) : undefined;
+  if (last?.isFailed) return problem?.isOpen ? undefined : problem;
+  return pods.length > 0 ? problem : (objectProblem(tree, steps, moment) ?? heldDeletion(tree, steps, moment));
+}
+
+function stuckStep(tree: SpanTree, { object, because, isOpen, isUnreadyPod }: Problem, last: StepDraft, atUs: number): StepDraft {
+  const { source } = tree;
   const stored = source.objectAt<Pod>(object, atUs);
   const machine = object.startsWith('pods/') ? stored?.spec.nodeName : undefined;
   // No component is at fault for an Ingress without a class or a Service with a wrong selector.
   const isManaged = /^(?:apps|batch|autoscaling)\//.test(stored?.apiVersion ?? '') || /controller.manager/.test(because);
   const actor: Actor = machine
     ? { part: 'pod', pod: object, machine }
-    : { part: pods.length > 0 ? 'scheduler' : isManaged ? 'controllers' : 'you' };
-  const [symptom = '', cause] = because.split(CAUSE);
+    : { part: isUnreadyPod ? 'scheduler' : isManaged ? 'controllers' : 'you' };
+  const [observation = '', limit] = because.split(LIMIT);
+  const [symptom = '', cause] = observation.split(CAUSE);
   const ofPod = machine ? `is not ready${isOpen ? ' yet' : ''}` : 'still has no node';
   const ofObject = stored?.metadata.deletionTimestamp ? 'is still Terminating' : 'is stored, but does not work yet';
   const reason = cell('Reason', brief(symptom, cause ? 64 : 140), isOpen ? undefined : 'failed');
-  return [
-    {
-      span: tree.workOn(object).at(-1)?.id ?? last.span,
-      spans: [],
-      atUs,
-      actors: [actor],
-      name: isOpen ? 'Waiting' : 'Stuck',
-      sentence: say`${strong(upperFirst(titleOf(object, source.catalog)))} ${pods.length > 0 ? ofPod : ofObject}.`,
-      evidence: { cells: [reason, ...(cause ? [cell('Cause', brief(cause, 80))] : [])] },
-      messages: [],
-      objects: [object],
-      ...(!isOpen && { isFailed: true }),
-    },
-  ];
+  return {
+    span: tree.workOn(object).at(-1)?.id ?? last.span,
+    spans: [],
+    atUs,
+    actors: [actor],
+    name: isOpen ? 'Waiting' : 'Stuck',
+    sentence: say`${strong(upperFirst(titleOf(object, source.catalog)))} ${isUnreadyPod ? ofPod : ofObject}.`,
+    evidence: { cells: [reason, ...(cause ? [cell('Cause', brief(cause, 80))] : [])] },
+    messages: [],
+    objects: [object],
+    ...(!isOpen && { isFailed: true }),
+    ...(limit && { caveat: 'This may be a limit of the simulation, so a real cluster can differ.' }),
+  };
 }
 
 function waitingPods({ source, spans, undisturbedUntilUs }: SpanTree, steps: readonly StepDraft[], atUs: number): readonly string[] {
@@ -74,7 +95,12 @@ function waitingPods({ source, spans, undisturbedUntilUs }: SpanTree, steps: rea
   };
   const isShown = (name: string): boolean => !name.includes('/kube-system/') || spans[0]?.object.includes('/kube-system/') === true;
   const touched = distinct(steps.flatMap(({ objects, stored }) => (stored ? objects : [])));
-  return touched.filter((name) => isShown(name) && isWaiting(name, atUs) && isWaiting(name, undisturbedUntilUs)).slice(0, MAX_PODS);
+  const waiting = touched.filter((name) => isShown(name) && isWaiting(name, atUs) && isWaiting(name, undisturbedUntilUs));
+  // A flow that ends with a failure has already explained the other pods of that owner.
+  const ownerOf = (name: string): string => source.objectAt(name, atUs)?.metadata.ownerReferences?.[0]?.uid ?? name;
+  const failed = steps.at(-1)?.isFailed ? steps.filter(({ isFailed }) => isFailed) : [];
+  const explained = new Set(failed.flatMap(({ objects }) => objects.map(ownerOf)));
+  return waiting.filter((name) => !explained.has(ownerOf(name))).slice(0, MAX_PODS);
 }
 
 function podProblem(tree: SpanTree, pods: readonly string[], moment: Moment): Problem | undefined {
@@ -82,7 +108,7 @@ function podProblem(tree: SpanTree, pods: readonly string[], moment: Moment): Pr
   for (const object of pods) {
     if (isStarting(tree, object, atUs)) continue;
     const because = brokenBecause(tree, object, atUs) ?? claimProblem(tree, object, moment);
-    if (because !== undefined) return { object, because };
+    if (because !== undefined) return { object, because, isUnreadyPod: true };
   }
   const [object = ''] = pods;
   const why = quietUs < SLOW_US ? undefined : tree.source.why(object, atUs);
@@ -90,6 +116,7 @@ function podProblem(tree: SpanTree, pods: readonly string[], moment: Moment): Pr
     why && {
       object,
       because: why.because || why.text.replace(/^[^:]*: /, ''),
+      isUnreadyPod: true,
       isOpen: why.verdict !== 'broken' || !why.because.includes(CAUSE),
     }
   );
@@ -113,15 +140,43 @@ function objectProblem(tree: SpanTree, steps: readonly StepDraft[], moment: Mome
   const isUnanswered = steps.at(-1)?.name === 'etcd' || tree.workOn(main).length === 0;
   const unanswered = isUnanswered ? brokenBecause(tree, main, moment.atUs) : undefined;
   if (unanswered !== undefined) return { object: main, because: unanswered };
-  const writes = (steps[0]?.spans ?? []).flatMap((id) => tree.get(id) ?? []).flatMap((request) => tree.writes(request));
-  // An older object can have a problem that this action did not cause.
-  for (const { object } of writes.filter(({ verb }) => verb === 'create').slice(0, MAX_OBJECTS)) {
+  for (const { object, verb, request } of userWrites(tree, steps)) {
+    if (verb === 'delete' || (verb === 'update' && !LINKING.test(object))) continue;
     // An autoscaler that has scaled works, even if it has reached its maximum.
     if (object.startsWith('horizontalpodautoscalers/') && tree.workOn(object).some(({ did }) => did !== '')) continue;
     const because = lastingProblem(tree, object, moment);
-    if (because !== undefined) return { object, because };
+    // An older object can have a problem that this action did not cause.
+    if (because !== undefined && (verb === 'create' || !brokenBecause(tree, object, request.startUs))) return { object, because };
   }
   return undefined;
+}
+
+/** A finalizer or a long grace period keeps an object that the user deleted. */
+function heldDeletion(tree: SpanTree, steps: readonly StepDraft[], { atUs, quietUs }: Moment): Problem | undefined {
+  const { source, undisturbedUntilUs } = tree;
+  const isHeld = ({ object, verb }: Write): boolean =>
+    verb === 'delete' && source.objectAt(object, undisturbedUntilUs)?.metadata.deletionTimestamp !== undefined;
+  const object = quietUs < SLOW_US ? undefined : userWrites(tree, steps).find(isHeld)?.object;
+  const why = object === undefined ? undefined : source.why(object, atUs);
+  return object && why?.because ? { object, because: why.because, isOpen: why.next === '' } : undefined;
+}
+
+/** What "Why?" has to say about an object that is not broken: it may fail, its effect is assumed, or it waits for its first use. */
+function remarkOn(tree: SpanTree, steps: readonly StepDraft[], atUs: number): string | undefined {
+  const isOnlyStored = steps.at(-1)?.name === 'etcd';
+  const hasAssumedPods = steps.some(({ isAssumed }) => isAssumed);
+  for (const { object, verb } of userWrites(tree, steps)) {
+    const why = verb === 'create' ? tree.source.why(object, atUs) : undefined;
+    if (why === undefined || why.isProblem) continue;
+    const matters = why.verdict === 'assumed' ? why.hasRisk || !hasAssumedPods : isOnlyStored && (why.hasRisk || why.next !== '');
+    if (matters) return brief(why.text.replace(/^[^:]*: (?=kubelab )/, ''), 160);
+  }
+  return undefined;
+}
+
+function userWrites(tree: SpanTree, [sent]: readonly StepDraft[]): readonly Write[] {
+  const requests = (sent?.spans ?? []).slice(0, MAX_OBJECTS).flatMap((id) => tree.get(id) ?? []);
+  return requests.flatMap((request) => tree.writes(request));
 }
 
 /** "Why?" says "yet" or "still" about work that a controller or a pod may be about to finish. */
