@@ -188,12 +188,10 @@ test('a change that breaks a working Service is red', () => {
   expect(text).toContain('✗ Service web');
 });
 
-test('the last step repeats that the app is assumed, and names the Service of its rules', () => {
+test('the last step repeats that the app is assumed', () => {
   const text = tell({
     action: apply(pod('shop', 'ghcr.io/acme/shop'), service('shop'), pod('web', 'nginx', init('sleep 4')), service('web')),
     seconds: 15,
   });
-  expect(text).toMatch(
-    /kube-proxy wrote the rules of several.*! The simulation only assumes that the app works.*table is for Service web/s,
-  );
+  expect(text).toMatch(/kube-proxy wrote the rules of several.*! The simulation only assumes that the app works/s);
 });

@@ -47,7 +47,6 @@ export const proxyRules = defineCard({
     const areTerminating = count > 0 && table?.rows.every(({ endpoint }) => podAt(pods, endpoint)?.metadata.deletionTimestamp);
     const notes = [
       areTerminating ? 'With no ready pod left, Terminating pods still get traffic.' : '',
-      detail && isSeveral && count > 0 ? `The table is for Service ${nameOf(detail.service)}.` : '',
       count > 3 ? `These are the first 3 of ${count} rules.` : '',
     ];
     const newest = [...new Map(acts.map((act) => [act.span.host, act.span])).values()].slice(0, 3);
