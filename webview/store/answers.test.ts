@@ -334,3 +334,14 @@ test('an assumed workload gets no green after a scale or a deleted pod', () => {
   const tones = (rows: Partial<ClusterPicture>) => episodes.map((episode) => outcomeAnswer(after(episode, rows)).tone);
   expect([...tones({}), ...tones({ assumptions, pods })]).toEqual(['ok', 'ok', '', '']);
 });
+
+test('a result with a caveat shows it, and has no tick', () => {
+  const claim = 'persistentvolumeclaims/default/data';
+  const stored = span(5, 1, 'serve', 'kube-apiserver', 'create', claim, 1, 9, { code: 201, did: 'stored the claim' });
+  const episode = request('apply', [claim], stored);
+  const flow = lastStepOf(episode);
+  const caveat = 'The claim is still Pending.';
+  const steps = flow.steps.map((step) => ({ ...step, caveat }));
+  expect(outcomeAnswer(after(episode))).toMatchObject({ icon: 'check', tone: 'ok' });
+  expect(outcomeAnswer({ ...after(episode), flow: { ...flow, steps } })).toMatchObject({ icon: 'half', tone: '', caveat });
+});

@@ -41,7 +41,8 @@ export function outcomeAnswer(view: ViewData): Answer {
   const isAssumed = outcome.tone === 'ok' && picture.assumptions?.some(({ object }) => written.has(object)) === true;
   // etcd has really stored the object.
   const isStored = outcome.text.startsWith('**etcd** stored ');
-  return isAssumed ? asAssumed(outcome, isStored ? 'Its effect' : 'This') : outcome;
+  if (isAssumed) return asAssumed({ ...outcome, caveat: undefined }, isStored ? 'Its effect' : 'This');
+  return outcome.tone === 'ok' && outcome.caveat !== undefined ? { ...outcome, icon: 'half', tone: '' } : outcome;
 }
 
 export function hasNews({ episode, lab }: ViewData): boolean {
@@ -125,7 +126,7 @@ function outcomeOf({ picture, flow }: ViewData, episode: Episode): Answer | unde
   );
   const unfailed = isStarting || last.name === 'Waiting' ? ({ icon: 'clock' } as const) : ({ icon: 'check', tone: 'ok' } as const);
   const look = last.isFailed === true || episode.spans.some(isFailedCommand) ? ({ icon: 'terminal', tone: 'bad' } as const) : unfailed;
-  return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence) };
+  return { ...plainAnswer, ...look, text: markedText(last.summary ?? last.sentence), caveat: last.caveat };
 }
 
 function withoutScale(object: string): string {

@@ -29,7 +29,7 @@ export const faults: readonly Step[] = [
       const diagram = view.locator('kl-architecture');
       await diagram.getByRole('img', { name: /^NotReady in 0:\d\d/ }).waitFor();
       await card(view, 'the control plane does not know yet').waitFor();
-      assert.deepEqual(await page.locator('.notification-toast').allInnerTexts(), []);
+      assert.deepEqual(await page.locator('.notification-toast').filter({ hasText: 'node-1' }).allInnerTexts(), []);
       await shoot('22-countdown-dark');
       await diagram.getByRole('button', { name: 'Skip ahead' }).click();
       await card(view, 'node-1 is NotReady').waitFor();

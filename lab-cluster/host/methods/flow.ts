@@ -20,8 +20,8 @@ export const flow = defineMethod({
   name: 'flow',
   params: { root: whole, everyMessage: optional(flag) },
   run: ({ cluster, platform, pace }, { root, everyMessage }) => {
-    // An idle or paused cluster gets its newest steps at once.
-    const key = `${root} ${everyMessage} ${(cluster.idle || pace.paused) && cluster.parts.kernel.trace.nextForeground}`;
+    // An idle or paused cluster gets its newest steps at once. Quiet time counts, because it shows that an action is stuck.
+    const key = `${root} ${everyMessage} ${(cluster.idle || pace.paused) && [cluster.parts.kernel.trace.nextForeground, cluster.nowUs].join()}`;
     const known = costly.get(cluster);
     const startMs = platform.nowMs();
     if (known?.key === key && startMs < known.untilMs) return known.flow;
