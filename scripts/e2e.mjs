@@ -1,9 +1,11 @@
 // npm run e2e: tests the extension in a real VS Code, installed from the .vsix.
 // It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
-// and breakpoints (keep), three tasks of a mock exam (exam), and an untrusted folder (restricted). --only NAME,NAME runs just those parts.
+// and breakpoints (keep), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
+// --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
+// --oldest installs and uses the oldest VS Code that the extension supports.
 // --retry runs a failed part once more in a new window, and reports it as flaky if it then passes.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
@@ -17,13 +19,14 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundleForNode } from './lib/bundle.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
-import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
+import { codeServerObstacle, installCodeServer, isOldestVscode } from './lib/code-server-install.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
 import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { withVscode } from './lib/session.mjs';
+import { desktopDefaults } from './lib/settings.mjs';
 import { withVscodeWeb } from './lib/vscode-web.mjs';
 import { launchBrowser, openWorkbench, windowText } from './lib/workbench.mjs';
 
@@ -69,7 +72,11 @@ const usualParts = {
   keep: drive('keep-and-debug', 'keepAndDebug'),
   exam: drive('exam', 'sitExam', { wish }),
   web: runOnTheWeb,
-  restricted: runInUntrustedFolder,
+  restricted: drive('restricted', 'untrustedFolder', {
+    wish: { asksForTrust: !isOldestVscode },
+    settings: desktopDefaults,
+    startsUntrusted: true,
+  }),
 };
 const parts = {
   ...usualParts,
@@ -125,10 +132,10 @@ function splitOnce(text) {
 }
 
 /** Runs the steps that `file` exports as `name`, or that this function returns for `wish`. If a step fails, the remaining steps count as failed. */
-async function runInNewWindow(file, name, { wish = undefined, settings = {} } = {}) {
+async function runInNewWindow(file, name, { wish = undefined, ...options } = {}) {
   const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)).href);
   await mkdir(screenshots, { recursive: true });
-  await withVscode({ settings }, async ({ folder, server }) => {
+  await withVscode(options, async ({ folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
     await runSteps(wish === undefined ? steps : steps(wish), { page, folder, screenshots, problems });
     // An open window would go on painting beside all later ones.
@@ -156,22 +163,6 @@ async function solveLessons() {
       for (const number of flag(`--${part}`).match(/\d+/g) ?? [])
         await runSteps([solving(part, Number(number))], { page, folder, screenshots, problems });
     }
-  });
-}
-
-/** Runs VS Code in Restricted Mode, without its dialog at the start. */
-async function runInUntrustedFolder() {
-  const { untrustedFolder } = await import(pathToFileURL(await bundleForNode('extension/test/drive/restricted.ts')).href);
-  await mkdir(screenshots, { recursive: true });
-  const settings = {
-    'security.workspace.trust.enabled': true,
-    'security.workspace.trust.startupPrompt': 'never',
-    // Otherwise VS Code asks for trust before it opens any terminal.
-    'terminal.integrated.allowInUntrustedWorkspace': true,
-  };
-  await withVscode({ settings, startsUntrusted: true }, async ({ folder, server }) => {
-    const { page, problems } = await openWorkbench(browser, server, { folder });
-    await runSteps(untrustedFolder, { page, folder, screenshots, problems });
   });
 }
 

@@ -92,7 +92,7 @@ export async function installCodeServer(say) {
 async function addPrograms(workbench, env) {
   await mustRun('npm', ['rebuild', 'argon2'], { cwd: folder, env: { ...env, npm_config_build_from_source: 'true', CXXFLAGS: '-O0' } });
   // `npm rebuild` would also run a script that is only for the developers of node-pty, and fails.
-  await mustRun('npm', ['run', 'install', '--ignore-scripts'], { cwd: path.join(workbench, 'node_modules/node-pty'), env });
+  await mustRun('npm', ['exec', '--call', 'node-gyp rebuild'], { cwd: path.join(workbench, 'node_modules/node-pty'), env });
   const ripgrep = path.join(folder, 'ripgrep');
   await mustRun('npm', ['install', '--ignore-scripts', '--prefix', ripgrep, '@vscode/ripgrep-universal@1.18.0'], { cwd: folder, env });
   await rename(

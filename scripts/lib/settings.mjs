@@ -40,3 +40,11 @@ export const quietSettings = {
   'json.schemaDownload.enable': false,
   'files.simpleDialog.enable': true,
 };
+
+/** What a new desktop has, where VS Code in a browser or the settings above differ. */
+export const desktopDefaults = {
+  'security.workspace.trust.enabled': true,
+  // Older releases ask at the start. Those users reach Restricted Mode by answering No.
+  'security.workspace.trust.startupPrompt': 'never',
+  'files.autoSave': 'off',
+};

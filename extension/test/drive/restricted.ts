@@ -1,12 +1,14 @@
 // Tests a folder that the user has not trusted: the editor checks manifests and the simulated cluster works, but the extension runs no
-// other programs.
-import { mkdirSync, writeFileSync } from 'node:fs';
+// other programs. As on a new desktop, files are not saved automatically.
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deleting } from './deleting.ts';
 import { faults } from './faults.ts';
-import { realFiles } from './real-files.ts';
-import { clickLens, clickText, codeLens, openFile, quickFix, until } from './workbench-actions.ts';
-import type { Step } from './step.ts';
+import { lessonTerminal } from './lesson-terminal.ts';
+import { trustedFiles, untrustedFiles } from './real-files.ts';
+import { clickLens, clickText, codeLens, openFile, quickFix, runCommand, until } from './workbench-actions.ts';
+import type { Step, VscodeRelease } from './step.ts';
 
 const restricted: readonly Step[] = [
   {
@@ -22,7 +24,7 @@ const restricted: readonly Step[] = [
     },
   },
   {
-    name: 'in an untrusted folder, Apply starts a cluster, and pods ignore the images that the folder describes',
+    name: 'in an untrusted folder, Apply starts a cluster with the unsaved text, and pods ignore the images that the folder describes',
     async act({ page, folder, shoot }) {
       // In a trusted folder, this file would remove the tag of nginx that the manifest uses.
       const images = path.join(folder, '.kubelab/images');
@@ -34,7 +36,10 @@ const restricted: readonly Step[] = [
           .waitFor({ timeout }),
       );
       await codeLens(page, '3/3 ready').first().waitFor();
+      assert.match(readFileSync(path.join(folder, 'deployment.yaml'), 'utf8'), /replcas/);
       await shoot('20-restricted-dark');
+      await runCommand(page, 'File: Save All Files');
+      await page.locator('.tab.dirty').waitFor({ state: 'hidden' });
     },
   },
   {
@@ -54,4 +59,6 @@ const restricted: readonly Step[] = [
   },
 ];
 
-export const untrustedFolder: readonly Step[] = [...restricted, ...deleting, ...faults, ...realFiles];
+export function untrustedFolder(release: VscodeRelease): readonly Step[] {
+  return [...restricted, ...deleting, ...faults, untrustedFiles(release), ...lessonTerminal(release), trustedFiles];
+}

@@ -17,6 +17,11 @@ export interface StepContext {
   readonly shoot: (name: string, window?: Page) => Promise<unknown>;
 }
 
+export interface VscodeRelease {
+  /** Whether it asks before it opens our terminal in an untrusted folder. */
+  readonly asksForTrust: boolean;
+}
+
 export interface Step {
   /** The behaviour that the step tests, with its condition. CI prints it. */
   readonly name: string;
