@@ -33,8 +33,10 @@ const readableColumnsPx = twoColumnsPx + 350;
 const drillColumnsPx = standardPx.lesson + 688;
 /** Of the height. A drill is solved in the terminal, and its picture explains nothing. */
 const terminalShares: Readonly<Record<Lesson['kind'], number>> = { lesson: 0.38, drill: 0.48 };
-/** The tab and 14 rows of the default font. A low window gives the terminal at most half of its height. */
-const minTerminalPx = 316;
+/** The tab and 14 rows of the default font. */
+const fullTerminalPx = 304;
+/** In a low window, the terminal grows beyond its share only while the cluster view keeps this height. */
+const minViewHeightPx = 366;
 const terminalTimeoutMs = 5000;
 /** The terminal of an exam gets about 110 columns before the page grows or a side bar stays. */
 const examPx = { page: 420, widePage: 560, terminal: 900 };
@@ -291,7 +293,7 @@ async function setColumns(
   const pagePx = Math.round(standardPx.lesson + Math.min(sparePx / 3, 150));
   const restPx = widthPx - pagePx;
   const clusterPx = Math.min(Math.round(standardPx['cluster view'] + sparePx / 3), restPx - minGroupPx);
-  const terminalPx = Math.round(Math.max(heightPx * terminalShares[kind], Math.min(minTerminalPx, heightPx / 2)));
+  const terminalPx = Math.round(Math.max(heightPx * terminalShares[kind], Math.min(fullTerminalPx, heightPx - minViewHeightPx)));
   const beside = hasFileColumn ? { groups: [{ size: restPx - clusterPx }, { size: clusterPx }] } : {};
   const right = { size: restPx, groups: [{ size: heightPx - terminalPx, ...beside }, { size: terminalPx }] };
   const rest = hasTerminal ? [right] : (beside.groups ?? [{ size: restPx }]);
