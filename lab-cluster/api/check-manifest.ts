@@ -79,7 +79,8 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
     ({ ...problem([field], message, 'NoMatch'), suggestion, ...(isCustom && { severity: 'warning' }) });
   if (version !== undefined) return suggested('apiVersion', version, groupOf(version) !== group && kindOf(version, name) === undefined);
   const siblings = catalog.kinds.filter((kind) => kind.apiVersion === apiVersion).map((kind) => kind.kind);
-  const similar = nearestName(name, siblings);
+  // The version may be wrong as well.
+  const similar = nearestName(name, siblings) ?? (isBuiltIn ? catalog.kinds.find(({ kind }) => kind.toLowerCase() === name.toLowerCase())?.kind : undefined);
   if (similar !== undefined) return suggested('kind', similar, !isBuiltIn);
   const at = siblings.length > 0 ? 'kind' : 'apiVersion';
   if (isBuiltIn) return problem([at], message, 'NoMatch');

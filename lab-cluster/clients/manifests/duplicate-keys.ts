@@ -11,7 +11,7 @@ const MAX_PROBLEMS = 20;
 export function duplicateProblems(text: string, document: YamlDocument): readonly Problem[] {
   const problems: Problem[] = [];
   visit(document, {
-    Map(_key, map) {
+    Map(position, map) {
       const seen = new Map<string, Pair>();
       for (const pair of map.items) {
         const key = keyText(pair);
@@ -20,7 +20,9 @@ export function duplicateProblems(text: string, document: YamlDocument): readonl
         const earlier = seen.get(key);
         seen.set(key, pair);
         if (earlier === undefined) continue;
-        const message = `${JSON.stringify(key)} is already set in this map: only the last one counts.`;
+        const mayStartItem = typeof position === 'number' && earlier === map.items[0];
+        const repair = mayStartItem ? 'Start a new item with `- `, or remove one' : 'Merge the two, or remove one';
+        const message = `\`${key}\` appears twice. ${repair}. Only the last one counts.`;
         problems.push({
           ...range,
           severity: 'warning',

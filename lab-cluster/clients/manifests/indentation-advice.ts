@@ -1,4 +1,5 @@
-// Explains a line with wrong indentation: by how many spaces it is wrong, which field it belongs next to, and the fix that moves it.
+// Explains a line with wrong indentation by the nearest column above it, where no schema can say where the line belongs.
+import { counted } from '../../base/text/phrases.ts';
 import type { TextChange, SyntaxAdvice } from './manifest-types.ts';
 
 interface Field {
@@ -26,9 +27,8 @@ export function indentationAdvice(text: string, start: number): SyntaxAdvice | u
   const spaces = distance(nearest, here);
   if (spaces > MAX_SPACES) return undefined;
   const isTooFar = here.column > nearest.column;
-  const count = spaces === 1 ? 'one space' : `${spaces} spaces`;
   return {
-    message: `\`${here.name}\` is indented ${count} too ${isTooFar ? 'far' : 'little'}: it belongs in the column of \`${nearest.name}\` above.`,
+    message: `${isTooFar ? 'Unindent' : 'Indent'} \`${here.name}\` by ${counted(spaces, 'space')}, to line it up with \`${nearest.name}\` above.`,
     fixes: [
       {
         title: `Move \`${here.name}\` below \`${nearest.name}\``,

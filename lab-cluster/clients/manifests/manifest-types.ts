@@ -22,7 +22,10 @@ export interface Problem {
   readonly start: number;
   readonly end: number;
   readonly severity: 'error' | 'warning' | 'information';
+  /** In the words of the API server or kubectl, if they report this problem too. */
   readonly message: string;
+  /** What is wrong and how to repair it, in plain words. Users see it first. Absent if `message` already says that. */
+  readonly explanation?: string;
   /** The field in Kubernetes' notation, the type of the YAML error, or the name of a warning about the application. */
   readonly code: string;
   readonly fixes: readonly Fix[];

@@ -1,6 +1,5 @@
 // Proposes corrections for the API server's findings: missing fields, values of a wrong type, selectors that do not match. Pure.
 import { isScalar } from 'yaml';
-import { type CatalogFor, kindOfType } from '../../api/custom/catalog-for.ts';
 import { placeInSchema } from '../../api/custom/schema/lookup.ts';
 import { fieldAt, type Typed, fieldsAt } from '../../api/field-lookup.ts';
 import { encodeBase64 } from '../../base/text/base64.ts';
@@ -12,6 +11,10 @@ import { exampleValue } from './assist/custom-examples.ts';
 import { dotted, entriesAt, itemPaths, kindOf, nameOf, podPathOf } from './assist/known-objects.ts';
 import { referenceAt } from './assist/references.ts';
 import { usualValues } from './assist/usual-values.ts';
+import { allowedValues } from './explain/intents.ts';
+import type { Mistake } from './explain/mistake-types.ts';
+import { validName } from './explain/name-sentences.ts';
+import { isWrongType } from './explain/shapes.ts';
 import { type FieldPath, placeOf } from './field-ranges.ts';
 import type { Fix } from './manifest-types.ts';
 import { removeField, setField } from './yaml-edits.ts';
@@ -24,24 +27,17 @@ interface Correction {
 }
 
 /** `value`: the parsed document. */
-export function quickFixes(
-  text: string,
-  document: YamlDocument,
-  value: unknown,
-  finding: ManifestProblem,
-  catalogFor: CatalogFor,
-): readonly Fix[] {
+export function quickFixes(text: string, document: YamlDocument, value: unknown, { finding, intent, kind: type }: Mistake): readonly Fix[] {
   const root = finding.path[0] === 'items' ? finding.path.slice(0, 2) : [];
   const object = valueAt(value, root);
   if (!isMap(object) || finding.isOfLaterRelease === true) return [];
   if (finding.reason === 'UnknownField') {
-    const change = finding.suggestion === undefined ? removeField(text, document, finding.path) : undefined;
-    return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change] }];
+    const change = intent.type !== 'rename' ? removeField(text, document, finding.path) : undefined;
+    return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], ...(intent.type !== 'unknown' && { isLastResort: true }) }];
   }
   const { node } = placeOf(document, finding.path);
   // `1.10` is the number 1.1, but its author means the text.
   const written = isScalar(node) ? node.source : undefined;
-  const type = kindOfType(typeOf(object), catalogFor) ?? typeOf(object);
   return corrections(type, object, { ...finding, path: finding.path.slice(root.length) }, written).flatMap(
     ({ title, path, value: corrected }) => {
       const whole = [...root, ...path];
@@ -57,12 +53,12 @@ export function quickFixes(
 function corrections(
   type: Typed,
   object: JsonMap,
-  { path, reason, message }: ManifestProblem,
+  finding: ManifestProblem,
   written: string | undefined,
 ): readonly Correction[] {
+  const { path, reason, message, suggestion } = finding;
   if (message.includes('`selector` does not match template `labels`')) return selectorCorrections(object);
-  const isMistyped = reason === 'FieldValueTypeInvalid' && /: "(?:string|integer|number|boolean|object|array)"$/.test(message);
-  if (reason === 'TypeMismatch' || isMistyped) return typeCorrections(type, object, path, written);
+  if (reason !== 'Malformed' && isWrongType(finding)) return typeCorrections(type, object, path, written);
   const [plural, group] = [stringAt(valueAt(object, ['spec', 'names']), 'plural'), stringAt(object['spec'], 'group')];
   if (message.endsWith('spec.names.plural+"."+spec.group')) return plural && group ? [changeTo(path, `${plural}.${group}`)] : [];
   if (reason === 'FieldValueNotFound' && dotted(path).endsWith('.volumeMounts.name')) return mountCorrections(object, path);
@@ -72,27 +68,18 @@ function corrections(
   if (limit !== undefined) return [changeTo(path, Number(limit))];
   if (typeof value !== 'string') return [];
   if (message.includes('illegal base64')) return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
-  const name = value
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '');
-  if (/RFC 1123|DNS-1035/.test(message) && name !== value && name !== '') return [changeTo(path, name)];
-  const quantity = value.replace(/^([\d.]+) ?([kmgt])i?b$/i, (_, count: string, unit: string) => `${count}${unit.toUpperCase()}i`);
-  if (message.includes('quantit') && quantity !== value) return [changeTo(path, quantity)];
-  return allowedValues(message).map((word) => changeTo(path, word));
+  const name = message.includes(JSON.stringify(value)) ? validName(value, message) : undefined;
+  if (name !== undefined) return [changeTo(path, name)];
+  if (/^\d+$/.test(value) && path.at(-1) !== 'name' && /at least one letter|percent string/.test(message)) return [changeTo(path, Number(value))];
+  // The usual value comes first.
+  const allowed = allowedValues(message).toSorted((a, b) => Number(b === suggestion) - Number(a === suggestion));
+  return allowed.slice(0, MAX_CHOICES).map((word) => changeTo(path, word));
 }
+
+const MAX_CHOICES = 6;
 
 function changeTo(path: FieldPath, value: string | number | boolean): Correction {
   return { title: `Change to \`${value}\``, path, value };
-}
-
-function allowedValues(message: string): readonly string[] {
-  const list = /(?:supported|valid) values: (.*)/.exec(message)?.[1] ?? '';
-  return [...list.matchAll(/"([^"]+)"/g)].map((match) => match[1] ?? '').slice(0, 6);
-}
-
-function typeOf(object: JsonMap): { readonly apiVersion: string; readonly kind: string } {
-  return { apiVersion: stringAt(object, 'apiVersion') ?? '', kind: kindOf(object) };
 }
 
 function selectorCorrections(object: JsonMap): readonly Correction[] {
@@ -127,11 +114,7 @@ function typeCorrections(kind: Typed, object: JsonMap, path: FieldPath, written:
     const merged = Object.fromEntries(entries);
     return isMergeable && Object.keys(merged).length === entries.length ? [{ title: 'Remove the dashes', path, value: merged }] : [];
   }
-  if (written === undefined) return [];
-  if (type === 'string') return [{ title: `Put \`${written}\` in quotes`, path, value: written }];
-  if ((type === 'integer' && /^-?\d{1,9}$/.test(written)) || (type === 'number' && /^-?\d{1,9}(?:\.\d+)?$/.test(written)))
-    return [changeTo(path, Number(written))];
-  return type === 'boolean' && /^(?:true|false)$/i.test(written) ? [changeTo(path, written.toLowerCase() === 'true')] : [];
+  return written !== undefined && type === 'string' ? [{ title: `Put \`${written}\` in quotes`, path, value: written }] : [];
 }
 
 function mountCorrections(object: JsonMap, path: FieldPath): readonly Correction[] {
@@ -156,12 +139,12 @@ function additions(type: Typed, object: JsonMap, path: FieldPath, reason: string
     return [{ title: 'Add `storage: 1Gi`', path: [...path.slice(0, -1), 'requests', 'storage'], value: '1Gi' }];
   }
   if (field === undefined || field.name !== name) return [];
-  const allowed = allowedValues(message);
+  const allowed = allowedValues(message).slice(0, MAX_CHOICES);
   if (allowed.length === 0 && reason !== 'FieldValueRequired' && !field.required) return [];
   const place = type.custom && placeInSchema(type.custom.schema, path);
   const isChoice = type.kind === 'CustomResourceDefinition' && (name === 'type' || name === 'scope');
   const words = isChoice ? usualValues(type.kind, dotted(path)) : allowed;
-  const example = (): unknown => (place !== undefined && 'node' in place ? exampleValue(place.node) : exampleOf(object, path, field));
+  const example = (): unknown => (place !== undefined && 'node' in place ? exampleValue(place.node) : exampleOf(type, object, path, field));
   const values = words.length > 0 && !field.isList ? words : [example()];
   return values.map((value) => ({
     title: `Add \`${name}${typeof value === 'string' || typeof value === 'number' ? `: ${value}` : ''}\``,
@@ -187,25 +170,29 @@ const EXAMPLES: readonly (readonly [RegExp, unknown])[] = [
   [/\.conversionReviewVersions$/, ['v1']],
 ];
 
+export function knownExample(path: FieldPath): unknown {
+  return EXAMPLES.find(([pattern]) => pattern.test(dotted(path)))?.[1];
+}
+
 /** A value for a missing field, with the required fields inside it. The user then adapts it. */
-function exampleOf(object: JsonMap, path: FieldPath, field: FieldFacts): unknown {
+function exampleOf(type: Typed, object: JsonMap, path: FieldPath, field: FieldFacts): unknown {
   const name = dotted(path);
-  const known = EXAMPLES.find(([pattern]) => pattern.test(name));
-  if (known !== undefined) return known[1];
+  const known = knownExample(path);
+  if (known !== undefined) return known;
   const own = nameOf(object) || 'example';
   const labels = valueAt(object, ['spec', 'template', 'metadata', 'labels']) ?? { app: own };
   if (name === 'spec.selector') return field.hasFields ? { matchLabels: labels } : labels;
   if (field.name === 'name' && itemPaths(object, path.slice(0, -2)).length > 1) return `${own}-${Number(path.at(-2)) + 1}`;
   const inner = field.isList ? [...path, 0] : path;
   const required = field.hasFields
-    ? fieldsAt(typeOf(object), inner)
+    ? fieldsAt(type, inner)
         .filter((one) => one.required)
         .reverse()
     : [];
   const word = field.values[0] ?? usualValues(kindOf(object), name)[0] ?? own;
   const scalar = field.type.includes('integer') ? 1 : field.type === 'boolean' ? false : field.type.startsWith('map[') ? {} : word;
   const value = field.hasFields
-    ? Object.fromEntries(required.map((one) => [one.name, exampleOf(object, [...inner, one.name], one)]))
+    ? Object.fromEntries(required.map((one) => [one.name, exampleOf(type, object, [...inner, one.name], one)]))
     : scalar;
   return field.isList ? [value] : value;
 }

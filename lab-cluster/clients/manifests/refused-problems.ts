@@ -1,7 +1,9 @@
 // Finds the text to underline for the error of a write: the field of each cause, or without causes the name or the namespace of the object. Pure.
 import { isAboutOtherErrors, type ManifestProblem, problemOfCause } from '../../api/check-manifest.ts';
+import { onlyBuiltIn } from '../../api/custom/catalog-for.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import { parseYaml, readDocument } from '../kubectl/yaml-documents.ts';
+import { mistakesOf } from './explain/find-mistakes.ts';
 import { findingProblems } from './finding-problems.ts';
 import type { Problem } from './manifest-types.ts';
 
@@ -14,7 +16,7 @@ export function refusedProblems(text: string, status: Status): readonly Problem[
     ({ field, message = '' }) => field !== undefined && field !== '' && !isAboutOtherErrors(message),
   );
   const findings = causes.map((cause) => problemOfCause(cause, object));
-  return findingProblems(text, document, findings.length > 0 ? findings : [wholeRefusal(status)]);
+  return findingProblems(text, document, object, mistakesOf(object, findings.length > 0 ? findings : [wholeRefusal(status)], onlyBuiltIn));
 }
 
 function wholeRefusal({ message = 'refused', reason = 'Refused', details }: Status): ManifestProblem {

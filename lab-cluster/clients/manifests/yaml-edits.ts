@@ -69,3 +69,13 @@ export function blockText(value: unknown, column: number): string {
 export function flowText(value: unknown): string {
   return stringify(value, { ...STYLE, collectionStyle: 'flow' }).trimEnd();
 }
+
+/** Applies changes that do not overlap. */
+export function changed(text: string, changes: readonly TextChange[]): string {
+  let [result, from] = ['', 0];
+  for (const { start, end, text: part } of changes.toSorted((a, b) => a.start - b.start)) {
+    result += text.slice(from, start) + part;
+    from = end;
+  }
+  return result + text.slice(from);
+}

@@ -1,16 +1,11 @@
 // Helpers for the tests of this folder. In their texts, `‸` marks the cursor.
 import { FileObjects } from './known-objects.ts';
-import type { TextChange } from '../manifest-types.ts';
 import { noSurroundings, type Surroundings } from './surroundings.ts';
+
+export { changed } from '../yaml-edits.ts';
 
 export function marked(text: string): readonly [text: string, offset: number] {
   return [text.replace('‸', ''), text.indexOf('‸')];
-}
-
-export function changed(text: string, changes: readonly TextChange[]): string {
-  return changes
-    .toSorted((a, b) => b.start - a.start)
-    .reduce((all, { start, end, text: part }) => all.slice(0, start) + part + all.slice(end), text);
 }
 
 /** The objects of a file of the workspace and of the cluster, both as YAML. */

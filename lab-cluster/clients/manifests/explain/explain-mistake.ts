@@ -1,0 +1,77 @@
+// Says in a sentence or two what is wrong and how to repair it. The words come from the kind of error and the schema.
+import { fieldsAt } from '../../../api/field-lookup.ts';
+import { listed } from '../../../base/text/phrases.ts';
+import { valueAt } from '../../kubectl/values.ts';
+import { dotted, entriesAt } from '../assist/known-objects.ts';
+import type { FieldPath } from '../field-ranges.ts';
+import { isMissing } from './consequences.ts';
+import { isTypo } from './intents.ts';
+import { missingSentence } from './missing-sentences.ts';
+import type { Mistake } from './mistake-types.ts';
+import { ruleSentence } from './rule-sentences.ts';
+import { hasField, isBelow, isWrongType } from './shapes.ts';
+import { typeSentence } from './type-sentences.ts';
+import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, upperFirst, withArticle } from './words.ts';
+
+/** `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is known. */
+export function explainMistake(mistake: Mistake, source?: string): string | undefined {
+  const { finding, intent, path } = mistake;
+  const { reason, message } = finding;
+  if (finding.isOfLaterRelease === true) return message.slice(message.lastIndexOf('Kubernetes has '));
+  if (reason === 'NoMatch') return kindSentence(mistake);
+  if (reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap') return fieldSentence(mistake);
+  if (isWrongType(finding)) return typeSentence(mistake, source);
+  if (reason === 'Warning') return path.length === 0 ? undefined : `${code(lastKey(path))}: ${message}`;
+  if (!reason.startsWith('FieldValue')) return undefined;
+  return isMissing(mistake) ? missingSentence(mistake) : ruleSentence(mistake);
+}
+
+function kindSentence({ kind: { apiVersion, kind }, path, finding: { suggestion, severity, message } }: Mistake): string {
+  if (suggestion === undefined) {
+    if (message.includes('does not serve')) return `${code(kind)} is not simulated, so it is not checked.`;
+    if (severity === 'warning')
+      return `${code(kind)} is not checked. Add its CustomResourceDefinition to your files, or install it in the cluster.`;
+    if (kind === 'PodSecurityPolicy') return 'PodSecurityPolicy was removed in 1.25. Delete it, and use Pod Security Admission.';
+    return `${code(apiVersion)} has no kind ${code(kind)}. Check \`kind\` and \`apiVersion\` with \`kubectl api-resources\`.`;
+  }
+  if (severity === 'warning') return `Did you mean ${code(suggestion)}? No CustomResourceDefinition has ${code(kind)} in ${code(apiVersion)}.`;
+  const fault = path[0] === 'kind' ? `There is no kind ${code(kind)}.` : `${code(apiVersion)} has no ${kind} in this release.`;
+  return faultAndRepair(/alpha|beta/.test(apiVersion) ? fault : fault.replace(' in this release', ''), `Write ${code(suggestion)}.`);
+}
+
+/** With more fields, a list of them would not help. */
+const MAX_LISTED_FIELDS = 6;
+
+function fieldSentence(mistake: Mistake): string {
+  const { kind, path, intent } = mistake;
+  const [parent, name] = [path.slice(0, -1), String(path.at(-1))];
+  const fault = `${upperFirst(ownerOf(mistake, parent))} has no ${code(name)}.`;
+  if (intent.type === 'foreign') return intent.sentence;
+  if (intent.type === 'move') return moveSentence(mistake, intent.home);
+  if (intent.type === 'rename') return faultAndRepair(fault, `Write ${code(intent.name)}.`);
+  if (intent.type === 'unwrap')
+    return faultAndRepair(fault, /labels$/i.test(name) ? 'List the labels directly.' : 'Remove this line and unindent its fields.');
+  const known = fieldsAt(kind, parent).map((field) => field.name);
+  if (lastKey(parent) === 'env' && entriesAt(mistake.object, parent).length === 1)
+    return `A variable needs two fields. Write ${code(`name: ${name}`)}, and \`value:\` below it.`;
+  const twin = known.find((other) => name.length > 4 && isTypo(name, other));
+  if (twin !== undefined) return faultAndRepair(fault, `Merge it into ${code(twin)}, or remove it.`);
+  const hasFew = known.length > 0 && known.length <= MAX_LISTED_FIELDS && parent.length > 0;
+  return faultAndRepair(fault, 'Remove this field.') + (hasFew ? ` Only ${choices(known)} can go here.` : '');
+}
+
+function moveSentence({ kind, object, path, others }: Mistake, home: FieldPath): string {
+  const parent = path.slice(0, -1);
+  const all = [path, ...others.map((other) => other.path)].map((each) => code(each.at(-1), 32));
+  const names = all.join().length > 36 && all.length > 1 ? `this field and ${all.length - 1} more` : listed(all);
+  const detail = names.startsWith('this') ? ` They are ${listed(all, 8)}.` : '';
+  if (isBelow(home, parent) && valueAt(object, home.slice(0, parent.length + 1)) === undefined) {
+    const levels = dotted(home.slice(parent.length)).split('.');
+    const nested = levels.map((level) => code(`${level}:`)).join(' → ');
+    const form = typeof home.at(-1) === 'number' ? ', as a list item' : '';
+    return `Add ${nested} here, and indent ${names} under it${form}.${detail}`;
+  }
+  const neighbour = entriesAt(object, home).find(([key]) => hasField(kind, home, key))?.[0];
+  const fault = ` ${upperFirst(parent.length === 0 ? withArticle(kind.kind) : ownerOf({ kind }, parent))} has no such field${all.length > 1 ? 's' : ''}.`;
+  return `Move ${names} to ${placeName(home)}${neighbour === undefined ? '' : `, next to ${code(neighbour)}`}.${detail || fault}`;
+}

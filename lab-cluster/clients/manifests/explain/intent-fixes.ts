@@ -1,0 +1,64 @@
+// Quick fixes that carry out what the author meant: rename a field, move it, remove a level, or replace a value.
+import { isScalar } from 'yaml';
+import { valueAt } from '../../kubectl/values.ts';
+import type { YamlDocument } from '../../kubectl/yaml-documents.ts';
+import { dotted } from '../assist/known-objects.ts';
+import { type FieldPath, placeOf, type Range } from '../field-ranges.ts';
+import { blockOf, hasDash, type Line, linesOf, shifted } from '../layout/lines.ts';
+import type { Fix } from '../manifest-types.ts';
+import { removeField, setField } from '../yaml-edits.ts';
+import type { Mistake } from './mistake-types.ts';
+import { isBelow, isWrongType } from './shapes.ts';
+import { placeName } from './words.ts';
+
+export function intentFixes(text: string, document: YamlDocument, mistake: Mistake): readonly Fix[] {
+  const { intent, finding } = mistake;
+  const { key, value, node, complete } = placeOf(document, finding.path);
+  if (!complete) return [];
+  if (intent.type === 'rename') return key ? [replacement(text, key, intent.name)] : [];
+  if (intent.type === 'move') return moveFixes(text, document, mistake, intent.home);
+  if (intent.type === 'unwrap') {
+    const [line, ...inner] = blockAt(linesOf(text), document, mistake);
+    if (line === undefined || inner[0] === undefined || line.value !== '') return [];
+    const removal = { start: line.start, end: text.indexOf('\n', line.end) + 1, text: '' };
+    return [{ title: `Remove the line \`${line.key}:\``, changes: [removal, ...shifted(inner, line.indent - inner[0].indent)] }];
+  }
+  if (intent.type !== 'replace' || value === undefined || !isScalar(node) || typeof node.value !== 'string') return [];
+  if (typeof intent.value === 'string') return [replacement(text, value, intent.value)];
+  if (!isWrongType(finding) || typeof intent.value === 'object') return [];
+  const written = /^0[0-7]{3}$/.test(node.value) ? node.value : JSON.stringify(intent.value);
+  return [{ title: `Change to \`${written}\``, changes: [{ ...value, text: written }] }];
+}
+
+function replacement(text: string, range: Range, word: string): Fix {
+  const quote = /^["']/.exec(text.slice(range.start, range.end))?.[0] ?? '';
+  return { title: `Change to \`${word}\``, changes: [{ ...range, text: `${quote}${word}${quote}` }] };
+}
+
+/** The lines of a field. Empty if its first line has something else before it. */
+function blockAt(lines: readonly Line[], document: YamlDocument, { finding }: Mistake): readonly Line[] {
+  const { key } = placeOf(document, finding.path);
+  const line = lines.find(({ start, column }) => start + column === key?.start);
+  return line === undefined || hasDash(line) || /^["']/.test(line.content) ? [] : blockOf(lines, line);
+}
+
+function moveFixes(text: string, document: YamlDocument, mistake: Mistake, home: FieldPath): readonly Fix[] {
+  const { path, object, finding, others } = mistake;
+  const [parent, lines] = [path.slice(0, -1), linesOf(text)];
+  const blocks = [mistake, ...others].map((each) => blockAt(lines, document, each));
+  const [first, ...rest] = blocks.flat();
+  if (first === undefined || blocks.some((block) => block.length === 0)) return [];
+  const levels = home.slice(parent.length);
+  const isNew = isBelow(home, parent) && valueAt(object, home.slice(0, parent.length + 1)) === undefined;
+  if (isNew && !levels.includes(0) && rest.every((line, at) => line.index === first.index + at + 1)) {
+    const head = levels.map((level, depth) => `${' '.repeat(first.indent + 2 * depth)}${level}:\n`).join('');
+    const insertion = { start: first.start, end: first.start, text: head + '  '.repeat(levels.length) };
+    return [{ title: `Insert \`${dotted(levels)}:\` above \`${first.key}\``, changes: [insertion, ...shifted(rest, 2 * levels.length)] }];
+  }
+  // The value is written anew, which would lose its comments and anchors.
+  const removal = others.length === 0 && isBelow(finding.path, path) ? removeField(text, document, path) : undefined;
+  if (removal === undefined || /(?:^|\s)[#&*]/.test(text.slice(removal.start, removal.end))) return [];
+  const addition = setField(text, document, [...home, ...path.slice(-1)], valueAt(object, path));
+  if (addition === undefined || (addition.end >= removal.start && addition.start <= removal.end)) return [];
+  return [{ title: `Move \`${first.key}\` to ${placeName(home)}`, changes: [removal, addition] }];
+}

@@ -1,0 +1,30 @@
+// One mistake in an object: the API server's finding, and what the author probably meant.
+import type { ManifestProblem } from '../../../api/check-manifest.ts';
+import type { Typed } from '../../../api/field-lookup.ts';
+import type { FieldPath } from '../field-ranges.ts';
+
+/** A position in an object in which the mistakes that were found earlier are already corrected. */
+export interface Site {
+  readonly kind: Typed;
+  readonly object: unknown;
+  readonly path: FieldPath;
+}
+
+export type Intent =
+  | { readonly type: 'rename'; readonly name: string }
+  /** The field belongs in the map at `home`. */
+  | { readonly type: 'move'; readonly home: FieldPath }
+  /** The field's content belongs directly in its parent. */
+  | { readonly type: 'unwrap' }
+  | { readonly type: 'replace'; readonly value: unknown }
+  /** The field is from another version of the API, or from another tool. `successors` are the fields that take its place. */
+  | { readonly type: 'foreign'; readonly sentence: string; readonly successors: readonly FieldPath[] }
+  | { readonly type: 'unknown' };
+
+export interface Mistake extends Site {
+  /** Its path leads to what the author wrote. */
+  readonly finding: ManifestProblem;
+  readonly intent: Intent;
+  /** The other findings that the same repair removes. */
+  readonly others: readonly Mistake[];
+}

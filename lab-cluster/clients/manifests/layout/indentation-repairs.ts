@@ -1,0 +1,144 @@
+// Proposes other places for a line: another indentation, a dash more or less, or a missing line above it. The schema limits the choice.
+import { fieldsAt, formAt, type Typed } from '../../../api/field-lookup.ts';
+import { counted } from '../../../base/text/phrases.ts';
+import { hasField } from '../explain/shapes.ts';
+import { code, itemNoun, lastKey } from '../explain/words.ts';
+import type { FieldPath } from '../field-ranges.ts';
+import { blockOf, hasDash, headOf, type Line, type Repair, runFrom, type Slot, shifted, slotsAbove, TEXT_START, withPrefix } from './lines.ts';
+
+export interface Suspect {
+  readonly kind: Typed;
+  readonly lines: readonly Line[];
+  readonly line: Line;
+  /** Whether the line may move into a map with free keys that already has entries. Such a map accepts every mistake. */
+  readonly mayJoinMap: boolean;
+}
+
+export function indentationRepairs(suspect: Suspect): readonly Repair[] {
+  const { lines, line, kind } = suspect;
+  if (line.isText) return [];
+  return slotsAbove(lines, line)
+    .toReversed()
+    .flatMap((slot) => {
+      const { path, child, opener } = slot;
+      const isFull = child !== undefined && !suspect.mayJoinMap && formAt(kind, path) === 'map';
+      const asField = child?.isItem !== true && line.key !== undefined && !isFull && takes(kind, path, line);
+      const asItem = child?.isItem !== false && (formAt(kind, path) ?? 'list') === 'list' && takes(kind, [...path, 0], line);
+      const below = (lines[line.index + 1]?.indent ?? 0) - (line.column - line.indent);
+      const least = opener === undefined ? 0 : opener.column + (hasDash(line) ? 0 : 1);
+      const columns = child ? [child.column] : opener ? [opener.column + 2, below, below + line.column - line.indent] : [0, below];
+      return [...new Set(columns)]
+        .filter((column) => child !== undefined || column >= least)
+        .flatMap((column) => [
+          ...((hasDash(line) ? asItem : asField) ? shifts(suspect, slot, column) : []),
+          ...(hasDash(line) && asField ? withoutDash(suspect, slot, column) : []),
+          ...(!hasDash(line) && asItem ? withDash(suspect, slot, column) : []),
+        ]);
+    });
+}
+
+/** For a line that cannot be parsed, because the line with the name of its map or list is missing. */
+export function parentRepairs({ kind, lines, line }: Suspect): readonly Repair[] {
+  return slotsAbove(lines, line).toReversed().flatMap(({ path, child }) => {
+    if (child === undefined || child.isItem || child.column > line.indent - (hasDash(line) ? 0 : 1)) return [];
+    return fieldsAt(kind, path)
+      .filter(({ name }) => name !== 'status' && hasField(kind, [...path, name, ...(hasDash(line) ? [0] : [])], line.key ?? ''))
+      .map(({ name }) => ({
+        sentence: `Add the line ${code(`${name}:`)} above this one, lined up with ${code(child.line.key)}.`,
+        title: `Insert \`${name}:\` above \`${line.key}\``,
+        range: headOf(line),
+        changes: [{ start: line.start, end: line.start, text: `${' '.repeat(child.column)}${name}:\n` }],
+        doubt: 1.15,
+      }));
+  });
+}
+
+/** For a line that has fallen out of a text below `|`. */
+export function textRepairs({ lines, line }: Suspect): readonly Repair[] {
+  const opener = lines.slice(0, line.index).findLast(({ isText }) => !isText);
+  if (opener === undefined || !TEXT_START.test(opener.value)) return [];
+  const first = lines[opener.index + 1] ?? line;
+  const column = first === line ? opener.column + 2 : first.indent;
+  const runs = [
+    runFrom(lines, line, (next) => next.indent < column && next.key === undefined),
+    runFrom(lines, line, (next) => next.indent > opener.column || (next.key === undefined && !hasDash(next))),
+    runFrom(lines, line, (next) => next.indent >= line.indent),
+  ];
+  return runs.flatMap((run) => {
+    const by = column - Math.min(...run.map(({ indent }) => indent));
+    const sentence = `${shiftWords(run, by)}, to stay in the text below ${code(opener.value)}.`;
+    return by <= 0 ? [] : [{ sentence, title: 'Indent the text', range: headOf(line), changes: shifted(run, by), doubt: 0 }];
+  });
+}
+
+function takes(kind: Typed, path: FieldPath, { key }: Line): boolean {
+  if (formAt(kind, []) === undefined) return true;
+  return key === undefined ? formAt(kind, path) === 'scalar' : formAt(kind, [...path, key]) !== undefined;
+}
+
+/** The groups of lines that could have slipped together. */
+function runsOf({ kind, lines, line }: Suspect, path: FieldPath): readonly (readonly Line[])[] {
+  const siblings = (belongs: (next: Line) => boolean): readonly Line[] =>
+    runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && (hasDash(next) || belongs(next))));
+  const here = slotsAbove(lines, line).findLast(({ child }) => child?.column === line.indent && !child.isItem)?.path;
+  const isStray = (next: Line): boolean => here === undefined || !hasField(kind, here, next.key ?? '');
+  const runs = [
+    blockOf(lines, line),
+    [line],
+    siblings((next) => takes(kind, path, next) && isStray(next)),
+    siblings((next) => takes(kind, path, next)),
+    siblings(isStray),
+    siblings(() => true),
+  ];
+  return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at);
+}
+
+function shiftWords(run: readonly Line[], by: number): string {
+  const which = run.length === 1 ? 'this line' : `this line and the next${run.length === 2 ? '' : ` ${run.length - 1}`}`;
+  return `${by > 0 ? 'Indent' : 'Unindent'} ${which} by ${counted(Math.abs(by), 'space')}`;
+}
+
+function shifts(suspect: Suspect, { path, child }: Slot, column: number): readonly Repair[] {
+  const { line } = suspect;
+  const by = column - line.indent;
+  if (by === 0) return [];
+  const name = hasDash(line) ? 'the item' : code(line.key, 32);
+  const neighbour = child?.isItem === true ? `the other items of ${code(lastKey(path))}` : code(child?.line.key);
+  const place = child ? `next to ${neighbour}` : path.length === 0 ? 'at the top level' : `under ${code(lastKey(path))}`;
+  return runsOf(suspect, path).map((run, at) => ({
+    sentence: `${shiftWords(run, by)}: ${name} belongs ${place}.`,
+    title: `Put ${name} ${place}`,
+    range: headOf(line),
+    changes: shifted(run, by),
+    doubt: (Math.abs(by) + at) / 1000,
+  }));
+}
+
+function withoutDash({ lines, line }: Suspect, { path, child }: Slot, column: number): readonly Repair[] {
+  const isInPlace = column === line.column;
+  const alignment = child ? `line it up with ${code(child.line.key)}` : `put it under ${code(lastKey(path))}`;
+  const reason = path.at(-1) === 0 ? `It is part of the ${itemNoun(path)} above.` : 'It is a field, not a list item.';
+  const sentence = `${isInPlace ? `Replace the dash before ${code(line.key)} with a space` : `Remove the dash before ${code(line.key)}, and ${alignment}`}. ${reason}`;
+  return [blockOf(lines, line).slice(1), ...(isInPlace ? [] : [[]])].map((rest) => ({
+    sentence,
+    title: 'Remove the dash',
+    range: headOf(line),
+    changes: [withPrefix(line, ' '.repeat(column)), ...shifted(rest, column - line.column)],
+    doubt: 0.03,
+  }));
+}
+
+function withDash(suspect: Suspect, { path, child }: Slot, column: number): readonly Repair[] {
+  const { line } = suspect;
+  const where = child ? ', lined up with the dash above' : '';
+  return runsOf(suspect, [...path, 0]).map((run) => {
+    const rest = shifted(run.slice(1), column + 2 - line.indent);
+    return {
+      sentence: `Put \`- \` before ${code(line.key ?? line.content, 24)}${rest.length > 0 ? ", and line up the item's other fields with it" : where}. ${code(lastKey(path))} is a list.`,
+      title: 'Make it a list item',
+      range: headOf(line),
+      changes: [withPrefix(line, `${' '.repeat(column)}- `), ...rest],
+      doubt: 0.04,
+    };
+  });
+}

@@ -1,0 +1,50 @@
+// Rates a text by how much of it the schema accepts, so that the possible repairs of a document can be compared.
+import type { ManifestProblem } from '../../../api/check-manifest.ts';
+import { formAt, type Typed } from '../../../api/field-lookup.ts';
+import { isMap, valueAt } from '../../kubectl/values.ts';
+import { type ReadDocument, readDocument } from '../../kubectl/yaml-documents.ts';
+import { startOfLine } from '../../kubectl/yaml-text.ts';
+import type { Checker } from '../explain/find-mistakes.ts';
+import { isAboutShape } from '../explain/shapes.ts';
+import type { FieldPath } from '../field-ranges.ts';
+
+export interface Trial {
+  readonly text: string;
+  readonly read: ReadDocument;
+  readonly errors: readonly ManifestProblem[];
+  /** About the number of fields that stand in a right place. */
+  readonly score: number;
+}
+
+export function tryText(text: string, kind: Typed, { check, catalogFor }: Checker): Trial {
+  const whole = readDocument(text);
+  // After an indented first line, the parser ignores all that is indented less.
+  const isCut = whole.ok && whole.restLine !== undefined && /^(?: *(?:#.*)?\r?\n)* +\w/.test(text);
+  const read: ReadDocument = isCut ? { ok: false, problem: 'yaml: did not find expected <document start>', line: whole.restLine } : whole;
+  // A later syntax error must not hide that a repair has worked, so the lines above it are rated.
+  const part = read.ok ? read : readDocument(text.slice(0, startOfLine(text, read.line ?? 0)));
+  if (!part.ok || !isMap(part.value)) return { text, read, errors: [], score: -1 };
+  const object = { ...part.value, apiVersion: kind.apiVersion, kind: kind.kind };
+  const errors = check(object, catalogFor).filter(({ severity }) => severity === 'error');
+  return { text, read, errors, score: scoreOf(kind, part.value, errors) - part.duplicates.length / 2 + (read.ok ? 1 : 0) };
+}
+
+function scoreOf(kind: Typed, object: unknown, errors: readonly ManifestProblem[]): number {
+  const misshapen = errors.filter(isAboutShape);
+  const isNested = ({ path }: ManifestProblem): boolean => typeof valueAt(object, path) === 'object' || formAt(kind, path) !== 'scalar';
+  // A wrong type hides the errors of other rules, so all of those together must weigh less than it.
+  const others = errors.length - misshapen.length;
+  const weight = misshapen.reduce((sum, error) => sum + (error.reason !== 'UnknownField' && isNested(error) ? 1.2 : 0.5), 0);
+  return acceptedFields(kind, [], object) - weight - Math.min(0.45, others * 0.05);
+}
+
+/** A map with free keys accepts anything, so its entries count a little less. A key without a value is probably not meant that way. */
+function acceptedFields(kind: Typed, path: FieldPath, value: unknown): number {
+  if (typeof value !== 'object' || value === null) return value === null ? -0.1 : 0;
+  if (Array.isArray(value)) return value.reduce((sum: number, item) => sum + (isMap(item) ? acceptedFields(kind, [...path, 0], item) : 0.5), 0);
+  const [form, hasSchema] = [formAt(kind, path), formAt(kind, []) !== undefined];
+  return Object.entries(value).reduce((sum, [key, inner]) => {
+    if (hasSchema && formAt(kind, [...path, key]) === undefined) return sum;
+    return sum + (form === 'map' ? 0.95 : 1) + acceptedFields(kind, [...path, key], inner);
+  }, 0);
+}
