@@ -1,6 +1,8 @@
-// Underlines errors in open manifests, with the messages of the API server, and the warnings about their application. It offers quick fixes.
+// Underlines errors in open manifests, and the warnings about their application. It offers quick fixes.
 import { vscode } from '../vscode.ts';
 import { type Manifests, manifestDocuments } from './manifests.ts';
+import { fileSelector } from '../host/places.ts';
+import { explainedDiagnostic, originalTextHover } from './original-texts.ts';
 import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
 /** More problems in one file would slow down the editor. */
@@ -33,6 +35,7 @@ export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri
   return vscode.Disposable.from(
     errors,
     warnings,
+    vscode.languages.registerHoverProvider([manifestDocuments(), fileSelector()].flat(), originalTextHover),
     manifests.onDidRead(({ document, reading }) => show(errors, document, reading.problems)),
     manifests.onDidWarn((warned) => show(warnings, warned.document, warned.warnings)),
     manifests.onDidClose((uri) => {
@@ -45,9 +48,9 @@ export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri
 
 function diagnosticOf(document: vscode.TextDocument, problem: Problem, manual: vscode.Uri): vscode.Diagnostic {
   const range = new vscode.Range(document.positionAt(problem.start), document.positionAt(problem.end));
-  const diagnostic = new vscode.Diagnostic(range, problem.message, severities[problem.severity]);
+  const diagnostic = explainedDiagnostic(range, problem, severities[problem.severity]);
   diagnostic.source = 'kubelab';
-  diagnostic.code = problem.outcome === undefined ? problem.code : { value: problem.code, target: manual };
+  if (problem.outcome !== undefined) diagnostic.code = { value: problem.code, target: manual };
   return diagnostic;
 }
 
@@ -59,7 +62,7 @@ function actionsFor(document: vscode.TextDocument, problem: Problem, diagnostics
       edit.replace(document.uri, new vscode.Range(document.positionAt(change.start), document.positionAt(change.end)), change.text);
     }
     action.edit = edit;
-    action.diagnostics = diagnostics.filter((diagnostic) => diagnostic.message === problem.message);
+    action.diagnostics = diagnostics.filter((diagnostic) => diagnostic.message === (problem.explanation ?? problem.message));
     action.isPreferred = index === 0 && fix.isLastResort !== true;
     return action;
   });

@@ -6,6 +6,7 @@ import { pluralOfKind } from '../kube/resources.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { ManifestOutline, Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 import type { Manifests } from './manifests.ts';
+import { explainedDiagnostic } from './original-texts.ts';
 
 export class Refusals implements vscode.Disposable {
   readonly #reader: ManifestClient;
@@ -40,7 +41,7 @@ export class Refusals implements vscode.Disposable {
     }
     if (document.version !== version) return false;
     if (found.length > 0) this.#collection.set(document.uri, found);
-    revealFirst(document, found.length === 0 && outcomes.some(({ status }) => isUnreadablePatch(status)) ? ownErrors(document) : found);
+    revealFirst(document, found.length === 0 && outcomes.some(({ ok }) => !ok) ? ownErrors(document) : found);
     return isComplete;
   }
 
@@ -75,12 +76,15 @@ export class Refusals implements vscode.Disposable {
       const offset = document.offsetAt(range.start);
       return offset >= outline.start && offset <= outline.end;
     };
-    if (isUnreadablePatch(status) && ownErrors(document).some(isInside)) return [];
+    if ((isUnreadablePatch(status) || status.reason === 'BadRequest') && ownErrors(document).some(isInside)) return [];
     const text = document.getText().slice(outline.start, outline.end);
     const problems = await this.#reader.call('refused', { text, status });
     // Leave out errors that the editor already underlines itself.
-    const known = new Set(this.#manifests.of(document)?.problems.map(({ message }) => message));
-    return problems.filter(({ message }) => !known.has(message)).map((problem) => diagnosticOf(document, outline.start, problem));
+    const own = this.#manifests.of(document)?.problems.filter(({ start }) => start >= outline.start && start <= outline.end) ?? [];
+    const known = new Set(own.flatMap(({ original, message }) => (original ?? message).split('\n')));
+    return problems
+      .filter(({ original, message }) => !(original ?? message).split('\n').some((line) => known.has(line)))
+      .map((problem) => diagnosticOf(document, outline.start, problem));
   }
 }
 
@@ -105,10 +109,10 @@ function revealFirst(document: vscode.TextDocument, found: readonly vscode.Diagn
   }
 }
 
-function diagnosticOf(document: vscode.TextDocument, shift: number, { start, end, message, code }: Problem): vscode.Diagnostic {
+function diagnosticOf(document: vscode.TextDocument, shift: number, problem: Problem): vscode.Diagnostic {
+  const { start, end } = problem;
   const range = new vscode.Range(document.positionAt(start + shift), document.positionAt(end + shift));
-  const diagnostic = new vscode.Diagnostic(range, message, vscode.DiagnosticSeverity.Error);
+  const diagnostic = explainedDiagnostic(range, problem, vscode.DiagnosticSeverity.Error);
   diagnostic.source = 'kubelab API server';
-  diagnostic.code = code;
   return diagnostic;
 }

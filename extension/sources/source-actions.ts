@@ -181,7 +181,8 @@ export class SourceActions {
   #showFailure({ target: { source }, check }: Prepared, failure: Failure): void {
     const errors = check.problems.filter(({ severity }) => severity === 'error');
     this.#diagnostics.setRejection(source.path, { problems: errors, paths: check.paths, by: 'kubelab' });
-    const [spot, message] = errors[0] === undefined ? [failure.spot, failure.message] : [errors[0], errors[0].message];
+    const [spot, message] =
+      errors[0] === undefined ? [failure.spot, failure.message] : [errors[0], errors[0].explanation ?? errors[0].message];
     // A warning disappears by itself, and the error stays underlined.
     const shown = showWarning(
       `Nothing was sent. ${failurePlace(source, { message, spot })}: ${message}`,

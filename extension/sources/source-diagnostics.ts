@@ -3,6 +3,7 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { fileSelector, hasPath } from '../host/places.ts';
 import { severities } from '../editor/diagnostics.ts';
+import { explainedDiagnostic } from '../editor/original-texts.ts';
 import { dependsOn, type OpenSources } from './open-sources.ts';
 import type { App } from '../app.ts';
 import type { SourceCheck, SpotProblem } from './source-protocol.ts';
@@ -100,11 +101,11 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   }
 
   #diagnosticOf(problem: Shown): vscode.Diagnostic {
-    const { message, severity, code, related, isAboutApplication, by } = problem;
-    const diagnostic = new vscode.Diagnostic(rangeOf(problem), message, severities[severity]);
+    const { severity, code, related, isAboutApplication, by } = problem;
+    const diagnostic = explainedDiagnostic(rangeOf(problem), problem, severities[severity]);
     const manual = vscode.Uri.joinPath(this.#app.extension.extensionUri, 'docs/reference/warnings.md');
     diagnostic.source = by;
-    diagnostic.code = isAboutApplication ? { value: code, target: manual } : code;
+    if (problem.explanation === undefined) diagnostic.code = isAboutApplication ? { value: code, target: manual } : code;
     diagnostic.relatedInformation = related.map((each) => new vscode.DiagnosticRelatedInformation(locationOf(each), each.message));
     return diagnostic;
   }

@@ -53,7 +53,7 @@ export interface Spot {
   readonly end: Point;
 }
 
-export interface SpotProblem extends Spot, Pick<Problem, 'severity' | 'message' | 'code'> {
+export interface SpotProblem extends Spot, Pick<Problem, 'severity' | 'message' | 'explanation' | 'original' | 'code'> {
   /** It is a warning about the application, which the manual explains. */
   readonly isAboutApplication: boolean;
   readonly related: readonly (Spot & { readonly message: string })[];

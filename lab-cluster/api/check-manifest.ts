@@ -80,7 +80,10 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
   if (version !== undefined) return suggested('apiVersion', version, groupOf(version) !== group && kindOf(version, name) === undefined);
   const siblings = catalog.kinds.filter((kind) => kind.apiVersion === apiVersion).map((kind) => kind.kind);
   // The version may be wrong as well.
-  const similar = nearestName(name, siblings) ?? (isBuiltIn ? catalog.kinds.find(({ kind }) => kind.toLowerCase() === name.toLowerCase())?.kind : undefined);
+  const alike = catalog.kinds
+    .map(({ kind }) => kind)
+    .filter((kind) => Math.abs(kind.length - name.length) <= 1 && kind.slice(1, 4) === name.slice(1, 4));
+  const similar = nearestName(name, siblings) ?? (isBuiltIn ? nearestName(name, alike) : undefined);
   if (similar !== undefined) return suggested('kind', similar, !isBuiltIn);
   const at = siblings.length > 0 ? 'kind' : 'apiVersion';
   if (isBuiltIn) return problem([at], message, 'NoMatch');

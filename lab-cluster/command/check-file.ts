@@ -20,6 +20,10 @@ export interface Finding {
   readonly column: number;
   readonly severity: Problem['severity'];
   readonly message: string;
+  /** What is wrong and how to repair it. It equals `message` if that is already plain. */
+  readonly explanation: string;
+  /** For a terminal, not for JSON: the text of the file, the mistake in it, and Kubernetes' own message. */
+  readonly excerpt?: { readonly text: string; readonly start: number; readonly end: number; readonly original: string | undefined };
   /** Titles of the editor's quick fixes. */
   readonly fixes: readonly string[];
   /** A warning that can be switched off has a name. One about the application also has an outcome. */
@@ -78,14 +82,24 @@ export function createLocator({ file, text }: Source): (problem: Problem) => Fin
   const lines = new LineCounter();
   lines.addNewLine(0);
   for (const { index } of text.matchAll(/\n/g)) lines.addNewLine(index + 1);
-  return ({ start, severity, message, fixes, code, outcome }) => {
+  return ({ start, end, severity, message, explanation = message, original, fixes, code, outcome }) => {
     const { line, col: column } = lines.linePos(start);
-    return { file, line, column, severity, message, fixes: fixes.map(({ title }) => title), ...(outcome && { name: code, outcome }) };
+    return {
+      file,
+      line,
+      column,
+      severity,
+      message,
+      explanation,
+      excerpt: { text, start, end, original },
+      fixes: fixes.map(({ title }) => title),
+      ...(outcome && { name: code, outcome }),
+    };
   };
 }
 
-export function lineOf({ file, line, column, severity, message, fixes, name, related = [] }: Finding): string {
+export function lineOf({ file, line, column, severity, explanation, fixes, name, related = [] }: Finding): string {
   const others = related.map((other) => `\n  ${other.file}:${other.line}:${other.column}: ${other.message}`).join('');
   const offered = fixes.map((title) => `\n  quick fix: ${title}`).join('');
-  return `${file}:${line}:${column}: ${severity}: ${message}${name === undefined ? '' : ` [${name}]`}${others}${offered}`;
+  return `${file}:${line}:${column}: ${severity}: ${explanation}${name === undefined ? '' : ` [${name}]`}${others}${offered}`;
 }

@@ -1,4 +1,5 @@
 // Tests the output and the exit code of `kubelab check`.
+import { terminalOf } from '../host/node/terminal-output.ts';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -39,7 +40,7 @@ test('prints position, severity, message and quick fix of each finding, and fail
   const file = path.join(folder, 'wrong.yml');
   expect(run(file)).toEqual({
     code: 1,
-    out: `${file}:5:1: error: unknown field "dta". Did you mean "data"?\n  quick fix: Change to \`data\``,
+    out: `${file}:5:1: error: A ConfigMap has no \`dta\`. Write \`data\`.\n  quick fix: Change to \`data\``,
     err: '',
   });
   expect(run(path.join(folder, 'good.yaml'))).toEqual({ code: 0, out: '', err: '' });
@@ -60,12 +61,12 @@ test('checks a custom resource by a definition in another file', () => {
   const schema = { type: 'object', properties: { crew: { type: 'integer', minimum: 1 } } };
   writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n');
   writeFileSync(path.join(other, 'b.yaml'), JSON.stringify(definitionManifest('Boat', { schema })));
-  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: crew: Invalid value: 0') });
+  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: `crew` must be at least 1.') });
   const out = expect.stringContaining('no valid CustomResourceDefinition') as string;
   expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 1, out });
   expect(run(path.join(other, 'a.yaml'), '--unchecked', 'note')).toMatchObject({ code: 0, out });
   writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boats\nmetadata:\n  name: a\n');
-  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('Did you mean "Boat"?') });
+  expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('Did you mean `Boat`?') });
   rmSync(other, { recursive: true });
 });
 
@@ -73,7 +74,7 @@ test('fails for a missing path, and still checks the others', () => {
   const { code, out, err } = run(path.join(folder, 'nothing.yaml'), path.join(folder, 'wrong.yml'));
   expect(code).toBe(1);
   expect(err).toMatch(/nothing\.yaml" cannot be read: ENOENT/);
-  expect(out).toContain('unknown field "dta"');
+  expect(out).toContain('A ConfigMap has no `dta`');
 });
 
 test('reports errors in its own arguments', () => {
@@ -97,21 +98,25 @@ describe('input that is not checked', () => {
   }
 
   test.each<readonly [string, string | Uint8Array, string]>([
-    ['a file of more than 2 MB', `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`, ':3512:1: error: unknown field "dta"'],
+    [
+      'a file of more than 2 MB',
+      `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`,
+      ':3512:1: error: A ConfigMap has no `dta`',
+    ],
     ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '"dta"'],
     ['an object too large for the API server', `${good}metadata: {name: a, generateName: ${'a'.repeat(3_200_000)}}\n`, 'entity too large'],
     ['UTF-16 without a byte order mark', Buffer.from(good, 'utf16le'), 'is not text in UTF-8'],
     ['a template', template, 'Render it first'],
     ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'Render it first'],
     ['a document without a type after a manifest', `${good}---\nspec:\n  replicas: 2\n`, ':8:1: error: This is not a Kubernetes object'],
-    ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'no matches for kind "Pood"'],
-    ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'no matches for kind'],
+    ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'There is no kind `Pood`'],
+    ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'There is no kind'],
     ['a custom resource without its definition', 'apiVersion: shop.example.com/v1\nkind: Order\nmetadata: {name: a}\n', 'Order'],
     ['a custom kind with the name of a built-in one', 'apiVersion: shop.example.com/v1\nkind: Service\nmetadata: {name: a}\n', 'Service'],
     ['a custom kind with a similar name', 'apiVersion: shop.example.com/v1\nkind: Deployments\nmetadata: {name: a}\n', 'Deployments'],
     ['an array of objects', `[${json('dta')}]`, 'This is not a Kubernetes object'],
     ['broken JSON', json('data').slice(0, -1), 'cannot be read'],
-    ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: unknown field "dta"'],
+    ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: A ConfigMap has no `dta`'],
     ['an object after the line ...', `${good}...\n${json('dta')}\n`, ':8:1: error: The object has ended'],
     ['a List in a List', `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`, '"dta"'],
   ])('%s fails, by its name and in a folder', (_, content, expected) => {
@@ -149,7 +154,7 @@ describe('input that is not checked', () => {
   });
 
   test('JSON files in a folder are checked', () => {
-    expect(run(folderWith({ 'good.yaml': good, 'a.json': json('dta') })).out).toContain('unknown field "dta"');
+    expect(run(folderWith({ 'good.yaml': good, 'a.json': json('dta') })).out).toContain('A ConfigMap has no `dta`');
   });
 
   test('links inside a folder are followed, and a broken one fails', needsUnix, () => {
@@ -166,6 +171,28 @@ describe('input that is not checked', () => {
     symlinkSync(folder, path.join(made, 'up'));
     const { code, out, err } = run(made);
     expect([code, out, err.match(/is a link out of its folder/g)?.length]).toEqual([1, '', 2]);
-    expect(run(path.join(made, 'link.yaml')).out).toContain('unknown field "dta"');
+    expect(run(path.join(made, 'link.yaml')).out).toContain('A ConfigMap has no `dta`');
   });
+});
+
+test("keeps the server's message in JSON, beside the explanation", () => {
+  const file = path.join(folder, 'wrong.yml');
+  const words = { message: 'unknown field "dta". Did you mean "data"?', explanation: 'A ConfigMap has no `dta`. Write `data`.' };
+  expect(JSON.parse(run(file, '--format', 'json').out)).toEqual([
+    { file, line: 5, column: 1, severity: 'error', ...words, fixes: ['Change to `data`'] },
+  ]);
+});
+
+test.each([
+  ['a short line', 'data: { a: 12 }', ' 4 | data: { a: 12 }\n   |            ^^\n   = Kubernetes says: json: cannot'],
+  ['a tab', 'data:\n\ta: b', ' 5 | → a: b\n   | ^^\n'],
+  ['a long line', `data: { b: ${'x'.repeat(99)}, a: 12 }`, ' 4 | …xxxxxx, a: 12 }\n   |             ^^\n'],
+])('marks the mistake in %s on a terminal', (_, fields, expected) => {
+  const file = path.join(folder, 'marked.txt');
+  writeFileSync(file, `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n${fields}\r\n`);
+  let screen = '';
+  const terminal = terminalOf({ isTTY: true, columns: 40, write: (text) => (screen += text) }, { NO_COLOR: '1' });
+  const args = parseArguments(['check', file]);
+  expect(args.command === 'check' && check(args, { out: () => undefined, err: () => undefined, terminal })).toBe(1);
+  expect(screen).toContain(expected);
 });

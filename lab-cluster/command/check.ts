@@ -7,6 +7,7 @@ import { KUSTOMIZATION } from '../clients/manifests/warnings/kustomizations.ts';
 import { unknownNameHint } from '../clients/manifests/warnings/switches.ts';
 import type { CheckArguments } from './arguments.ts';
 import { checkSource, createLocator, lineOf } from './check-file.ts';
+import { showFinding } from './check-screen.ts';
 import { catalogueOf, readSources } from './check-sources.ts';
 import { keyOf, warningsIn } from './check-warnings.ts';
 import { isInChart, type NamedSource, renderNamed } from './named-sources.ts';
@@ -57,7 +58,16 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   });
   const inSources = problemsOf(rendered, options).map(({ source, problem }) => findingOf({ source, problem: judged(problem) }));
   const findings = [...inFiles, ...inSources, ...unusedValueFiles(rendered)];
-  if (format === 'json') output.out(JSON.stringify(findings, undefined, 2));
+  const { terminal } = output;
+  if (format === 'json')
+    output.out(
+      JSON.stringify(
+        findings.map(({ excerpt: _, ...finding }) => finding),
+        undefined,
+        2,
+      ),
+    );
+  else if (terminal !== undefined) for (const finding of findings) showFinding(terminal, finding);
   else for (const finding of findings) output.out(lineOf(finding));
   const hasErrors = errors.length > 0 || findings.some(({ severity }) => severity === 'error');
   // A file without objects has its own finding. It may be one of several that a pattern matched.

@@ -80,8 +80,8 @@ function errorLines({ files: used }: DrawnObjects, { files, rendered }: DrawSour
       .problems.filter(({ severity, isUnchecked, code }) => severity === 'error' || (isUnchecked && code === 'file'));
     if (file === undefined || problems === undefined || problems.length === 0) return [];
     return problems.map(createLocator(file.source)).map((finding) => {
-      const message = finding.severity === 'error' ? finding.message : TEMPLATE;
-      return lineOf({ ...finding, severity: 'error', message, fixes: [] });
+      const explanation = finding.severity === 'error' ? finding.explanation : TEMPLATE;
+      return lineOf({ ...finding, severity: 'error', explanation, fixes: [] });
     });
   });
   const inSources = problemsOf(rendered, { purpose: 'command' })

@@ -5,7 +5,7 @@ import { finished } from '../clients/manifests/manifest-reader.ts';
 import { lineAt } from '../clients/manifests/picture/excerpt.ts';
 import { CHART_WARNINGS } from '../clients/manifests/warnings/switches.ts';
 import type { Place } from '../clients/rendering/rendering.ts';
-import { isPacked } from '../clients/sources/places.ts';
+import { fileText, isPacked, reworded } from '../clients/sources/places.ts';
 import { valueFilesOf } from '../clients/sources/source-of.ts';
 import type { ProblemOptions, SourceProblem } from '../clients/sources/source-types.ts';
 import { type Finding, lineOf } from './check-file.ts';
@@ -25,16 +25,18 @@ export function problemsOf(sources: readonly NamedSource[], options: ProblemOpti
     const { source, problem } = first;
     const users = sources.filter(({ rendered }) => rendered.source.type === 'overlay' && rendered.paths.includes(problem.path));
     const names = [first, ...others].map((each) => shownPath(each.source.rendered.source.path, each.source.named));
-    return names.length >= users.length ? first : { source, problem: { ...problem, message: `In ${listed(names)}: ${problem.message}` } };
+    return names.length >= users.length ? first : { source, problem: reworded(problem, (text) => `In ${listed(names)}: ${text}`) };
   });
 }
 
 export function findingOf({ source, problem }: FoundProblem): Finding {
-  const { severity, message, fixes, code, outcome, related } = problem;
+  const { start, end, severity, message, explanation = message, original, fixes, code, outcome, related } = problem;
   return {
     ...positionOf(source, problem),
     severity,
     message,
+    explanation,
+    excerpt: { text: fileText(source.files, problem), start, end, original },
     fixes: fixes.map(({ title }) => title),
     ...(outcome && { name: code, outcome }),
     ...(CHART_WARNINGS.includes(code) && { name: code }),
@@ -55,7 +57,17 @@ export function unusedValueFiles(sources: readonly NamedSource[]): readonly Find
     const others = source.type === 'chart' && source.valueFiles.length === 0 ? valueFilesOf(source.path, files) : [];
     return others
       .filter((file) => !used.has(file))
-      .map((file): Finding => ({ file: shownPath(file, named), line: 1, column: 1, severity: 'information', message, fixes: [] }));
+      .map(
+        (file): Finding => ({
+          file: shownPath(file, named),
+          line: 1,
+          column: 1,
+          severity: 'information',
+          message,
+          explanation: message,
+          fixes: [],
+        }),
+      );
   });
 }
 

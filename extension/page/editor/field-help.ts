@@ -24,11 +24,13 @@ export function fieldHover(context: EditorContext): { readonly extension: Extens
 }
 
 async function tooltipAt({ languages, document }: EditorContext, { doc }: EditorState, offset: number): Promise<Tooltip | null> {
-  const [found] = await languages.ask('hover', document, (provider, asked) =>
+  const hovers = await languages.ask('hover', document, (provider, asked) =>
     provider.provideHover(asked, positionIn(doc, offset), NO_CANCELLATION),
   );
+  const [found] = hovers;
   if (found === undefined) return null;
-  const dom = await markdownElement([found.contents].flat()[0] ?? '');
+  const parts = hovers.flatMap(({ contents }) => contents).map((part) => (typeof part === 'string' ? part : part.value));
+  const dom = await markdownElement(parts.join('\n\n'));
   const { from, to } = found.range === undefined ? { from: offset, to: offset } : offsetsIn(doc, found.range);
   return { pos: from, end: to, create: () => ({ dom: Object.assign(dom, { role: 'status', tabIndex: 0 }) }) };
 }

@@ -17,11 +17,13 @@ export class Spots {
   }
 
   problem(problem: SourceProblem): SpotProblem {
-    const { path, severity, message, code, outcome, related, fixes } = problem;
+    const { path, severity, message, explanation, original, code, outcome, related, fixes } = problem;
     return {
       ...this.of(problem),
       severity,
       message,
+      ...(explanation && { explanation }),
+      ...(original && { original }),
       code,
       isAboutApplication: outcome !== undefined,
       related: related.map((place) => ({ ...this.of(place), message: place.message })),

@@ -30,7 +30,7 @@ export const charts: readonly Step[] = [
       await typeOver(page, 'ClusterIP', 'type: Cluster');
       const underline = page.locator('.squiggly-error').first();
       await underline.waitFor();
-      await takeScreenshots(context, '29-chart-error', () => hoverText(page, /^Cluster$/, 'Unsupported value'));
+      await takeScreenshots(context, '29-chart-error', () => hoverText(page, /^Cluster$/, 'cannot be'));
       await typeOver(page, 'Cluster', 'type: ClusterIP');
       await underline.waitFor({ state: 'detached' });
       await typeOver(page, '"1.27"', 'tag: none');

@@ -69,7 +69,7 @@ export const sampleWithTypo: readonly Step[] = [
       await runCommand(page, 'Open a Sample with a Typo');
       await editorTab(page, 'deployment.yaml').waitFor();
       await page.locator('.monaco-editor .squiggly-error').first().waitFor();
-      await takeScreenshots(context, '02-diagnostic', () => hoverText(page, 'replcas', 'unknown field'));
+      await takeScreenshots(context, '02-diagnostic', () => hoverText(page, 'replcas', 'has no'));
     },
   },
   {

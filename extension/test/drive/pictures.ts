@@ -130,7 +130,7 @@ export const pictures: readonly Step[] = [
       await runCommand(page, 'Terminal: Kill All Terminals');
       await page.setViewportSize({ width: 1000, height: 520 });
       await runCommand(page, 'Open a Sample with a Typo');
-      await hoverText(page, 'replcas', 'unknown field');
+      await hoverText(page, 'replcas', 'has no');
       await context.shoot('editor');
     },
   },

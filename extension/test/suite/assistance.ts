@@ -116,7 +116,7 @@ export const assistance: readonly SuiteTest[] = [
         () => problemsOf(document),
         (found) => found.length > 0,
       );
-      assert.deepEqual([problem?.text, problem?.message], ['-1', 'spec.replicas: Invalid value: -1: must be greater than or equal to 0']);
+      assert.deepEqual([problem?.text, problem?.message], ['-1', '`replicas` must be at least 0.']);
       await replace(document, 'replicas: -1', 'replicas: 1');
       const headers = { 'content-type': 'application/merge-patch+json' };
       const body = { status: { collisionCount: 1 } };

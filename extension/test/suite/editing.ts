@@ -21,7 +21,7 @@ export const editing: readonly SuiteTest[] = [
         (found) => found.length > 0,
       );
       assert.deepEqual(others, []);
-      assert.match(problem?.message ?? '', /unknown field/);
+      assert.match(problem?.message ?? '', /has no `\w+`\. Write `/);
       assert.ok(problem?.message.includes(problem.text), `“${problem?.text}” is underlined, but the message is “${problem?.message}”`);
       assert.equal(vscode.extensions.getExtension(EXTENSION_ID)?.isActive, true);
     },

@@ -10,3 +10,7 @@ export function listed(words: readonly string[], most = 4): string {
   if (words.length > most) return `${words.slice(0, most - 1).join(', ')} and ${words.length - most + 1} others`;
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
+
+export function upperFirst(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

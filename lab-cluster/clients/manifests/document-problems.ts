@@ -1,4 +1,5 @@
 // Finds all problems of one manifest: first those of its layout, then those of the object that the repaired text describes.
+import { upperFirst } from '../../base/text/phrases.ts';
 import type { ManifestProblem } from '../../api/check-manifest.ts';
 import { formAt, type Typed } from '../../api/field-lookup.ts';
 import { isMap, stringAt } from '../kubectl/values.ts';
@@ -6,7 +7,6 @@ import { parseYaml, type ReadDocument, readDocument } from '../kubectl/yaml-docu
 import { usualApiVersion } from '../kubectl/resources.ts';
 import { duplicateProblems } from './duplicate-keys.ts';
 import { type Checker, findMistakes, typeOf } from './explain/find-mistakes.ts';
-import { upperFirst } from './explain/words.ts';
 import { findingProblems, unplacedProblems } from './finding-problems.ts';
 import { mayBeLayout, repairLayout } from './layout/repair-layout.ts';
 import { RepairedText } from './layout/repaired-text.ts';
@@ -30,7 +30,10 @@ export function documentProblems(text: string, read: ReadDocument, findings: rea
   if (!rules.isOutput && (!read.ok || findings.some(({ severity }) => severity === 'error'))) {
     const kind = meantType(text, read.ok ? read.value : undefined, rules);
     const isSuspicious =
-      !read.ok || read.duplicates.length > 0 || text.includes('\u00a0') || findings.some((finding) => mayBeLayout(kind, read.value, finding));
+      !read.ok ||
+      read.duplicates.length > 0 ||
+      text.includes('\u00a0') ||
+      findings.some((finding) => mayBeLayout(kind, read.value, finding));
     if (isSuspicious) repairLayout(document, kind, rules);
   }
   let now = document.text === text ? read : readDocument(document.text);
@@ -66,7 +69,11 @@ function meantType(text: string, value: unknown, { catalogFor }: Checker): Typed
   return usual === undefined ? written : typeOf({ apiVersion: usual, kind: upperFirst(kind) }, catalogFor);
 }
 
-function denseProblems({ value, duplicates }: Extract<ReadDocument, { ok: true }>, findings: readonly ManifestProblem[], rules: Rules): readonly Problem[] {
+function denseProblems(
+  { value, duplicates }: Extract<ReadDocument, { ok: true }>,
+  findings: readonly ManifestProblem[],
+  rules: Rules,
+): readonly Problem[] {
   const message = `Only the last of equal keys counts. In this document, ${duplicates[0]?.trim()}.`;
   const duplicate: Problem = { start: 0, end: 1, severity: 'warning', code: 'yaml', message, fixes: [] };
   return [...(duplicates.length === 0 ? [] : [duplicate]), ...unplacedProblems(findMistakes(value, findings, rules))];

@@ -26,7 +26,17 @@ export function findingProblems(text: string, document: YamlDocument, value: unk
     const all = index < MAX_FIXED ? [...intentFixes(text, document, mistake), ...quickFixes(text, document, value, mistake)] : [];
     const fixes = all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
     const range = markOf(text, document, mistake) ?? wholeStart(text, document);
-    return { ...range, ...verdictOf(finding), code: finding.field, message: messageOf(mistake), ...(explanation && { explanation }), fixes };
+    // The notes about kinds that cannot be checked are our own.
+    const original = explanation && !verdictOf(finding).isUnchecked && originalOf([mistake, ...mistake.others].map((each) => each.finding));
+    return {
+      ...range,
+      ...verdictOf(finding),
+      code: finding.field,
+      message: messageOf(mistake),
+      ...(explanation && { explanation }),
+      ...(original && { original }),
+      fixes,
+    };
   });
 }
 
@@ -36,8 +46,28 @@ export function unplacedProblems(mistakes: readonly Mistake[]): readonly Problem
     const { finding } = mistake;
     const sentence = explainMistake(mistake);
     const explanation = sentence && `${sentence} (at ${finding.field || 'the top level'})`;
-    return { start: 0, end: 1, ...verdictOf(finding), code: finding.field, message: messageOf(mistake), ...(explanation && { explanation }), fixes: [] };
+    return {
+      start: 0,
+      end: 1,
+      ...verdictOf(finding),
+      code: finding.field,
+      message: messageOf(mistake),
+      ...(explanation && { explanation }),
+      fixes: [],
+    };
   });
+}
+
+const MAX_ORIGINALS = 4;
+const MAX_ORIGINAL_LENGTH = 600;
+
+export function originalOf(findings: readonly ManifestProblem[]): string {
+  const lines = findings.slice(0, MAX_ORIGINALS).map((finding) => {
+    const message = finding.reason.startsWith('FieldValue') || finding.reason === 'Warning' ? serverMessage(finding) : finding.message;
+    const line = message.replace(/(?:[\r\n]|\. Kubernetes has this |: the API server drops it).*/s, '');
+    return line.length > MAX_ORIGINAL_LENGTH ? `${line.slice(0, MAX_ORIGINAL_LENGTH)}…` : line;
+  });
+  return [...new Set(lines)].join('\n');
 }
 
 export function serverMessage({ reason, field, message }: ManifestProblem): string {
@@ -46,7 +76,9 @@ export function serverMessage({ reason, field, message }: ManifestProblem): stri
 
 function messageOf({ finding }: Mistake): string {
   const message = serverMessage(finding);
-  return finding.suggestion === undefined ? message : `${message.replace(/[.]?$/, '.')} Did you mean ${JSON.stringify(finding.suggestion)}?`;
+  return finding.suggestion === undefined
+    ? message
+    : `${message.replace(/[.]?$/, '.')} Did you mean ${JSON.stringify(finding.suggestion)}?`;
 }
 
 /** The text that the author has to change. */
@@ -58,9 +90,12 @@ function markOf(text: string, document: YamlDocument, mistake: Mistake): Range |
   const isKey = quotedValue(mistake) === path.at(-1) && valueAt(object, path) !== path.at(-1);
   if (finding.reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap' || isKey) return key;
   if (isWrongType(finding) && formAt(kind, path) !== 'scalar' && (isMap(node) || isSeq(node))) return value && firstLine(text, value);
-  const entries = SELECTOR_MISMATCH.test(finding.message)
-    ? unmatchedLabels(mistake).map(([label]) => label)
-    : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ?? []);
+  const entries =
+    finding.reason === 'FieldValueDuplicate'
+      ? ['port']
+      : SELECTOR_MISMATCH.test(finding.message)
+        ? unmatchedLabels(mistake).map(([label]) => label)
+        : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ?? []);
   const entry = entries.map((name) => placeOf(document, [...finding.path, name])).find((each) => each.complete);
   return underline(entry ?? place, text);
 }

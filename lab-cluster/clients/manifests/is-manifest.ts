@@ -51,6 +51,16 @@ export function isForOtherTool(value: JsonMap): boolean {
   return kind === 'Config' || kind === 'Kustomization' || isToolVersion(apiVersion ?? '');
 }
 
+/** For broken text whose fields are not in the first column: JSON, or YAML that is indented. */
+export function beginsLikeManifest(text: string): boolean {
+  const head = text.slice(Math.max(0, text.search(/^[ \t]*[^\s#{]|^\{ *"/m))).slice(0, 200);
+  return (
+    /^[\s{]*"?(?:apiVersion|kind)\b/.test(head) &&
+    isBuiltInKind(/\bkind"?[: ]\s*["']?(\w+)/.exec(head)?.[1] ?? '') &&
+    text.includes('metadata')
+  );
+}
+
 /** Like `isManifest`, for text that cannot be parsed. Uses only the fields in the first column. */
 export function looksLikeManifest(text: string): boolean {
   const field = (name: string): string | undefined => new RegExp(`^${name}:[ \\t]*["']?([\\w./-]+)`, 'm').exec(text)?.[1];

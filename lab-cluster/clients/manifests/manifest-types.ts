@@ -22,10 +22,12 @@ export interface Problem {
   readonly start: number;
   readonly end: number;
   readonly severity: 'error' | 'warning' | 'information';
-  /** In the words of the API server or kubectl, if they report this problem too. */
+  /** The full text, which names the field. Programs that read the output of `kubelab check` rely on it. */
   readonly message: string;
   /** What is wrong and how to repair it, in plain words. Users see it first. Absent if `message` already says that. */
   readonly explanation?: string;
+  /** What the API server or kubectl says about an explained problem, one message on each line. */
+  readonly original?: string;
   /** The field in Kubernetes' notation, the type of the YAML error, or the name of a warning about the application. */
   readonly code: string;
   readonly fixes: readonly Fix[];

@@ -20,10 +20,12 @@ function changedLines(before: string, after: string): string {
 }
 
 function report(name: string, text: string, role?: FileRole, purpose?: Purpose): string {
-  const lines = read(text, role, purpose).problems.flatMap(({ start, end, severity, code, message, fixes, isUnchecked }) => [
-    `line ${text.slice(0, start).split('\n').length} ${JSON.stringify(text.slice(start, end))} ${severity}${isUnchecked ? ', unchecked' : ''} [${code}] ${message.slice(0, 160)}`,
-    ...fixes.map(({ title, changes }) => `  ${title}: ${changedLines(text, changed(text, changes))}`),
-  ]);
+  const lines = read(text, role, purpose).problems.flatMap(
+    ({ start, end, severity, code, message, explanation = message, fixes, isUnchecked }) => [
+      `line ${text.slice(0, start).split('\n').length} ${JSON.stringify(text.slice(start, end))} ${severity}${isUnchecked ? ', unchecked' : ''} [${code}] ${explanation}`,
+      ...fixes.map(({ title, changes }) => `  ${title}: ${changedLines(text, changed(text, changes))}`),
+    ],
+  );
   return [`# ${name}`, ...lines, ''].join('\n');
 }
 
@@ -200,9 +202,9 @@ test.each<[string, FileRole, boolean, string[]]>([
   ['a: { apiVersion: v1, kind: Pod }\n', 'manifest', false, [OTHER]],
   ['- { apiVersion: v1, kind: Pod }\n', 'manifest', false, [`0 ${NO_OBJECT}`]],
   [`${map('')}---\na: 1\n`, 'manifest', false, [`56 ${NO_OBJECT}`]],
-  [`${map('')}---\na: 1\nb: @\n`, 'manifest', false, ['61 error This document cannot be read']],
+  [`${map('')}---\na: 1\nb: @\n`, 'manifest', false, ['61 error yaml']],
   ['{{ include "a" }}\n', 'template', true, [TEMPLATE]],
-  [map('data: {{ a }}'), 'manifest', true, [TEMPLATE]],
+  [map('data: {{ a }}'), 'manifest', true, [TEMPLATE.replace('0', '57')]],
 ])('says why the command does not check %j (%s, named: %s)', (text, role, isNamed, expected) => {
   const problems = uncheckedProblems({ text, role, isNamed }, read(text, role, 'command'));
   expect(

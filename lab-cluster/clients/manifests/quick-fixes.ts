@@ -33,7 +33,9 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   if (!isMap(object) || finding.isOfLaterRelease === true) return [];
   if (finding.reason === 'UnknownField') {
     const change = intent.type !== 'rename' ? removeField(text, document, finding.path) : undefined;
-    return change === undefined ? [] : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], ...(intent.type !== 'unknown' && { isLastResort: true }) }];
+    return change === undefined
+      ? []
+      : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], ...(intent.type !== 'unknown' && { isLastResort: true }) }];
   }
   const { node } = placeOf(document, finding.path);
   // `1.10` is the number 1.1, but its author means the text.
@@ -50,12 +52,7 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   );
 }
 
-function corrections(
-  type: Typed,
-  object: JsonMap,
-  finding: ManifestProblem,
-  written: string | undefined,
-): readonly Correction[] {
+function corrections(type: Typed, object: JsonMap, finding: ManifestProblem, written: string | undefined): readonly Correction[] {
   const { path, reason, message, suggestion } = finding;
   if (message.includes('`selector` does not match template `labels`')) return selectorCorrections(object);
   if (reason !== 'Malformed' && isWrongType(finding)) return typeCorrections(type, object, path, written);
@@ -70,7 +67,8 @@ function corrections(
   if (message.includes('illegal base64')) return [{ title: 'Encode the value as base64', path, value: encodeBase64(value) }];
   const name = message.includes(JSON.stringify(value)) ? validName(value, message) : undefined;
   if (name !== undefined) return [changeTo(path, name)];
-  if (/^\d+$/.test(value) && path.at(-1) !== 'name' && /at least one letter|percent string/.test(message)) return [changeTo(path, Number(value))];
+  if (/^\d+$/.test(value) && path.at(-1) !== 'name' && /at least one letter|percent string/.test(message))
+    return [changeTo(path, Number(value))];
   // The usual value comes first.
   const allowed = allowedValues(message).toSorted((a, b) => Number(b === suggestion) - Number(a === suggestion));
   return allowed.slice(0, MAX_CHOICES).map((word) => changeTo(path, word));

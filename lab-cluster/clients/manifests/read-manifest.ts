@@ -6,7 +6,8 @@ import { isTemplate, isTooDense, readDocument } from '../kubectl/yaml-documents.
 import { startOfLine } from '../kubectl/yaml-text.ts';
 import { documentProblems } from './document-problems.ts';
 import type { FileRole } from './file-role.ts';
-import { isManifest, looksLikeManifest, resemblesManifest } from './is-manifest.ts';
+import { beginsLikeManifest, isManifest, looksLikeManifest, resemblesManifest } from './is-manifest.ts';
+import { withoutIgnoredRest } from './layout/trial.ts';
 import type { CheckObject, ManifestOutline, Problem, Purpose } from './manifest-types.ts';
 import { findingsInPatch, withoutDirectives } from './patch-findings.ts';
 
@@ -35,10 +36,12 @@ export function readManifest(
   const isDense = isTooDense(text);
   if (isDense && purpose === 'editor')
     return isOutput || /^\W{0,5}apiVersion/m.test(text) ? { outline: undefined, problems: [tooDense(text)] } : notAManifest;
-  const read = readDocument(text);
+  const parsed = readDocument(text);
+  const isCut = parsed.ok && parsed.restLine !== undefined && valueAt(parsed.value, ['metadata']) === undefined && beginsLikeManifest(text);
+  const read = isCut ? withoutIgnoredRest(text, parsed) : parsed;
   const rules = { check: checkerOf(check, role), catalogFor, isDense, isOutput, isPatch: role === 'patch' };
   if (!read.ok) {
-    if (!isOutput && !looksLikeManifest(text)) return notAManifest;
+    if (!isOutput && !looksLikeManifest(text) && !beginsLikeManifest(text)) return notAManifest;
     const outline = outlineOf(text, valuesByLine(text));
     if ((!isOutput && isTemplate(text, read)) || isRendered(text, role)) return { outline: { ...outline, isTemplate: true }, problems: [] };
     return { outline, problems: sortedByPosition(documentProblems(text, read, [], rules)) };

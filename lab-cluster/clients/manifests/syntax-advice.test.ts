@@ -26,28 +26,34 @@ spec:
 `;
 
 test.each([
-  ['a field one space too far right', '      image: nginx', '       image: nginx', 'image', /indented one space too far.*column of `name`/],
-  ['a field one space too far left', '      image: nginx', '     image: nginx', 'image', /indented one space too little/],
+  [
+    'a field one space too far right',
+    '      image: nginx',
+    '       image: nginx',
+    'image',
+    /Unindent this line by 1 space.*next to `name`/,
+  ],
+  ['a field one space too far left', '      image: nginx', '     image: nginx', 'image', /Indent this line by 1 space/],
   [
     'a field too far right, with the lines below it',
     '      ports:\n        - c',
     '       ports:\n         - c',
     'ports',
-    /`ports` is indented one/,
+    /Unindent 2 lines from here by 1 space/,
   ],
-  ['a value with a colon in it', 'image: nginx', "image: web: it's", "web: it's", /needs quotes/],
+  ['a value with a colon in it', 'image: nginx', "image: web: it's", "web: it's", /in double quotes/],
   ['an indentation copied from a web page', '      image: nginx', '\u00a0     image: nginx', '\u00a0     ', /non-breaking spaces/],
   ['a space after a colon copied from a web page', 'kind: Pod', 'kind:\u00a0Pod', '\u00a0', /non-breaking spaces/],
   ['a line of Markdown', 'metadata:', '```yaml\nmetadata:', '```yaml', /belongs to Markdown/],
   ['tabs below `metadata:`', 'metadata:\n  name', 'metadata:\n\tname', '\t', /does not allow tabs/],
   ['a tab as indentation', '      image: nginx', '\t    image: nginx', '\t    ', /does not allow tabs/],
   ['a line with only a tab', 'spec:\n', 'spec:\n\t\n', '\t', /does not allow tabs/],
-  ['a missing space after a colon', 'name: web\nspec', 'name:web\n  labels: {}\nspec', 'name:', /A space is missing after `name:`/],
+  ['a missing space after a colon', 'name: web\nspec', 'name:web\n  labels: {}\nspec', 'name:', /Add a space after `name:`/],
 ])('explains and fixes %s', (_what, right, wrong, underlined, message) => {
   const text = pod.replace(right, wrong);
   const [problem, ...others] = read(text);
   expect(others).toEqual([]);
-  expect(problem?.message).toMatch(message);
+  expect(problem?.explanation).toMatch(message);
   expect(text.slice(problem?.start, problem?.end)).toBe(underlined);
   expect(readObjects(text).errors, 'kubectl rejects it too').toHaveLength(1);
   expect(read(applyFix(text, problem))).toEqual([]);
@@ -56,11 +62,11 @@ test.each([
 test('underlines an unclosed quote at its start', () => {
   const text = pod.replace('image: nginx', 'image: "nginx');
   const [problem] = read(text);
-  expect(problem?.message).toBe('This quote is never closed. (yaml: found unexpected end of stream)');
+  expect(problem?.explanation).toBe('A quote in this line is never closed. Add the closing `"`.');
   expect(text.slice(problem?.start, problem?.end)).toBe('"nginx');
 });
 
-test('reports other syntax errors with the message of kubectl', () => {
+test('keeps the message of kubectl', () => {
   const [problem] = read(pod.replace('image: nginx', 'image: @nginx'));
-  expect(problem?.message).toBe('This document cannot be read: yaml: found character that cannot start any token');
+  expect(problem?.message).toBe('yaml: found character that cannot start any token');
 });

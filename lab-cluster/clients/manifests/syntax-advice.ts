@@ -35,11 +35,7 @@ export function syntaxProblem(text: string, failure: Failure): Problem {
   }
   const start = startOfLine(text, failure.line ?? 0);
   const words = parserMessage(failure);
-  const advice =
-    quoteAdvice(text, words) ??
-    spaceAdvice(text, start, words) ??
-    colonAdvice(text, start) ??
-    indentationAdvice(text, start);
+  const advice = quoteAdvice(text, words) ?? spaceAdvice(text, start, words) ?? colonAdvice(text, start) ?? indentationAdvice(text, start);
   return problemOf(text, start, failure, advice);
 }
 
@@ -50,8 +46,11 @@ export function parserMessage({ problem }: Failure): string {
 function problemOf(text: string, start: number, failure: Failure, advice: SyntaxAdvice | undefined): Problem {
   const message = parserMessage(failure);
   const range = advice?.range ?? firstWord(text, start);
-  const explanation = advice?.message ?? PARSER_ADVICE.find(([pattern]) => pattern.test(message))?.[1] ?? `This is not valid YAML: ${message.replace(/^yaml: /, '')}.`;
-  return { ...range, severity: 'error', code: 'yaml', message, explanation, fixes: advice?.fixes ?? [] };
+  const explanation =
+    advice?.message ??
+    PARSER_ADVICE.find(([pattern]) => pattern.test(message))?.[1] ??
+    `This is not valid YAML: ${message.replace(/^yaml: /, '')}.`;
+  return { ...range, severity: 'error', code: 'yaml', message, explanation, original: message, fixes: advice?.fixes ?? [] };
 }
 
 /** What usually causes an error of the parser, for when no repair is found. */
@@ -62,7 +61,10 @@ const PARSER_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/expected node content/, 'A value is missing here. Add it, or close the bracket before it.'],
   [/could not find expected ':'/, 'Write this line as `key: value`, or indent it if it continues the text above.'],
   [/mapping values are not allowed/, 'Line this key up with the one above, or add the colon that the line above lacks.'],
-  [/expected key|expected '-' indicator|sequence entries are not allowed/, 'Line this up with the other fields of its map, or the other dashes of its list.'],
+  [
+    /expected key|expected '-' indicator|sequence entries are not allowed/,
+    'Line this up with the other fields of its map, or the other dashes of its list.',
+  ],
   [/cannot start any token|alphabetic or numeric/, 'This value starts with a character that is special in YAML. Put it in quotes.'],
   [/unknown anchor/, 'Define this anchor above with `&`, or put the value in quotes.'],
   [/unknown escape|hexdecimal/, 'Write each backslash twice, or use single quotes.'],
@@ -105,19 +107,30 @@ export function tabRepairs(text: string, start: number): readonly Repair[] {
     return { sentence: `YAML does not allow tabs here. ${advice}.`, title: 'Replace tabs with spaces', range, changes, doubt: 0 };
   };
   if (line.trim() === '') return [{ ...repair('Remove the tab', [{ ...range, text: '' }]), title: 'Remove the tab' }];
-  if (/-\s*\t/.test(indent)) return [repair('Put a space after the dash', [{ ...range, text: indent.replace(/-.*/, '- ').replaceAll('\t', '  ') }])];
+  if (/-\s*\t/.test(indent))
+    return [repair('Put a space after the dash', [{ ...range, text: indent.replace(/-.*/, '- ').replaceAll('\t', '  ') }])];
   // Below `|`, a tab after the indentation is part of the text.
-  const tabs = [...text.slice(start).matchAll(/[|>][-+]?\r?\n( +)\S.*(?:\r?\n(?:\1.*)?$)*|^ *\t[ \t]*/gm)].filter((match) => match[1] === undefined);
+  const tabs = [...text.slice(start).matchAll(/[|>][-+]?\r?\n( +)\S.*(?:\r?\n(?:\1.*)?$)*|^ *\t[ \t]*/gm)].filter(
+    (match) => match[1] === undefined,
+  );
   const everywhere = (tabs.length > 1 ? [2, 4, 8] : []).map((width) =>
     repair(
       `Replace each with ${width} spaces, in all ${tabs.length} lines`,
-      tabs.map(({ 0: found, index }) => ({ start: start + index, end: start + index + found.length, text: found.replaceAll('\t', ' '.repeat(width)) })),
+      tabs.map(({ 0: found, index }) => ({
+        start: start + index,
+        end: start + index + found.length,
+        text: found.replaceAll('\t', ' '.repeat(width)),
+      })),
     ),
   );
   const own = tabs[0]?.[0] ?? '';
-  const above = linesOf(text.slice(0, start)).slice(-MAX_LINES_ABOVE).flatMap((each) => [each.indent, each.column + 2, each.column]);
+  const above = linesOf(text.slice(0, start))
+    .slice(-MAX_LINES_ABOVE)
+    .flatMap((each) => [each.indent, each.column + 2, each.column]);
   const alone = [...new Set([own.replaceAll('\t', '  ').length, ...above.reverse()])].map((count) =>
-    repair(count === 0 ? 'Remove the indentation' : `Indent this line with ${counted(count, 'space')}`, [{ start, end: start + own.length, text: ' '.repeat(count) }]),
+    repair(count === 0 ? 'Remove the indentation' : `Indent this line with ${counted(count, 'space')}`, [
+      { start, end: start + own.length, text: ' '.repeat(count) },
+    ]),
   );
   return [...everywhere, ...alone];
 }
@@ -143,7 +156,11 @@ function quoteAdvice(text: string, words: string): SyntaxAdvice | undefined {
   const open = /^[^"'#\n]*[:[,-][ ]*(["'])(?:(?!\1)[^\n])*$/m.exec(text);
   if (open === null) return undefined;
   const start = open.index + open[0].indexOf(open[1] ?? '');
-  return { message: 'This quote is never closed. Add the closing quote.', range: { start, end: open.index + open[0].trimEnd().length }, fixes: [] };
+  return {
+    message: 'This quote is never closed. Add the closing quote.',
+    range: { start, end: open.index + open[0].trimEnd().length },
+    fixes: [],
+  };
 }
 
 /** Finds a missing space as in `name:web`. The parser may report it one line later. */

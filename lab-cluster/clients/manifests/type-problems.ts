@@ -16,7 +16,7 @@ export function typeProblem(text: string, value: JsonMap, field: 'apiVersion' | 
   const others = keys.filter((name) => name !== 'apiVersion' && name !== 'kind');
   const written = keys.includes(field) ? field : (nearestName(field, others) ?? others.find((name) => name.endsWith(field)));
   const range = placeOf(parseYaml(text), [written ?? keys[0] ?? '']).key ?? { start: 0, end: Math.min(1, text.length) };
-  const problem = { ...range, severity: 'error', code: field, message: `${field} not set` } as const;
+  const problem = { ...range, severity: 'error', code: field, message: `${field} not set`, original: `${field} not set` } as const;
   if (written !== undefined && written !== field) {
     const fixes = [{ title: `Change to \`${field}\``, changes: [{ ...range, text: field }] }];
     return { ...problem, explanation: `Write ${code(field)} instead of ${code(written)}.`, fixes };

@@ -50,7 +50,11 @@ function otherProblems(segment: Segment, { role, isNamed }: CheckedFile, hasMani
 }
 
 function templateAt(segment: Segment): Problem {
-  return { ...problemAt(segment, 'information', TEMPLATE), isUnchecked: true };
+  const { index = 0, 0: action = '' } = /\{[{%](?:.{0,200}?[%}]\})?/.exec(segment.text) ?? {};
+  const start = segment.start + index;
+  const explanation =
+    'This is a template. Replace each `{{ … }}` with a value, or render it first, for example: helm template CHART | kubelab check -';
+  return { ...problemAt(segment, 'information', TEMPLATE), start, end: start + action.length, explanation, isUnchecked: true };
 }
 
 function problemAt({ start }: Segment, severity: Problem['severity'], message: string): Problem {

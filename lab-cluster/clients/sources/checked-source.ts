@@ -6,6 +6,7 @@ import { readDocument } from '../kubectl/yaml-documents.ts';
 import type { FieldHelp } from '../manifests/assist/hover.ts';
 import { type FieldPath, firstLine, pathAt, placeOf, type Range, underline } from '../manifests/field-ranges.ts';
 import { finished, type ManifestReader } from '../manifests/manifest-reader.ts';
+import { findMistakes } from '../manifests/explain/find-mistakes.ts';
 import type { CheckObject, Problem } from '../manifests/manifest-types.ts';
 import { drawnObjects } from '../manifests/picture/drawn-objects.ts';
 import { filesDiagram } from '../manifests/picture/files-diagram.ts';
@@ -82,7 +83,8 @@ export class CheckedSource implements Types.RenderedSource {
     const inObjects = yield* this.#placer.place(problems, (text) => {
       const read = readDocument(text);
       if (!read.ok) return [{ code: 'yaml', severity: 'error' }];
-      return check(read.value, catalogFor).map(({ field, severity }) => ({ code: field, severity }));
+      const mistakes = findMistakes(read.value, check(read.value, catalogFor), { check, catalogFor });
+      return mistakes.flatMap((each) => [each, ...each.others]).map(({ finding: { field, severity } }) => ({ code: field, severity }));
     });
     // The error of the document itself has a better place than Helm's.
     const isExplained = problems.some(({ code, severity }) => severity === 'error' && (code === 'yaml' || code === 'file'));

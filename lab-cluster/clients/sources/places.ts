@@ -1,6 +1,6 @@
 // Small functions about places in the user's files, and about the lines of a text.
 import type { Range } from '../manifests/field-ranges.ts';
-import type { TextChange } from '../manifests/manifest-types.ts';
+import type { Problem, TextChange } from '../manifests/manifest-types.ts';
 import { lineAt } from '../manifests/picture/excerpt.ts';
 import type { Place, SourceFiles } from '../rendering/rendering.ts';
 
@@ -55,4 +55,9 @@ export function overlayCommand(verb: string, folder: string, paths: readonly str
 /** Adds a sentence to a message that may lack its full stop. */
 export function withNote(message: string, note: string | undefined): string {
   return note === undefined ? message : `${message.trimEnd().replace(/(?<![.?!])$/, '.')} ${note}`;
+}
+
+/** Changes the message and the explanation alike. */
+export function reworded<T extends Problem>(problem: T, change: (text: string) => string): T {
+  return { ...problem, message: change(problem.message), ...(problem.explanation && { explanation: change(problem.explanation) }) };
 }

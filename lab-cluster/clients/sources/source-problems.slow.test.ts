@@ -23,7 +23,7 @@ test('a planted mistake is underlined in the changed line, and in no other', () 
     const problems = shop.problems(file);
     expect.soft([...new Set(problems.map((problem) => shop.lineOf(problem)))], line).toEqual([shop.lineOf({ path: file, start })]);
     return problems.flatMap((problem) => [
-      `${shop.shown(problem)} ${problem.severity}: ${problem.message}`,
+      `${shop.shown(problem)} ${problem.severity}: ${problem.explanation ?? problem.message}`,
       ...problem.related.map((place) => `  ${shop.lineOf(place)}: ${place.message}`),
       ...problem.fixes.map(({ title }) => `  fix: ${title}`),
     ]);

@@ -53,9 +53,7 @@ export class ProblemPlacer {
       const layout = this.#layoutProblem(all, recheck());
       if (layout !== undefined) placed.push(layout.problem);
       for (const { problem, spot } of all) {
-        const isRepeated =
-          problem.message.endsWith('invalid label selector') && all.some((other) => other.problem.code.startsWith(`${problem.code}.`));
-        if (isRepeated || layout?.explains(problem) === true) continue;
+        if (layout?.explains(problem) === true) continue;
         const again = problem.code === 'yaml' ? undefined : recheck();
         const isRepaired = again && ((text: string) => !again(text).some(({ code }) => code === problem.code || code === 'yaml'));
         const blame = this.blame({ spot, isRepaired, message: problem.message });
@@ -131,7 +129,7 @@ export class ProblemPlacer {
     const message = words === undefined ? first.problem.message.replace(/ Did you mean .*/, '') : `The rendered YAML is invalid: ${words}`;
     const fixes = blame.fixes ?? (blame.note === undefined ? this.#movedFixes(first.problem, first.spot, blame.place) : []);
     return {
-      problem: this.#problemAt(blame, { ...first.problem, message, fixes }, first.spot.document),
+      problem: this.#problemAt(blame, { ...first.problem, message, ...(blame.note && { explanation: '' }), fixes }, first.spot.document),
       explains: ({ severity, code }) => severity === 'error' && !blame.remaining.includes(code),
     };
   }
@@ -143,7 +141,16 @@ export class ProblemPlacer {
     const template = isPacked(blame.place) ? stringAt(document, 'template') : undefined;
     const subject = template === undefined ? kind : `In ${template}`;
     const message = (subject === undefined ? '' : `${subject}: `) + withNote(problem.message, blame.note);
-    return { ...problem, ...this.sourceOf(blame), message, fixes: isPacked(blame.place) ? [] : problem.fixes };
+    // A note knows the template, so its repair comes first.
+    const parts = [blame.note, problem.explanation, subject && `(${template === undefined ? `in the ${subject}` : `in ${template}`})`];
+    const explanation = problem.explanation === undefined ? '' : parts.filter((part) => part).join(' ');
+    return {
+      ...problem,
+      ...this.sourceOf(blame),
+      message,
+      ...(explanation && { explanation }),
+      fixes: isPacked(blame.place) ? [] : problem.fixes,
+    };
   }
 
   /** A fix stays if it changes only the underlined text, and the user's file has the same text. */

@@ -65,9 +65,10 @@ function follows(mistake: Mistake, others: readonly Mistake[], faulty: readonly 
   if (SELECTOR_MISMATCH.test(finding.message) || /invalid label selector|empty selector/.test(finding.message)) {
     const lacksTemplate = SELECTOR_MISMATCH.test(finding.message) && !valueAt(object, path.slice(0, -2));
     const cause = lacksTemplate ? /^spec\b/ : /(?:^|\.)spec(?:\.selector\b|\.template(?:$|\.metadata(?:$|\.labels\.)))/;
-    return faulty.some((other) => cause.test(dotted(other)));
+    return faulty.some((other) => cause.test(dotted(other)) || isBelow(other, path));
   }
   if (finding.reason === 'FieldValueNotFound' && /\.volume(?:Mounts|Devices)\.name$/.test(dotted(path))) {
+    if (!value) return others.some((other) => isBelow(other.path, path));
     const volumes = [...path.slice(0, -5), 'volumes'];
     const own = itemPaths(object, volumes).find((item) => valueAt(object, [...item, 'name']) === value);
     const hidesName = (other: FieldPath): boolean => /(?:volumes|volumeClaimTemplates(?:\.metadata)?)(?:\.name)?$/.test(dotted(other));
@@ -77,6 +78,8 @@ function follows(mistake: Mistake, others: readonly Mistake[], faulty: readonly 
   const quoted = quotedValue(mistake);
   if (quoted === undefined || (value !== undefined && (typeof value !== 'object' || JSON.stringify(value).includes(quoted)))) return false;
   const mayBeSource = (other: Mistake): boolean =>
-    isMissing(mistake) ? path.at(-1) === 'targetPort' && isBelow(other.path, path.slice(0, -1)) : typeof valueAt(object, other.path) !== 'object';
+    isMissing(mistake)
+      ? path.at(-1) === 'targetPort' && isBelow(other.path, path.slice(0, -1))
+      : typeof valueAt(object, other.path) !== 'object';
   return others.some((other) => quotedValue(other) === quoted && mayBeSource(other));
 }

@@ -1,6 +1,6 @@
 // Says in a sentence or two what is wrong and how to repair it. The words come from the kind of error and the schema.
 import { fieldsAt } from '../../../api/field-lookup.ts';
-import { listed } from '../../../base/text/phrases.ts';
+import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { dotted, entriesAt } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
@@ -11,7 +11,7 @@ import type { Mistake } from './mistake-types.ts';
 import { ruleSentence } from './rule-sentences.ts';
 import { hasField, isBelow, isWrongType } from './shapes.ts';
 import { typeSentence } from './type-sentences.ts';
-import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, upperFirst, withArticle } from './words.ts';
+import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, withArticle } from './words.ts';
 
 /** `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is known. */
 export function explainMistake(mistake: Mistake, source?: string): string | undefined {
@@ -21,9 +21,32 @@ export function explainMistake(mistake: Mistake, source?: string): string | unde
   if (reason === 'NoMatch') return kindSentence(mistake);
   if (reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap') return fieldSentence(mistake);
   if (isWrongType(finding)) return typeSentence(mistake, source);
-  if (reason === 'Warning') return path.length === 0 ? undefined : `${code(lastKey(path))}: ${message}`;
-  if (!reason.startsWith('FieldValue')) return undefined;
+  if (reason === 'Warning') return path.length === 0 ? undefined : warningSentence(mistake);
+  if (!reason.startsWith('FieldValue')) return refusalSentence(message);
   return isMissing(mistake) ? missingSentence(mistake) : ruleSentence(mistake);
+}
+
+function warningSentence({ path, finding: { message } }: Mistake): string {
+  const words = message
+    .replace(/\bspec\.(?:\w+\.)*?(?=\w+\[)/g, '')
+    .replace(/,? *regex used for validation is '.*?'\)/g, ')')
+    .replace(/\.?$/, '.');
+  return /^(?:deprecated|non-functional|ignored)\b/.test(words) ? `${code(lastKey(path))} is ${words}` : upperFirst(words);
+}
+
+/** Admission rejects an object as a whole. */
+const REFUSALS: readonly (readonly [RegExp, string])[] = [
+  [/^namespaces "(.*)" not found$/, 'The namespace `$1` does not exist. Create it first.'],
+  [/^.*serviceaccount "(.*)" not found$/, 'The ServiceAccount `$1` does not exist. Create it first.'],
+  [/^.*no PriorityClass with name (\S+) was found$/, 'The PriorityClass `$1` does not exist. Create it first.'],
+  [/^.*exceeded quota: ([^,]+).*$/, 'This exceeds the ResourceQuota `$1`. Request less, or raise the quota.'],
+  [/^.*failed quota: (\S+): must specify (.*)$/, 'Add `resources` with $2. The ResourceQuota `$1` requires that.'],
+  [/^\S+ "[^"]*" is forbidden: (.*?)\.?$/, '$1.'],
+];
+
+function refusalSentence(message: string): string | undefined {
+  const [pattern, sentence = ''] = REFUSALS.find(([each]) => each.test(message)) ?? [];
+  return pattern && upperFirst(message.replace(pattern, sentence));
 }
 
 function kindSentence({ kind: { apiVersion, kind }, path, finding: { suggestion, severity, message } }: Mistake): string {
@@ -34,9 +57,11 @@ function kindSentence({ kind: { apiVersion, kind }, path, finding: { suggestion,
     if (kind === 'PodSecurityPolicy') return 'PodSecurityPolicy was removed in 1.25. Delete it, and use Pod Security Admission.';
     return `${code(apiVersion)} has no kind ${code(kind)}. Check \`kind\` and \`apiVersion\` with \`kubectl api-resources\`.`;
   }
-  if (severity === 'warning') return `Did you mean ${code(suggestion)}? No CustomResourceDefinition has ${code(kind)} in ${code(apiVersion)}.`;
-  const fault = path[0] === 'kind' ? `There is no kind ${code(kind)}.` : `${code(apiVersion)} has no ${kind} in this release.`;
-  return faultAndRepair(/alpha|beta/.test(apiVersion) ? fault : fault.replace(' in this release', ''), `Write ${code(suggestion)}.`);
+  if (severity === 'warning')
+    return `Did you mean ${code(suggestion)}? No CustomResourceDefinition has ${code(kind)} in ${code(apiVersion)}.`;
+  if (path[0] === 'kind') return faultAndRepair(`There is no kind ${code(kind)}.`, `Write ${code(suggestion)}.`);
+  const fault = /beta\d$/.test(apiVersion) ? 'This beta version is no longer served.' : `${code(apiVersion)} has no ${kind}.`;
+  return faultAndRepair(fault, `Write ${code(suggestion)}.`);
 }
 
 /** With more fields, a list of them would not help. */
@@ -52,8 +77,6 @@ function fieldSentence(mistake: Mistake): string {
   if (intent.type === 'unwrap')
     return faultAndRepair(fault, /labels$/i.test(name) ? 'List the labels directly.' : 'Remove this line and unindent its fields.');
   const known = fieldsAt(kind, parent).map((field) => field.name);
-  if (lastKey(parent) === 'env' && entriesAt(mistake.object, parent).length === 1)
-    return `A variable needs two fields. Write ${code(`name: ${name}`)}, and \`value:\` below it.`;
   const twin = known.find((other) => name.length > 4 && isTypo(name, other));
   if (twin !== undefined) return faultAndRepair(fault, `Merge it into ${code(twin)}, or remove it.`);
   const hasFew = known.length > 0 && known.length <= MAX_LISTED_FIELDS && parent.length > 0;
@@ -62,14 +85,14 @@ function fieldSentence(mistake: Mistake): string {
 
 function moveSentence({ kind, object, path, others }: Mistake, home: FieldPath): string {
   const parent = path.slice(0, -1);
-  const all = [path, ...others.map((other) => other.path)].map((each) => code(each.at(-1), 32));
-  const names = all.join().length > 36 && all.length > 1 ? `this field and ${all.length - 1} more` : listed(all);
-  const detail = names.startsWith('this') ? ` They are ${listed(all, 8)}.` : '';
+  const all = [path, ...others.map((other) => other.path)].map((each) => code(each.at(-1)));
+  const names = all.join().length <= 32 ? listed(all) : all.length > 1 ? `this field and ${all.length - 1} more` : 'this field';
+  const detail = names.endsWith('more') ? ` They are ${listed(all, 8)}.` : '';
   if (isBelow(home, parent) && valueAt(object, home.slice(0, parent.length + 1)) === undefined) {
     const levels = dotted(home.slice(parent.length)).split('.');
     const nested = levels.map((level) => code(`${level}:`)).join(' → ');
     const form = typeof home.at(-1) === 'number' ? ', as a list item' : '';
-    return `Add ${nested} here, and indent ${names} under it${form}.${detail}`;
+    return `Add ${nested} above, and indent ${names} under it${form}.${detail}`;
   }
   const neighbour = entriesAt(object, home).find(([key]) => hasField(kind, home, key))?.[0];
   const fault = ` ${upperFirst(parent.length === 0 ? withArticle(kind.kind) : ownerOf({ kind }, parent))} has no such field${all.length > 1 ? 's' : ''}.`;

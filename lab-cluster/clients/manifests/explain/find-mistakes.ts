@@ -38,12 +38,17 @@ export function findMistakes(object: unknown, findings: readonly ManifestProblem
     });
     if (isLast) return [...joined(corrected), ...all];
     const misshapen = all.filter(({ finding }) => isAboutShape(finding));
-    const next = misshapen.length > 0 ? misshapen : all.filter(({ finding, intent }) => finding.severity === 'error' && intent.type === 'replace');
+    const next =
+      misshapen.length > 0 ? misshapen : all.filter(({ finding, intent }) => finding.severity === 'error' && intent.type === 'replace');
     const fresh = next.filter(({ path }) => !draft.gaps.some((gap) => gap.length === path.length && isBelow(path, gap)));
     if (fresh.length === 0) return joined([...corrected, ...withoutConsequences(all, draft.gaps)]);
     // A field may move into a part that has a correction of its own, so moves come last.
-    for (const mistake of fresh.toSorted((a, b) => Number(a.intent.type === 'move') - Number(b.intent.type === 'move'))) draft.correct(mistake);
-    corrected.push(...fresh);
+    for (const mistake of fresh.toSorted((a, b) => Number(a.intent.type === 'move') - Number(b.intent.type === 'move')))
+      draft.correct(mistake);
+    const foreign = fresh.flatMap(({ path, intent }) =>
+      intent.type === 'foreign' ? intent.successors.filter((each) => isBelow(path, each)) : [],
+    );
+    corrected.push(...fresh.filter(({ path, intent }) => intent.type === 'foreign' || !foreign.some((part) => isBelow(path, part))));
     found = checker.check(draft.object, checker.catalogFor);
   }
 }
@@ -101,7 +106,8 @@ class Draft {
     else if (intent.type !== 'replace') this.gaps.push(path, ...(intent.type === 'foreign' ? intent.successors : []));
     else if (Array.isArray(intent.value)) this.#moves.push({ from: path, to: [...path, 0] });
     else if (Array.isArray(value))
-      for (const at of value.keys()) for (const [key] of entriesAt(value, [at])) this.#moves.push({ from: [...path, at, key], to: [...path, key] });
+      for (const at of value.keys())
+        for (const [key] of entriesAt(value, [at])) this.#moves.push({ from: [...path, at, key], to: [...path, key] });
   }
 
   #move(from: FieldPath, to: FieldPath, value: unknown): void {

@@ -29,11 +29,29 @@ const ROWS: readonly Row[] = [
     () => 'This field needs `apiVersion: autoscaling/v1`. In `autoscaling/v2`, use `metrics`.',
   ],
   [/^CustomResourceDefinition:spec\.version$/, 'versions', (value) => older(`versions: [{name: ${value}, served: true, storage: true}]`)],
-  [/^CustomResourceDefinition:spec\.validation$/, 'versions', () => 'Rename `validation` to `schema`, and move it into each item of `versions`.'],
-  [/^Pod:spec\.(?:replicas|selector|template)$/, 'containers', () => 'A Pod has no `replicas`, `selector` or `template`. Use a Deployment (`apps/v1`).'],
+  [
+    /^CustomResourceDefinition:spec\.validation$/,
+    'versions',
+    () => 'Rename `validation` to `schema`, and move it into each item of `versions`.',
+  ],
+  [
+    /^Pod:spec\.(?:replicas|selector|template)$/,
+    'containers',
+    () => 'A Pod has no `replicas`, `selector` or `template`. Use a Deployment (`apps/v1`).',
+  ],
+  [/^PersistentVolumeClaim:spec\.capacity$/, 'resources', () => 'A claim has no `capacity`. Put `storage` under `resources.requests`.'],
+  [/^PersistentVolume:spec\.resources$/, 'capacity', () => 'A PersistentVolume has no `resources`. Put `storage` under `capacity`.'],
   [/^DaemonSet:spec\.replicas$/, '', () => 'Remove `replicas`. A DaemonSet runs one pod on each node.'],
-  [/^Deployment:spec\.volumeClaimTemplates$/, 'template.spec.volumes', () => 'Only a StatefulSet has `volumeClaimTemplates`. Write `kind: StatefulSet`.'],
-  [/^Deployment:spec\.(?:serviceName|podManagementPolicy)$/, '', () => 'Only a StatefulSet has this field. Remove it, or write `kind: StatefulSet`.'],
+  [
+    /^Deployment:spec\.volumeClaimTemplates$/,
+    'template.spec.volumes',
+    () => 'Only a StatefulSet has `volumeClaimTemplates`. Write `kind: StatefulSet`.',
+  ],
+  [
+    /^Deployment:spec\.(?:serviceName|podManagementPolicy)$/,
+    '',
+    () => 'Only a StatefulSet has this field. Remove it, or write `kind: StatefulSet`.',
+  ],
   [/^Job:spec\.(?:schedule|jobTemplate)$/, 'template', () => 'A Job has no `schedule` or `jobTemplate`. Use `kind: CronJob`.'],
 ];
 
@@ -48,6 +66,14 @@ const RENAMED: readonly (readonly [field: RegExp, name: string])[] = [
 ];
 
 export function foreignIntent({ kind, object, path }: Site): Intent | undefined {
+  if (
+    kind.custom === undefined &&
+    path.at(-3) === 'env' &&
+    Object.keys(valueAt(object, path.slice(0, -1)) ?? {}).every((key) => !/^(?:name|value|\w+Ref$)/i.test(key))
+  ) {
+    const sentence = `Write \`- name: ${path.at(-1)}\`, and \`value:\` below it. Each variable has these two fields.`;
+    return { type: 'foreign', sentence, successors: [[...path.slice(0, -1), 'name']] };
+  }
   const [, successor, sentence] = ROWS.find(([pattern]) => pattern.test(`${kind.kind}:${dotted(path)}`)) ?? [];
   if (sentence === undefined || kind.custom !== undefined) return undefined;
   const parent = path.slice(0, -1);

@@ -3,10 +3,13 @@ import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
+import { entriesAt } from '../assist/known-objects.ts';
+import type { FieldPath } from '../field-ranges.ts';
 import { homeOf } from './field-homes.ts';
 import { foreignIntent, nativeName } from './foreign-fields.ts';
 import type { Intent, Site } from './mistake-types.ts';
-import { converted, couldBeAt, hasField, isWrongType } from './shapes.ts';
+import { converted, couldBeAt, hasField, isBelow, isWrongType } from './shapes.ts';
+import { code, lastKey } from './words.ts';
 
 export const UNKNOWN: Intent = { type: 'unknown' };
 
@@ -21,6 +24,14 @@ export function intentOf(site: Site, finding: ManifestProblem): Intent {
     const home = homeOf(site);
     if (home !== undefined) return { type: 'move', home };
   }
+  const source = `${site.path.at(-1)}From`;
+  if (
+    isMap(value) &&
+    Object.keys(value).length > 0 &&
+    couldBeAt(site.kind, [...site.path.slice(0, -1), source], value) &&
+    formAt(site.kind, site.path.slice(0, -1)) === 'struct'
+  )
+    return { type: 'rename', name: source };
   return replaceBy(converted(site));
 }
 
@@ -62,7 +73,7 @@ function fieldIntent(site: Site, similar: string | undefined): Intent {
   const inner = isMap(value) ? Object.keys(value) : [];
   if (inner.length > 0 && inner.every(isFree)) return { type: 'unwrap' };
   const home = homeOf(site);
-  if (home !== undefined) return { type: 'move', home };
+  if (home !== undefined) return itemIntent(site, home) ?? { type: 'move', home };
   const name =
     typo ??
     (similar !== undefined && fits(similar) ? similar : undefined) ??
@@ -71,7 +82,20 @@ function fieldIntent(site: Site, similar: string | undefined): Intent {
   return name === undefined ? UNKNOWN : { type: 'rename', name };
 }
 
+/** A whole item can be in the wrong list, while the right one is empty. */
+function itemIntent({ kind, object, path }: Site, home: FieldPath): Intent | undefined {
+  const [item, list] = [path.slice(0, -1), home.slice(0, -1)];
+  const isItem = typeof item.at(-1) === 'number' && home.at(-1) === 0 && valueAt(object, list) === null;
+  if (!isItem || isBelow(home, item) || !entriesAt(object, item).every(([key]) => hasField(kind, home, key))) return undefined;
+  return {
+    type: 'foreign',
+    sentence: `Move this whole item from ${code(lastKey(item))} to ${code(lastKey(list))}.`,
+    successors: [item, list],
+  };
+}
+
 function shareWord(left: string, right: string): boolean {
-  const wordsOf = (name: string): readonly string[] => name.split(/(?=[A-Z][a-z])|[-_]/).map((word) => word.toLowerCase().replace(/s$/, ''));
+  const wordsOf = (name: string): readonly string[] =>
+    name.split(/(?=[A-Z][a-z])|[-_]/).map((word) => word.toLowerCase().replace(/s$/, ''));
   return wordsOf(left).some((word) => wordsOf(right).includes(word));
 }

@@ -26,8 +26,9 @@ export function missingSentence(mistake: Mistake): string {
   const special = knownRule(mistake) ?? (kind.custom === undefined ? builtInSentence(mistake) : undefined);
   if (special !== undefined) return special;
   // The server names some fields that no manifest has.
-  if (formAt(kind, path) === undefined && formAt(kind, []) !== undefined && detailOf(mistake) !== '') return plainRule({ ...mistake, path: present });
-  const content = contentOf(mistake);
+  if (formAt(kind, path) === undefined && formAt(kind, []) !== undefined && detailOf(mistake) !== '')
+    return plainRule({ ...mistake, path: present });
+  const content = typeof path.at(-1) === 'number' ? '' : contentOf(mistake);
   if (valueAt(object, path) !== undefined) return `${subjectOf(path)} is empty. Fill it in${content}.`;
   const owner =
     typeof present.at(-1) === 'number' ? `this ${itemNoun(present)}` : present.length === 0 ? `this ${kind.kind}` : code(present.at(-1));
@@ -41,15 +42,19 @@ function builtInSentence({ kind, object, path }: Mistake): string | undefined {
   const field = dotted(path);
   if (field === 'spec.selector' && formAt(kind, path) === 'struct') {
     const labels = entriesAt(object, ['spec', 'template', 'metadata', 'labels']);
-    if (labels.length === 0) return `Add \`selector.matchLabels\`, and the same labels in \`template.metadata.labels\`, such as ${code(`app: ${nameOf(object)}`)}.`;
+    if (labels.length === 0)
+      return `Add \`selector.matchLabels\`, and the same labels in \`template.metadata.labels\`, such as ${code(`app: ${nameOf(object)}`)}.`;
     const exact = `Add \`selector: {matchLabels: {${labelsText(labels)}}}\` to \`spec\`.`;
     return exact.length <= VISIBLE_LENGTH ? exact : 'Add `selector.matchLabels` to `spec`, with the labels of the pod template.';
   }
   if (field.endsWith('resources.storage')) return 'Add the size of the claim, such as `resources: {requests: {storage: 1Gi}}`.';
   if (field === 'spec.ports.name') return 'Add a `name` to this port. With several ports, each needs its own.';
-  if (field.endsWith('template.spec.restartPolicy')) return "Add `restartPolicy: Never` or `OnFailure` to the pod's `spec`. A Job cannot use the default, `Always`.";
+  if (field.endsWith('template.spec.restartPolicy'))
+    return "Add `restartPolicy: Never` or `OnFailure` to the pod's `spec`. A Job cannot use the default, `Always`.";
+  if (field === 'subjects.namespace') return 'Add the `namespace` of this ServiceAccount, such as `namespace: default`.';
   if (field === 'rules.apiGroups') return 'Add `apiGroups` to this rule, such as `[""]` for pods or `[apps]` for Deployments.';
-  if (field.endsWith('.openAPIV3Schema')) return 'Add `schema: {openAPIV3Schema: {type: object}}` to this version, and list its `properties`.';
+  if (field.endsWith('.openAPIV3Schema'))
+    return 'Add `schema: {openAPIV3Schema: {type: object}}` to this version, and list its `properties`.';
   if (kind.kind === 'Secret' && path[0] === 'data') return `Add the key ${code(path[1])} to \`data\`, or use \`type: Opaque\`.`;
   return undefined;
 }
@@ -58,12 +63,15 @@ function builtInSentence({ kind, object, path }: Mistake): string | undefined {
 function contentOf({ kind, path, finding }: Mistake): string {
   const field = fieldAt(kind, path);
   const example = kind.custom === undefined && path.at(-1) !== 'image' ? knownExample(path) : undefined;
-  if (example !== undefined) return `, such as ${code(typeof example === 'object' ? JSON.stringify(example).replaceAll('"', '').replace(/[:,]/g, '$& ') : example)}`;
+  if (example !== undefined)
+    return `, such as ${code(typeof example === 'object' ? JSON.stringify(example).replaceAll('"', '').replace(/[:,]/g, '$& ') : example)}`;
   const allowed = [allowedValues(finding.message), field?.values ?? []].find((values) => values.length > 0);
   if (allowed !== undefined) return `: ${field?.isList === true ? 'a list with ' : ''}${choices(allowed)}`;
   const usual = usualValues(kind.kind, dotted(path)).slice(0, 3);
   if (usual.length > 0) return `, such as ${field?.isList === true ? code(`["${usual[0]}"]`) : choices(usual)}`;
-  const required = fieldsAt(kind, field?.isList === true ? [...path, 0] : path).flatMap(({ name, required }) => (required ? [code(name)] : []));
+  const required = fieldsAt(kind, field?.isList === true ? [...path, 0] : path).flatMap(({ name, required }) =>
+    required ? [code(name)] : [],
+  );
   if (required.length === 0) return field?.isList === true ? ', with at least one item' : '';
   return `, ${field?.isList === true ? 'as a list of items ' : ''}with ${listed(required)}`;
 }

@@ -39,9 +39,11 @@ export function nameSentence(mistake: Mistake): string | undefined {
   const messages = [mistake, ...mistake.others].map(({ finding }) => finding.message).join('\n');
   const [, noun, , allowed] = RULES.find(([pattern]) => pattern.test(messages)) ?? [];
   const value = valueAt(mistake.object, mistake.path);
-  const written = quotedValue(mistake)?.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) ?? (typeof value === 'string' ? value : '');
+  const written =
+    quotedValue(mistake)?.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) ?? (typeof value === 'string' ? value : '');
   const limit = /must be no more than (\d+) characters/.exec(messages)?.[1];
-  if (limit !== undefined) return `Shorten ${code(written, 20)} to at most ${limit} characters${allowed ? `, using only ${allowed}` : `. It has ${written.length}`}.`;
+  if (limit !== undefined)
+    return `Shorten ${code(written, 20)} to at most ${limit} characters${allowed ? `, using only ${allowed}` : `. It has ${written.length}`}.`;
   if (noun === undefined) return undefined;
   const fault = `${code(written, 32)} is not a valid ${/^hosts?$/.test(lastKey(mistake.path)) ? 'host name' : noun}.`;
   const name = messages.includes('may have mixed case') ? undefined : validName(written, messages);

@@ -1,7 +1,8 @@
 // Turns any message of the API server's validation into a sentence, without the field's path, the quoted value and regular expressions.
+import { upperFirst } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import type { Mistake } from './mistake-types.ts';
-import { code, subjectOf, upperFirst } from './words.ts';
+import { code, subjectOf } from './words.ts';
 
 /** The rule in a message such as `Invalid value: {"a":1}: must not be set`. */
 export function detailOf({ finding: { message } }: Pick<Mistake, 'finding'>): string {
@@ -17,6 +18,7 @@ const REWORDINGS: readonly (readonly [RegExp, string])[] = [
   [/^\S* ?in body should/, 'must'],
   [/^\S* ?in body /, ''],
   [/^"[^"]*" (?=must)/, ''],
+  [/ ?\(regex used for validation is '.*?'\)/g, ''],
   [/,? *regex used for validation is '.*?'\)/g, ')'],
   [/ and match regex .*/, ', and be words with dots between them'],
   [/greater than or equal to/g, 'at least'],
@@ -25,12 +27,16 @@ const REWORDINGS: readonly (readonly [RegExp, string])[] = [
   [/,? \(e\.g\. ([^)]*)\)/g, ', such as $1'],
   [/\b(?:may|can) not\b/g, 'cannot'],
   [/^should\b/, 'must'],
-  [/\bspecified\b/g, 'set'],
+  [/(?<=\b(?:be|is|are|if|not) )specified\b/g, 'set'],
+  [/Invalid value: /g, ''],
+  [/ with \.$/, ' with a dot'],
+  [/^field (?=can)/, ''],
   [/\bnon-nil\b/, 'set'],
-  [/\b(?:nil|undefined)\b/, 'left out'],
+  [/(?<=be |or )(?:nil|undefined)\b/, 'left out'],
   [/\bchars\b/, 'characters'],
   [/\bbool\b/, 'boolean'],
   [/\b1 (item|character)s\b/, '1 $1'],
+  [/\b1 properties\b/, '1 entry'],
   [/ERROR: <input>:\d+:\d+: /g, ''],
   [/strconv\.\w+: /g, ''],
   [/(?<![\w`])'([^'`\s]+)'(?!\w)/g, '`$1`'],
@@ -51,8 +57,9 @@ export function plainRule(mistake: Mistake): string {
   const isUnwanted = /^(?:(?:cannot|must not|may only|can only) be (?:set(?! to)|used)|must be (?:left out|empty))\b/.test(rule);
   if (isUnwanted && value !== undefined) return `Remove ${inSentence}. It ${rule}.`;
   if (/^(?:only |not )allowed/.test(rule)) return `Remove ${inSentence}. It is ${rule}.`;
-  if (/^(?:must|may|can|cannot|is|does|has|requires)\b/.test(rule)) return `${subject} ${rule}.`;
+  if (/^(?:must|may|can|cannot|is|does|doesn't|has|requires|exists)\b/.test(rule)) return `${subject} ${rule}.`;
+  if (rule.startsWith('not ')) return `${subject} is ${rule}.`;
   const [word = ''] = rule.split(' ');
-  const isField = word === path.at(-1) || /^[a-z]+[A-Z.][\w.]*$/.test(word);
-  return `${isField ? code(word) + rule.slice(word.length) : upperFirst(rule)}.`;
+  const isField = word === path.at(-1) || word === 'name' || /^[a-z]+[A-Z.][\w.]*$/.test(word);
+  return `${isField ? code(word) + rule.slice(word.length) : upperFirst(rule)}.${/\b(?:must|should|required|only|cannot)\b/.test(rule) ? '' : ` Change ${inSentence}.`}`;
 }

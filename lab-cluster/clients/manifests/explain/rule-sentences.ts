@@ -32,11 +32,23 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
     /^field is immutable|^may not change once set|^cannot change roleRef|^updates to \w+ are forbidden|is immutable after creation$/,
     ({ subject, kind }) => `${subject} cannot be changed. Undo the change, or delete the ${kind.kind} first.`,
   ],
-  [/range of valid ports is (\d+)-(\d+)/, ({ subject }, low, high) => `${subject} must be between ${low} and ${high}. Remove it to get a free port.`],
-  [/provided (port|IP) is already allocated/, ({ subject }, what) => `Another Service has this ${what}. Choose another, or remove ${subject}.`],
-  [/^may not be used when `type` is 'ClusterIP'/, ({ subject }) => `${subject} needs \`type: NodePort\` in \`spec\`. Set that type, or remove this line.`],
+  [
+    /range of valid ports is (\d+)-(\d+)/,
+    ({ subject }, low, high) => `${subject} must be between ${low} and ${high}. Remove it to get a free port.`,
+  ],
+  [
+    /provided (port|IP) is already allocated/,
+    ({ subject }, what) => `Another Service has this ${what}. Choose another, or remove ${subject}.`,
+  ],
+  [
+    /^may not be used when `type` is 'ClusterIP'/,
+    ({ subject }) => `${subject} needs \`type: NodePort\` in \`spec\`. Set that type, or remove this line.`,
+  ],
   [/^may not be set to 'None' for (\w+)/, (_, type) => `Remove \`clusterIP: None\`. A ${type} Service cannot be headless.`],
-  [/^must be less than or equal to \S+ limit of (\S+)/, (_, limit) => `This request is above its limit. Lower it to ${code(limit)}, or raise the limit.`],
+  [
+    /^must be less than or equal to \S+ limit of (\S+)/,
+    (_, limit) => `This request is above its limit. Lower it to ${code(limit)}, or raise the limit.`,
+  ],
   [/^must be equal to \S+ limit of (\S+)/, (_, limit) => `This request must equal its limit. Write ${code(limit)}.`],
   [/^Limit must be set/, 'Add the same amount under `limits`. GPUs and huge pages need a limit.'],
   [/^must be a standard resource/, resourceSentence],
@@ -44,19 +56,46 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/^a valid percent string/, ({ subject }) => `${subject} takes a number without quotes, or a percentage like \`25%\`.`],
   [/^a wildcard DNS-1123/, 'Write a wildcard like `*.example.com`, or remove the host to match all hosts.'],
   [/^must be a DNS name, not an IP/, 'A host cannot be an IP address. Write a DNS name, or remove `host`.'],
-  [/^must be an absolute path|^must start with (?:a '\/'|slash)/, ({ subject, text }) => faultAndRepair(`${subject} must start with a slash.`, `Write ${code(`/${text.replace(/^\.\//, '')}`)}.`)],
+  [
+    /^must be an absolute path|^must start with (?:a '\/'|slash)/,
+    ({ subject, text }) => faultAndRepair(`${subject} must start with a slash.`, `Write ${code(`/${text.replace(/^\.\//, '')}`)}.`),
+  ],
   [/^must be a relative path/, ({ subject }) => `${subject} must be a relative path. Remove the \`/\` at its start.`],
-  [/^must be a valid CIDR/, ({ text }) => faultAndRepair(`${code(text)} is not an address range.`, /^(?:\d+\.){3}\d+$/.test(text) ? `Write ${code(`${text}/32`)}.` : 'Write one like `10.0.0.0/24`.')],
-  [/^must be a valid IP address/, ({ text }) => (/^none$/i.test(text) ? 'For a headless Service, write `None` with a capital N.' : undefined)],
-  [/between 0 and 0777/, ({ text }) => `A file mode is octal and starts with 0. Write ${code(/^[0-7]{3}$/.test(text) ? `0${text}` : '0644')}.`],
+  [
+    /^must be a valid CIDR/,
+    ({ text }) =>
+      faultAndRepair(
+        `${code(text)} is not an address range.`,
+        /^(?:\d+\.){3}\d+$/.test(text) ? `Write ${code(`${text}/32`)}.` : 'Write one like `10.0.0.0/24`.',
+      ),
+  ],
+  [
+    /^must be a valid IP address/,
+    ({ text }) => (/^none$/i.test(text) ? 'For a headless Service, write `None` with a capital N.' : undefined),
+  ],
+  [
+    /between 0 and 0777/,
+    ({ text }) => `A file mode is octal and starts with 0. Write ${code(/^[0-7]{3}$/.test(text) ? `0${text}` : '0644')}.`,
+  ],
   [/^must be unique$/, duplicateSentence],
-  [/^must specify a handler type/, ({ subject, path }) => `${subject} needs an action. Add \`httpGet\`, \`exec\` or \`${lastKey(path).endsWith('Probe') ? 'tcpSocket' : 'sleep'}\` under it.`],
+  [
+    /^must specify a handler type/,
+    ({ subject, path }) =>
+      `${subject} needs an action. Add \`httpGet\`, \`exec\` or \`${lastKey(path).endsWith('Probe') ? 'tcpSocket' : 'sleep'}\` under it.`,
+  ],
   [/^must specify a volume type/, 'Add the source of this volume, such as `hostPath`, `nfs` or `csi`.'],
-  [/^may not specify more than 1 (volume|handler)/, ({ subject }, what) => `Remove ${subject} or the other ${what === 'volume' ? 'source. A volume has only one' : 'action. Only one is allowed'}.`],
+  [
+    /^may not specify more than 1 (volume|handler)/,
+    ({ subject }, what) =>
+      `Remove ${subject.replace(/^This.*/, 'one')} or the other ${what === 'volume' ? 'source. A volume has only one' : 'action. Only one is allowed'}.`,
+  ],
   [/^may not be specified when `value` is not empty/, 'A variable takes either `value` or `valueFrom`. Remove one of them.'],
   [/^may not have more than one field/, 'Give each source its own list item. One item cannot have several.'],
   [/^must specify one of: (.*)/, (_, names) => `Add one of ${names}.`],
-  [/^(\w+) and (\w+) (?:cannot be both set|can not be specified simultaneously)/, (_, one, other) => `Set either ${code(one)} or ${code(other)}. Remove one of them.`],
+  [
+    /^(\w+) and (\w+) (?:cannot be both set|can not be specified simultaneously)/,
+    (_, one, other) => `Set either ${code(one)} or ${code(other)}. Remove one of them.`,
+  ],
   [/^cannot set both port name/, 'A port takes either `name` or `number`. Remove one of them.'],
   [/^port name or number is required/, 'Add the port under `service`, such as `port: {number: 80}`.'],
   [/^resource or service backend is required/, 'Add `service: {name: …, port: {number: 80}}` under `backend`.'],
@@ -64,23 +103,72 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/^may not specify both ipBlock/, 'Give `ipBlock` its own list item, apart from the selectors.'],
   [/^must set either a target raw value/, 'Add `averageUtilization` or `averageValue` under `target`.'],
   [/^may not set both a target raw value/, 'Set either `averageUtilization` or `averageValue`. Remove one of them.'],
-  [/^must populate the given metric source only/, ({ subject }) => `${subject} does not fit this metric's \`type\`. Remove it, or change the type.`],
+  [
+    /^must populate the given metric source only/,
+    ({ subject }) => `${subject} does not fit this metric's \`type\`. Remove it, or change the type.`,
+  ],
   [/^value must be empty when `operator`/, '`Exists` takes no `value`. Remove the value, or write `operator: Equal`.'],
   [/^operator must be Exists when `key`/, 'Add a `key` to this toleration, or write `operator: Exists` to match all taints.'],
   [/^Local volume requires node affinity/, 'Add `nodeAffinity.required.nodeSelectorTerms`. A local volume must name its node.'],
-  [/^not a valid selector operator|^error converting fieldPath/, (broken) => choiceSentence(broken, [...(fieldAt(broken.kind, broken.path)?.values ?? []), ...usualValues('', dotted(broken.path))])],
-  [/^must be spec\.names\.plural/, ({ object }) => faultAndRepair('A CRD is named after its plural and group.', `Write ${code(`${stringAt(valueAt(object, ['spec', 'names']), 'plural') ?? 'PLURAL'}.${stringAt(valueAt(object, ['spec']), 'group') ?? 'GROUP'}`)}.`)],
+  [
+    /^not a valid selector operator|^error converting fieldPath/,
+    (broken) => choiceSentence(broken, [...(fieldAt(broken.kind, broken.path)?.values ?? []), ...usualValues('', dotted(broken.path))]),
+  ],
+  [
+    /^must be spec\.names\.plural/,
+    ({ object }) =>
+      faultAndRepair(
+        'A CRD is named after its plural and group.',
+        `Write ${code(`${stringAt(valueAt(object, ['spec', 'names']), 'plural') ?? 'PLURAL'}.${stringAt(valueAt(object, ['spec']), 'group') ?? 'GROUP'}`)}.`,
+      ),
+  ],
   [/^must have exactly one version marked/, 'Set `storage: true` in exactly one item of `versions`.'],
-  [/^expected exactly 5 fields, found (\d+)/, (_, count) => `A schedule has 5 fields, not ${count}. Write minute, hour, day, month and weekday, as in \`0 3 * * *\`.`],
-  [/^\w+ of range \((\d+)\) (above|below) \w+ \((\d+)\)/, (_, found, side, limit) => `${code(found)} is out of range. That field of a schedule must be at ${side === 'above' ? 'most' : 'least'} ${limit}.`],
-  [/^failed to parse int from (\S*):/, (_, part) => `Replace ${part === '' ? 'the incomplete field' : code(part, 20)} in the schedule with a number, \`*\`, \`1-5\` or \`*/5\`.`],
+  [
+    /^expected exactly 5 fields, found (\d+)/,
+    (_, count) => `A schedule has 5 fields, not ${count}. Write minute, hour, day, month and weekday, as in \`0 3 * * *\`.`,
+  ],
+  [
+    /^\w+ of range \((\d+)\) (above|below) \w+ \((\d+)\)/,
+    (_, found, side, limit) =>
+      `${code(found)} is out of range. That field of a schedule must be at ${side === 'above' ? 'most' : 'least'} ${limit}.`,
+  ],
+  [
+    /^failed to parse int from (\S*):/,
+    (_, part) =>
+      `Replace ${part === '' ? 'the incomplete field' : code(part, 20)} in the schedule with a number, \`*\`, \`1-5\` or \`*/5\`.`,
+  ],
   [/^unrecognized descriptor/, 'Write `@hourly`, `@daily`, `@weekly`, `@monthly`, `@yearly` or five fields.'],
   [/^unknown time zone/, ({ text }) => `${code(text, 24)} is not a time zone. Write a name like \`Europe/Paris\`.`],
-  [/^invalid character|^unexpected end of JSON input|^json: cannot unmarshal/, ({ subject }) => `${subject} must hold a valid JSON object.`],
-  [/in body should match '/, ({ subject, text }) => `${code(text, 24)} does not match the pattern in the CRD. Correct ${subject.replace(/^This/, 'this')}.`],
+  [
+    /^invalid character|^unexpected end of JSON input|^json: cannot unmarshal/,
+    ({ subject }) => `${subject} must hold a valid JSON object.`,
+  ],
+  [/accessor error/, ({ subject }) => `${subject} does not have the type that the CRD's \`scale\` subresource needs.`],
+  [/^must be `spec\.version/, 'Name an APIService after its version and group, as in `v1.example.com`.'],
+  [/^failed rule: (.*)/, ({ subject }, rule) => `${subject} must satisfy ${code(rule, 200)}.`],
+  [/^either `defaultBackend` or `rules`/, 'Add `rules` or `defaultBackend` under `spec`.'],
+  [/^apiVersion must specify API group/, 'Set the `apiVersion` of the target, such as `apps/v1`.'],
+  [/^cannot use (?:both timeZone field and )?TZ/, 'Remove the time zone from `schedule`, and set it in `timeZone`.'],
+  [/^activeDeadlineSeconds in/, 'Remove `activeDeadlineSeconds`. Only the pods of a Job can have a deadline.'],
+  [
+    /^cannot set `allowPrivilegeEscalation` to false and (.*)/,
+    (_, other) =>
+      `Remove \`allowPrivilegeEscalation: false\` or ${code(other.includes('privileged') ? 'privileged: true' : 'CAP_SYS_ADMIN')}. They contradict each other.`,
+  ],
+  [/^cannot set to true, set x-kubernetes/, 'Remove this, and set `x-kubernetes-preserve-unknown-fields: true` in the schema.'],
+  [/^namespaced rules cannot apply/, 'Remove `nonResourceURLs`, or use a ClusterRole.'],
+  [/^when (`.*)/, ({ subject }, condition) => `${subject} cannot be set when ${condition}.`],
+  [/^must be 1$/, ({ subject }) => `${subject} must be 1 here.`],
+  [
+    /in body should match '/,
+    ({ subject, text }) => `${code(text, 24)} does not match the pattern in the CRD. Correct ${subject.replace(/^This/, 'this')}.`,
+  ],
   [/in body must be of type ([\w-]+): /, ({ subject }, format) => `${subject} must have the format ${code(format)}.`],
   [/must be of type \w+ with format \w+/, ({ subject }) => `${subject} is out of range. Write a number closer to 0.`],
-  [/must validate (at least one|one and only one|all the) schema/, ({ subject }, count) => `${subject} must fit ${count === 'all the' ? 'all' : count} of the forms that the CRD lists.`],
+  [
+    /must validate (at least one|one and only one|all the) schema/,
+    ({ subject }, count) => `${subject} must fit ${count === 'all the' ? 'all' : count} of the forms that the CRD lists.`,
+  ],
 ];
 
 export function ruleSentence(mistake: Mistake): string {
@@ -90,7 +178,7 @@ export function ruleSentence(mistake: Mistake): string {
   if (finding.reason === 'FieldValueNotFound' && /\.volume(?:Mounts|Devices)\.name$/.test(dotted(path))) return mountSentence(broken);
   return (
     choiceSentence(broken, allowedValues(finding.message)) ??
-    (broken.text === quotedValue(mistake) ? placeholderSentence(broken.text, 'a real value') : undefined) ??
+    (valueAt(mistake.object, path) === quotedValue(mistake) ? placeholderSentence(broken.text, 'a real value') : undefined) ??
     knownRule(mistake) ??
     nameSentence(mistake) ??
     plainRule(mistake)
@@ -107,7 +195,9 @@ export function knownRule(mistake: Mistake): string | undefined {
 }
 
 export function labelsText(labels: readonly (readonly [string, unknown])[]): string {
-  return labels.map(([key, value]) => `${key}: ${typeof value === 'string' && /^(?!true$|false$)[a-z]/i.test(value) ? value : JSON.stringify(value)}`).join(', ');
+  return labels
+    .map(([key, value]) => `${key}: ${typeof value === 'string' && /^(?!true$|false$)[a-z]/i.test(value) ? value : JSON.stringify(value)}`)
+    .join(', ');
 }
 
 /** The labels that the selector demands and the template lacks. */
@@ -150,11 +240,15 @@ function mountSentence({ object, path, text }: Broken): string {
   const mounted = namesAt(path.slice(0, -2));
   const unused = names.filter((name) => !mounted.includes(name));
   const near = nearestName(text, unused);
-  const repair = unused.length === 0 ? "Add this volume to the pod's `volumes`." : `Write ${choices(near === undefined ? unused : [near])}, or add the volume.`;
+  const repair =
+    unused.length === 0
+      ? "Add this volume to the pod's `volumes`."
+      : `Write ${choices(near === undefined ? unused : [near])}, or add the volume.`;
   return faultAndRepair(`No volume is named ${code(text)}.`, repair);
 }
 
 function duplicateSentence({ path, text, subject }: Broken): string {
+  if (dotted(path) === 'spec.ports') return 'Another port has the same `port` and `protocol`. Change the number.';
   const item = path.findLastIndex((step) => typeof step === 'number');
   if (item < 0) return `${subject} has ${text === '' ? 'an item' : code(text, 24)} twice. Remove one.`;
   if (item === path.length - 1) return `${subject} repeats an earlier one. Change it, or remove it.`;

@@ -42,8 +42,11 @@ export function couldBeAt(kind: Typed, path: FieldPath, value: unknown): boolean
   if (form === 'list') return couldBeAt(kind, [...path, 0], Array.isArray(value) ? value[0] : value);
   if (form === 'map') return isMap(value);
   if (form === 'struct') {
+    // A `spec` says nothing by its name alone.
+    const isKnown = (key: string): boolean =>
+      key === 'spec' ? couldBeAt(kind, [...path, key], valueAt(value, [key])) : hasField(kind, path, key);
     const keys = isMap(value) ? Object.keys(value) : undefined;
-    return keys !== undefined && keys.filter((key) => hasField(kind, path, key)).length * 2 >= keys.length;
+    return keys !== undefined && keys.filter(isKnown).length * 2 >= keys.length && (!keys.includes('spec') || isKnown('spec'));
   }
   const [type, allowed = []] = [scalarTypeAt(kind, path), fieldAt(kind, path)?.values];
   if (typeof value === 'object') return type === 'any';

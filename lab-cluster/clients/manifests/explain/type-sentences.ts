@@ -18,9 +18,15 @@ const TYPE_WORDS: Readonly<Record<string, string>> = {
   time: 'a time such as `2025-01-31T12:00:00Z`',
 };
 
-/** Undefined unless the value has a part that another tool or the reader of a tutorial should have replaced. */
+export const FOREIGN_COMMENT = /(?<=^| )(?:\/\/|<-+|<=+)/;
+export const COMMENT_ADVICE = 'Start the comment in this line with `#`. YAML has no other comments.';
+
+/** Undefined unless the value has a part that another tool or the reader of a tutorial should have replaced or removed. */
 export function placeholderSentence(value: unknown, wanted: string): string | undefined {
-  const found = typeof value === 'string' ? /\$\{[^}]{1,80}\}|\$\(\w+\)|\$[A-Za-z_]\w+|<[\w .-]+>|\{\{.{1,80}?\}\}|__[A-Z_]+__/.exec(value) : null;
+  if (typeof value === 'string' && value.search(FOREIGN_COMMENT) > 0) return COMMENT_ADVICE;
+  if (typeof value === 'string' && /^[“”‘’]/.test(value)) return 'Replace the curly quotes with straight ones: `"`.';
+  const found =
+    typeof value === 'string' ? /\$\{[^}]{1,80}\}|\$\(\w+\)|\$[A-Za-z_]\w+|<[\w .-]+>|\{\{.{1,80}?\}\}|__[A-Z_]+__/.exec(value) : null;
   return found === null ? undefined : `Replace the placeholder ${code(found[0], 28)} with ${wanted}. kubectl does not fill it in.`;
 }
 
@@ -28,13 +34,16 @@ export function typeSentence(mistake: Mistake, source: string | undefined): stri
   const { kind, object, path, intent } = mistake;
   const [value, form, subject] = [valueAt(object, path), formAt(kind, path), subjectOf(path)];
   if (value === null) return `${subject} is empty. Fill it in, or remove it.`;
+  if (intent.type === 'rename') return faultAndRepair(`${subject} cannot have these fields.`, `Write ${code(intent.name)}.`);
+  if (form === 'map' && typeof value === 'string' && /[=:]\S+ \S+[=:]/.test(value))
+    return 'Write each entry as `key: value`, with a colon and a space.';
   if (form === 'list') return listSentence(mistake, value);
   if (form !== 'map' && form !== 'struct') return scalarSentence(mistake, value, source);
   const first: unknown = Array.isArray(value) ? value[0] : value;
   if (!Array.isArray(value)) return faultAndRepair(`${subject} must be a map.`, `Write ${mapExample(mistake, path, value)}.`);
   const fault = `${subject} is a map, not a list.`;
   if (value.length === 0) return faultAndRepair(fault, 'Write `{}`.');
-  if (!isMap(first)) return faultAndRepair(fault, `Write ${mapExample(mistake, path, first)}, without a dash.`);
+  if (!isMap(first)) return faultAndRepair(fault, `Write ${mapExample(mistake, path, first)}.`);
   if (intent.type === 'replace') return faultAndRepair(fault, value.length === 1 ? 'Remove the dash.' : 'Remove the dashes.');
   return faultAndRepair(fault, form === 'map' ? 'Write each entry as `key: value`, without a dash.' : 'Keep one item, without its dash.');
 }
@@ -45,9 +54,10 @@ function listSentence(mistake: Mistake, value: unknown): string {
   if (isMap(value)) {
     const [key, inner] = Object.entries(value)[0] ?? [];
     if (key === undefined) return faultAndRepair(fault, 'Write `[]`.');
-    if (intent.type === 'replace' || hasField(kind, item, key)) return faultAndRepair(fault, `Start its item with a dash: ${code(`- ${key}:`)}.`);
+    if (intent.type === 'replace' || hasField(kind, item, key))
+      return faultAndRepair(fault, `Start its item with a dash: ${code(`- ${key}:`)}.`);
     if (hasField(kind, item, 'name') && hasField(kind, item, 'value') && typeof inner !== 'object')
-      return faultAndRepair(fault, `Write each entry like ${code(`- {name: ${key}, value: …}`)}.`);
+      return faultAndRepair(fault, `Write each entry like ${code(`- {name: ${key}, value: "…"}`)}.`);
     return faultAndRepair(fault, `Start each item with a dash${hasField(kind, item, 'name') ? `, as in ${code(`- name: ${key}`)}` : ''}.`);
   }
   if (formAt(kind, item) !== 'scalar') return faultAndRepair(fault, `Write ${mapExample(mistake, item, value)} below it.`);
@@ -66,6 +76,9 @@ function mapExample({ kind }: Mistake, path: FieldPath, value: unknown): string 
   if (key !== undefined && hasField(kind, path, 'value') && !hasField(kind, path, key)) return written(`{name: ${key}, value: "${rest}"}`);
   if (key !== undefined && formAt(kind, [...path, key]) !== undefined) return one(`${key}: ${rest}`);
   if (hasField(kind, path, 'matchLabels')) return one(`matchLabels: {${key ?? 'app'}: ${rest ?? text}}`);
+  const [, outer, inner] = /^(\d+):(\d+)$/.exec(text) ?? [];
+  if (inner !== undefined && lastKey(path) === 'ports')
+    return hasField(kind, path, 'targetPort') ? written(`{port: ${outer}, targetPort: ${inner}}`) : one(`containerPort: ${inner}`);
   if (text === '' || text === '{}') return written('{}');
   if (formAt(kind, path) === 'map') return one(`${/^(?:labels|matchLabels|selector)$/.test(lastKey(path)) ? 'app' : 'key'}: ${text}`);
   const fields = fieldsAt(kind, path);
@@ -82,7 +95,8 @@ function scalarSentence(mistake: Mistake, value: unknown, source: string | undef
   const fault = `${subjectOf(path)} must be ${wanted}.`;
   if (typeof value === 'object') return nestedSentence(mistake, value, wanted);
   // The values of a Secret stay out of the sentence, which may end up in the log of a CI job.
-  if (type === 'base64') return `This value is not base64. Encode it${kind.kind === 'Secret' ? ', or move it to `stringData` as a string' : ''}.`;
+  if (type === 'base64')
+    return `This value is not base64. Encode it${kind.kind === 'Secret' ? ', or move it to `stringData` as a string' : ''}.`;
   const text = source ?? String(value as string);
   const allowed = fieldAt(kind, path)?.values ?? [];
   if (allowed.length > 0 && !allowed.includes(text)) return `${subjectOf(path)} must be ${choices(allowed)}.`;
@@ -98,7 +112,8 @@ function scalarSentence(mistake: Mistake, value: unknown, source: string | undef
     return faultAndRepair(fault, isQuoted ? `Write ${code(text.toLowerCase())} without quotes.` : `Write ${code(intent.value)}.`);
   }
   if (Number.isInteger(value) && type.startsWith('integer')) return `${code(text)} is out of range. Write a number closer to 0.`;
-  if (path.at(-1) === 'number' && hasField(kind, path.slice(0, -1), 'name')) return faultAndRepair(fault, `Write ${code(`name: ${text}`)}.`);
+  if (path.at(-1) === 'number' && hasField(kind, path.slice(0, -1), 'name'))
+    return faultAndRepair(fault, `Write ${code(`name: ${text}`)}.`);
   return `${subjectOf(path)} must be ${wanted}, not ${code(text, 24)}.`;
 }
 
@@ -114,7 +129,8 @@ function nestedSentence({ kind, path, intent }: Mistake, value: unknown, wanted:
   if (intent.type === 'replace') return faultAndRepair(fault, plain(intent.value));
   if (Array.isArray(value)) return faultAndRepair(fault, isItem ? 'Make its items part of the outer list.' : 'Write a single value.');
   if (isItem && /^(?:command|args)$/.test(lastKey(path))) return 'Put this item in quotes. Its colon makes YAML read it as a map.';
-  if (entries.length === 1 && inner === null) return faultAndRepair(fault, `Write ${code(key, 30)} or its value, without braces or a colon.`);
+  if (entries.length === 1 && inner === null)
+    return faultAndRepair(fault, `Write ${code(key, 30)} or its value, without braces or a colon.`);
   if (formAt(kind, path.slice(0, -1)) === 'map') return faultAndRepair(fault, 'Write `key: value` pairs, without nesting.');
   return faultAndRepair(fault, entries.length === 1 && typeof inner !== 'object' ? plain(inner) : 'Write a single value.');
 }

@@ -4,7 +4,19 @@ import { counted } from '../../../base/text/phrases.ts';
 import { hasField } from '../explain/shapes.ts';
 import { code, itemNoun, lastKey } from '../explain/words.ts';
 import type { FieldPath } from '../field-ranges.ts';
-import { blockOf, hasDash, headOf, type Line, type Repair, runFrom, type Slot, shifted, slotsAbove, TEXT_START, withPrefix } from './lines.ts';
+import {
+  blockOf,
+  hasDash,
+  headOf,
+  type Line,
+  type Repair,
+  runFrom,
+  type Slot,
+  shifted,
+  slotsAbove,
+  TEXT_START,
+  withPrefix,
+} from './lines.ts';
 
 export interface Suspect {
   readonly kind: Typed;
@@ -37,20 +49,27 @@ export function indentationRepairs(suspect: Suspect): readonly Repair[] {
     });
 }
 
-/** For a line that cannot be parsed, because the line with the name of its map or list is missing. */
-export function parentRepairs({ kind, lines, line }: Suspect): readonly Repair[] {
-  return slotsAbove(lines, line).toReversed().flatMap(({ path, child }) => {
-    if (child === undefined || child.isItem || child.column > line.indent - (hasDash(line) ? 0 : 1)) return [];
-    return fieldsAt(kind, path)
-      .filter(({ name }) => name !== 'status' && hasField(kind, [...path, name, ...(hasDash(line) ? [0] : [])], line.key ?? ''))
-      .map(({ name }) => ({
-        sentence: `Add the line ${code(`${name}:`)} above this one, lined up with ${code(child.line.key)}.`,
-        title: `Insert \`${name}:\` above \`${line.key}\``,
-        range: headOf(line),
-        changes: [{ start: line.start, end: line.start, text: `${' '.repeat(child.column)}${name}:\n` }],
-        doubt: 1.15,
-      }));
-  });
+/** For a line above which the name of its map or list is missing. `only`: that name, if it is known. */
+export function parentRepairs({ kind, lines, line }: Suspect, only?: string): readonly Repair[] {
+  return slotsAbove(lines, line)
+    .toReversed()
+    .flatMap(({ path, child, opener }) => {
+      const column = child?.column ?? (opener?.column ?? -2) + 2;
+      const place = child ? `lined up with ${code(child.line.key)}` : `indented under ${code(opener?.key)}`;
+      if (child?.isItem === true || column > line.indent - (hasDash(line) ? 0 : 1)) return [];
+      return fieldsAt(kind, path)
+        .filter(
+          ({ name }) =>
+            name !== 'status' && (only ?? name) === name && hasField(kind, [...path, name, ...(hasDash(line) ? [0] : [])], line.key ?? ''),
+        )
+        .map(({ name }) => ({
+          sentence: `Add the line ${code(`${name}:`)} above this one, ${place}.`,
+          title: `Insert \`${name}:\` above \`${line.key}\``,
+          range: headOf(line),
+          changes: [{ start: line.start, end: line.start, text: `${' '.repeat(column)}${name}:\n` }],
+          doubt: 1.15,
+        }));
+    });
 }
 
 /** For a line that has fallen out of a text below `|`. */
@@ -67,7 +86,17 @@ export function textRepairs({ lines, line }: Suspect): readonly Repair[] {
   return runs.flatMap((run) => {
     const by = column - Math.min(...run.map(({ indent }) => indent));
     const sentence = `${shiftWords(run, by)}, to stay in the text below ${code(opener.value)}.`;
-    return by <= 0 ? [] : [{ sentence, title: 'Indent the text', range: headOf(line), changes: shifted(run, by), doubt: 0 }];
+    return by <= 0
+      ? []
+      : [
+          {
+            sentence,
+            title: 'Indent the text',
+            range: headOf(line),
+            changes: shifted(run, by),
+            doubt: line.key === undefined && !hasDash(line) ? -0.6 : 0,
+          },
+        ];
   });
 }
 
@@ -94,7 +123,7 @@ function runsOf({ kind, lines, line }: Suspect, path: FieldPath): readonly (read
 }
 
 function shiftWords(run: readonly Line[], by: number): string {
-  const which = run.length === 1 ? 'this line' : `this line and the next${run.length === 2 ? '' : ` ${run.length - 1}`}`;
+  const which = run.length === 1 ? 'this line' : `${run.length} lines from here`;
   return `${by > 0 ? 'Indent' : 'Unindent'} ${which} by ${counted(Math.abs(by), 'space')}`;
 }
 
@@ -104,7 +133,8 @@ function shifts(suspect: Suspect, { path, child }: Slot, column: number): readon
   if (by === 0) return [];
   const name = hasDash(line) ? 'the item' : code(line.key, 32);
   const neighbour = child?.isItem === true ? `the other items of ${code(lastKey(path))}` : code(child?.line.key);
-  const place = child ? `next to ${neighbour}` : path.length === 0 ? 'at the top level' : `under ${code(lastKey(path))}`;
+  const isNextTo = child !== undefined && (child.isItem || path.at(-1) === 0 || path.at(-1) === 'spec');
+  const place = path.length === 0 ? 'at the top level' : isNextTo ? `next to ${neighbour}` : `under ${code(lastKey(path))}`;
   return runsOf(suspect, path).map((run, at) => ({
     sentence: `${shiftWords(run, by)}: ${name} belongs ${place}.`,
     title: `Put ${name} ${place}`,

@@ -1,4 +1,5 @@
 // Proposes repairs inside one line: a missing space, colon, comma, quote or bracket, and text that is not YAML.
+import { COMMENT_ADVICE, FOREIGN_COMMENT } from '../explain/type-sentences.ts';
 import { code, faultAndRepair } from '../explain/words.ts';
 import type { TextChange } from '../manifest-types.ts';
 import { blockOf, hasDash, headOf, type Line, type Repair, runFrom, shifted, TEXT_START } from './lines.ts';
@@ -17,7 +18,10 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   if (separator.endsWith(':'))
     return [{ sentence: `Add a space after ${code(`${key}:`)}.`, title: `Insert a space after \`${key}:\``, range, changes, doubt: 0 }];
   const sign = separator.trim();
-  const sentence = sign === '' ? `Add a colon after ${code(key)}.` : `Replace the ${code(sign)} after ${code(key)} with a colon${isLast ? '' : ' and a space'}.`;
+  const sentence =
+    sign === ''
+      ? `Add a colon after ${code(key)}.`
+      : `Replace the ${code(sign)} after ${code(key)} with a colon${isLast ? '' : ' and a space'}.`;
   return [{ sentence, title: `Insert a colon after \`${key}\``, range, changes, doubt: 0.02 }];
 }
 
@@ -50,22 +54,39 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
   const next = lines[line.index + 1];
   const hasChildren = key !== undefined && next !== undefined && next.column > line.column;
   if (value === '') {
-    if (hasChildren && !hasDash(next)) add(`Add \`|\` after ${code(`${key}:`)}, so that the lines below are one text.`, 'Insert `|`', ' |', 0.3);
+    if (hasChildren && !hasDash(next))
+      add(`Add \`|\` after ${code(`${key}:`)}, so that the lines below are one text.`, 'Insert `|`', ' |', 0.3);
     return repairs;
   }
-  if (/[“”‘’]/.test(value)) add('Replace the curly quotes with straight ones: `"`.', 'Use straight quotes', value.replace(/[“”]/g, '"').replace(/[‘’]/g, "'"), 0);
+  if (/[“”‘’]/.test(value))
+    add('Replace the curly quotes with straight ones: `"`.', 'Use straight quotes', value.replace(/[“”]/g, '"').replace(/[‘’]/g, "'"), 0);
+  if (FOREIGN_COMMENT.test(value)) add(COMMENT_ADVICE, 'Start the comment with `#`', value.replace(FOREIGN_COMMENT, '#'), 0);
   const open = unclosed(value);
   if (open !== undefined && /["']/.test(open)) {
-    const text = value.replace(/["']?( *[\]}]*,?)$/, (_, rest: string) => (/^["']/.test(value) && rest !== ',' ? rest + open : open + rest));
+    const text = value.replace(/["']?( *[\]}]*,?)$/, (_, rest: string) =>
+      /^["']/.test(value) && rest !== ',' ? rest + open : open + rest,
+    );
     add(`A quote in this line is never closed. Add the closing ${code(open)}.`, 'Close the quote', text);
   } else if (open !== undefined) add(`Add the closing ${code(open)} at the end of this line.`, 'Close the bracket', value + open);
-  if (/^["'[{].*[,;\]}"']$/.test(value)) add(`Remove the ${code(value.at(-1))} at the end of this line.`, 'Remove the last character', value.slice(0, -1), 0.015);
-  if (/^\[.*["'] +["']/.test(value)) add('Put a comma between the items of this list.', 'Insert the commas', value.replace(/("[^"]*"|'[^']*')( +(?=["']))?/g, (all, item: string, gap?: string) => (gap ? `${item}, ` : all)));
-  if (/^["'{]/.test(next?.content ?? '') && /["'\w\]}]$/.test(value)) add('Add a comma at the end of this line.', 'Insert a comma', `${value},`, 0.02);
+  if (/^["'[{].*[,;\]}"']$/.test(value))
+    add(`Remove the ${code(value.at(-1))} at the end of this line.`, 'Remove the last character', value.slice(0, -1), 0.015);
+  if (/^\[.*["'] +["']/.test(value))
+    add(
+      'Put a comma between the items of this list.',
+      'Insert the commas',
+      value.replace(/("[^"]*"|'[^']*')( +(?=["']))?/g, (all, item: string, gap?: string) => (gap ? `${item}, ` : all)),
+    );
+  if (/^["'{]/.test(next?.content ?? '') && /["'\w\]}]$/.test(value))
+    add('Add a comma at the end of this line.', 'Insert a comma', `${value},`, 0.02);
   if (/^".*",\s*".*"$/.test(value)) add('Put these items in brackets, `[…]`, to make them a list.', 'Make it a list', `[${value}]`);
   if (/^[["].*\\/.test(value))
-    add('Write each backslash twice, `\\\\`. In double quotes, a single one starts an escape.', 'Escape the backslashes', value.replace(/\\(["\\])?/g, (all, escaped?: string) => (escaped ? all : '\\\\')));
-  if (/^\[.*\*/.test(value)) add('Put the star in quotes: `"*"`.', 'Put the star in quotes', value.replace(/(?<=[[,] *)\*[^,\] ]*/g, '"$&"'));
+    add(
+      'Write each backslash twice, `\\\\`. In double quotes, a single one starts an escape.',
+      'Escape the backslashes',
+      value.replace(/\\(["\\])?/g, (all, escaped?: string) => (escaped ? all : '\\\\')),
+    );
+  if (/^\[.*\*/.test(value))
+    add('Put the star in quotes: `"*"`.', 'Put the star in quotes', value.replace(/(?<=[[,] *)\*[^,\] ]*/g, '"$&"'));
   const reason = key !== undefined || hasDash(line) ? quoteReason(value) : undefined;
   if (reason !== undefined) {
     const inner = value.replace(/^(["'])(.*)\1$/, '$2');
@@ -74,12 +95,23 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
     add(faultAndRepair(reason, `Put the whole value in ${style}quotes.`), 'Put the value in quotes', quoted, 0.025);
   }
   if (key === undefined) return repairs;
+  if (key === 'image' && /^\S+: +\S+$/.test(value))
+    add('Remove the space between the image and its tag.', 'Remove the space', value.replace(/ +/, ''), 0);
   const below = `\n${' '.repeat(hasChildren ? next.column - (value.startsWith('- ') ? 2 : 0) : line.column + 2)}`;
-  if (/^(?:- |[\w./-]+:(?: |$))/.test(value)) add(`Move ${code(value, 24)} to its own line, indented under ${code(key)}.`, 'Break the line', below + value, 0.03);
-  if (/^[|>]-? +\S/.test(value)) add(`Start the text on a new, indented line after ${code(value[0])}.`, 'Break the line', value.replace(/ +/, below));
+  if (/^(?:- |[\w./-]+:(?: |$))/.test(value))
+    add(`Move ${code(value, 24)} to its own line, indented under ${code(key)}.`, 'Break the line', below + value, 0.03);
+  if (/^[|>]-? +\S/.test(value))
+    add(`Start the text on a new, indented line after ${code(value[0])}.`, 'Break the line', value.replace(/ +/, below));
   const [, first, second] = /^(\S+) +([\w./-]+:(?: .*|$))/.exec(value) ?? [];
-  if (second !== undefined && !/^-$|:$/.test(first ?? '')) add(`Move ${code(second, 24)} to its own line, lined up with ${code(key)}.`, 'Break the line', `${first}\n${' '.repeat(line.column)}${second}`, 0.97);
-  if (hasChildren) add(`Remove ${code(value, 24)}. ${code(key)} cannot have both a value and the lines below.`, 'Remove the value', '', 0.1);
+  if (second !== undefined && !/^-$|:$/.test(first ?? ''))
+    add(
+      `Move ${code(second, 24)} to its own line, lined up with ${code(key)}.`,
+      'Break the line',
+      `${first}\n${' '.repeat(line.column)}${second}`,
+      0.97,
+    );
+  if (hasChildren)
+    add(`Remove ${code(value, 24)}. ${code(key)} cannot have both a value and the lines below.`, 'Remove the value', '', 0.1);
   return repairs;
 }
 
@@ -87,11 +119,22 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
 export function strayRepairs(line: Line): readonly Repair[] {
   if (line.key !== undefined || hasDash(line) || line.isText) return [];
   const range = headOf(line);
-  const isSeparator = /^[-–—]+$/.test(line.content);
-  const sentence = isSeparator
-    ? 'Write exactly `---`, without indentation, to separate two manifests.'
-    : 'This line is not `key: value`. Remove it, or start it with `#` if it is a comment.';
-  return [{ sentence, title: 'Turn the line into a comment', range, changes: [insertion(range.start, '# ')], doubt: 0.2, isLastResort: true }];
+  if (/^(?:--+|[-–—]*[–—]-*)$/.test(line.content)) {
+    const changes = [{ start: line.start, end: line.end, text: '---' }];
+    return [
+      {
+        sentence: 'Write exactly `---`, without indentation, to separate two manifests.',
+        title: 'Change to `---`',
+        range,
+        changes,
+        doubt: -Infinity,
+      },
+    ];
+  }
+  const sentence = 'Remove this line, or start it with `#` if it is a comment. It is not `key: value`.';
+  return [
+    { sentence, title: 'Turn the line into a comment', range, changes: [insertion(range.start, '# ')], doubt: 0.2, isLastResort: true },
+  ];
 }
 
 /** The quote or bracket that would close what the value leaves open. */
@@ -104,7 +147,8 @@ export function unclosed(value: string): string | undefined {
 
 function quoteReason(value: string): string | undefined {
   if (/^["']/.test(value)) return /^(?:"[^"]*"|'[^']*')./.test(value) ? 'Text follows the closing quote.' : undefined;
-  if (/^[*&!%@`|>[{,?]|^-(?: |$)/.test(value)) return `YAML gives a leading ${value.startsWith('`') ? 'backtick' : code(value[0])} a special meaning.`;
+  if (/^[*&!%@`|>[{,?]|^-(?: |$)/.test(value))
+    return `YAML gives a leading ${value.startsWith('`') ? 'backtick' : code(value[0])} a special meaning.`;
   return /:(?: |$)/.test(value) ? 'YAML reads this colon as the end of a key.' : undefined;
 }
 

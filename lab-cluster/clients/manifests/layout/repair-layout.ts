@@ -8,9 +8,10 @@ import { startOfLine } from '../../kubectl/yaml-text.ts';
 import { duplicateProblems } from '../duplicate-keys.ts';
 import type { Checker } from '../explain/find-mistakes.ts';
 import { intentOf, isTypo } from '../explain/intents.ts';
-import { couldBeAt, isAboutShape, presentPart } from '../explain/shapes.ts';
+import { couldBeAt, hasField, isAboutShape, presentPart } from '../explain/shapes.ts';
+import { lastKey } from '../explain/words.ts';
 import { type FieldPath, placeOf } from '../field-ranges.ts';
-import { serverMessage } from '../finding-problems.ts';
+import { originalOf, serverMessage } from '../finding-problems.ts';
 import type { Problem } from '../manifest-types.ts';
 import { characterProblem, copiedSpacesProblem, parserMessage, syntaxProblem, tabRepairs } from '../syntax-advice.ts';
 import { changed } from '../yaml-edits.ts';
@@ -18,11 +19,13 @@ import { indentationRepairs, parentRepairs, textRepairs } from './indentation-re
 import { hasDash, type Line, linesOf, type Repair, slotsAbove } from './lines.ts';
 import { separatorRepairs, strayRepairs, unclosed, valueRepairs } from './punctuation-repairs.ts';
 import type { RepairedText } from './repaired-text.ts';
-import { type Trial, tryText } from './trial.ts';
+import { doesHarm, type Trial, tryText } from './trial.ts';
 
 /** Each trial reads the whole document. These limits keep a keystroke fast, whatever the document is like. */
 const MAX_TRIED_CHARACTERS = 300_000;
 const MAX_REPAIRS = 20;
+/** After such a repair has made the document valid, no other line is tried. */
+const MAX_CONVINCING_DOUBT = 0.02;
 
 /** Whether a line in a wrong column, or wrong punctuation, could cause this finding. */
 export function mayBeLayout(kind: Typed, object: unknown, finding: ManifestProblem): boolean {
@@ -30,8 +33,14 @@ export function mayBeLayout(kind: Typed, object: unknown, finding: ManifestProbl
   if (severity !== 'error' || isOfLaterRelease === true) return false;
   const [name, value] = [String(path.at(-1)), valueAt(object, path)];
   if (reason === 'UnknownField')
-    return suggestion === undefined || name.startsWith('-') || !isTypo(name, suggestion) || !couldBeAt(kind, [...path.slice(0, -1), suggestion], value);
-  if (isAboutShape(finding)) return typeof value === 'object' || formAt(kind, path) !== 'scalar' || formAt(kind, path.slice(0, -1)) === 'map';
+    return (
+      suggestion === undefined ||
+      name.startsWith('-') ||
+      !isTypo(name, suggestion) ||
+      !couldBeAt(kind, [...path.slice(0, -1), suggestion], value)
+    );
+  if (isAboutShape(finding))
+    return typeof value === 'object' || formAt(kind, path) !== 'scalar' || formAt(kind, path.slice(0, -1)) === 'map';
   return reason === 'NoMatch' || (value === undefined && typeof presentPart(object, path).at(-1) === 'number');
 }
 
@@ -90,8 +99,16 @@ class Search {
     const blocks = slotsAbove(lines, failing)
       .toReversed()
       .flatMap(({ opener, child }) => [child?.line, lines[(opener?.index ?? -1) + 1]]);
-    const open = above.filter(({ value, isText }) => !isText && value.length > 1 && unclosed(value) !== undefined).slice(-2);
-    const near = new Set([failing, ...above.slice(-2).reverse(), ...open, lines[(above.findLast(({ key }) => key)?.index ?? -1) + 1], blocks[2]]);
+    const open = above
+      .filter(({ value, content, isText }) => !isText && (/^-\w/.test(content) || (value.length > 1 && unclosed(value) !== undefined)))
+      .slice(-2);
+    const near = new Set([
+      failing,
+      ...above.slice(-2).reverse(),
+      ...open,
+      lines[(above.findLast(({ key }) => key)?.index ?? -1) + 1],
+      blocks[2],
+    ]);
     return [...new Set([...near, ...blocks])].flatMap((line, rank) => {
       if (line === undefined) return [];
       const suspect = { kind: this.#kind, lines, line, mayJoinMap: true };
@@ -103,7 +120,9 @@ class Search {
 
   #misplacement(now: Trial, { value, duplicates }: Extract<Trial['read'], { ok: true }>): Problem | undefined {
     const { text, errors } = now;
-    const suspicious = errors.filter((error) => error.reason !== 'NoMatch' && !this.#hopeless.has(error.field) && mayBeLayout(this.#kind, value, error));
+    const suspicious = errors.filter(
+      (error) => error.reason !== 'NoMatch' && !this.#hopeless.has(error.field) && mayBeLayout(this.#kind, value, error),
+    );
     const [first] = errors;
     if (first === undefined || suspicious.length + duplicates.length === 0) return undefined;
     const [lines, tree] = [linesOf(text), parseYaml(text)];
@@ -112,27 +131,44 @@ class Search {
       const place = placeOf(tree, path);
       return place.complete ? lineAt((place.key ?? place.value)?.start) : undefined;
     };
-    const isBetter = (trial: Trial, { doubt }: Repair): boolean => trial.read.ok && trial.score - doubt > now.score;
+    const isBetter = (trial: Trial, { doubt }: Repair): boolean => trial.score - doubt > now.score && !doesHarm(now, trial);
     // A field in a wrong column can replace another one of the same name.
     for (const { start } of duplicates.length === 0 ? [] : duplicateProblems(text, tree)) {
       const line = lineAt(start);
       const repairs = line === undefined ? [] : indentationRepairs({ kind: this.#kind, lines, line, mayJoinMap: false });
       const best = this.#best(text, repairs, (trial, repair) => isBetter(trial, repair) && trial.errors.length < errors.length);
-      if (best !== undefined) return problemOf(best, first.field, serverMessage(first));
+      if (best !== undefined) return this.#explaining(now, best, first);
     }
     for (const error of suspicious.slice(0, MAX_REPAIRS)) {
       const isSame = (other: ManifestProblem): boolean => other.field === error.field && other.message === error.message;
       const repairs = this.#placeRepairs(error, value, lines, lineOf);
-      const best = this.#best(text, repairs, (trial, repair) => isBetter(trial, repair) && !(isAboutShape(error) && trial.errors.some(isSame)));
-      if (best !== undefined) return problemOf(best, error.field, serverMessage(error));
+      const best = this.#best(
+        text,
+        repairs,
+        (trial, repair) => isBetter(trial, repair) && !(isAboutShape(error) && trial.errors.some(isSame)),
+      );
+      if (best !== undefined) return this.#explaining(now, best, error);
       this.#hopeless.add(error.field);
     }
     return undefined;
   }
 
-  #placeRepairs(error: ManifestProblem, object: unknown, lines: readonly Line[], lineOf: (path: FieldPath) => Line | undefined): readonly Repair[] {
+  /** One problem for all errors that the repair removes. */
+  #explaining({ text, errors }: Trial, repair: Repair, error: ManifestProblem): Problem {
+    const left = new Set(this.#try(changed(text, repair.changes)).errors.map(serverMessage));
+    const removed = errors.filter((each) => !left.has(serverMessage(each)) && isAboutShape(each) === isAboutShape(error));
+    return { ...problemOf(repair, error.field, serverMessage(error)), original: originalOf([error, ...removed]) };
+  }
+
+  #placeRepairs(
+    error: ManifestProblem,
+    object: unknown,
+    lines: readonly Line[],
+    lineOf: (path: FieldPath) => Line | undefined,
+  ): readonly Repair[] {
     const [kind, { path }] = [this.#kind, error];
-    const moves = (line: Line | undefined, mayJoinMap = false): readonly Repair[] => (line ? indentationRepairs({ kind, lines, line, mayJoinMap }) : []);
+    const moves = (line: Line | undefined, mayJoinMap = false): readonly Repair[] =>
+      line ? indentationRepairs({ kind, lines, line, mayJoinMap }) : [];
     if (!isAboutShape(error)) {
       // A dash too many splits one item into two incomplete ones.
       const item = presentPart(object, path);
@@ -146,23 +182,36 @@ class Search {
       const isEntry = intent.type === 'move' && formAt(kind, intent.home) === 'map';
       const texts = textRepairs({ kind, lines, line, mayJoinMap: false });
       const outer = [path.slice(0, -1), path.slice(0, -2)].flatMap((parent) => (parent.length > 0 ? moves(lineOf(parent)) : []));
+      const parents = intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, lastKey(intent.home)) : [];
       const previous = lines[line.index - 1];
       const emptied = previous?.value === '' ? moves(previous) : [];
       const others = [...outer, ...emptied].map((repair) => ({ ...repair, doubt: repair.doubt + 0.02 }));
-      return [...moves(line, isEntry), ...separatorRepairs(lines, line), ...(intent.type === 'unknown' ? texts : []), ...others];
+      return [
+        ...moves(line, isEntry),
+        ...separatorRepairs(lines, line),
+        ...(intent.type === 'unknown' ? texts : []),
+        ...parents,
+        ...others,
+      ];
     }
     const inner = line.value === '' ? next : line.key === undefined ? line : undefined;
     // A list in place of a map, or the reverse, has a better sentence than any move of its first line.
     const isConvertible = intent.type === 'replace' || (inner !== undefined && (hasDash(inner) || !isMap(value)));
-    return [...(inner ? separatorRepairs(lines, inner) : []), ...moves(line), ...(isConvertible ? [] : moves(inner))];
+    const lacksList = inner !== undefined && hasDash(inner) && formAt(kind, path) === 'struct' && !hasField(kind, path, inner.key ?? '');
+    const orphan = lacksList ? inner : intent.type === 'move' ? line : undefined;
+    const parents = orphan ? parentRepairs({ kind, lines, line: orphan, mayJoinMap: false }) : [];
+    return [...parents, ...(inner ? separatorRepairs(lines, inner) : []), ...moves(line), ...(isConvertible ? [] : moves(inner))];
   }
 
   #best(text: string, repairs: readonly Repair[], helps: (trial: Trial, repair: Repair) => boolean): Repair | undefined {
     let [best, highest]: [Repair | undefined, number] = [undefined, -Infinity];
+    let isConvincing = false;
     for (const repair of repairs) {
-      if (this.#budget < text.length) break;
+      if (this.#budget < text.length || (isConvincing && repair.range.start !== best?.range.start)) break;
       const trial = this.#try(changed(text, repair.changes));
-      if (helps(trial, repair) && trial.score - repair.doubt > highest) [best, highest] = [repair, trial.score - repair.doubt];
+      if (trial.score - repair.doubt <= highest || !helps(trial, repair)) continue;
+      [best, highest] = [repair, trial.score - repair.doubt];
+      isConvincing = trial.read.ok && trial.errors.length + trial.read.duplicates.length === 0 && repair.doubt < MAX_CONVINCING_DOUBT;
     }
     return best;
   }
@@ -178,5 +227,5 @@ class Search {
 }
 
 function problemOf({ sentence, range, doubt: _, ...fix }: Repair, code: string, message: string): Problem {
-  return { ...range, severity: 'error', code, message, explanation: sentence, fixes: [fix] };
+  return { ...range, severity: 'error', code, message, explanation: sentence, original: message, fixes: [fix] };
 }

@@ -35,7 +35,11 @@ export class RepairedText {
 
 /** A fix is dropped if it depends on the repair: it changes the same text, or adds lines with the repaired indentation. */
 function movedBack(problem: Problem, { before, changes }: Step): Problem {
-  const back = <T extends Range>(range: T): T => ({ ...range, start: offsetBefore(range.start, changes), end: offsetBefore(range.end, changes) });
+  const back = <T extends Range>(range: T): T => ({
+    ...range,
+    start: offsetBefore(range.start, changes),
+    end: offsetBefore(range.end, changes),
+  });
   const isIndependent = ({ start, end, text }: TextChange): boolean => {
     const from = text.includes('\n') ? offsetOfLine(before, start) : start;
     return !changes.some((other) => other.start <= end && (from < other.end || from === other.start));

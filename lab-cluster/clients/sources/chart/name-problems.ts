@@ -22,7 +22,14 @@ export function withNameProblems(chart: ChartModel, problems: readonly SourcePro
     if (isSamePlace(cause, problem) && problem.fixes.length > 0) return problem;
     const related = cause.path === problem.path ? [] : [{ ...placeOf(problem), message: 'The template needs it here' }];
     const { message, fixes } = problemOf(cause, '');
-    return { ...problem, ...placeOf(cause), message: withNote(problem.message, message), fixes, related: [...related, ...problem.related] };
+    return {
+      ...problem,
+      ...placeOf(cause),
+      message: withNote(problem.message, message),
+      ...(problem.explanation && { explanation: `${message} ${problem.explanation}` }),
+      fixes,
+      related: [...related, ...problem.related],
+    };
   });
   // A misspelt template also leaves the right keys unread.
   const isBroken = problems.some(({ code }) => code === 'helm') || names.some(({ isDoubtful }) => !isDoubtful);

@@ -1,4 +1,5 @@
 // Ends a flow as the cluster ends. A result may not come although no step failed: a probe never passes, or a Service selects no pod.
+import { upperFirst } from '../../../base/text/phrases.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodActive, isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -6,7 +7,7 @@ import type { Actor } from '../../../clients/drawing/flow-types.ts';
 import type { StepDraft } from './card.ts';
 import { withCaveats } from './caveats.ts';
 import type { SpanTree, Write } from './span-tree.ts';
-import { brief, cell, distinct, nameOf, say, strong, titleOf, upperFirst } from './wording.ts';
+import { brief, cell, distinct, nameOf, say, strong, titleOf } from './wording.ts';
 
 /** The state is judged between these times after the last step. */
 const EARLIEST_US = 3_000_000;

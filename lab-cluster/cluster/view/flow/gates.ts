@@ -1,11 +1,11 @@
 // Reads from the API server's record of a request what happened at each of the four gates.
-import { counted } from '../../../base/text/phrases.ts';
+import { counted, upperFirst } from '../../../base/text/phrases.ts';
 import type { EvidenceCell, Gate } from '../../../clients/drawing/flow-types.ts';
 import type { ServeDetail } from '../../../components/apiserver/serve-detail.ts';
 import type { SpanRow } from '../picture-types.ts';
 import { requestVerb } from './messages.ts';
 import type { SpanTree } from './span-tree.ts';
-import { brief, cell, distinct, upperFirst } from './wording.ts';
+import { brief, cell, distinct } from './wording.ts';
 
 const STATUS: Readonly<Record<number, string>> = {
   400: 'Bad Request',

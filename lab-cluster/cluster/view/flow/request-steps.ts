@@ -1,5 +1,5 @@
 // The steps of one request: its client, the gates of the API server, webhooks, and etcd.
-import { counted, listed } from '../../../base/text/phrases.ts';
+import { counted, listed, upperFirst } from '../../../base/text/phrases.ts';
 import type { Message } from '../../../clients/drawing/flow-types.ts';
 import { isCommand } from '../file-episode.ts';
 import type { SpanRow } from '../picture-types.ts';
@@ -11,7 +11,7 @@ import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
 import { storedValue } from './stored-value.ts';
 import { webhookStep } from './webhook-step.ts';
-import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll, upperFirst } from './wording.ts';
+import { brief, cell, code, distinct, kindOf, say, strong, titleOf, titleOfAll } from './wording.ts';
 
 const METHODS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', list: 'GET', watch: 'GET', deletecollection: 'DELETE' };
 const RUNS_PODS = /^(?:pods|deployments|replicasets|replicationcontrollers|statefulsets|daemonsets|jobs|cronjobs)\/[^/]+\/[^/]+$/;

@@ -47,10 +47,6 @@ export function brief(text: string, most = 64): string {
   return short.length <= most ? short : `${short.slice(0, most - 1).replace(/[,:;]? \S{0,15}$/, '')}…`;
 }
 
-export function upperFirst(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1);
-}
-
 /** The short name of an object without a subresource. */
 export function nameOf(object: string): string {
   return brief(object.slice(object.lastIndexOf('/') + 1), 40);

@@ -1,0 +1,181 @@
+// Tests the mistakes that people often make. A golden file has the marked line and the sentence of each.
+import { expect, test } from 'vitest';
+import { checkManifest } from '../../../index.ts';
+import { deployment, manifest, pod } from '../assist/testing.ts';
+import { readManifest } from '../read-manifest.ts';
+import { changed } from '../yaml-edits.ts';
+
+const indented = (lines: string, spaces: number): string => lines.replace(/^/gm, ' '.repeat(spaces));
+const container = (lines: string): string => pod(`${indented(lines, 6)}\n`);
+const withSpec =
+  (kind: string, apiVersion?: string) =>
+  (lines: string): string =>
+    manifest(kind, 'a', `spec:\n${indented(lines, 2)}`, apiVersion);
+const service = withSpec('Service');
+const ingress = withSpec('Ingress', 'networking.k8s.io/v1');
+const backend = (lines: string): string => ingress(`defaultBackend:\n${indented(lines, 2)}`);
+const JOB = 'template:\n  spec:\n    restartPolicy: Never\n    containers: [{ name: a, image: busybox }]';
+const cron = (schedule: string): string =>
+  withSpec('CronJob', 'batch/v1')(`schedule: ${schedule}\njobTemplate:\n  spec:\n${indented(JOB, 4)}`);
+const data = (lines: string, kind = 'ConfigMap'): string => manifest(kind, 'a', `data:\n${indented(lines, 2)}`);
+const web = deployment('web', 'app: web');
+
+/** Each has one mistake. */
+const CASES: readonly string[] = [
+  ...[
+    'ports:\n-containerPort: 80',
+    'ports:\n  -containerPort: 80\n   name: a',
+    'ports:\n- containerPort:80',
+    'ports:\n- 80',
+    'ports:\n- "80:80"',
+    'ports:\n- port: 80',
+    'ports:\n  containerPort: 80\n  name: a',
+    'ports:\ncontainerPort: 80',
+    'containerPort: 80',
+    'ports\n- containerPort: 80',
+    'ports: - containerPort: 80',
+    'ports:\n- containerPort: 80\n- name: a',
+    'ports:\n- containerPort: 80\n  targetPort: 80',
+    'ports:\n- containerPort: ${PORT}',
+    'ports:\n- containerPort: 80 // web',
+    'ports:\n- { containerPort: 80, name: prometheus-metrics }',
+    'env:\n  A: b\n  C: d',
+    'env:\n- A=b',
+    'env:\n- A: b',
+    'env:\n- name: A\n- value: b',
+    'env:\n- name: A\nvalue: b',
+    'env:\n- name: A\n  value: b\n  - name: C\n    value: d',
+    'env:\n- name: A\n  secretKeyRef: { name: a, key: b }',
+    'env:\n- name: A\n  value:\n    secretKeyRef: { name: a, key: b }',
+    'env:\n- name: A\n  valueFrom:\n  secretKeyRef:\n    name: a\n    key: b',
+    'env:\n- name: A\n  value: "b\n- name: C\n  value: "d"',
+    'env:\n- name: A\n  value: "C:\\dir"',
+    'envFrom:\n- configMapRef: a',
+    'command: ["a" "b"]',
+    'command: ["a", "b"\ntty: true',
+    'command: ["a", "b]',
+    'command: "a", "b"',
+    'args:\n- echo a: b',
+    'args:\n  --verbose',
+    'args:\n- |\n  a\nb c',
+    'resources:\n  cpu: 1\n  memory: 1Gi',
+    'resources:\nlimits:\n  cpu: 1',
+    'resources:\n  limits:\n  cpu: 1',
+    'limits:\n  cpu: 1',
+    'resources:\n  limits:\n    cpu: 1\n    requests:\n      cpu: 1',
+    'resources:\n  limits:\n    memory: 128MB',
+    'resources:\n  limits:\n    memroy: 1Gi',
+    'resources:\n  limits: { cpu: 1 }\n  requests:\n    cpu: 2',
+    'livenessProbe:\n  path: /\n  port: 80',
+    'livenessProbe:\n  periodSeconds: 5',
+    'livenessProbe:\n  httpGet:\n    port: "80"',
+    'livenessProbe:\n  exec: [ls]',
+    'livenessProbe:\n  httpGet: { path: / }',
+    'privileged: true',
+    'securityContext:\n  fsGroup: 1',
+    'imagePullSecrets:\n- name: a\ntty: true',
+    'volumeMounts:\n- { name: a, mountPath: /a }',
+    'tty = true',
+    '...',
+  ].map(container),
+  pod('  securityContext:\n    capabilities: { drop: [ALL] }\n'),
+  pod('  imagePullSecrets: a\n'),
+  pod('  volumes:\n  - name: a\n    secret:\n      name: b\n'),
+  pod('  volumes:\n  - name: a\n    hostPath: /a\n'),
+  pod('  volumes:\n  - name: a\n    claimName: b\n'),
+  pod('  nodeSelector:\n  - a: b\n'),
+  pod('    name: b\n      image: b\n'),
+  pod('').replace('      image', '    - image'),
+  pod('').replace('      image', '    image'),
+  pod('').replace('  containers:\n', ''),
+  pod('').replace('spec:\n', ''),
+  pod('').replace('metadata:', 'metadata: a'),
+  pod('').replace('nginx', 'nginx: 1.27'),
+  pod('').replace('kind: ', 'kind:'),
+  ` ${pod('')}`,
+  `$ cat pod.yaml\n${pod('')}`,
+  JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }, undefined, 2).replace('Map",', 'Map"'),
+  deployment('web', 'app: web', 'app: wbe'),
+  web.replace('kind: Deployment\n', ''),
+  web.replace('    spec:', '  spec:'),
+  web.replace('    spec:\n', ''),
+  web.replace('  template:', '    template:'),
+  web.replace('      app: web', '    app: web'),
+  web.replace('      labels:\n  ', ''),
+  web.replace(/ {4}metadata:\n.*\n.*\n/, ''),
+  web.replace('  template:\n', ''),
+  `${web}      restartPolicy: Never\n`,
+  `${web}      replicas: 2\n`,
+  web.replace('spec:', 'spec:\n  strategy: Recreate'),
+  web.replace('spec:', 'spec:\n  serviceAccountName: a'),
+  ...[
+    'selector:\n  matchLabels:\n    app: a',
+    'type: Nodeport',
+    'clusterIP: none',
+    'selector: a',
+    '  nodePort: 30080',
+    '  type: NodePort',
+    '- targetPort: 80',
+    'targetPort: 80',
+  ].map((lines) => service(`ports:\n- port: 80\n${lines}`)),
+  service('ports:\n- port: 80000'),
+  service('ports:\n- targetPort: 80'),
+  service('port: 80\ntargetPort: 80'),
+  manifest('Service', 'Hello_App', 'spec: { ports: [{ port: 80 }] }'),
+  backend('serviceName: a\nservicePort: 80'),
+  backend('service:\n  name: a\n  port: 80'),
+  backend('service:\n  name: a'),
+  ingress('rules:\n- host: https://example.com/'),
+  ingress('rules:\n- host: *.example.com'),
+  cron('*/5 * * * *'),
+  cron('"0 0 * * * *"'),
+  cron('"0 24 * * *"'),
+  cron('“0 1 * * *”'),
+  withSpec('CronJob', 'batch/v1')(`schedule: "@daily"\n${JOB}`),
+  withSpec('Job', 'batch/v1')(JOB).replace('name: a\n', 'name: A_\n'),
+  withSpec('PersistentVolumeClaim')('accessModes: ReadWriteOnce\nresources: { requests: { storage: 1Gi } }'),
+  withSpec('PersistentVolumeClaim')('accessModes: [ReadWriteOnce]\ncapacity: { storage: 1Gi }'),
+  withSpec('ConfigMap')('data: { a: b }'),
+  data('a=b\nc=d'),
+  data('a.yaml:\n  b: c'),
+  data('a.conf: |\nserver {\n  listen 80;\n}'),
+  data('a b: c'),
+  data('a: top-secret', 'Secret'),
+  data('a: 1234', 'Secret'),
+];
+
+const problemsOf = (text: string) => readManifest(text, checkManifest, 'manifest', undefined, 'command').problems;
+
+test('gives one sentence for each usual mistake, at the line to change', async () => {
+  const rows = CASES.map((text) => {
+    const lines = problemsOf(text).map(({ start, message, explanation = message, fixes: [fix] }) => {
+      const line = text.split('\n')[text.slice(0, start).split('\n').length - 1] ?? '';
+      const result = fix === undefined ? '' : problemsOf(changed(text, fix.changes)).length === 0 ? ' [fixed]' : ' [partly fixed]';
+      return `${line.trim()}  ⇒  ${explanation}${result}`;
+    });
+    return lines.join('\n  AND ') || 'NOTHING';
+  });
+  await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(`${import.meta.dirname}/../testdata/usual-mistakes.txt`);
+  expect(rows.filter((row) => /AND|NOTHING/.test(row)).length).toBe(0);
+});
+
+test('reports mistakes of syntax, version, spelling, type and value together', () => {
+  const text = deployment('Hello_App', 'app: web', 'app: wbe')
+    .replace('apps/v1', 'extensions/v1beta1')
+    .replace('spec:', 'spec:\n\treplcas: 2')
+    .replace('8080', '"8080"')
+    .replace('image: nginx', ' image: nginx\n          imagePullPolicy:always\n          resources: { limits: { memory: 128MB } }');
+  const marked = problemsOf(text).map(({ start, end }) => text.slice(start, end));
+  expect(marked).toEqual([
+    'extensions/v1beta1',
+    'Hello_App',
+    '\t',
+    'replcas',
+    'wbe',
+    'image',
+    'imagePullPolicy:',
+    'always',
+    '128MB',
+    '"8080"',
+  ]);
+});
