@@ -62,7 +62,7 @@ test('checks a custom resource by a definition in another file', () => {
   writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boat\nmetadata:\n  name: a\ncrew: 0\n');
   writeFileSync(path.join(other, 'b.yaml'), JSON.stringify(definitionManifest('Boat', { schema })));
   expect(run(other)).toMatchObject({ code: 1, out: expect.stringContaining('a.yaml:5:7: error: `crew` must be at least 1.') });
-  const out = expect.stringContaining('no valid CustomResourceDefinition') as string;
+  const out = expect.stringContaining('Add its CustomResourceDefinition') as string;
   expect(run(path.join(other, 'a.yaml'))).toMatchObject({ code: 1, out });
   expect(run(path.join(other, 'a.yaml'), '--unchecked', 'note')).toMatchObject({ code: 0, out });
   writeFileSync(path.join(other, 'a.yaml'), 'apiVersion: harbor.example/v1\nkind: Boats\nmetadata:\n  name: a\n');
@@ -103,11 +103,11 @@ describe('input that is not checked', () => {
       `${good}${`#${'x'.repeat(998)}\n`.repeat(3_500)}---\n${misspelt}`,
       ':3512:1: error: A ConfigMap has no `dta`',
     ],
-    ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '"dta"'],
+    ['a document of over 100,000 tokens', `${misspelt}${Array.from({ length: 20_000 }, (_, at) => `  k${at}: v\n`).join('')}`, '`dta`'],
     ['an object too large for the API server', `${good}metadata: {name: a, generateName: ${'a'.repeat(3_200_000)}}\n`, 'entity too large'],
     ['UTF-16 without a byte order mark', Buffer.from(good, 'utf16le'), 'is not text in UTF-8'],
-    ['a template', template, 'Render it first'],
-    ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'Render it first'],
+    ['a template', template, 'render the template first'],
+    ['a placeholder in quotes', misspelt.replace('name: a', 'name: "{{ name }}"').replace('dta', 'data'), 'render the template first'],
     ['a document without a type after a manifest', `${good}---\nspec:\n  replicas: 2\n`, ':8:1: error: This is not a Kubernetes object'],
     ['a misspelt kind without metadata', 'apiVersion: v1\nkind: Pood\n', 'There is no kind `Pood`'],
     ['a misspelt group and kind', 'apiVersion: app/v1\nkind: Deploymnt\nmetadata: {name: a}\n', 'There is no kind'],
@@ -115,10 +115,10 @@ describe('input that is not checked', () => {
     ['a custom kind with the name of a built-in one', 'apiVersion: shop.example.com/v1\nkind: Service\nmetadata: {name: a}\n', 'Service'],
     ['a custom kind with a similar name', 'apiVersion: shop.example.com/v1\nkind: Deployments\nmetadata: {name: a}\n', 'Deployments'],
     ['an array of objects', `[${json('dta')}]`, 'This is not a Kubernetes object'],
-    ['broken JSON', json('data').slice(0, -1), 'cannot be read'],
+    ['broken JSON', json('data').slice(0, -1), 'Add the closing `}`'],
     ['the second object of a JSON stream', `${json('data')}\n${json('dta')}\n`, ':2:63: error: A ConfigMap has no `dta`'],
     ['an object after the line ...', `${good}...\n${json('dta')}\n`, ':8:1: error: The object has ended'],
-    ['a List in a List', `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`, '"dta"'],
+    ['a List in a List', `{"apiVersion": "v1", "kind": "List", "items": [{"kind": "List", "items": [${json('dta')}]}]}`, '`dta`'],
   ])('%s fails, by its name and in a folder', (_, content, expected) => {
     const made = folderWith({ 'good.yaml': good, 'case.yaml': content });
     for (const named of [path.join(made, 'case.yaml'), made])

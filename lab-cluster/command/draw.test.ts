@@ -74,9 +74,8 @@ test('draws the valid objects, reports the others, and fails', () => {
   const { code, out, err } = kubelab('@');
   expect([code, /<title[^>]*>app-\w+ (.*)<\/title>/.exec(out)?.[1]]).toEqual([1, '(incomplete: some manifests could not be read)']);
   expect(err.map((line) => line.slice(0, 50))).toEqual([
-    '@/bad.yaml:5:11: error: spec.ports[0].targetPort: ',
-    '@/bad.yaml:5:18: error: spec.ports[0].port: Invali',
-    '@/chart.yaml:1:1: error: This is a template, so it',
+    '@/bad.yaml:5:18: error: `port` must be between 1 a',
+    '@/chart.yaml:6:19: error: This is a template, so i',
     'error: the picture leaves out the manifests above',
   ]);
 });

@@ -26,6 +26,9 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
   expect(await underlined.innerText()).toBe('replcas');
   await expectAccessible(tab);
   await keyboard.press('F8');
+  await tab.pane.locator('.editor-problem').getByText('has no replcas. Write replicas.').waitFor();
+  await keyboard.press('ControlOrMeta+i');
+  await tab.pane.locator('.cm-tooltip-hover').getByText('unknown field "spec.replcas"').waitFor();
   await keyboard.press('ControlOrMeta+.');
   await answer(tab, 'replicas');
   await underlined.waitFor({ state: 'detached' });

@@ -35,6 +35,7 @@ export class Problems {
     const marks = this.#all.map(({ range, message, severity }) => ({
       ...offsetsIn(state.doc, range),
       message,
+      renderMessage: () => messageElement(message),
       severity: severityName(severity),
     }));
     this.#view.dispatch(setDiagnostics(state, marks));
@@ -99,7 +100,7 @@ export class Problems {
         ]
       : link(`Show ${counted(count, 'problem')} (F8)`, () => this.#goTo(index));
     render(
-      html`${this.#isUnfolded ? html`<p tabindex="0">Line ${problem.range.start.line + 1}: ${problem.message}</p>` : ''}
+      html`${this.#isUnfolded ? html`<p tabindex="0">Line ${problem.range.start.line + 1}: ${messageElement(problem.message)}</p>` : ''}
         <div class=${severityName(problem.severity)}>${icon('warning')}${buttons}</div>`,
       this.element,
     );
@@ -121,6 +122,16 @@ export class Problems {
     if (edit instanceof WorkspaceEdit) await this.#context.documents.workspace.applyEdit(edit);
     if (command !== undefined) await this.#context.host.executeCommand(command.command, ...(command.arguments ?? []));
   }
+}
+
+/** Shows the parts in backticks as code. */
+function messageElement(message: string): HTMLElement {
+  const element = Object.assign(document.createElement('span'), { className: 'problem-message' });
+  render(
+    message.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : html`<code>${part}</code>`)),
+    element,
+  );
+  return element;
 }
 
 function severityName(severity: number = DiagnosticSeverity.Error): (typeof SEVERITIES)[number] {

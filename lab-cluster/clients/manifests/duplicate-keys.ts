@@ -22,12 +22,14 @@ export function duplicateProblems(text: string, document: YamlDocument): readonl
         if (earlier === undefined) continue;
         const mayStartItem = typeof position === 'number' && earlier === map.items[0];
         const repair = mayStartItem ? 'Start a new item with `- `, or remove one' : 'Merge the two, or remove one';
-        const message = `\`${key}\` appears twice. ${repair}. Only the last one counts.`;
+        const message = `${JSON.stringify(key)} is already set in this map: only the last one counts.`;
+        const explanation = `\`${key}\` appears twice. ${repair}. Only the last one counts.`;
         problems.push({
           ...range,
           severity: 'warning',
           code: 'yaml',
           message,
+          explanation,
           fixes: map.flow === true ? [] : removalFix(text, key, earlier),
         });
       }

@@ -41,7 +41,7 @@ const problemsOf = (text: string, as: FileRole): readonly string[] =>
 const patch = 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 5\n';
 
 test('does not require fields in a patch that the patched object has', () => {
-  expect(problemsOf(patch, 'manifest')).toHaveLength(3);
+  expect(problemsOf(patch, 'manifest')).toHaveLength(2);
   expect(problemsOf(patch, 'patch')).toEqual([]);
   const labels =
     '  template:\n    metadata:\n      labels: {tier: web}\n    spec:\n      containers:\n        - name: web\n          command: null\n';

@@ -86,7 +86,7 @@ function markOf(text: string, document: YamlDocument, mistake: Mistake): Range |
   const { finding, intent, object, path, kind } = mistake;
   const place = placeOf(document, finding.path);
   const { node, key, value, complete } = place;
-  if (!complete) return (node === document.contents ? placeOf(document, ['kind']).key : undefined) ?? underline(place, text);
+  if (!complete) return (node === document.contents ? placeOf(document, ['kind']).value : undefined) ?? underline(place, text);
   const isKey = quotedValue(mistake) === path.at(-1) && valueAt(object, path) !== path.at(-1);
   if (finding.reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap' || isKey) return key;
   if (isWrongType(finding) && formAt(kind, path) !== 'scalar' && (isMap(node) || isSeq(node))) return value && firstLine(text, value);

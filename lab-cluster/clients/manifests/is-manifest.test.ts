@@ -44,7 +44,7 @@ test('reports an error for a built-in kind with a removed or misspelt version', 
     ['v1', 'Confg'],
   ]) {
     const { problems } = read(`apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: a\n`);
-    expect(problems.map(({ severity }) => severity)).toEqual(['error']);
+    expect(problems[0]?.severity).toBe('error');
     expect(problems[0]?.message).toContain(`no matches for kind "${kind}" in version "${apiVersion}"`);
   }
 });

@@ -24,10 +24,20 @@ describe('reading manifests', () => {
     const text = sample('broken/my-app.yaml');
     const { problems, documents } = read(text);
     expect(documents.map((document) => document.kind)).toEqual(['Namespace', 'Deployment', 'Service']);
-    const found = problems.map((problem) => `${lineOf(text, problem)} ${underlined(text, problem)}: ${problem.code}`);
-    expect(found).toContain('3 name: metadata');
-    expect(found).toContain('5 apiVersion: yaml');
-    expect(found).toContain('8 replicas: spec');
+    expect(problems.map((problem) => `${lineOf(text, problem)} ${problem.explanation?.split(' above')[0] ?? '---'}`)).toEqual([
+      '3 Add `metadata:`',
+      '5 ---',
+      '7 Add `metadata:`',
+      '8 Add `spec:`',
+      '13 Add `metadata:`',
+      '15 Add `spec:` → `containers:`',
+      '17 Add `ports:`',
+      '21 ---',
+      '23 Add `metadata:`',
+      '24 Add `spec:` → `selector:`',
+      '25 Add `ports:`',
+      '25 `http` runs on top of TCP. Write `TCP`.',
+    ]);
     expect(problems.map((problem) => problem.message).join('\n')).toMatch(
       /protocol: Unsupported value: "http": supported values: "SCTP", "TCP", "UDP"/,
     );

@@ -202,7 +202,7 @@ test.each<[string, FileRole, boolean, string[]]>([
   ['a: { apiVersion: v1, kind: Pod }\n', 'manifest', false, [OTHER]],
   ['- { apiVersion: v1, kind: Pod }\n', 'manifest', false, [`0 ${NO_OBJECT}`]],
   [`${map('')}---\na: 1\n`, 'manifest', false, [`56 ${NO_OBJECT}`]],
-  [`${map('')}---\na: 1\nb: @\n`, 'manifest', false, ['61 error yaml']],
+  [`${map('')}---\na: 1\nb: @\n`, 'manifest', false, ['61 error This document cannot be read']],
   ['{{ include "a" }}\n', 'template', true, [TEMPLATE]],
   [map('data: {{ a }}'), 'manifest', true, [TEMPLATE.replace('0', '57')]],
 ])('says why the command does not check %j (%s, named: %s)', (text, role, isNamed, expected) => {

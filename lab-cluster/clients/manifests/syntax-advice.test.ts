@@ -41,7 +41,7 @@ test.each([
     'ports',
     /Unindent 2 lines from here by 1 space/,
   ],
-  ['a value with a colon in it', 'image: nginx', "image: web: it's", "web: it's", /in double quotes/],
+  ['a value with a colon in it', 'image: nginx', "image: web: it's up", "web: it's up", /in double quotes/],
   ['an indentation copied from a web page', '      image: nginx', '\u00a0     image: nginx', '\u00a0     ', /non-breaking spaces/],
   ['a space after a colon copied from a web page', 'kind: Pod', 'kind:\u00a0Pod', '\u00a0', /non-breaking spaces/],
   ['a line of Markdown', 'metadata:', '```yaml\nmetadata:', '```yaml', /belongs to Markdown/],
@@ -53,7 +53,7 @@ test.each([
   const text = pod.replace(right, wrong);
   const [problem, ...others] = read(text);
   expect(others).toEqual([]);
-  expect(problem?.explanation).toMatch(message);
+  expect(problem?.message).toMatch(message);
   expect(text.slice(problem?.start, problem?.end)).toBe(underlined);
   expect(readObjects(text).errors, 'kubectl rejects it too').toHaveLength(1);
   expect(read(applyFix(text, problem))).toEqual([]);
@@ -68,5 +68,5 @@ test('underlines an unclosed quote at its start', () => {
 
 test('keeps the message of kubectl', () => {
   const [problem] = read(pod.replace('image: nginx', 'image: @nginx'));
-  expect(problem?.message).toBe('yaml: found character that cannot start any token');
+  expect(problem?.original).toBe('yaml: found character that cannot start any token');
 });

@@ -50,7 +50,8 @@ function problemOf(text: string, start: number, failure: Failure, advice: Syntax
     advice?.message ??
     PARSER_ADVICE.find(([pattern]) => pattern.test(message))?.[1] ??
     `This is not valid YAML: ${message.replace(/^yaml: /, '')}.`;
-  return { ...range, severity: 'error', code: 'yaml', message, explanation, original: message, fixes: advice?.fixes ?? [] };
+  const full = advice === undefined ? `This document cannot be read: ${message}` : `${explanation} (${message})`;
+  return { ...range, severity: 'error', code: 'yaml', message: full, explanation, original: message, fixes: advice?.fixes ?? [] };
 }
 
 /** What usually causes an error of the parser, for when no repair is found. */

@@ -19,7 +19,8 @@ export function typeProblem(text: string, value: JsonMap, field: 'apiVersion' | 
   const problem = { ...range, severity: 'error', code: field, message: `${field} not set`, original: `${field} not set` } as const;
   if (written !== undefined && written !== field) {
     const fixes = [{ title: `Change to \`${field}\``, changes: [{ ...range, text: field }] }];
-    return { ...problem, explanation: `Write ${code(field)} instead of ${code(written)}.`, fixes };
+    const message = `${field} not set. Did you mean ${JSON.stringify(field)} instead of ${JSON.stringify(written)}?`;
+    return { ...problem, message, explanation: `Write ${code(field)} instead of ${code(written)}.`, fixes };
   }
   const meant = field === 'apiVersion' ? usualApiVersion(stringAt(value, 'kind') ?? '') : fittingKind(value);
   const line = `${field}: ${meant ?? (field === 'kind' ? 'Pod' : 'v1')}`;
@@ -40,6 +41,6 @@ function fittingKind(value: JsonMap): string | undefined {
     .filter((type) => type.apiVersion === value['apiVersion'] && paths.every((path) => formAt(type, path) !== undefined))
     .map(({ kind }) => kind);
   // Other kinds have the same fields as these two, but are much rarer.
-  const usual = paths.length > 2 ? fitting.find((kind) => kind === 'Deployment' || kind === 'ConfigMap') : undefined;
+  const usual = 'spec' in value || 'data' in value ? fitting.find((kind) => kind === 'Deployment' || kind === 'ConfigMap') : undefined;
   return fitting.length === 1 ? fitting[0] : usual;
 }

@@ -53,7 +53,7 @@ function templateAt(segment: Segment): Problem {
   const { index = 0, 0: action = '' } = /\{[{%](?:.{0,200}?[%}]\})?/.exec(segment.text) ?? {};
   const start = segment.start + index;
   const explanation =
-    'This is a template. Replace each `{{ … }}` with a value, or render it first, for example: helm template CHART | kubelab check -';
+    'Replace each `{{ … }}` with a value, or render the template first. Until then it is not checked. For a chart: helm template CHART | kubelab check -';
   return { ...problemAt(segment, 'information', TEMPLATE), start, end: start + action.length, explanation, isUnchecked: true };
 }
 

@@ -141,8 +141,12 @@ export class ProblemPlacer {
     const template = isPacked(blame.place) ? stringAt(document, 'template') : undefined;
     const subject = template === undefined ? kind : `In ${template}`;
     const message = (subject === undefined ? '' : `${subject}: `) + withNote(problem.message, blame.note);
-    // A note knows the template, so its repair comes first.
-    const parts = [blame.note, problem.explanation, subject && `(${template === undefined ? `in the ${subject}` : `in ${template}`})`];
+    // A note knows the template, so it comes first. If the template is at fault, advice about the value would mislead.
+    const parts = [
+      blame.note,
+      blame.note?.startsWith('The template') === true ? '' : problem.explanation,
+      subject && `(${template === undefined ? `in the ${subject}` : `in ${template}`})`,
+    ];
     const explanation = problem.explanation === undefined ? '' : parts.filter((part) => part).join(' ');
     return {
       ...problem,

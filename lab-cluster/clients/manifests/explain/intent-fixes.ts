@@ -14,7 +14,7 @@ import { placeName } from './words.ts';
 export function intentFixes(text: string, document: YamlDocument, mistake: Mistake): readonly Fix[] {
   const { intent, finding } = mistake;
   const { key, value, node, complete } = placeOf(document, finding.path);
-  if (!complete) return [];
+  if (!complete) return dotted(finding.path) === 'metadata.name' && node === document.contents ? metadataFixes(text, mistake) : [];
   if (intent.type === 'rename') return key ? [replacement(text, key, intent.name)] : [];
   if (intent.type === 'move') return moveFixes(text, document, mistake, intent.home);
   if (intent.type === 'unwrap') {
@@ -28,6 +28,12 @@ export function intentFixes(text: string, document: YamlDocument, mistake: Mista
   if (!isWrongType(finding) || typeof intent.value === 'object') return [];
   const written = /^0[0-7]{3}$/.test(node.value) ? node.value : JSON.stringify(intent.value);
   return [{ title: `Change to \`${written}\``, changes: [{ ...value, text: written }] }];
+}
+
+function metadataFixes(text: string, { kind }: Mistake): readonly Fix[] {
+  const end = linesOf(text).find(({ key, column }) => key === 'kind' && column === 0)?.end;
+  const lines = `\nmetadata:\n  name: ${kind.kind.toLowerCase()}-1`;
+  return end === undefined ? [] : [{ title: 'Add `metadata` with a name', changes: [{ start: end, end, text: lines }] }];
 }
 
 function replacement(text: string, range: Range, word: string): Fix {

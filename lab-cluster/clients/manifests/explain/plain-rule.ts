@@ -50,7 +50,7 @@ export function plainRule(mistake: Mistake): string {
   const [subject, value] = [subjectOf(path), valueAt(object, path)];
   const inSentence = subject.replace(/^This/, 'this');
   if (rule === '') {
-    if (finding.reason === 'FieldValueRequired') return `${subject} is empty. Fill it in.`;
+    if (finding.reason === 'FieldValueRequired') return value === 0 ? `${subject} cannot be 0.` : `${subject} is empty. Fill it in.`;
     if (finding.reason === 'FieldValueNotFound') return `Nothing here is named ${code(value)}. Correct the name, or define it.`;
     return `${subject} is not allowed like this. Change it, or remove it.`;
   }

@@ -218,6 +218,8 @@ function choiceSentence({ subject, text, finding, path, object, kind }: Broken, 
   if (valueAt(object, path) === undefined) return `Set ${subject} to ${choices(allowed)}.`;
   if (path.at(-1) === 'restartPolicy' && allowed.join() === 'Always' && /^(?:Never|OnFailure)$/.test(text))
     return `A ${kind.kind} always restarts its pods. Write \`Always\`, or use a Job.`;
+  if (path.at(-1) === 'protocol' && allowed.includes('TCP') && /^(?:https?|grpc|tls|wss?)$/i.test(text))
+    return `${code(text)} runs on top of TCP. Write \`TCP\`.`;
   const near = nearestName(text, allowed);
   return faultAndRepair(`${subject} cannot be ${code(text, 32)}.`, `Write ${near === undefined ? choices(allowed) : code(near)}.`);
 }

@@ -1,6 +1,7 @@
 // Proposes other places for a line: another indentation, a dash more or less, or a missing line above it. The schema limits the choice.
 import { fieldsAt, formAt, type Typed } from '../../../api/field-lookup.ts';
 import { counted } from '../../../base/text/phrases.ts';
+import { dotted } from '../assist/known-objects.ts';
 import { hasField } from '../explain/shapes.ts';
 import { code, itemNoun, lastKey } from '../explain/words.ts';
 import type { FieldPath } from '../field-ranges.ts';
@@ -49,27 +50,39 @@ export function indentationRepairs(suspect: Suspect): readonly Repair[] {
     });
 }
 
-/** For a line above which the name of its map or list is missing. `only`: that name, if it is known. */
-export function parentRepairs({ kind, lines, line }: Suspect, only?: string): readonly Repair[] {
-  return slotsAbove(lines, line)
-    .toReversed()
-    .flatMap(({ path, child, opener }) => {
-      const column = child?.column ?? (opener?.column ?? -2) + 2;
-      const place = child ? `lined up with ${code(child.line.key)}` : `indented under ${code(opener?.key)}`;
-      if (child?.isItem === true || column > line.indent - (hasDash(line) ? 0 : 1)) return [];
-      return fieldsAt(kind, path)
-        .filter(
-          ({ name }) =>
-            name !== 'status' && (only ?? name) === name && hasField(kind, [...path, name, ...(hasDash(line) ? [0] : [])], line.key ?? ''),
-        )
-        .map(({ name }) => ({
-          sentence: `Add the line ${code(`${name}:`)} above this one, ${place}.`,
-          title: `Insert \`${name}:\` above \`${line.key}\``,
-          range: headOf(line),
-          changes: [{ start: line.start, end: line.start, text: `${' '.repeat(column)}${name}:\n` }],
-          doubt: 1.15,
-        }));
+/** For a line above which the name of its map or list is missing. `home`: its path, if that is known. */
+export function parentRepairs(suspect: Suspect, home?: FieldPath): readonly Repair[] {
+  const { lines, line } = suspect;
+  const slots = slotsAbove(lines, line).filter(({ child }) => child?.isItem !== true);
+  return slots.toReversed().flatMap(({ path, child, opener }) => {
+    const column = child?.column ?? (opener?.column ?? -2) + 2;
+    const place = child ? `lined up with ${code(child.line.key)}` : `indented under ${code(opener?.key)}`;
+    return missingLevels(suspect, path).flatMap((levels) => {
+      const by = Math.max(0, column + 2 * (levels.length - 1) + (hasDash(line) ? 0 : 1) - line.indent);
+      if ((by > 0 && !hasDash(line)) || (home !== undefined && dotted(home) !== dotted([...path, ...levels]))) return [];
+      const items = runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && hasDash(next)));
+      const head = levels.map((level, depth) => `${' '.repeat(column + 2 * depth)}${level}:\n`).join('');
+      const names = levels.map((level) => code(`${level}:`)).join(' → ');
+      return {
+        sentence: `Add ${names} above this line, ${place}${by > 0 ? ', and indent the list' : ''}.`,
+        title: `Insert \`${levels.join('.')}:\` above \`${line.key}\``,
+        range: headOf(line),
+        changes: [{ start: line.start, end: line.start, text: head + ' '.repeat(by) }, ...shifted(items.slice(1), by)],
+        // Each new line is an accepted field that proves nothing. A Service needs a selector more than labels.
+        doubt: levels.length + (levels.at(-1) === 'selector' ? 0.1 : 0.15) + by / 100,
+      };
     });
+  });
+}
+
+/** The fields of the map at `path`, or of its `spec`, under which the line would be right. */
+function missingLevels({ kind, line }: Suspect, path: FieldPath): readonly (readonly string[])[] {
+  const all = [[], ['spec']].flatMap((outer) => fieldsAt(kind, [...path, ...outer]).map(({ name }) => [...outer, name]));
+  return all.filter((levels) => {
+    const parent = [...path, ...levels, ...(hasDash(line) ? [0] : [])];
+    const takesLabels = /^(?:labels|matchLabels|selector|data)$/.test(String(parent.at(-1))) && formAt(kind, parent) === 'map';
+    return line.key !== undefined && levels[0] !== 'status' && (hasField(kind, parent, line.key) || (takesLabels && line.value !== ''));
+  });
 }
 
 /** For a line that has fallen out of a text below `|`. */
@@ -118,6 +131,7 @@ function runsOf({ kind, lines, line }: Suspect, path: FieldPath): readonly (read
     siblings((next) => takes(kind, path, next)),
     siblings(isStray),
     siblings(() => true),
+    runFrom(lines, line, (next) => next.indent === line.indent),
   ];
   return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at);
 }
@@ -140,7 +154,7 @@ function shifts(suspect: Suspect, { path, child }: Slot, column: number): readon
     title: `Put ${name} ${place}`,
     range: headOf(line),
     changes: shifted(run, by),
-    doubt: (Math.abs(by) + at) / 1000,
+    doubt: (Math.abs(by) + at) / 1000 + (path.length === 0 && column > 0 ? 0.03 : 0),
   }));
 }
 

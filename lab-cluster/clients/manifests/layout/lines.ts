@@ -24,6 +24,8 @@ export interface Repair extends Fix {
   readonly range: Range;
   /** How much better than another repair it must prove, in accepted fields. */
   readonly doubt: number;
+  /** The repair is wrong if the field with this key then has a wrong type. */
+  readonly retypes?: string | undefined;
 }
 
 /** A map or a list to which a line could belong. */

@@ -50,7 +50,14 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
   const range = value === '' ? headOf(line) : { start: end - value.length, end };
   const repairs: Repair[] = [];
   const add = (sentence: string, title: string, text: string, doubt = 0.01): void =>
-    void repairs.push({ sentence, title, range, changes: [{ start: end - value.length, end, text }], doubt });
+    void repairs.push({
+      sentence,
+      title,
+      range,
+      changes: [{ start: end - value.length, end, text }],
+      doubt,
+      retypes: doubt > 0.02 ? key : undefined,
+    });
   const next = lines[line.index + 1];
   const hasChildren = key !== undefined && next !== undefined && next.column > line.column;
   if (value === '') {

@@ -9,7 +9,6 @@ import { duplicateProblems } from '../duplicate-keys.ts';
 import type { Checker } from '../explain/find-mistakes.ts';
 import { intentOf, isTypo } from '../explain/intents.ts';
 import { couldBeAt, hasField, isAboutShape, presentPart } from '../explain/shapes.ts';
-import { lastKey } from '../explain/words.ts';
 import { type FieldPath, placeOf } from '../field-ranges.ts';
 import { originalOf, serverMessage } from '../finding-problems.ts';
 import type { Problem } from '../manifest-types.ts';
@@ -73,7 +72,18 @@ class Search {
   /** The first mistake that a repair removes. That repair is its first fix. */
   next(text: string): Problem | undefined {
     const now = this.#try(text);
-    return now.read.ok ? this.#misplacement(now, now.read) : this.#syntaxError(now, now.read);
+    return now.read.ok
+      ? this.#misplacement(now, now.read)
+      : (this.#missingLineAbove(now, now.read.line) ?? this.#syntaxError(now, now.read));
+  }
+
+  /** A missing line such as `spec:` changes the meaning of all lines below it, so it comes before a syntax error there. */
+  #missingLineAbove({ text, errors }: Trial, line = 0): Problem | undefined {
+    if (!errors.some(({ reason }) => reason === 'UnknownField')) return undefined;
+    const above = this.#try(text.slice(0, startOfLine(text, line)));
+    const problem = above.read.ok ? this.#misplacement(above, above.read) : undefined;
+    this.#hopeless.clear();
+    return problem?.fixes[0]?.changes.every((change) => change.text.endsWith('\n')) === true ? problem : undefined;
   }
 
   #syntaxError({ text }: Trial, failure: Extract<Trial['read'], { ok: false }>): Problem | undefined {
@@ -85,8 +95,11 @@ class Search {
     const repairs = tabs.length > 0 ? tabs : this.#syntaxRepairs(lines, lines.find(({ end }) => end >= offset) ?? lines.at(-1));
     const getsFurther = ({ read }: Trial, { changes }: Pick<Repair, 'changes'>): boolean =>
       read.ok || (read.line ?? 0) > (failure.line ?? 0) + changes.filter((change) => change.text.includes('\n')).length;
-    const best = this.#best(text, repairs, getsFurther);
-    if (best !== undefined) return problemOf(best, 'yaml', parserMessage(failure));
+    const fits = ({ errors }: Trial, { retypes }: Repair): boolean =>
+      !errors.some((error) => isAboutShape(error) && error.path.at(-1) === retypes);
+    const best = this.#best(text, repairs, (trial, repair) => getsFurther(trial, repair) && fits(trial, repair));
+    if (best !== undefined)
+      return { ...problemOf(best, 'yaml', `${best.sentence} (${parserMessage(failure)})`), original: parserMessage(failure) };
     const plain = character ?? syntaxProblem(text, failure);
     const [fix] = plain.fixes;
     return fix !== undefined && (character !== undefined || getsFurther(this.#try(changed(text, fix.changes)), fix)) ? plain : undefined;
@@ -182,7 +195,7 @@ class Search {
       const isEntry = intent.type === 'move' && formAt(kind, intent.home) === 'map';
       const texts = textRepairs({ kind, lines, line, mayJoinMap: false });
       const outer = [path.slice(0, -1), path.slice(0, -2)].flatMap((parent) => (parent.length > 0 ? moves(lineOf(parent)) : []));
-      const parents = intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, lastKey(intent.home)) : [];
+      const parents = intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, intent.home) : [];
       const previous = lines[line.index - 1];
       const emptied = previous?.value === '' ? moves(previous) : [];
       const others = [...outer, ...emptied].map((repair) => ({ ...repair, doubt: repair.doubt + 0.02 }));
@@ -200,7 +213,12 @@ class Search {
     const lacksList = inner !== undefined && hasDash(inner) && formAt(kind, path) === 'struct' && !hasField(kind, path, inner.key ?? '');
     const orphan = lacksList ? inner : intent.type === 'move' ? line : undefined;
     const parents = orphan ? parentRepairs({ kind, lines, line: orphan, mayJoinMap: false }) : [];
-    return [...parents, ...(inner ? separatorRepairs(lines, inner) : []), ...moves(line), ...(isConvertible ? [] : moves(inner))];
+    return [
+      ...parents,
+      ...(inner && formAt(kind, path) !== 'scalar' ? separatorRepairs(lines, inner) : []),
+      ...moves(line),
+      ...(isConvertible ? [] : moves(inner)),
+    ];
   }
 
   #best(text: string, repairs: readonly Repair[], helps: (trial: Trial, repair: Repair) => boolean): Repair | undefined {
@@ -226,6 +244,6 @@ class Search {
   }
 }
 
-function problemOf({ sentence, range, doubt: _, ...fix }: Repair, code: string, message: string): Problem {
-  return { ...range, severity: 'error', code, message, explanation: sentence, original: message, fixes: [fix] };
+function problemOf({ sentence, range, doubt: _, retypes: __, ...fix }: Repair, code: string, message: string): Problem {
+  return { ...range, severity: 'error', code, message, explanation: sentence, fixes: [fix] };
 }
