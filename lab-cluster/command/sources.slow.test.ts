@@ -40,7 +40,7 @@ describe('check', () => {
     const { code, out } = await kubelab('check @/shop --values @/a.yaml -f @/b.yaml');
     expect([code, out.replace(/(?<=spec.replicas).*/, '')]).toEqual([
       1,
-      '@/a.yaml:1:15: error: Deployment: spec.replicas\n  @/shop/templates/web.yaml:7:13: The field is written here',
+      '@/a.yaml:1:15: error: `replicas` must be a whole number, not `two`. (in the Deployment)\n  @/shop/templates/web.yaml:7:13: The field is written here',
     ]);
     expect(JSON.parse((await kubelab('check @/shop -f @/a.yaml --format json')).out)).toMatchObject([{ line: 1, related: [{ line: 7 }] }]);
     expect(await kubelab('check @/shop/Chart.yaml -f @/a.yaml --set replicaCount=2 --set debug=1')).toEqual({ code: 0, out: '', err: '' });
@@ -55,7 +55,6 @@ describe('check', () => {
     });
     expect(placesIn((await kubelab('check @')).out)).toEqual([
       '@/plain.yaml:4:1: error',
-      '@/app/base/service.yaml:8:7: error',
       '@/app/base/service.yaml:8:13: error',
       '@/app/prod/more.yaml:6:13: error',
       '@/shop/values-prod.yaml:1:1: information',

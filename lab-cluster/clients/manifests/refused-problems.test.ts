@@ -51,3 +51,18 @@ test('underlines a namespace that does not exist', () => {
 test('underlines something also in a text that does not parse', () => {
   expect(refusedProblems('{', refusal([], 'no'))).toHaveLength(1);
 });
+
+test.each([
+  ['exceeded quota: small, requested: pods=1', 'This exceeds the ResourceQuota `small`. Request less, or raise the quota.'],
+  ['no PriorityClass with name high was found', 'The PriorityClass `high` does not exist. Create it first.'],
+])('explains the refusal %s, and keeps its text', (why, explanation) => {
+  const original = `pods "web" is forbidden: ${why}`;
+  expect(refusedProblems(text, refusal([], original))).toMatchObject([{ explanation, original }]);
+});
+
+test('takes the expected type from the message if the schema is unknown', () => {
+  const message = 'Invalid value: "string": crew in body must be of type integer: "string"';
+  const status = refusal([{ reason: 'FieldValueTypeInvalid', field: 'crew', message }]);
+  const [problem] = refusedProblems('apiVersion: sea.example/v1\nkind: Boat\ncrew: two\n', status);
+  expect(problem?.explanation).toBe('`crew` must be of type `integer`.');
+});

@@ -1,5 +1,5 @@
 // Says in a sentence or two what is wrong and how to repair it. The words come from the kind of error and the schema.
-import { fieldsAt } from '../../../api/field-lookup.ts';
+import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { dotted, entriesAt } from '../assist/known-objects.ts';
@@ -11,7 +11,7 @@ import type { Mistake } from './mistake-types.ts';
 import { ruleSentence } from './rule-sentences.ts';
 import { hasField, isBelow, isWrongType } from './shapes.ts';
 import { typeSentence } from './type-sentences.ts';
-import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, withArticle } from './words.ts';
+import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, subjectOf, withArticle } from './words.ts';
 
 /** `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is known. */
 export function explainMistake(mistake: Mistake, source?: string): string | undefined {
@@ -20,6 +20,9 @@ export function explainMistake(mistake: Mistake, source?: string): string | unde
   if (finding.isOfLaterRelease === true) return message.slice(message.lastIndexOf('Kubernetes has '));
   if (reason === 'NoMatch') return kindSentence(mistake);
   if (reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap') return fieldSentence(mistake);
+  // A cluster can reject a custom kind whose schema is not known here.
+  const [, wanted] = (formAt(mistake.kind, []) === undefined && /must be of type ([\w,-]+): /.exec(message)) || [];
+  if (wanted !== undefined) return `${subjectOf(path)} must be of type ${choices(wanted.split(','))}.`;
   if (isWrongType(finding)) return typeSentence(mistake, source);
   if (reason === 'Warning') return path.length === 0 ? undefined : warningSentence(mistake);
   if (!reason.startsWith('FieldValue')) return refusalSentence(message);

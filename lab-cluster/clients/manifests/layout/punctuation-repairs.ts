@@ -117,7 +117,7 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
       `${first}\n${' '.repeat(line.column)}${second}`,
       0.97,
     );
-  if (hasChildren)
+  if (hasChildren && key !== 'kind' && key !== 'apiVersion')
     add(`Remove ${code(value, 24)}. ${code(key)} cannot have both a value and the lines below.`, 'Remove the value', '', 0.1);
   return repairs;
 }
