@@ -20,7 +20,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
   faults: {
     id: 'kubelab.faultsPicker',
     title: 'Break Something…',
-    keywords: 'Kill a Component, Crash, Inject a Fault, Repair',
+    keywords: 'Node Failure, Kill a Component, Inject a Fault, Repair',
     needsCluster: true,
     group: '1_use@1',
   },

@@ -7,7 +7,7 @@ const steps = [
   {
     id: 'sample',
     title: 'Apply a manifest',
-    text: `${link('The sample', 'openSample')} asks for three web servers behind one Service. Apply it, and a cluster starts beside this page. In your own files, click **Apply** above an object.`,
+    text: `${link('The sample', 'openSample')} asks for three web servers behind one Service. Apply it, and a simulated cluster starts beside this page. In your own files, click **Apply** above an object.`,
     button: link('Apply the Sample', 'applySample'),
     altText: 'The sample application: the Service web leads to a Deployment with three ready pods.',
     completionEvents: [`onContext:${walkthroughKeys.applied}`],
@@ -31,7 +31,7 @@ const steps = [
   {
     id: 'failure',
     title: 'Survive a node failure',
-    text: `Kubernetes notices a dead node within a minute, then waits five more before it replaces the pods. Click **Skip ahead** below the diagram to jump there. Then ${link('repair the node', 'repairAllFaults')}.`,
+    text: `Kubernetes notices a dead node within a minute, then waits five more before it replaces the pods. Click **Skip ahead** in the diagram to skip each wait. Afterwards, ${link('repair the node', 'repairAllFaults')}.`,
     button: link('Switch node-1 Off', 'applyFault', { fault: 'switch-off', target: 'node-1', parameters: {} }),
     altText: 'The node node-1 is switched off. A countdown shows when its pod will be evicted.',
     completionEvents: [`onContext:${walkthroughKeys.broke}`],
@@ -49,7 +49,7 @@ const steps = [
 export const walkthrough = {
   id: 'course',
   title: 'Learn Kubernetes',
-  description: 'Five minutes with a simulated cluster. Your real clusters are never touched.',
+  description: 'Five minutes with a simulated cluster.',
   steps: steps.map(({ text, button, altText, ...step }) => {
     const file = (theme: string): string => `media/walkthrough/${step.id}-${theme}.svg`;
     const image = { light: file('light'), dark: file('dark'), hc: file('hc'), hcLight: file('hc-light') };
