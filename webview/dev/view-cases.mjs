@@ -66,7 +66,10 @@ const inRunningCluster = [
       const object = await page.locator(pod).first().getAttribute('data-object');
       for (const name of ['Follow logs', 'Open a shell', 'Forward a port', 'Edit', 'Scale web', 'Restart web', 'Undo the rollout of web']) {
         await page.locator(pod).first().click({ button: 'right' });
-        await page.getByRole('menuitem', { name, exact: true }).press('Enter');
+        const [item, more] = [name, 'More…'].map((label) => page.getByRole('menuitem', { name: label, exact: true }));
+        await more.waitFor();
+        if (!(await item.isVisible())) await more.press('Enter');
+        await item.press('Enter');
       }
       assert.deepEqual(await page.evaluate(() => globalThis.live.commands), [
         ...['followLogs', 'openShell', 'forwardPort', 'editObject'].map((command) => `${command} ${object}`),

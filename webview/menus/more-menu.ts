@@ -3,6 +3,7 @@ import { html, nothing, type PropertyValues } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Conductor } from '../store/conductor.ts';
 import { icon } from '../theme/icons.ts';
+import { shortMenu } from '../theme/short-menu.ts';
 import { addStyles } from '../theme/styles.ts';
 import { iconButton } from '../theme/toolkit.ts';
 import { ViewElement } from '../elements/view-element.ts';
@@ -18,13 +19,16 @@ export class MoreMenu extends ViewElement {
   @property({ attribute: false }) conductor!: Conductor;
   @property({ attribute: false }) view!: ViewData;
   @state() private open = false;
+  /** The end of a long menu, once the user has asked for it. */
+  @state() private rest: readonly MenuItem[] | undefined;
 
   protected override render() {
     const { open, view } = this;
     const disabled = view.lab?.phase !== 'running' && view.preview === undefined;
+    const more = (label: string, rest: readonly MenuItem[]): MenuItem => ({ label, act: () => this.#show(rest) });
     return html`<span class="more" @focusout=${this.#leave}>
-      ${iconButton({ label: 'More', content: icon('more'), act: () => (this.open = !open), pressed: open, disabled })}
-      ${open ? menuList('More', this.#items(), () => this.#close()) : nothing}
+      ${iconButton({ label: 'More', content: icon('more'), act: () => (open ? this.#close() : this.#show()), pressed: open, disabled })}
+      ${open ? menuList('More', shortMenu(this.rest ?? this.#items(), more), () => this.#close()) : nothing}
     </span>`;
   }
 
@@ -52,11 +56,11 @@ export class MoreMenu extends ViewElement {
       ...(shownTab(view) === 'cluster' ? [system] : []),
       save,
       { label: 'Past requests', keys: '/', act: () => act.showRequests() },
-      { label: 'Follow selection or last change', keys: 'F', act: act.followSelection },
       ...(isPast(view) ? [{ label: 'Restore etcd to this revision', act: act.restoreHere }] : live),
+      ...futures.map((mark) => ({ label: `Return to “${mark.name}”`, act: () => act.goToBookmark(mark) })),
       { label: 'Bookmark this moment', keys: 'B', act: act.bookmark },
       { label: 'All bookmarks', act: act.showBookmarks },
-      ...futures.map((mark) => ({ label: `Return to “${mark.name}”`, act: () => act.goToBookmark(mark) })),
+      { label: 'Follow selection or last change', keys: 'F', act: act.followSelection },
     ];
   }
 
@@ -64,6 +68,11 @@ export class MoreMenu extends ViewElement {
     if (changed.get('open') !== undefined) {
       setOpenMenu(this.open ? this : undefined);
     }
+  }
+
+  #show(rest?: readonly MenuItem[]): void {
+    this.rest = rest;
+    this.open = true;
   }
 
   #close(): void {

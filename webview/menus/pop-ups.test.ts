@@ -39,6 +39,16 @@ describe('the menu of an object', () => {
     expect([texts('.menu'), focused(), find('.stage').inert]).toEqual([[], NEW_POD, false]);
   });
 
+  test('has ten entries, of which the last opens the rare ones', async () => {
+    const view = await open();
+    await fire('#pod', 'contextmenu', { clientX: 0, clientY: 0 });
+    expect(texts('[role=menuitem]')).toHaveLength(10);
+    await click(button('More…'));
+    expect(focused()).toBe('Send a request from here');
+    await click(button('History and undo'));
+    expect(view.sent()).toEqual([{ type: 'enter', object: NEW_POD, command: 'showHistory' }]);
+  });
+
   test('stays inside the window', async () => {
     await open();
     await fire('#pod', 'contextmenu', { clientX: 0, clientY: 0 });
