@@ -32,7 +32,7 @@ test('rejects a session file that is missing, foreign, cut off or too large', as
   const large = gzipSync(Buffer.alloc(MAX_SESSION_BYTES + 1), { level: 1 });
   const files = await userFiles({ foreign: Buffer.from('{}'), cut: gzipSync('{}').subarray(0, -3), large });
   await expect(files.readSessionFile('missing')).rejects.toThrow('no such file');
-  await expect(files.readSessionFile('foreign')).rejects.toThrow('it is no session file');
+  await expect(files.readSessionFile('foreign')).rejects.toThrow('it is not a kubelab session file');
   await expect(files.readSessionFile('cut')).rejects.toThrow('it is damaged');
   await expect(files.readSessionFile('large')).rejects.toThrow(/it holds more than \d+ MiB/);
 });

@@ -18,7 +18,7 @@ const { parentPort } = require('node:worker_threads');
 const state = { phase: 'running', paused: false, speed: 1, idle: true, timeUs: 5, revision: 1, newest: 0, waiting: [], failure: '', boot: [] };
 parentPort.on('message', ({ id, method, params }) => {
   if (method === 'kill') process.exit(3);
-  if (method === 'restart') return parentPort.postMessage({ id, error: 'no process that is down is named x' });
+  if (method === 'restart') return parentPort.postMessage({ id, error: 'no stopped process is named x' });
   if (method === 'watch') {
     parentPort.postMessage({ event: 'watch', watch: params.watch, frames: [{ type: 'ADDED', object: { path: params.path } }], closed: false });
     return parentPort.postMessage({ id, result: null });
@@ -42,7 +42,7 @@ describe('lab', () => {
     await Promise.all([one.start({}), one.start({})]);
     expect(one.isRunning).toBe(true);
     expect(one.state?.timeUs).toBe(5);
-    await expect(one.call('restart', { process: 'x' })).rejects.toThrow('no process that is down is named x');
+    await expect(one.call('restart', { process: 'x' })).rejects.toThrow('no stopped process is named x');
     await one.stop();
     expect(one.state).toBeNull();
   });

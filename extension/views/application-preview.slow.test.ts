@@ -49,52 +49,47 @@ async function seesPicture(user: User): Promise<void> {
 
 const files = { 'app/service.yaml': service('web'), 'app/web.yaml': deploymentText('web', 2), 'other/paint.yaml': configMapText('paint') };
 
-scenario(
-  'preview',
-  'the preview follows unsaved text without a cluster, and Apply all ends it',
-  { hasCluster: false, files },
-  async (user) => {
-    await user.runs('previewApplication');
-    await user.runs('savePicture');
-    await user.opens('app/service.yaml');
-    await user.runs('previewApplication');
-    await seesPicture(user);
-    await user.replaces('app: web', 'app: wbe');
-    await seesPicture(user);
-    await user.replaces('[{ port: 80 }]', '[{ port: 80');
-    await seesPicture(user);
-    await sends(user, { type: 'applyPreview' });
-    await user.replaces('[{ port: 80', '[{ port: 80 }]');
-    await sends(user, { type: 'openFile', file: 'service.yaml', line: 7 });
-    await sends(user, { type: 'openFile', file: '../other/paint.yaml', line: 1 });
-    await seesPicture(user);
-    expect(user.app.lab.state).toBeNull();
-    await sends(user, { type: 'applyPreview' });
-    await seesPicture(user);
-    user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
-    await user.call('skip', { ms: 20_000 });
-    await sends(user, { type: 'call', id: 1, method: 'followApplication', params: { on: true } });
-    await seesPicture(user);
-    await user.replaces('kind:', '# The entrance\nkind:');
-    await seesPicture(user);
-    await sends(user, { type: 'call', id: 2, method: 'followApplication', params: { on: false } });
-    await user.replaces('app: wbe', 'app: web');
-    await user.writes('app/web.yaml', deploymentText('web', 3));
-    await user.quietly(() => seesPicture(user));
-    await user.runs('previewApplication');
-    await seesPicture(user);
-    await user.runs('savePicture');
-    user.answers(user.uri('picture.svg').fsPath);
-    await sends(user, { type: 'savePicture', pictures: [{ kind: 'application', svg: '<svg/>' }] });
-    expect(user.read('picture.svg')).toBe('<svg/>');
-    user.answers('Sequence diagram', user.uri('picture.svg').fsPath);
-    await sends(user, { type: 'savePicture', pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })) });
-    expect(user.read('picture.svg')).toBe('sequence');
-    await sends(user, { type: 'closePreview' });
-    await user.replaces('app: web', 'app: wbe');
-    await seesPicture(user);
-  },
-);
+scenario('preview', 'the preview follows unsaved text without a cluster, and Apply ends it', { hasCluster: false, files }, async (user) => {
+  await user.runs('previewApplication');
+  await user.runs('savePicture');
+  await user.opens('app/service.yaml');
+  await user.runs('previewApplication');
+  await seesPicture(user);
+  await user.replaces('app: web', 'app: wbe');
+  await seesPicture(user);
+  await user.replaces('[{ port: 80 }]', '[{ port: 80');
+  await seesPicture(user);
+  await sends(user, { type: 'applyPreview' });
+  await user.replaces('[{ port: 80', '[{ port: 80 }]');
+  await sends(user, { type: 'openFile', file: 'service.yaml', line: 7 });
+  await sends(user, { type: 'openFile', file: '../other/paint.yaml', line: 1 });
+  await seesPicture(user);
+  expect(user.app.lab.state).toBeNull();
+  await sends(user, { type: 'applyPreview' });
+  await seesPicture(user);
+  user.sees('requests', ...(await user.call('episodes', { limit: 1 })).map(({ title }) => title));
+  await user.call('skip', { ms: 20_000 });
+  await sends(user, { type: 'call', id: 1, method: 'followApplication', params: { on: true } });
+  await seesPicture(user);
+  await user.replaces('kind:', '# The entrance\nkind:');
+  await seesPicture(user);
+  await sends(user, { type: 'call', id: 2, method: 'followApplication', params: { on: false } });
+  await user.replaces('app: wbe', 'app: web');
+  await user.writes('app/web.yaml', deploymentText('web', 3));
+  await user.quietly(() => seesPicture(user));
+  await user.runs('previewApplication');
+  await seesPicture(user);
+  await user.runs('savePicture');
+  user.answers(user.uri('picture.svg').fsPath);
+  await sends(user, { type: 'savePicture', pictures: [{ kind: 'application', svg: '<svg/>' }] });
+  expect(user.read('picture.svg')).toBe('<svg/>');
+  user.answers('Sequence diagram', user.uri('picture.svg').fsPath);
+  await sends(user, { type: 'savePicture', pictures: (['architecture', 'sequence'] as const).map((kind) => ({ kind, svg: kind })) });
+  expect(user.read('picture.svg')).toBe('sequence');
+  await sends(user, { type: 'closePreview' });
+  await user.replaces('app: web', 'app: wbe');
+  await seesPicture(user);
+});
 
 const kustomized = {
   'base/kustomization.yaml': 'resources: [all.yaml]\n',

@@ -34,14 +34,14 @@ async function check(...words: readonly string[]): Promise<{ code: number; out: 
 test('a warning ends with its name, and counts only with --strict', async () => {
   const { code, out } = await check(at('flag.yaml'));
   expect(out.slice(folder.length + 1)).toMatch(
-    /^flag\.yaml:5:51: warning: Will fail: .*\. \[flag-as-command\]\n {2}quick fix: Write the options in args$/,
+    /^flag\.yaml:5:51: warning: Will fail: .*\. \[flag-as-command\]\n {2}quick fix: Move the options to args$/,
   );
   expect([code, (await check('--strict', at('flag.yaml'))).code, (await check('--strict', at('two'))).code]).toEqual([0, 1, 0]);
 });
 
 test('JSON has the name and the outcome', async () => {
   expect(JSON.parse((await check(at('flag.yaml'), '--format', 'json')).out)).toMatchObject([
-    { line: 5, severity: 'warning', name: 'flag-as-command', outcome: 'fails', fixes: ['Write the options in args'] },
+    { line: 5, severity: 'warning', name: 'flag-as-command', outcome: 'fails', fixes: ['Move the options to args'] },
   ]);
 });
 

@@ -147,6 +147,6 @@ test('a session file of the same cluster opens with its objects and credentials,
   const { command, user } = await served(['--session', samplePath('session.kubelab')]);
   await expectWhole(user, sample);
   expect(await user.usersOf(sample)).toEqual(ACCEPTED);
-  const opened = IS_SAME_SIMULATION ? 'ran again to its recorded hash 6828ef312c2f2a12' : 'without its history';
+  const opened = IS_SAME_SIMULATION ? 'matches its recorded hash 6828ef312c2f2a12' : 'without its history';
   expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
 });

@@ -130,7 +130,7 @@ test('says what is wrong with the arguments', () => {
   const large = folderWith('large', { big: 'x'.repeat(2_000_001) });
   expect(run('grade', lesson).lines).toEqual(["name the folder with the learner's files: --submission DIR"]);
   expect(run('grade', lesson, '--submission', 'absent').lines).toEqual(['error: "absent" is not a folder']);
-  expect(run('grade', lesson, '--submission', large).lines[0]).toMatch(/is too large: it may have at most 200 files, with 2 MB together$/);
+  expect(run('grade', lesson, '--submission', large).lines[0]).toMatch(/is too large: it may have at most 200 files, with 2 MB in total$/);
   expect(run('grade', root, '--submission', root).lines[0]).toMatch(/is no folder with a lesson.yaml, and no lesson of the course$/);
 });
 

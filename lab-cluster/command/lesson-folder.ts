@@ -41,7 +41,7 @@ export function readFolder(folder: string, needed = SUBMISSION_PART): FolderCont
     if (files.size < FOLDER_LIMITS.files && bytes + size <= FOLDER_LIMITS.characters) {
       bytes += size;
       files.set(name, readText(path.join(folder, name)));
-    } else if (isNeeded) throw new Error(`"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`);
+    } else if (isNeeded) throw new Error(`"${folder}" is too large: it may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total`);
     else ignored.push(name);
   }
   return { files: Object.fromEntries([...files].toSorted(([a], [b]) => (a < b ? -1 : 1))), ignored };

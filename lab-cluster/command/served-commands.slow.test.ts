@@ -147,7 +147,7 @@ test('why names CoreDNS and kube-proxy if requests fail without them', async ({ 
 
 test('kubelab component stops and starts a process, but not the API server', async () => {
   expect(await kubelab('component kube-scheduler stop')).toMatch(/^0 kube-scheduler is stopped\. Start it/);
-  expect(await kubelab('component kube-scheduler stop')).toBe('0 kube-scheduler is stopped already.');
+  expect(await kubelab('component kube-scheduler stop')).toBe('0 kube-scheduler is already stopped.');
   expect(await kubelab('component kube-scheduler start')).toBe('0 kube-scheduler is started.');
   expect(await kubelab('component kubelet stop')).toBe('1 error: no component is named "kubelet". Did you mean kubelet/node-1?');
   expect(await kubelab('component kube-apiserver stop')).toMatch(/^1 error: kube-apiserver keeps running/);

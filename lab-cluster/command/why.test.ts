@@ -62,8 +62,8 @@ describe('kubelab why', () => {
       out: expect.stringContaining('Service shop has no endpoints: no pod has the label app=shoop; app=shop exists.'),
     });
     const { out } = await kubelabWhy(['po/default/crash']);
-    expect(out).toContain('container app ended with exit code 3; its last words were “no database”.');
-    expect(out).toContain('→ Read all that it printed: kubectl logs crash -c app --previous');
+    expect(out).toContain('container app ended with exit code 3; its last output was “no database”.');
+    expect(out).toContain('→ Read its logs: kubectl logs crash -c app --previous');
     expect((await kubelabWhy(['node/node-1'])).out).toContain('Node node-1 has no known problem.');
   });
 

@@ -32,7 +32,7 @@ test('users can set 100 bookmarks, and forks still get one', () => {
   for (let timeUs = 0; timeUs < 99; timeUs++) bookmarks.add(at(timeUs));
   expect(bookmarks.room).toBe(1);
   bookmarks.add(at(99));
-  expect(() => bookmarks.add(at(100))).toThrow('there are 100 bookmarks already: remove one first');
+  expect(() => bookmarks.add(at(100))).toThrow('there are already 100 bookmarks: remove one first');
   bookmarks.add(at(100, { isFork: true }));
   expect([bookmarks.room, bookmarks.all.length]).toEqual([0, 101]);
 });

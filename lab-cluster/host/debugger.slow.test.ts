@@ -90,7 +90,7 @@ test.each([
   ['change pots/web', 'the cluster has no kind pots'],
   ['change node/a/b', 'must have the form node/NAME'],
   ['change deploy/web spec.replica', 'a Deployment has no field spec.replica'],
-  ['change deploy/web spec[', 'spec[ is no field'],
+  ['change deploy/web spec[', 'spec[ is not a field'],
   ['write kube-sheduler', 'no component is named kube-sheduler'],
   ['change pod metadata.labels["a.b/c"] = x', ''],
   ['change pod spec.containers[*].resources.limits.cpu', ''],

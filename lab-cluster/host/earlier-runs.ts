@@ -50,7 +50,7 @@ export async function arriveBefore(around: Surroundings, restart: Bookmark, goal
   } catch (error) {
     if (error instanceof Cancelled) throw error;
     const reason = error instanceof Error ? error.message : String(error);
-    throw new Error(`that time cannot run again, because ${reason}. The bookmark “${restart.name}” has its last state`);
+    throw new Error(`that period cannot be replayed, because ${reason}. The bookmark “${restart.name}” has its last state`);
   }
   const { options, inputs, last } = recording;
   if ('timeUs' in goal && goal.timeUs > last.atUs && !restart.isExact)
@@ -94,7 +94,7 @@ async function replayTo({ time }: Surroundings, recording: SavedRecording, point
   });
   const { cluster } = arrival;
   if (point.hash === undefined ? cluster.revision !== revision : cluster.traceHash !== point.hash)
-    throw failure('its inputs lead to another history');
+    throw failure('its inputs lead to a different history');
   return arrival;
 }
 

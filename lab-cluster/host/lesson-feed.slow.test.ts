@@ -134,7 +134,7 @@ test("counts a text in the editor's terminal if kubectl printed it, and not if e
     for (let round = 0; round < 20; round++) await lab.platform.advance(50);
   };
   await type('echo node-1 Ready');
-  expect(progressOf(lab)?.tasks[0]?.goals[0]?.found).toContain('not as an answer of the cluster');
+  expect(progressOf(lab)?.tasks[0]?.goals[0]?.found).toContain('did not come from the cluster');
   await type('k get no | grep node-1');
   expect(statusesOf(lab)).toEqual(['done']);
 });

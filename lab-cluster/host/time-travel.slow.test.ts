@@ -94,7 +94,7 @@ describe('the past', () => {
     const { text, complete, keyframes } = await lab.call('reach', {});
     expect(keyframes).toBeGreaterThan(0);
     expect(text[0]).toMatch(
-      /^Look and restore reach every revision since revision \d+ \(00:\d\d:\d\d\)\. Before it, \d+ keyframes go back to/,
+      /^You can view or restore any revision since revision \d+ \(00:\d\d:\d\d\)\. Before it, \d+ keyframes go back to/,
     );
     const kept = new Set((await lab.call('timeline', {})).revisions.map(({ revision }) => revision));
     const revision = [2, 3, 4].map((before) => complete.revision - before).find((each) => !kept.has(each)) ?? 0;

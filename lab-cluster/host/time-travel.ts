@@ -126,7 +126,7 @@ export class TimeTravel implements LabFeature {
   addBookmark(name: string | undefined, timeUs: Micros | undefined): BookmarkRow {
     const { cluster } = this.#started();
     if (this.#lab.feature(Keeper).past?.isFull === true)
-      throw new Error('the bookmarks fill the disk space for the past: remove one first');
+      throw new Error('bookmarks have used up the disk space for history: remove one first');
     const mark = this.#mark(timeUs === undefined || timeUs >= cluster.nowUs ? undefined : this.#instant(timeUs));
     return this.bookmarks.add({ ...mark, name: name ?? `Revision ${mark.revision}`, isFork: false });
   }
@@ -144,7 +144,7 @@ export class TimeTravel implements LabFeature {
       pace.endFastRun();
       pace.set({ paused: true });
       const arrival = await build().finally(() => this.#lab.cluster === cluster && pace.set({ paused }));
-      if (this.#lab.cluster !== cluster) throw new Error('another cluster was started meanwhile');
+      if (this.#lab.cluster !== cluster) throw new Error('another cluster was started in the meantime');
       const left = cause === undefined ? undefined : this.#markLeft(cause);
       this.#lab.replaceCluster(arrival.cluster, arrival.options);
       return left && this.bookmarks.rows.find(({ id }) => id === left.id);
@@ -153,7 +153,7 @@ export class TimeTravel implements LabFeature {
 
   /** Runs `work` unless other work on the history runs. */
   async alone<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#isTravelling) throw new Error('a rewind or restore is running: wait until it has ended');
+    if (this.#isTravelling) throw new Error('a rewind or restore is in progress: wait for it to finish');
     this.#isTravelling = true;
     try {
       return await work();

@@ -35,7 +35,7 @@ describe('the answer', () => {
     [
       'names what is assumed',
       shopScene(shop, callsToDb(60, 0), assumed),
-      'Both workloads are ready and no call fails. The simulation assumes how 1 of them behaves.',
+      'Both workloads are ready and no calls are failing. The simulation assumes how 1 of them behaves.',
     ],
     [
       'says that it cannot see calls that no setting names',
@@ -55,7 +55,7 @@ describe('the answer', () => {
     [
       'does not say "ready" while a setting names a call that may fail',
       shopScene({ ...shop, lines: shop.lines.map((line) => (line.role === 'calls' ? { ...line, isBroken: true } : line)) }),
-      'The pods run, but calls from web to db may fail: a setting does not fit the Service.',
+      'The pods are running, but calls from web to db may fail: a setting does not match the Service.',
     ],
     [
       'does not say "ready" while a port is in doubt',
@@ -255,7 +255,7 @@ describe('a preview', () => {
   test('needs no cluster, follows the files, and stays while a cluster starts', async () => {
     const view = await openPreview(empty);
     const answers = [answer()];
-    for (const target of [find('[data-open]'), button('db.yaml', '.files'), button('Apply all 4')]) await click(target);
+    for (const target of [find('[data-open]'), button('db.yaml', '.files'), button('Apply 4 objects')]) await click(target);
     expect(view.sent()).toEqual([
       { type: 'openFile', file: 'db.yaml', line: 9 },
       { type: 'openFile', file: 'db.yaml', line: 1 },

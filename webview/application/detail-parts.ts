@@ -75,7 +75,9 @@ export function assumptionsPart({ cards, namespaces }: Diagram, select: (object:
   const named = all.some(({ role }) => role !== 'service') ? all.filter(({ role }) => role !== 'service') : all;
   if (named.length === 0) return nothing;
   const links = named.slice(0, 2 * most).map(({ key, name }) => html`<button class="link" @click=${() => select(key)}>${name}</button>`);
-  const calls = named.some(({ role }) => role === 'workload') ? 'It sees only the calls that a setting names, or that really happen.' : '';
+  const calls = named.some(({ role }) => role === 'workload')
+    ? 'It sees only calls that are named in a setting, or that actually happen.'
+    : '';
   const text = `The simulation assumes how ${named.length === 1 ? 'this object behaves' : `${plural(named.length, 'object')} behave`}.`;
   const body = html`<p class="note">${text} <span class="muted">${calls}</span></p><div class="links note">${links}</div>`;
   return section('≈ Assumed', html`${body}${rest(named.length - most, 'more object')}`);

@@ -14,14 +14,14 @@ export function legList({ legs, hasFailed }: FollowedRequest, room: Pick<Box, 'w
   const shown = fittingLegs(legs, room, measure);
   if (shown === 0) return nothing;
   const items = legs.map(({ text }, index) => html`<li><i aria-hidden="true">${index + 1}</i><span>${marked(text)}</span></li>`);
-  return html`<ol class="legs ${hasFailed ? 'failed' : ''}" tabindex="0" aria-label="The way of the request">${items.slice(-shown)}</ol>`;
+  return html`<ol class="legs ${hasFailed ? 'failed' : ''}" tabindex="0" aria-label="Request path">${items.slice(-shown)}</ol>`;
 }
 
 export function emptyPicture(view: ViewData, { isFolded }: { readonly isFolded: boolean }, conductor: Conductor): TemplateResult {
   const box = (title: string, text: string, actions: unknown = nothing) =>
     html`<div class="no-application"><b>${title}</b><p class="muted">${text}</p>${actions}</div>`;
-  if (isFolded) return box('All namespaces are folded', 'Unfold one in the menu at the top left.');
-  if (view.preview !== undefined) return box('Nothing to draw yet', 'Workloads, Services and routes appear here while you type them.');
+  if (isFolded) return box('All namespaces are collapsed', 'Expand one in the menu at the top left.');
+  if (view.preview !== undefined) return box('Nothing to draw yet', 'Workloads, Services and routes appear here as you type.');
   if (isPast(view)) return box('No application at this time', 'Its objects did not exist yet. The next steps may create them.');
   const sample = view.lesson === undefined ? button({ label: 'Open the sample', act: conductor.openSample }) : nothing;
   const cluster = button({ label: 'See the cluster', act: () => conductor.chooseTab('cluster'), secondary: true });
@@ -38,7 +38,7 @@ export function textView(sections: readonly Description[], followed: FollowedReq
     return html`<h2>${title}</h2><ul>${items}</ul>`;
   };
   const legs = followed?.legs.map(({ text }) => html`<li>${marked(text)}</li>`);
-  return html`<div class="text-view" tabindex="0" role="document" aria-label="The application in words">
+  return html`<div class="text-view" tabindex="0" role="document" aria-label="The application as text">
     ${followed === undefined ? nothing : html`<h2>Request</h2><p>${followed.verdict}</p><ol>${legs}</ol>`}
     ${sections.length === 0 ? html`<p>There is no application yet.</p>` : sections.map(list)}
   </div>`;

@@ -82,7 +82,7 @@ export class PictureTools extends ViewElement {
       if (!(currentTarget as Element).contains(relatedTarget as Node | null)) this.isMenuOpen = false;
     };
     return html`<span class="namespaces" @focusout=${leave}>
-      <button class="tool" title="Fold and unfold namespaces" aria-haspopup="menu" aria-expanded=${this.isMenuOpen} ?disabled=${items.length === 0}
+      <button class="tool" title="Collapse or expand namespaces" aria-haspopup="menu" aria-expanded=${this.isMenuOpen} ?disabled=${items.length === 0}
         @click=${() => (this.isMenuOpen = !this.isMenuOpen)}><b class="ellipsis">${label}</b>${icon('down', 'size-12')}</button>
       ${this.isMenuOpen ? menuList('Namespaces', items, close) : nothing}</span>`;
   }
@@ -102,7 +102,7 @@ export class PictureTools extends ViewElement {
 
   #folded({ name, workloads }: NamespaceRow) {
     const cells = Array.from({ length: Math.min(3, workloads) }, () => html`<i></i>`);
-    return html`<button class="chip folded" title="Unfold ${name}: ${plural(workloads, 'workload')}" @click=${() => this.#toggle(name)}>
+    return html`<button class="chip folded" title="Expand ${name}: ${plural(workloads, 'workload')}" @click=${() => this.#toggle(name)}>
       <span class="ellipsis">${name}</span>${cells}${icon('next', 'size-12')}</button>`;
   }
 

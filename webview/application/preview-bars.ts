@@ -1,4 +1,4 @@
-// The first and the last row of a preview: Apply all and the way back to the cluster, and the files that the picture comes from.
+// The first and the last row of a preview: Apply and the way back to the cluster, and the files that the picture comes from.
 import { html, nothing, type TemplateResult } from 'lit';
 import '../menus/more-menu.ts';
 import type { Preview } from '../protocol.ts';
@@ -11,7 +11,7 @@ import { tabList } from '../views/tab-list.ts';
 import type { ViewData } from '../store/view-data.ts';
 
 export function previewBar({ title, objectCount, diagram }: Preview, view: ViewData, conductor: Conductor): TemplateResult {
-  const label = objectCount === 1 ? 'Apply' : `Apply all ${count(objectCount)}`;
+  const label = objectCount === 1 ? 'Apply' : `Apply ${count(objectCount)} objects`;
   return html`<div class="top-bar preview-bar" role="toolbar" aria-label="Preview">
     <button class="bar-button filled primary" ?disabled=${objectCount === 0} @click=${conductor.applyPreview}>${icon('play')}<span>${label}</span></button>
     ${tabList('application', diagram.problems.length > 0 ? ['application'] : [], (tab) => tab === 'cluster' && conductor.chooseTab(tab))}
@@ -26,7 +26,7 @@ export function previewFiles({ files, notice }: Preview, conductor: Conductor): 
   const links = files.map((file) => html`<button class="link" @click=${() => conductor.openFile(file, 1)}>${file}</button>`);
   const warning = html`${icon('warning', 'bad')}<span class="ellipsis" title=${notice ?? nothing} role="status">${notice}</span>`;
   const usual = html`<span class="muted">Drawn from</span><span class="files">${links}</span>
-    <span class="muted while-typing">Updates while you type</span>`;
+    <span class="muted while-typing">Updates as you type</span>`;
   return html`<div class="preview-files" role="group" aria-label="Files">${notice === undefined ? usual : warning}</div>`;
 }
 

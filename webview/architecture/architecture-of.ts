@@ -148,7 +148,7 @@ function balancerOf({ services, components }: Picture, process: Process): Archit
   const hasMetalLb = components.some(({ name }) => name.startsWith('metallb-'));
   const none = wanted.length > 0 ? ['address pending', 'pending'] : isCloud ? ['none yet'] : ['no address'];
   const one = first ? [`${first.externalIp}:${first.ports[0]?.port}`, first.externalIp] : none;
-  const fromCloud = first ? ['ordered by the cloud controller', 'ordered from the cloud'] : [];
+  const fromCloud = first ? ['created by the cloud controller', 'created by the cloud'] : [];
   const own = hasMetalLb
     ? ['MetalLB announces the addresses', 'addresses by MetalLB', 'MetalLB']
     : ['no cloud, so Services get no load balancer', 'no cloud load balancer', 'no cloud'];

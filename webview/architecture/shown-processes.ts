@@ -32,7 +32,7 @@ export class Processes {
     const row = this.#rows.get(key);
     const plain = { key, machine, trouble: '', detail: '' };
     if (this.#hidesCauses) return { ...plain, state: isExpected || row?.up ? 'up' : 'absent' };
-    if (this.isOff(machine)) return { ...plain, state: 'down', detail: 'its machine is off' };
+    if (this.isOff(machine)) return { ...plain, state: 'down', detail: 'its node is off' };
     const fault = this.faults.findLast(({ processes }) => processes.includes(key));
     const detail = fault?.title ?? row?.problem ?? '';
     if (row?.up) return { ...plain, state: 'up', trouble: fault?.badge ?? (row.problem ? 'failing' : ''), detail, standing: row.standing };

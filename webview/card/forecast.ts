@@ -58,7 +58,7 @@ function faultAnswer(view: ViewData, fault: FaultMark, answer: Answer): Answer {
   if (!isNewestAction(view, fault))
     return {
       ...common,
-      evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: ['Its report says what has happened since'] }]),
+      evidence: withCells([{ title: 'Fault', time: ago(fault.beganUs), value: ['The report shows what has happened since'] }]),
     };
   // A countdown replaces the sentences that name a time.
   const forecast = fault.forecast.filter(({ afterS }) => afterS === undefined || due.length === 0).slice(0, due.length === 0 ? 2 : 1);

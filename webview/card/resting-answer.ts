@@ -55,7 +55,7 @@ function redundantAnswer(view: ViewData, answer: Answer): Answer | undefined {
   if (!isWhole || leader?.standing !== 'leader' || ![manager, 'kube-scheduler'].every(hasStandby) || answer.tone !== 'ok' || hasNews(view))
     return undefined;
   const cells: readonly Cell[] = [
-    { badge: 'api', title: plural(servers.length, 'API server'), value: ['All answer at one address'] },
+    { badge: 'api', title: plural(servers.length, 'API server'), value: ['All share one address'] },
     { badge: 'etcd', title: plural(etcdStatus.voters, 'member'), value: [`etcd needs ${etcdStatus.quorum} for a write`] },
     { badge: 'controllers', title: '1 leader per job', value: [servers.length === 2 ? 'The other stands by' : 'The others stand by'] },
   ];

@@ -19,7 +19,7 @@ function body(lab: LabState | null | undefined, actions: StartActions): Template
     return progress('Connecting to the cluster');
   }
   if (lab === null) {
-    const text = 'Start one to see each component appear, or open the sample and apply it. Nothing runs outside this editor.';
+    const text = 'Start one to watch each component come up, or open the sample and apply it. Nothing runs outside this editor.';
     return html`<b>No cluster is running</b>
       <p class="muted">${text}</p>
       <div class="actions">

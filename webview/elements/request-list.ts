@@ -109,7 +109,7 @@ export class RequestList extends ViewElement {
 function summary(amount: number): string {
   const hint = 'Add “get”, “list”, “status”, “event”, “lease” or “kube-system” to see those requests.';
   if (amount === 0) {
-    return `No request in the trace has all these words. The trace drops its oldest steps. ${hint}`;
+    return `No request in the trace matches all these words. The trace drops its oldest steps. ${hint}`;
   }
   return `${amount < maxRequests ? `${plural(amount, 'request')}, newest first` : `The newest ${amount} requests`}. ${hint}`;
 }

@@ -48,7 +48,7 @@ export class TextView extends ViewElement {
     const { picture } = state;
     const rolling = rollouts(picture.pods.values());
     const keepScroll = (event: Event) => this.#scroll.keep(event.currentTarget as HTMLElement, conductor);
-    return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster in words" @scroll=${keepScroll}>
+    return html`<div class="text-view" tabindex="0" role="document" aria-label="The cluster as text" @scroll=${keepScroll}>
       ${now(state)}${isPast(state) ? nothing : requests(state)}${due(state)}${verdicts(state)}${this.#steps()}${packet(state)}
       <h2>Workloads</h2>
       <ul>${withBrokenLinks(picture.loops, brokenLinks(state)).map((loop) => workload(loop, rolling.get(loop.key)))}</ul>
@@ -108,7 +108,7 @@ function verdicts(state: ViewState): TemplateResult {
 /** Clients that wait for an answer, and the newest request if it was refused. */
 function requests(state: ViewState): TemplateResult {
   const refusal = lastRefusal(state);
-  const waiting = waitingClients(state).map(({ client, request }) => html`<p>${client} waits for the answer to ${request}.</p>`);
+  const waiting = waitingClients(state).map(({ client, request }) => html`<p>${client} is waiting for a response to ${request}.</p>`);
   if (refusal === undefined) {
     return html`${waiting}`;
   }

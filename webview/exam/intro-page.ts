@@ -6,10 +6,10 @@ import { bar, type Send, VERSION_NOTE } from './parts.ts';
 import type { IntroPage } from './protocol.ts';
 
 const RULES: readonly (readonly [IconName, string, string])[] = [
-  ['node', 'One cluster for each task', 'Work in the terminal, with kubectl, ssh and vi. A click on a name in the task copies it.'],
-  ['flag', 'Any order', 'Flag a task, and return to it. Its cluster and files wait for you, but its ssh sessions end.'],
-  ['clock', 'The clock does not stop', 'It also runs while the window is closed. A reload keeps your clusters and files.'],
-  ['check', 'Results come at the end', 'There are no hints. Only the state that you leave counts, and each part of a task earns points.'],
+  ['node', 'One cluster for each task', 'Work in the terminal, with kubectl, ssh and vi. Click a name in the task to copy it.'],
+  ['flag', 'Any order', 'Flag a task, and return to it. Its cluster and files are kept, but its ssh sessions end.'],
+  ['clock', 'The clock does not stop', 'It keeps running while the window is closed. A reload keeps your clusters and files.'],
+  ['check', 'Results come at the end', 'There are no hints. Only the final state counts, and each part of a task earns points.'],
 ];
 
 export function introPage(page: IntroPage, send: Send): TemplateResult {
@@ -30,7 +30,7 @@ export function introPage(page: IntroPage, send: Send): TemplateResult {
       <section><h2>How it works</h2><ul class="rules">
         ${RULES.map(([name, title, sentence]) => html`<li>${icon(name)}<span><b>${title}</b><span class="found">${sentence}</span></span></li>`)}
       </ul></section>
-      <section><h2>What it asks</h2><ul class="domains">
+      <section><h2>What it covers</h2><ul class="domains">
         ${domains.map(({ title, weight }) => html`<li><span>${title}</span><b>${weight} %</b>${bar((100 * weight) / heaviest)}</li>`)}
       </ul></section>
     </div>
@@ -38,7 +38,7 @@ export function introPage(page: IntroPage, send: Send): TemplateResult {
     <form class="begin" @submit=${start}>
       <button class="main">Start the exam</button>
       <label>Seed <input name="seed" type="number" min="0" max=${page.maxSeed} step="1" value=${page.seed} aria-describedby="seed"></label>
-      <span class="small" id="seed">A class that uses one seed gets the same exam.</span>
+      <span class="small" id="seed">Everyone who uses the same seed gets the same exam.</span>
     </form>
     <p class="links">${button(`The ${other} instead`, () => send({ type: 'intro', exam: other }), 'link')}
       ${last === undefined ? nothing : button(`Review your last exam (${last.exam}, ${last.percent} %)`, () => send({ type: 'review' }), 'link')}</p>`;

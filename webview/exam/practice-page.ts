@@ -16,12 +16,12 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
     ${copyableText(task.text, send)}
     ${button(isBusy ? 'Checking…' : 'Check my work', () => send({ type: 'check' }), isSolved ? 'second' : 'main')}
     ${task.results === undefined ? nothing : result}
-    ${isSolved ? button('Again with other values', () => send({ type: 'practise', name })) : nothing}
+    ${isSolved ? button('Retry with new values', () => send({ type: 'practise', name })) : nothing}
     ${fold('A solution', solutionOf(task))}
     ${lesson === undefined ? nothing : html`<p>${button(lesson.title, () => send({ type: 'lesson', id: lesson.id }), 'link')}</p>`}
     ${footer(
       button('Start over', () => send({ type: 'practise', name, seed: page.seed }), 'link'),
-      page.hasReview ? button('Review of my last exam', () => send({ type: 'review' }), 'link') : nothing,
+      page.hasReview ? button('Review my last exam', () => send({ type: 'review' }), 'link') : nothing,
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

@@ -8,7 +8,7 @@ import type { GradedTask, ReviewPage } from './protocol.ts';
 export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
   const { exam, score, passPercent, tasks } = page;
   const solved = tasks.filter(({ points, maxPoints }) => points === maxPoints).length;
-  const time = page.isTimeUp ? 'before the time was up' : `in ${spentText(page.usedMs)}`;
+  const time = page.isTimeUp ? 'before time ran out' : `in ${spentText(page.usedMs)}`;
   const domain = ({ title, weight, percent }: ReviewPage['score']['domains'][number]): TemplateResult =>
     html`<li class=${percent >= passPercent ? 'passed' : 'failed'}>
       <span>${title} <span class="small weight">weight ${weight} %</span></span><b>${percent} %</b>${bar(percent)}</li>`;
@@ -20,7 +20,7 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     <h2 class="ruled">Tasks</h2><div class="graded">${tasks.map((task, index) => taskRow(task, index, page.seed, send))}</div>
     <p class="small">${VERSION_NOTE}</p>
     ${footer(
-      button('Sit another exam', () => send({ type: 'intro', exam })),
+      button('Take another exam', () => send({ type: 'intro', exam })),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

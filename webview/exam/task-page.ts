@@ -36,7 +36,7 @@ export function taskPage(page: TaskPage, passedMs: number, send: Send): Template
     ${notice(page.notice)}${terminalNote(page.missingTerminal, send)}
     ${page.waitsForTerminal ? html`<p class="muted">The task appears and the clock starts when the terminal is open.</p>` : keyed(current, copyableText(page.text, send))}
     <div class="foot">
-      <p class="split"><span class="small">${page.isBusy ? 'The cluster of this task is starting…' : tally}</span>
+      <p class="split"><span class="small">${page.isBusy ? 'The cluster for this task is starting…' : tally}</span>
         ${button('End the exam…', () => send({ type: 'end' }), 'link')}</p>
       <div class="pair">
         <button class="second" ?disabled=${current === 0} @click=${show(current - 1)}>${icon('previous')}Previous</button>

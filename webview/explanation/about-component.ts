@@ -54,7 +54,7 @@ export function processActions({ picture, goal }: ViewData, component: string, a
   }
   const { up, restarts } = row;
   if (!up && isStaticInstance(picture.components, component)) {
-    return section('', html`<span class="muted">It is a static pod, which only the kubelet of ${row.host} starts again.</span>`);
+    return section('', html`<span class="muted">It is a static pod, so only the kubelet on ${row.host} can restart it.</span>`);
   }
   const act = up
     ? button({ label: 'Stop this process', act: () => actions.kill(component), secondary: true })

@@ -12,7 +12,7 @@ import { nextPart, type Part, rolePart, section } from './inspector-parts.ts';
 import { logCells, roleMark } from './member-marks.ts';
 
 const pastNote =
-  'These are the members at that instant, without those removed since. Cut links, pauses, alarms, sizes and logs are known only live.';
+  'These are the members at that instant, without those removed since. Cut links, pauses, alarms, sizes and logs are shown only in the live view.';
 
 /** `subject`: `etcd`, or the name of a member. */
 export function etcdColumns(view: ViewData, subject: string, { explanation, isWaiting, actions }: ExplanationContext): Columns {

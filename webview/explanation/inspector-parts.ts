@@ -68,7 +68,7 @@ export function reasonsPart(reasons: readonly Reason[], isTrouble: boolean, open
   const root = ordered.findIndex((reason) => brokenWords.test(reason.text));
   const toneOf = (index: number) => (!isTrouble ? '' : index === root ? 'on root' : index === ordered.length - 1 ? 'on last' : '');
   const items = ordered.map((reason, index) => reasonItem(reason, toneOf(index), open));
-  const title = ordered.length < reasons.length ? 'How it came to this' : 'Because';
+  const title = ordered.length < reasons.length ? 'What led to this' : 'Because';
   return items.length === 0 ? nothing : section(title, html`<ol class="steps chain">${items}</ol>`);
 }
 
@@ -109,7 +109,7 @@ export function commandPart(command: string, copy: (text: string) => void): Part
   if (command === '') {
     return nothing;
   }
-  const title = command.startsWith('kubectl') ? 'Same question in kubectl' : 'Same thing on the node';
+  const title = command.startsWith('kubectl') ? 'Check with kubectl' : 'Check on the node';
   const copyButton = iconButton({ label: 'Copy command', content: icon('copy'), act: () => copy(command) });
   return section(title, html`<div class="command-line"><span>${command}</span>${copyButton}</div>`);
 }

@@ -21,7 +21,7 @@ export function schedulerPart(table: SchedulerTable | undefined, room: keyof typ
   const rest = table.nodes.length - nodes.length;
   const heads = nodes.map(({ node }) => html`<th class=${node === chosen ? 'chosen' : ''}>${node}</th>`);
   return section(
-    chosen === '' ? 'First plugin to say no' : `Why ${chosen}`,
+    chosen === '' ? 'First plugin to reject' : `Why ${chosen}`,
     html`${message === '' ? nothing : html`<p class="muted note">${message}</p>`}
       <table class="verdicts"><tr><th>Filter</th>${heads}</tr>${filterRows(table, nodes)}${postFilterRows(table, nodes)}${scoreRows(table, nodes)}</table>
       ${rest > 0 ? html`<p class="muted note">${plural(rest, 'other node')}${chosen === '' ? '' : ', with no higher total'}.</p>` : nothing}`,

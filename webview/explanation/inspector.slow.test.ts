@@ -166,8 +166,8 @@ describe('an object', () => {
       });
       return [texts('.explanation h2'), texts('details h2')];
     };
-    expect(await headings('node-1')).toEqual([['Cause', 'What you can do', 'How it came to this', 'Why node-1'], ['Why node-1']]);
-    expect(await headings('')).toEqual([['Cause', 'What you can do', 'First plugin to say no', 'How it came to this'], []]);
+    expect(await headings('node-1')).toEqual([['Cause', 'What you can do', 'What led to this', 'Why node-1'], ['Why node-1']]);
+    expect(await headings('')).toEqual([['Cause', 'What you can do', 'First plugin to reject', 'What led to this'], []]);
   });
 
   test('opens a Service in the browser and closes', async () => {

@@ -7,7 +7,7 @@ import { type Part, section } from './inspector-parts.ts';
 export function isolationParts(tables: Explanation['isolation'] = []): readonly Part[] {
   return tables.map(({ containers, rows }) =>
     section(
-      tables.length === 1 ? 'What separates its containers' : `What separates ${containers.join(', ')}`,
+      tables.length === 1 ? 'What isolates its containers' : `What isolates ${containers.join(', ')}`,
       html`<table>
         ${rows.map(({ name, text }) => html`<tr><td class="muted">${name}</td><td>${text}</td></tr>`)}
       </table>`,

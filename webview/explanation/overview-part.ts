@@ -28,11 +28,11 @@ export function pastPart({ picture, lab }: ViewData, timeUs: Micros, actions: Us
   </table>`;
   const way = (label: string, act: () => void, text: string) =>
     html`<p class="muted note"><button class="link" @click=${act}>${label}</button><br>${text}</p>`;
-  const restore = `etcd gets its data of revision ${count(revision)}, and every process starts again with nothing else. Disks and clock stay.`;
-  const ways = html`<p class="muted note">Nothing changes for as long as you only look.</p>
+  const restore = `etcd returns to revision ${count(revision)}, and every process restarts from that data. Disks and the clock are unchanged.`;
+  const ways = html`<p class="muted note">Viewing the past changes nothing.</p>
     ${way('Continue from here', () => actions.forkHere(), forkMeans(revision, head))}
     ${way('Restore this revision', () => actions.restoreHere(), restore)}`;
-  return html`${section('Where you are', place)}${section('To go on from here', ways)}`;
+  return html`${section('Where you are', place)}${section('Ways to continue', ways)}`;
 }
 
 export function forecastPart(fault: FaultMark | undefined): Part {
@@ -84,7 +84,7 @@ function attentionPart(items: readonly Attention[], actions: UserActions): Templ
 function beginPart(actions: UserActions): TemplateResult {
   const text = 'Open a manifest and choose Apply above a document. The request is drawn here as it travels.';
   const link = html`<button class="link" @click=${actions.openSample}>Open the sample</button>`;
-  return section('To begin', html`<p class="muted note">${text}</p>${link}`);
+  return section('Get started', html`<p class="muted note">${text}</p>${link}`);
 }
 
 /** The newest request, if it was refused. */
@@ -104,7 +104,7 @@ function refusalPart(view: ViewData, actions: UserActions) {
 
 const keys = [
   ['← →', 'step'],
-  ['Shift →', '10 s on'],
+  ['Shift →', 'forward 10 s'],
   ['S', 'skip ahead'],
   ['Space', 'pause'],
   ['R', 'replay'],

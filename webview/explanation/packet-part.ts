@@ -7,14 +7,14 @@ import { marked, prose, section } from './inspector-parts.ts';
 /** A low picture has no room for them. */
 export function legsPart({ followed }: PacketWalk): TemplateResult | typeof nothing {
   const items = followed?.legs.map(({ text }) => html`<li class="on"><span>${marked(text)}</span></li>`) ?? [];
-  return items.length === 0 ? nothing : section('Way of this request', html`<ol class="steps packet-steps">${items}</ol>`);
+  return items.length === 0 ? nothing : section('Path of this request', html`<ol class="steps packet-steps">${items}</ol>`);
 }
 
 export function packetPath(walk: PacketWalk): TemplateResult {
   const out = walk.hops.filter((hop) => hop.direction === 'out');
   const back = walk.hops.filter((hop) => hop.direction === 'back');
   return html`${section('Path of this packet', html`<ol class="steps packet-steps">${out.map(hopItem)}</ol>`)}
-    ${back.length === 0 ? nothing : section('And back', html`<ol class="steps packet-steps">${back.map(hopItem)}</ol>`)}`;
+    ${back.length === 0 ? nothing : section('Return path', html`<ol class="steps packet-steps">${back.map(hopItem)}</ol>`)}`;
 }
 
 function hopItem({ place, title, text, source, destination, rule }: PacketHop): TemplateResult {
@@ -34,7 +34,7 @@ function capital(place: string): string {
 
 /** Sending a packet involves no request to the API server. */
 export function silentServerPart(): TemplateResult {
-  return section('', html`<p class="sentence muted">The API server takes no part in this: kube-proxy wrote these rules earlier.</p>`);
+  return section('', html`<p class="sentence muted">The API server is not involved: kube-proxy wrote these rules earlier.</p>`);
 }
 
 export function addressesPart(walk: PacketWalk): TemplateResult | typeof nothing {

@@ -52,7 +52,7 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
   const again = button('Try again', () => send({ type: 'start', id: entry.id, task: 0 }), isSolved && next ? 'second' : 'main');
   const onwards =
     next === undefined
-      ? html`<p class="muted">No other drill is open.</p>`
+      ? html`<p class="muted">There are no drills left.</p>`
       : button(`Next ${next.kind}: ${next.title}`, () => send({ type: 'start', id: next.id, task: 0 }), isSolved ? 'main' : 'second');
   const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}

@@ -32,5 +32,5 @@ function triedCase(script: string, output: string): TemplateResult {
   const commands = script.split('\n').filter((line) => !/^(?:sleep \d+|#.*)?$/.test(line));
   return commands.every((line) => /^(?:kubectl|kubelab|curl|etcdctl) [^$]*$/.test(line))
     ? html`<p class="muted">The lesson ran this for you:</p>${code(commands.join('\n'))}<p class="muted">It printed:</p>${code(output)}`
-    : html`<p class="muted">The lesson tried the question's case for you:</p>${code(output)}`;
+    : html`<p class="muted">The lesson tried this for you:</p>${code(output)}`;
 }

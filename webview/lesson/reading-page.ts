@@ -7,7 +7,7 @@ import { counted, entryName, type ReadingPage } from './protocol.ts';
 export function readingPage(page: ReadingPage, send: Send): TemplateResult {
   const { entry, lesson, record, running } = page;
   const isDrill = entry.kind === 'drill';
-  const place = isDrill ? placeOf(entry) : [entryName(entry), entry.chapter].filter((part) => part !== '').join(': ');
+  const place = isDrill ? placeOf(entry) : [entry.chapter, entryName(entry)].filter((part) => part !== '').join(' › ');
   const best = record.score && `Your best result: ${record.score.points} of ${counted(record.score.maxPoints, 'point')}.`;
   const overview = isDrill ? nothing : numbered(lesson.tasks.map(({ title }) => inline(title)));
   return html`<p class="small split"><span>${place}</span><span>${record.isFinished ? 'Finished' : counted(entry.minutes, 'minute')}</span></p>
@@ -27,7 +27,7 @@ function startButtons({ entry, lesson, record }: ReadingPage, send: Send): Templ
 function clockChoice({ entry, hasClock }: ReadingPage, send: Send): TemplateResult {
   const change = ({ target }: Event): void => send({ type: 'clock', isOn: (target as HTMLInputElement).checked });
   return html`<label class="choice"><input type="checkbox" .checked=${hasClock} @change=${change}>
-    <span>With a clock of ${counted(entry.minutes, 'minute')}</span></label>`;
+    <span>With a time limit of ${counted(entry.minutes, 'minute')}</span></label>`;
 }
 
 function reference({ lesson: { kind, tasks, review: items } }: ReadingPage): TemplateResult {

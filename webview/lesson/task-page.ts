@@ -96,7 +96,7 @@ function applyButton({ open, text: instruction }: LessonTask, isAsking: boolean,
 /** Each hint has the next one folded inside, so the learner reads only as many as needed. */
 function hints(task: LessonTask, progress: TaskState): Part {
   const fitting = progress.hints.flatMap((index) => task.hints[index] ?? []);
-  const first = fitting[0]?.when === undefined ? 'Hint' : 'Hint for what the cluster has now';
+  const first = fitting[0]?.when === undefined ? 'Hint' : 'Hint for your situation';
   return fitting.reduceRight<Part>(
     (rest, { say }, index) => fold(index === 0 ? first : 'Another hint', html`${text(say)}${rest}`),
     nothing,

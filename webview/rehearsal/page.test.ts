@@ -55,7 +55,7 @@ test.each<[Partial<ReportPage>, string]>([
 
 test('shows the names of a finding as text, and offers its repair only while it fits the file', async () => {
   const sent = await show({ outcome: 'failed', findings: [finding] });
-  for (const name of ['a.yaml:3', 'Apply repair', 'Show the failing instant']) await click(button(name));
+  for (const name of ['a.yaml:3', 'Apply repair', 'Show the moment it fails']) await click(button(name));
   expect(sent).toEqual(['openPlace', 'repair', 'showInstant'].map((type) => ({ type, id: 4 })));
   expect(texts('.proof')).toEqual(['Proven with others.']);
   expect(texts('article h2')).toEqual(['<i>web</i> fails']);

@@ -38,7 +38,7 @@ function verdictOf(page: RehearsalPage): Verdict {
   if (page.kind === 'running')
     return isProving(page)
       ? { tone: 'busy', mark: 'replay', title: 'Proving the repairs', text: 'The scenarios run again, with a repaired copy of your files.' }
-      : { tone: 'busy', mark: 'play', title: 'Rehearsing', text: 'Each run has a cluster of its own. Yours stays as it is.' };
+      : { tone: 'busy', mark: 'play', title: 'Rehearsing', text: 'Each run uses a separate cluster. Yours is not affected.' };
   if (page.kind === 'ended')
     return page.errors.length === 0
       ? { tone: 'skipped', mark: 'minus', title: 'Cancelled', text: 'Nothing was judged.' }
@@ -49,7 +49,7 @@ function verdictOf(page: RehearsalPage): Verdict {
       tone: 'skipped',
       mark: 'clock',
       title: 'Out of date',
-      text: `This result is from before the change of ${changedFiles.slice(0, 3).join(', ')}.`,
+      text: `This result is from before you changed ${changedFiles.slice(0, 3).join(', ')}.`,
     };
   if (state === 'repaired') {
     const applied = findings.filter(({ repair }) => repair?.state === 'applied').length;
@@ -57,13 +57,13 @@ function verdictOf(page: RehearsalPage): Verdict {
       tone: 'busy',
       mark: 'replay',
       title: `${counted(applied, 'repair')} applied`,
-      text: 'Rehearse again to judge the changed files.',
+      text: 'Rehearse again to check the changed files.',
     };
   }
   const words = {
     passed: {
       title: 'Passed',
-      text: `No finding under the assumptions below${ignored.length > 0 ? `, apart from ${ignored.length} that you ignore` : ''}.`,
+      text: `No findings under the assumptions below${ignored.length > 0 ? `, apart from ${ignored.length} that you ignore` : ''}.`,
     },
     failed: { title: counted(findings.length, 'finding'), text: 'A finding says what can happen, not how often.' },
     'not-judged': { title: 'Not judged', text: 'The rehearsal cannot judge all of this application, so it has not passed.' },
@@ -131,7 +131,7 @@ function reportBody(page: ReportPage, send: Send): TemplateResult {
     )}
     ${section(
       'clock',
-      'Losses that no manifest prevents',
+      'Losses that no manifest can prevent',
       page.unavoidable.map((loss) =>
         remarkRow({ ...loss, advice: `Here that lasted ${loss.duration}. This does not count as a failure` }, send),
       ),
@@ -142,7 +142,7 @@ function reportBody(page: ReportPage, send: Send): TemplateResult {
       'Scenarios',
       scenarios.map(
         ({ name, summary, outcome, runs }) =>
-          html`<b>${name}</b>: ${summary} <span class="muted">(${outcome === 'skipped' ? 'it applies to no workload' : counted(runs, 'run')})</span>`,
+          html`<b>${name}</b>: ${summary} <span class="muted">(${outcome === 'skipped' ? 'it does not apply to any workload' : counted(runs, 'run')})</span>`,
       ),
     )}
     ${section('file', 'Files', [page.files.join(', '), ...(previousFiles.length > 0 ? [`Older version: ${previousFiles.join(', ')}`] : [])])}`;

@@ -20,7 +20,7 @@ export function findingCard(finding: ShownRemark, { state, findings }: ReportPag
     <div class="actions">
       ${isOffered ? html`<button class="second" aria-describedby=${heading} @click=${() => send({ type: 'repair', id })}>Apply repair</button>` : nothing}
       ${isApplied ? html`<b>${icon('check')}Applied</b>` : nothing}
-      <button class="link" aria-describedby=${heading} @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the failing instant</button>
+      <button class="link" aria-describedby=${heading} @click=${() => send({ type: 'showInstant', id })}>${icon('replay')}Show the moment it fails</button>
     </div>
   </article>`;
 }

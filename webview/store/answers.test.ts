@@ -63,7 +63,7 @@ test('each problem has a sentence, its facts, and the object or process that can
     'the only member is down': rows({ ...members(member('etcd-0', 'down', 2, 421)), ...down('etcd-0') }),
     'a node does not answer': rows({ ...lost, ...down('kubelet/node-1') }),
     'its kubelet is down': rows({ ...lost, ...down('kubelet/node-2') }),
-    'its machine is off': rows({ ...lost, ...down(...machine), pods: [] }),
+    'its node is off': rows({ ...lost, ...down(...machine), pods: [] }),
     'its machine is off, and it is still Ready': rows(down(...machine)),
     'a node without processes is not ready': rows({ nodes: [node('node-9', 0, 0, { ready: 'False', state: 'NotReady' })] }),
     'a node has no network plugin, and a machine has not joined': rows({
@@ -216,8 +216,8 @@ test('a client that waits comes before all problems, and says why it waits', () 
   const waits = (lab: Parameters<typeof labState>[0]) =>
     the.stateWith(down('kube-scheduler'), { lab: labState({ waiting: ['GET /a from b from helm'], ...lab }) });
   expect([{ paused: true }, { speed: 0.1 }, { speed: 1 }, { speed: 'max' as const }].map((lab) => answerOf(waits(lab)).text)).toEqual([
-    '**helm** waits for the answer to GET /a from b. The cluster is paused.',
-    '**helm** waits for the answer to GET /a from b. The cluster runs slowly.',
+    '**helm** is waiting for a response to GET /a from b. The cluster is paused.',
+    '**helm** is waiting for a response to GET /a from b. The cluster is running slowly.',
     'You stopped the **Scheduler**: new pods get no node.',
     'You stopped the **Scheduler**: new pods get no node.',
   ]);
@@ -290,7 +290,7 @@ test('etcd says who leads and how many members it can lose', () => {
     ['', '**etcd-2** leads in term 4, and 2 of 2 voting members are available. One failure stops all writes.'],
     ['no leader', '**etcd** has no leader. Writes wait until its members have elected one.'],
     ['', '**etcd** has no leader. Writes wait until its members have elected one.'],
-    ['CORRUPT', '**etcd** rejects writes: the alarm CORRUPT is active. The data of its members differs.'],
+    ['CORRUPT', '**etcd** rejects writes: the alarm CORRUPT is active. Its members have inconsistent data.'],
   ]);
 });
 

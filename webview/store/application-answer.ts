@@ -30,9 +30,9 @@ export function doubtText(view: ViewData): string | undefined {
   const [first, ...others] = lines.filter(({ role, isBroken }) => role === 'calls' && isBroken);
   const [from, to] = [first?.from, first?.to].map((end) => cards.find(({ key }) => key === end));
   if (from === undefined || to === undefined) return undefined;
-  const why = to.presence === 'missing' ? 'no Service has this name' : 'a setting does not fit the Service';
+  const why = to.presence === 'missing' ? 'no Service has this name' : 'a setting does not match the Service';
   const more = others.length === 0 ? '' : ` ${plural(others.length, 'other call')} may fail too.`;
-  return `The pods run, but calls from **${from.name}** to **${to.name}** may fail: ${why}.${more}`;
+  return `The pods are running, but calls from **${from.name}** to **${to.name}** may fail: ${why}.${more}`;
 }
 
 /** The sentence while all workloads are ready. It mentions calls only if there were some. Undefined in the Architecture picture. */
@@ -41,7 +41,7 @@ export function calmText(view: ViewData, own: readonly { readonly name: string }
   if (application === undefined || own[0] === undefined) return undefined;
   const { diagram, traffic } = application;
   const ready = own.length === 1 ? `**${own[0].name}** is ready` : `${allWorkloads(own.length)} are ready`;
-  const calls = Object.values(traffic).some(({ total }) => total > 0) ? ' and no call fails' : '';
+  const calls = Object.values(traffic).some(({ total }) => total > 0) ? ' and no calls are failing' : '';
   const who =
     own.length === 1 ? 'it behaves' : assumed === own.length ? 'they behave' : `${assumed} of them behave${assumed === 1 ? 's' : ''}`;
   const unseen = own.length > 1 && lacksCalls(diagram) ? `, and cannot see what ${assumed === 1 ? 'it calls' : 'they call'}` : '';

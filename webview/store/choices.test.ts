@@ -123,5 +123,5 @@ test('the data flow says what a component watches and writes, and who sees its w
     );
   }
   await story.matches(import.meta.dirname, 'data-flow');
-  expect(flowOf(the.stateWith(), 'kubectl')).toEqual([{ title: 'Writes', items: ['nothing lately'] }]);
+  expect(flowOf(the.stateWith(), 'kubectl')).toEqual([{ title: 'Writes', items: ['nothing recently'] }]);
 });

@@ -16,7 +16,7 @@ export function stateText(state: ViewData): string {
     return '';
   }
   if (!lab.idle) {
-    return lab.paused ? 'Time is paused in the middle of work.' : workText(state.episode);
+    return lab.paused ? 'Time is paused, with work still pending.' : workText(state.episode);
   }
   if (!calm) {
     return '';

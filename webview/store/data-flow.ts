@@ -30,7 +30,7 @@ export function createFlowLoader(host: HostLink, take: (flows: readonly FlowRow[
 export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, component: string): readonly FlowLine[] {
   const { key, kind } = placeOf(component);
   if (kind === 'etcd') {
-    return [{ title: 'Stores', items: ['every object, for the API server alone'] }];
+    return [{ title: 'Stores', items: ['every object, only for the API server'] }];
   }
   if (kind === 'apiserver') {
     const senders = flows.filter((row) => placeOf(row.component).kind !== 'runtime' && row.resource !== 'packet rules');
@@ -52,7 +52,7 @@ export function flowOf({ picture, flows }: Pick<ViewData, 'picture' | 'flows'>, 
   const isComponent = kind === 'client' || watched.length > 0 || picture.components.some(({ name }) => isOwn(name));
   return lines([
     ['Watches', watched],
-    [kind === 'runtime' ? 'Manages' : 'Writes', written.length === 0 && isComponent ? ['nothing lately'] : writeTexts(written)],
+    [kind === 'runtime' ? 'Manages' : 'Writes', written.length === 0 && isComponent ? ['nothing recently'] : writeTexts(written)],
     ['Seen by', readers.map(({ name }) => titleOf(name))],
   ]);
 }

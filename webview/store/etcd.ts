@@ -47,7 +47,7 @@ export function etcdText(picture: Etcd): string {
     return '**etcd** has no leader. Writes wait until its members have elected one.';
   }
   if (alarms.length > 0) {
-    const cause = alarms.includes('NOSPACE') ? 'Its database has reached the quota.' : 'The data of its members differs.';
+    const cause = alarms.includes('NOSPACE') ? 'Its database has reached the quota.' : 'Its members have inconsistent data.';
     const named = alarms.length === 1 ? `alarm ${alarms[0]} is` : `alarms ${alarms.join(' and ')} are`;
     return `**etcd** rejects writes: the ${named} active. ${cause}`;
   }

@@ -17,7 +17,7 @@ export function componentChoices(view: ViewData, component: string, actions: Use
     components.find(({ name, controllers }) => name.startsWith(`${component}/`) || controllers.some((each) => each.name === component));
   // All of etcd has no process, and neither has a stopped member in a static pod.
   if (row === undefined && placeOf(component).kind === 'etcd' && view.goal.at === 'live') {
-    return [...repairChoices(view, component, actions), { label: 'Faults of etcd…', act: () => actions.applyFault({ target: 'etcd' }) }];
+    return [...repairChoices(view, component, actions), { label: 'etcd faults…', act: () => actions.applyFault({ target: 'etcd' }) }];
   }
   if (row === undefined || row.name === 'kubectl' || view.goal.at !== 'live') {
     return [];
@@ -35,7 +35,7 @@ export function componentChoices(view: ViewData, component: string, actions: Use
     ...repairChoices(view, name, actions),
     ...(up || view.lesson?.hidesCauses === true ? own : []),
     // The editor takes the name of a component in this form.
-    { label: 'Pause the cluster at its writes', act: () => actions.enter(`components/${component}`, 'addBreakpoint') },
-    ...(host === 'cloud' || host === 'router' ? [] : [more(`Faults of the machine ${host}…`, host)]),
+    { label: 'Pause the cluster when it writes', act: () => actions.enter(`components/${component}`, 'addBreakpoint') },
+    ...(host === 'cloud' || host === 'router' ? [] : [more(`Faults on ${host}…`, host)]),
   ];
 }

@@ -34,7 +34,7 @@ function pictureOf(isReady: boolean): Picture {
 test('shows a machine as off while its Node is still Ready', () => {
   const shown = withFaults(pictureOf(true), [off]);
   expect(shown.nodes).toMatchObject([{ ready: 'Unknown', state: 'off, Ready' }]);
-  expect(podsOn(shown, 'node-1').map(podWords)).toEqual(['Machine off']);
+  expect(podsOn(shown, 'node-1').map(podWords)).toEqual(['Node off']);
 });
 
 test('does not call a pod of the system starting when its node is lost', () => {

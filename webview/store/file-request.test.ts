@@ -37,7 +37,7 @@ describe('a file with several objects', () => {
 
   it('names its only workload as the result, also if a Service comes first', () => {
     applyFile('web.yaml', [service('web'), deployment('web', 3)]);
-    expect(answerOf(viewOf(cluster)).text).toMatch(/^\*\*web\*\* is ready\. All 3 pods run/);
+    expect(answerOf(viewOf(cluster)).text).toMatch(/^\*\*web\*\* is ready\. All 3 pods are running/);
   });
 
   it('is one request, even if the file causes more steps than the view takes', () => {

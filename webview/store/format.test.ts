@@ -5,7 +5,7 @@ import { begun, count, countdown, forkMeans, span } from './format.ts';
 describe('words', () => {
   it('says how many revisions the bookmark of a fork keeps', () => {
     expect(forkMeans(56, 98)).toContain('with its 42 later revisions');
-    expect(forkMeans(98, 98)).toContain('keeps the present timeline.');
+    expect(forkMeans(98, 98)).toContain('keeps the current timeline.');
   });
 
   it('begins a sentence with a capital letter, but does not change names', () => {

@@ -89,5 +89,5 @@ export function nameOf(object: string): string {
 /** Says what a fork does before the user does it. */
 export function forkMeans(revision: number, head: number): string {
   const later = Math.max(0, head - revision);
-  return `The cluster goes back to revision ${count(revision)} and goes on from there. A bookmark keeps the present timeline${later === 0 ? '' : `, with its ${plural(later, 'later revision')}`}.`;
+  return `The cluster goes back to revision ${count(revision)} and continues from there. A bookmark keeps the current timeline${later === 0 ? '' : `, with its ${plural(later, 'later revision')}`}.`;
 }

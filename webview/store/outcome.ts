@@ -20,7 +20,7 @@ export function outcomeAnswer(view: ViewData): Answer {
   const waiting = own.find(({ health }) => health === 'waiting');
   const [rollout] = [...rollouts(picture.pods.values())].filter(([workload]) => own.some(({ key }) => key === workload));
   if (rollout !== undefined && (waiting === undefined || waiting.key === rollout[0])) {
-    const text = `**${nameOf(rollout[0])}** is in a rollout: ${rollout[1]}. Pods of the old version are round.`;
+    const text = `**${nameOf(rollout[0])}** is rolling out: ${rollout[1]}. Pods of the old version are round.`;
     return { ...plainAnswer, icon: 'clock', text };
   }
   if (waiting !== undefined) {
@@ -61,7 +61,7 @@ function summary(view: ViewData, own: readonly LoopRow[]): Answer {
     ...(empty[0] === undefined ? [] : [`${named(`Service ${empty[0].name}`, empty.length, 'has', 'have')} no ready endpoints.`]),
     ...(others[0] === undefined ? [] : [`${named(others[0].title, others.length, 'is', 'are')} only assumed to work.`]),
   ];
-  const calm = lab?.idle !== true ? 'The cluster is at work.' : assumed > 0 ? '' : 'The cluster has what you asked for.';
+  const calm = lab?.idle !== true ? 'The cluster is still working.' : assumed > 0 ? '' : 'The cluster has what you asked for.';
   const usual = own.length > 0 ? calm : lesson === undefined ? 'Apply a file to see what happens.' : '';
   const inApplication = calmText(view, own, assumed);
   const text = (inApplication === undefined ? [readyText(own, assumed), notes.join(' ') || usual] : [inApplication, ...notes])
@@ -87,7 +87,7 @@ function named(first: string, count: number, one: string, several: string): stri
 
 function progressText(name: string, actual: number, desired: number): string {
   if (actual > desired) return `**${name}** is scaling down from ${plural(actual, 'pod')} to ${desired}.`;
-  if (actual === desired) return `**${name}** is changing its pods.`;
+  if (actual === desired) return `**${name}** is updating its pods.`;
   if (desired === 1) return `**${name}** is starting: its pod is not ready yet.`;
   return `**${name}** is starting: ${actual} of ${plural(desired, 'pod')} ${actual === 1 ? 'is' : 'are'} ready.`;
 }
@@ -144,13 +144,13 @@ function workloadOutcome({ loops }: Picture, episode: Episode, object: string): 
     return undefined;
   }
   const { name, desired } = loop;
-  const pods = desired === 1 ? 'Its pod runs' : desired === 2 ? 'Both pods run' : `All ${plural(desired, 'pod')} run`;
+  const pods = desired === 1 ? 'Its pod is running' : desired === 2 ? 'Both pods are running' : `All ${plural(desired, 'pod')} are running`;
   const later = delayText(episode, loop);
   const texts: Readonly<Record<string, string>> = {
     Job: `Job **${name}** is complete${later}.`,
-    CronJob: `CronJob **${name}** is stored. It creates Jobs by its schedule.`,
+    CronJob: `CronJob **${name}** is stored. It creates Jobs on schedule.`,
   };
-  const text = texts[loop.kind] ?? (desired === 0 ? `**${name}** wants no pods, and has none.` : `**${name}** is ready. ${pods}${later}.`);
+  const text = texts[loop.kind] ?? (desired === 0 ? `**${name}** is scaled to zero pods.` : `**${name}** is ready. ${pods}${later}.`);
   return { ...plainAnswer, icon: 'check', tone: 'ok', text };
 }
 

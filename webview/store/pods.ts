@@ -35,7 +35,7 @@ export function podWords(pod: PodRow): string {
     case 'terminating':
       return 'Terminating';
     case 'notReady':
-      return pod.lost === 'machine' ? 'Machine off' : pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
+      return pod.lost === 'machine' ? 'Node off' : pod.status !== 'Running' ? pod.status : isWarmingUp(pod) ? 'Starting' : 'Not ready';
     case 'starting':
       return pod.status === 'Pending' ? 'Bound, not started' : pod.status;
     case 'broken':

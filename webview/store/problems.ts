@@ -175,7 +175,7 @@ function etcdProblems(picture: Picture): readonly Problem[] {
     return etcdStatus.alarms.length === 0 ? [] : [{ ...problem, saw, decided, wrote: 'Reads still work' }];
   }
   const saw = etcd.flatMap(({ name, role, absence }) => (role === 'down' || absence ? [`${name} is ${absence ?? role}`] : [])).join(', ');
-  const facts = { saw: saw || availableText(picture), decided: 'Commit no write without a majority', wrote: 'Running pods go on' };
+  const facts = { saw: saw || availableText(picture), decided: 'Commit writes only with a majority', wrote: 'Pods keep running' };
   return etcd.length > 1 ? [{ ...problem, ...facts }] : [];
 }
 
@@ -188,7 +188,7 @@ function memberProblems(picture: Picture): readonly Problem[] {
     .map(({ name, absence }) => ({
       object: name,
       text: `**${name}** is ${absence ?? 'down'}. ${effect}.`,
-      saw: absence === undefined ? 'Its process does not run' : 'It does not answer',
+      saw: absence === undefined ? 'Its process is not running' : 'It does not answer',
       decided: isLost ? 'Wait for a majority' : 'Commit writes without it',
       wrote: 'It gets the missing entries when it returns',
       manifest: '',
@@ -251,7 +251,7 @@ function processProblems({ components, nodes, etcd }: Picture): readonly Problem
           : isOff(row.host, components) && nodes.some(({ name }) => name === row.host)
             ? `You switched off **${row.host}**. That also stopped ${placeOf(row.name).title}.`
             : (instanceText(row, components) ?? processText(placeOf(row.name))),
-      saw: row.up ? '' : 'Its process has ended',
+      saw: row.up ? '' : 'Its process has exited',
       decided: '',
       wrote: '',
       manifest: '',
@@ -263,7 +263,7 @@ function processProblems({ components, nodes, etcd }: Picture): readonly Problem
 function instanceText({ name }: Picture['components'][number], components: Picture['components']): string | undefined {
   const { title, key, kind } = placeOf(name);
   if (name === apiLoadBalancer) {
-    return `**${title}** is down: clients reach no API server.`;
+    return `**${title}** is down: clients cannot reach an API server.`;
   }
   if (!isStaticInstance(components, name)) {
     return undefined;
@@ -280,7 +280,7 @@ const consequences: Readonly<Partial<Record<PlaceKind, string>>> = {
   cloud: 'Services get no load balancer',
   kubelet: 'pods on its node are not started or checked',
   runtime: 'containers on its node cannot start or stop',
-  proxy: 'its node ignores changes of Services',
+  proxy: 'its node ignores changes to Services',
 };
 
 /** Processes of the simulation end only when a user stops them, or their whole machine. */

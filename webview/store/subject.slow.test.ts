@@ -33,7 +33,7 @@ describe('the answer', () => {
   it('says what the request led to', () => {
     expect(answerOf(viewOf(cluster))).toMatchObject({
       tone: 'ok',
-      text: expect.stringMatching(/^\*\*web\*\* is ready\. All 3 pods run/),
+      text: expect.stringMatching(/^\*\*web\*\* is ready\. All 3 pods are running/),
     });
   });
 

@@ -29,7 +29,7 @@ const system = { namespace: 'kube-system' };
 test.each<[Parameters<typeof pod>[2], string, string, string]>([
   [{}, 'ready', '', ''],
   [{ ...crashing, terminating: true }, 'terminating', 'Terminating', ''],
-  [{ ...crashing, lost: 'machine' }, 'notReady', 'Machine off', 'off'],
+  [{ ...crashing, lost: 'machine' }, 'notReady', 'Node off', 'off'],
   [crashing, 'broken', 'CrashLoopBackOff', 'failing'],
   [{ status: 'Pending', dots: ['waiting'], node: '' }, 'pending', 'Pending', ''],
   [{ status: 'Pending', dots: ['waiting'] }, 'starting', 'Bound, not started', 'bound'],
@@ -74,7 +74,7 @@ test('texts keep names small, and shorten only what has a known form', () => {
   expect([percent(1, 0), percent(1, 3), forkMeans(5, 4)]).toEqual([
     0,
     33,
-    'The cluster goes back to revision 5 and goes on from there. A bookmark keeps the present timeline.',
+    'The cluster goes back to revision 5 and continues from there. A bookmark keeps the current timeline.',
   ]);
 });
 

@@ -101,8 +101,8 @@ function outcomeOrWaiting(view: ViewData): Answer {
   if (waiter === undefined) {
     return restingAnswer(view, withFailingCalls(view, outcomeAnswer(view)));
   }
-  const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster runs slowly.';
-  const text = `**${waiter.client}** waits for the answer to ${waiter.request}. ${reason}`;
+  const reason = view.lab?.paused === true ? 'The cluster is paused.' : 'The cluster is running slowly.';
+  const text = `**${waiter.client}** is waiting for a response to ${waiter.request}. ${reason}`;
   return { ...plainAnswer, icon: 'clock', text };
 }
 

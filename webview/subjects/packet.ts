@@ -59,8 +59,8 @@ export const packet = defineScene<PacketSubject>({
 });
 
 function choiceText(pods: number): string {
-  if (pods === 0) return 'The Service has no ready pod to take.';
-  return pods === 1 ? 'Take the only ready pod of the Service.' : `Take one of the ${plural(pods, 'ready pod')} of the Service at random.`;
+  if (pods === 0) return 'The Service has no ready pod to pick.';
+  return pods === 1 ? 'Pick the only ready pod of the Service.' : `Pick one of the ${plural(pods, 'ready pod')} of the Service at random.`;
 }
 
 /** `namespace/name`, or empty. */

@@ -70,7 +70,7 @@ export function partsOf({ problem: wanted, selected }: PreviewSubject, { preview
 
 /** Files alone prove nothing, so the answer has no tick. */
 function calmText(shown: Preview | undefined): string {
-  if (shown === undefined || shown.objectCount === 0) return 'These files describe no object yet.';
+  if (shown === undefined || shown.objectCount === 0) return 'These files contain no objects yet.';
   // Too many objects are neither drawn nor checked.
   if (shown.diagram.cards.length === 0 && shown.notice !== undefined) return shown.notice;
   return `**${shown.title}** describes ${plural(shown.objectCount, 'object')}, and no link between them looks broken. Nothing is applied yet.`;
@@ -79,7 +79,7 @@ function calmText(shown: Preview | undefined): string {
 const presences: Readonly<Record<Card['presence'], string>> = {
   exists: 'is already in the cluster',
   planned: 'is not applied yet',
-  missing: 'is named, but it does not exist',
+  missing: 'is referenced, but does not exist',
   elsewhere: 'is not in these files',
 };
 

@@ -55,7 +55,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   const { wait, apply } = await openOnCluster();
   expect(answer()).toBe('The cluster is ready. Apply a file to see what happens.');
   await apply(deploymentRequest('web', 2), 10_000);
-  expect(answer()).toBe('web is ready. Both pods run, some time after your request.');
+  expect(answer()).toBe('web is ready. Both pods are running, some time after your request.');
   await click(button('Replay'));
   await press(' ');
   await wait();
@@ -74,7 +74,7 @@ test('the view explains a Deployment step by step, sends a packet, finds who cre
   await wait();
   expect([answer(), texts('.cell-value')[1]]).toEqual([
     'The rules of Service web chose web-…, which runs on node-N and answered.',
-    'Take one of the 2 ready pods of the Service at random.',
+    'Pick one of the 2 ready pods of the Service at random.',
   ]);
   await press('/');
   await enter('input', 'create pod web', 'input');

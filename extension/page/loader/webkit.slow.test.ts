@@ -28,7 +28,7 @@ test('the page from a disk saves a session in WebKit, and opens it again', needs
   const tab = await openWebKit(`${site.singleFileUrl}#playground`, 'out/screenshots/webkit/session.png');
   await tab.until({ css: '.xterm-rows', text: '$' });
   await tab.run(uploadLastDownload);
-  for (const [command, text] of Object.entries({ 'Save Session': 'session.kubelab', 'Open a Session': 'ran again to its recorded hash' })) {
+  for (const [command, text] of Object.entries({ 'Save Session': 'session.kubelab', 'Open a Session': 'matches its recorded hash' })) {
     await tab.type({ css: '.xterm textarea' }, F1);
     await tab.type({ css: 'dialog[open] input' }, command + ENTER);
     await tab.until({ css: '.message', text });

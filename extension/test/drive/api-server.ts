@@ -96,7 +96,7 @@ export const pendingWrites: readonly Step[] = [
       const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'patient' } };
       const answer = ask(kubeconfig, configMaps, object);
       const frame = await clusterPage(page);
-      await card(frame, 'waits for the answer to').waitFor();
+      await card(frame, 'is waiting for a response to').waitFor();
       await statusItem(page, 'a request waits').waitFor();
       await context.shoot('19-waits-dark');
       await frame.getByRole('button', { name: 'Run cluster' }).click();

@@ -41,7 +41,7 @@ const quorum: readonly Step[] = [
       const { page } = context;
       await typeInTerminal(page, 'clear; kubectl delete configmap menu');
       await untilPrinted(page, /"menu" deleted/);
-      await runCommand(page, 'Kubelab: Inject a Fault', { search: 'Restore a backup' }, 'Restore a backup of etcd');
+      await runCommand(page, 'Kubelab: Inject a Fault', { search: 'Restore an etcd backup' }, 'Restore an etcd backup');
       await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Inject Fault' }).click();
       await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
       const text = await untilPrinted(page, /^menu\s.*end of list/ms);

@@ -14,7 +14,7 @@ export const faults: readonly Step[] = [
       await expandRow(page, 'Nodes');
       await answerQuestions(page, () => chooseInMenu(page, treeRowNamed(page, 'node-1'), 'Inject a Fault'), ['Switch a node off']);
       const dialog = page.locator('.monaco-dialog-box');
-      await dialog.getByText(/After about \d+ s node-1 is NotReady/).waitFor();
+      await dialog.getByText(/After about \d+ s, node-1 is NotReady/).waitFor();
       await shoot('22-forecast-dark');
       await dialog.getByRole('button', { name: 'Inject Fault' }).click();
       await treeRow(page, 'node-1 is switched off').waitFor();

@@ -1,4 +1,4 @@
-// A step with the preview of two files: a wrong selector appears while the user types, and Apply all leads to the live picture.
+// A step with the preview of two files: a wrong selector appears while the user types, and Apply leads to the live picture.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deploymentText } from '../manifests.ts';
@@ -10,7 +10,7 @@ const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: books\nspec:\
 
 export const preview: readonly Step[] = [
   {
-    name: 'the preview shows a wrong selector while it is typed, its note opens the line, and Apply all leads to the live picture',
+    name: 'the preview shows a wrong selector while it is typed, its note opens the line, and Apply leads to the live picture',
     async act({ page, folder, shoot }) {
       mkdirSync(path.join(folder, 'books'));
       writeFileSync(path.join(folder, 'books', 'entrance.yaml'), service);
@@ -30,7 +30,7 @@ export const preview: readonly Step[] = [
       await typeOver(page, 'boks', 'app: books');
       await link.waitFor({ state: 'detached' });
       await page.keyboard.press('Control+s');
-      await frame.getByRole('button', { name: 'Apply all 2' }).click();
+      await frame.getByRole('button', { name: 'Apply 2 objects' }).click();
       await frame.getByText('Preview of books/').waitFor({ state: 'hidden' });
       const live = frame.locator('kl-application [data-object="deployments/default/books"]').filter({ hasText: '2/2' }).first();
       await live.or(pastBar(frame)).waitFor();

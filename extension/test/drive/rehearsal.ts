@@ -24,7 +24,7 @@ export const rehearsal: readonly Step[] = [
       await shoot('rehearsal-running-dark');
       await heading(/\d findings/);
       await takeScreenshots(context, 'rehearsal-findings');
-      await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the failing instant' }).click();
+      await report.locator('article').filter({ hasText: 'no-prestop' }).getByRole('button', { name: 'Show the moment it fails' }).click();
       await editorTab(page, 'Cluster').waitFor({ timeout });
       const picture = await webview(page, '.kl-picture [data-object="deployments/default/till"]');
       await picture

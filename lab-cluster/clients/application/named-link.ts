@@ -94,7 +94,7 @@ export function namespaceChecked(link: Link, around: Surroundings): Link {
     return link;
   if (around.index(namespacesOfCommands).has(namespace)) return link;
   const title = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
-  const because = `${title(named)} is in the namespace ${namespace}, but ${title(unnamed)} names none, and both must be in the same`;
+  const because = `${title(named)} is in the namespace ${namespace}, but ${title(unnamed)} names none, and both must be in one namespace`;
   const repair = { text: `Give both the same namespace, or apply all with --namespace ${namespace}` };
   return brokenLink(
     link,

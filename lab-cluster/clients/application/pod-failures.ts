@@ -2,7 +2,7 @@
 
 export const CANNOT_START = { state: 'cannot start', stopsPod: 'at-start' } as const;
 export const NEVER_READY = { state: 'never becomes ready', stopsPod: 'at-start' } as const;
-export const KEEPS_RESTARTING = { state: 'is restarted again and again', stopsPod: 'later' } as const;
+export const KEEPS_RESTARTING = { state: 'keeps restarting', stopsPod: 'later' } as const;
 
 /** What follows if a probe or a postStart hook always fails. */
 export function failingProbe(probe: string): typeof NEVER_READY | typeof KEEPS_RESTARTING {

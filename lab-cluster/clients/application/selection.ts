@@ -78,7 +78,7 @@ export function nearWorkload(user: KubeObject, selector: Labels, around: Surroun
 /** Changes the selector at `path` so that it matches the near workload. */
 export function selectorRepair(path: readonly string[], selector: Labels, { workload, differing }: NearWorkload): Repair {
   const { labels, object } = workload;
-  const text = `Make ${path.join('.')} equal to the labels of the pods of ${object.kind} ${object.metadata.name}`;
+  const text = `Make ${path.join('.')} match the labels of the pods of ${object.kind} ${object.metadata.name}`;
   const edits = differing.map((key) => {
     const [value, other] = [labelOf(labels, key), mistypedAs(key, selector, labels)];
     if (other !== undefined && other !== key) return { op: 'rename', path: [...path, key], key: other } as const;

@@ -20,7 +20,7 @@ export function pullCause({ spec, metadata }: Pod, image: string, message: strin
     const lack =
       names.length === 0
         ? 'the pod has no pull secret'
-        : `the pod's pull secrets (${names.join(', ')}) have no right login of ${user} for ${REGISTRY_HOST}`;
+        : `the pod's pull secrets (${names.join(', ')}) have no valid login for ${user} at ${REGISTRY_HOST}`;
     const flags = `-n ${metadata.namespace} --docker-server=${REGISTRY_HOST} --docker-username=${user} --docker-password=…`;
     return {
       because: `is private, and ${lack}`,
@@ -33,7 +33,7 @@ export function pullCause({ spec, metadata }: Pod, image: string, message: strin
       next: `Load it on ${spec.nodeName}, too, for ctr into the namespace k8s.io. Set imagePullPolicy to IfNotPresent or Never`,
     };
   if (!images.registry.isLocalName(found.full)) return undefined;
-  const because = 'exists only on the computer, where it was built, and nodes pull their images from a registry';
+  const because = 'exists only on your computer, where it was built, and nodes pull their images from a registry';
   if (isOnRegistry(found)) return { because, next: `Push it with docker push ${found.full}, or with podman push` };
   const pushed = `${REGISTRY_HOST}/${PUBLIC_PROJECT}/${found.full.replace(/^.*\//, '')}`;
   return {

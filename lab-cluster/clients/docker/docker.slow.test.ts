@@ -91,7 +91,7 @@ describe('in the cluster', () => {
     );
     expect(run('kubectl get pods local never --no-headers | tr -s " " | cut -d" " -f3')).toBe('ErrImagePull\nErrImageNeverPull\n');
     for (const name of ['local', 'never'])
-      expect(run(`kubelab why pod/${name}`)).toContain(`team/local:1 of container ${name} exists only on the computer`);
+      expect(run(`kubelab why pod/${name}`)).toContain(`team/local:1 of container ${name} exists only on your computer`);
   });
 
   test('a tag that the user gave is not assumed to exist in a public repository', () => {
@@ -135,7 +135,7 @@ describe('in the cluster', () => {
       '401 Unauthorized',
       'authorization failed',
       '',
-      "Pod p2 cannot start: the image registry.lab.example/dana/app of container p2 is private, and the pod's pull secrets (p2) have no right login of dana for registry.lab.example.",
+      "Pod p2 cannot start: the image registry.lab.example/dana/app of container p2 is private, and the pod's pull secrets (p2) have no valid login for dana at registry.lab.example.",
       '',
     ]);
   });

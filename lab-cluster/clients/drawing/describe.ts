@@ -61,7 +61,7 @@ export function describeDiagram(diagram: Diagram, traffic: Traffic, { hidesCause
   );
   return [
     { title: diagram.source === 'files' ? 'Likely to break' : 'Broken', entries: problems },
-    ...[...sections].map(([name, entries]) => ({ title: name === '' ? 'Outside of namespaces' : `Namespace ${name}`, entries })),
+    ...[...sections].map(([name, entries]) => ({ title: name === '' ? 'Cluster-scoped' : `Namespace ${name}`, entries })),
     { title: 'Assumed', entries: assumed },
   ].filter(({ entries }) => entries.length > 0);
 }

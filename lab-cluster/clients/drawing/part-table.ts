@@ -20,7 +20,7 @@ export const PARTS: Readonly<Record<PartKind, PartFacts>> = {
     jobs: ['makes reality match the spec', 'creates what is missing', 'runs controllers'],
   },
   scheduler: { role: 'decide', names: ['Scheduler'], jobs: ['picks each pod’s node', 'places pods'] },
-  cloud: { role: 'decide', names: ['Cloud controller', 'Cloud'], jobs: ['orders load balancers', 'calls the cloud'] },
+  cloud: { role: 'decide', names: ['Cloud controller', 'Cloud'], jobs: ['adds load balancers', 'calls the cloud'] },
   kubelet: { role: 'run', names: ['kubelet'], jobs: ['keeps pods running', 'runs pods'] },
   runtime: { role: 'run', names: ['Container runtime', 'Runtime'], jobs: ['runs containers'] },
   proxy: { role: 'traffic', names: ['kube-proxy', 'proxy'], jobs: ['routes Services', 'routes'] },

@@ -38,10 +38,10 @@ export function snapshot({ kernel, machines }: World, name: string): Backup {
 /** Undefined if the backup can be taken. */
 export function backupProblem(world: World, name: string): string | undefined {
   const backups = backupsOf(world);
-  if (!/^\w[\w.-]{0,62}$/.test(name)) return `the name of a backup has up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
-  if (backups.some((backup) => backup.name === name)) return `a backup is named "${name}" already`;
+  if (!/^\w[\w.-]{0,62}$/.test(name)) return `a backup name can have up to 63 letters, digits, "-", "_" and ".", not "${name}"`;
+  if (backups.some((backup) => backup.name === name)) return `a backup named "${name}" already exists`;
   if (backups.length >= MAX_BACKUPS) return `the cluster has ${MAX_BACKUPS} backups, which is the limit`;
-  return instancesOf(world, 'etcd').some(({ up }) => up) ? undefined : 'no member of etcd runs, so none can give a backup';
+  return instancesOf(world, 'etcd').some(({ up }) => up) ? undefined : 'cannot take a backup, because no etcd member is running';
 }
 
 export function takeBackup(world: World, name: string): boolean {

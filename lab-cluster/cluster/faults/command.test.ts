@@ -29,7 +29,7 @@ test('forecasts without a change, applies, lists, reports and repairs', () => {
   expect(run('kubelab fault apply pause kubelet/node-3')).toContain('Repair it with: kubelab fault repair 1');
   expect(run('sleep 60; kubelab fault')).toContain('1  kubelet/node-3 is paused, for 60 s');
   expect(run('kubelab fault report')).toMatch(/s {2}node-3 became NotReady \(forecast: \d+ s\)[^]*Not yet: After about/);
-  expect(run('kubelab why node/node-3')).toContain('Fault 1 is active: kubelet/node-3 is paused.\n  → Continue kubelet/node-3');
+  expect(run('kubelab why node/node-3')).toContain('Fault 1 is active: kubelet/node-3 is paused.\n  → Resume kubelet/node-3');
   expect(run('kubelab fault repair pause; sleep 20')).toContain('Fault 1 is repaired after 60 s');
   expect(run('kubelab fault repair all')).toBe('No fault is active.\n');
 });
@@ -37,14 +37,14 @@ test('forecasts without a change, applies, lists, reports and repairs', () => {
 test.each([
   ['apply swich-off node-1', 'no fault is named "swich-off". Did you mean switch-off?'],
   ['apply switch-off', 'switch-off needs a target: control-plane, node-1, node-2 and node-3'],
-  ['apply pause scheduler', '"scheduler" is no target of pause. Did you mean kube-scheduler?'],
+  ['apply pause scheduler', '"scheduler" is not a target of pause. Did you mean kube-scheduler?'],
   ['apply slow-link node-1 --delay 200', '"delay" of slow-link must be a duration from 20ms to 5s, such as 200ms, not "200"'],
   ['apply cut-link node-1 --to node-1', '"to" of cut-link must be one of all, control-plane, node-2 and node-3, not "node-1"'],
   ['apply unplug node-1 --share 5', 'unplug has no parameter "share". It has for'],
   ['repair 99', 'the cluster has had no fault 99. No fault is active'],
   ['mend', 'the word after "fault" is one of list, forecast, apply, repair, report'],
   ['apply restore-backup', 'restore-backup has no target: the cluster has no backup'],
-  ['backup a/b', 'the name of a backup has up to 63 letters'],
+  ['backup a/b', 'a backup name can have up to 63 letters'],
 ])('rejects "%s"', (words, message) => {
   expect(sh(`kubelab fault ${words}; echo $?`)).toMatch(new RegExp(`^error: ${message.replace(/[.?]/g, '\\$&')}[^]*\n1\n$`));
 });
@@ -111,7 +111,7 @@ test('a short form prints its own line, then the forecast, and has a report', ()
   );
   expect(run('sleep 60; kubelab machine node-3 plug-in; kubelab fault report')).toMatch(/^node-3 is plugged in[^]*became NotReady/);
   expect(run('kubelab component kube-scheduler stop')).toMatch(/^kube-scheduler is stopped\. .*\nFault \d+: kube-scheduler is killed/);
-  expect(run('kubelab component kube-scheduler stop')).toBe('kube-scheduler is stopped already.\n');
+  expect(run('kubelab component kube-scheduler stop')).toBe('kube-scheduler is already stopped.\n');
   expect(run('kubelab component kube-scheduler start')).toBe('kube-scheduler is started.\n');
 });
 

@@ -57,7 +57,7 @@ test('the forecast follows the tolerations of pods, and spares them when all nod
   lab.post(PODS, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'hasty' }, spec });
   const record = lab.begin('unplug node-1');
   lab.expectForecast(record);
-  expect(lab.story(record)).toMatch(/After about 6\d s 1 pod is evicted: hasty\.\nNothing replaces hasty/);
+  expect(lab.story(record)).toMatch(/After about 6\d s, 1 pod is evicted: hasty\.\nNothing replaces hasty/);
   lab.expectRecovery();
   lab.begin('unplug node-1');
   const last = lab.begin('unplug node-2');

@@ -27,7 +27,7 @@ export function machineOfMember({ machines }: World, member: string): Machine | 
 export function stopPlan(world: World, names: readonly string[]): Plan | string {
   const { kernel } = world;
   const down = names.find((name) => !kernel.isRunning(name) && parkedOn(world, name) === undefined);
-  if (down !== undefined) return `${down} is stopped already`;
+  if (down !== undefined) return `${down} is already stopped`;
   const all = listed(names);
   const beganUs = kernel.nowUs;
   const hasStaticPods = names.some((name) => processNamed(world, name)?.isSupervised);

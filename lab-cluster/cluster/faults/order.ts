@@ -30,13 +30,13 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   const target = order.target?.replace(/^(?:no|nodes?)\//, '') ?? (targets.length === 1 ? targets[0] : undefined);
   if (targets.length === 0) return `${kind.name} has no target: the cluster has no ${kind.target}. See "kubelab fault list ${kind.name}"`;
   if (target === undefined) return `${kind.name} needs a target: ${listed(targets, MAX_LISTED)}`;
-  if (!targets.includes(target)) return `"${target}" is no target of ${kind.name}. ${suggestion(target, targets)}`;
+  if (!targets.includes(target)) return `"${target}" is not a target of ${kind.name}. ${suggestion(target, targets)}`;
   const values = valuesOf(world, kind, target, order.parameters ?? {});
   if (typeof values === 'string') return values;
   const plan = kind.plan(world, target, values);
   if (typeof plan === 'string') return plan;
   const same = active.find((each) => each.kind === kind && each.target === target && each.plan.variant === plan.variant);
-  return same === undefined ? { kind, target, values, plan } : `fault ${same.id} is active already: ${same.plan.title}`;
+  return same === undefined ? { kind, target, values, plan } : `fault ${same.id} is already active: ${same.plan.title}`;
 }
 
 export function unknownFault(name: string): string {
@@ -50,7 +50,7 @@ export function forecastOf({ plan, values }: Planned): readonly Prediction[] {
   const forS = millisOf(values['for']) / 1000;
   if (!(forS > 0)) return plan.forecast();
   const early = plan.forecast().filter(({ afterS = 0 }) => afterS <= forS);
-  return [...early, { text: `After ${forS} s the fault is repaired.` }];
+  return [...early, { text: `The fault is repaired after ${forS} s.` }];
 }
 
 function valuesOf(world: World, kind: FaultKind, target: string, given: Values): Values | string {

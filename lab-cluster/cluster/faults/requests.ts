@@ -101,7 +101,7 @@ function drillNote({ hiddenUpTo }: FaultBoard): Pick<FaultAnswer, 'note'> {
 function restoreNote(staying: readonly FaultRecord[]): Pick<FaultAnswer, 'staying'> {
   const last = staying.at(-1);
   if (last === undefined) return {};
-  return { staying: `The restored backup ${last.target} stays. Only a repair of fault ${last.id} goes back to the content before it.` };
+  return { staying: `The restored backup ${last.target} stays. To undo the restore, repair fault ${last.id}.` };
 }
 
 /** A hidden fault of a drill is found only by its name, together with its target if there is a choice. */

@@ -105,7 +105,7 @@ test('a container that has ended once is not said to keep ending', () => {
     lab.run(1);
     return diagramIn('once').problems.map(({ title }) => title);
   };
-  expect([titleAfter(1), titleAfter(2)]).toEqual([['The container has ended once.'], ['The container keeps ending.']]);
+  expect([titleAfter(1), titleAfter(2)]).toEqual([['The container exited once.'], ['The container keeps exiting.']]);
 });
 
 test('a drill shows that pods wait and that a rollout lags, but not why', () => {

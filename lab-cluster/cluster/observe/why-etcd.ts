@@ -96,7 +96,7 @@ function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Troubl
   const { isFull, syncDelayUs } = diskCondition(machine);
   if (role === 'down' && failure !== undefined) {
     const replace = view.voters === 1 ? 'Restore a backup' : `Replace it: etcdctl member remove ${member.id}, then ${addAgain(name)}`;
-    return { text: `has exited: ${failure}`, next: isFull ? `Free the disk of ${machine.name}` : replace };
+    return { text: `has exited: ${failure}`, next: isFull ? `Free up disk space on ${machine.name}` : replace };
   }
   const process = kernel.processes().find((each) => each.name === name);
   if (role === 'down' && process?.up === true) return { text: 'is starting', next: '' };

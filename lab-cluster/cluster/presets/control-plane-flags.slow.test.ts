@@ -108,7 +108,7 @@ test('the controller manager runs only the chosen controllers, and the scheduler
   expect(run('kubelab why deployment/web')).toContain(
     'the scheduler cannot reach the API server (dial tcp 10.0.0.10:6444: connect: connection refused)',
   );
-  expect(run('kubelab why job/idle')).toContain('the flag --controllers of the controller manager leaves out job-controller');
+  expect(run('kubelab why job/idle')).toContain('the --controllers flag of the controller manager leaves out job-controller');
   expect(run('kubectl -n kube-system exec kube-scheduler-control-plane -- kube-scheduler --version')).toBe('Kubernetes v1.34.9');
 });
 

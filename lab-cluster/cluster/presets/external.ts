@@ -5,6 +5,6 @@ import { stacked } from './stacked.ts';
 export const external: Preset = {
   ...stacked,
   name: 'external',
-  summary: 'Like stacked, but etcd has five members on machines of their own.',
+  summary: 'Like stacked, but etcd has five members on separate machines.',
   etcdMembers: 5,
 };

@@ -9,7 +9,7 @@ import type { Preset } from './preset.ts';
 
 export const kubeadm: Preset = {
   name: 'kubeadm',
-  summary: 'As on your own machines: the control plane is a node. Load balancers and storage must be installed.',
+  summary: 'Like a self-hosted cluster: the control plane is a node. Load balancers and storage must be installed.',
   hasCloud: false,
   addons: [kubeProxy, coredns],
   controlPlane: {

@@ -52,7 +52,7 @@ export function planImport(text: string, source: string, store: StoreObserver): 
   for (const item of items) {
     const found = sourceOf(item, catalog);
     if ('reason' in found) leftOut.push(found);
-    else if (file.has(found.path)) leftOut.push({ object: found.path, reason: 'the file has it twice' });
+    else if (file.has(found.path)) leftOut.push({ object: found.path, reason: 'it appears twice in the file' });
     else sources.push(remember(file, found));
   }
   if (sources.length === 0 && leftOut.every(({ reason }) => reason === NO_OBJECT)) throw new Error(`${source} has no Kubernetes objects`);

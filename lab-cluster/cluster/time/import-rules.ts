@@ -51,8 +51,8 @@ export function whyLeftOut(source: Source, around: Surroundings): string | undef
   const annotations = fieldsAt(metadata, 'annotations');
   if (Object.hasOwn(NEVER_IMPORTED, kind.collection)) return NEVER_IMPORTED[kind.collection];
   if (kind.computed === true) return 'the API server computes it';
-  if (around.store.objectAt(path) !== undefined) return 'this cluster has an object with that name already';
-  if (SYSTEM_NAMESPACES.includes(metadata.namespace ?? '')) return 'it is a part of the other cluster itself; this cluster has its own';
+  if (around.store.objectAt(path) !== undefined) return 'this cluster already has an object with that name';
+  if (SYSTEM_NAMESPACES.includes(metadata.namespace ?? '')) return 'it is part of the other cluster itself; this cluster has its own';
   if (metadata['deletionTimestamp'] !== undefined && metadata['deletionTimestamp'] !== null) return 'it was being deleted';
   if ('kubernetes.io/config.mirror' in annotations) return 'it mirrors a static pod of a machine in the other cluster';
   if (kind.collection === 'configmaps' && metadata.name === 'kube-root-ca.crt') return 'this cluster publishes its own certificate';
@@ -115,7 +115,7 @@ export function adapt(manifest: Manifest, { kind, object }: Source, around: Surr
     notes.push('its owner is not in the file, so it has none now');
   if (kind.collection === 'storageclasses') remove(fieldsAt(manifest.metadata, 'annotations'), DEFAULT_CLASS);
   if (kind.collection === 'secrets' && manifest['type'] === 'kubernetes.io/service-account-token')
-    notes.push('it gets a token of this cluster');
+    notes.push('it gets a token from this cluster');
   if (kind.collection === 'jobs' && 'completionTime' in fieldsAt(object, 'status')) notes.push('it was complete, and runs again');
   const claims =
     kind.collection === 'persistentvolumeclaims' ? [spec] : mapsIn(spec['volumeClaimTemplates']).map((claim) => fieldsAt(claim, 'spec'));

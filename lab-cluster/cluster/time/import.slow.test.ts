@@ -69,7 +69,7 @@ describe('an import', () => {
       'Left out: nodes/ip-10-1-2-3: it describes a machine of the other cluster; this cluster has its own',
       expect.stringMatching(/^Left out: configmaps\/default\/Bad Name: the API server rejected it: .*metadata.name/),
       'Note: namespaces/team, serviceaccounts/team/runner: it was added, because other objects need it',
-      'Note: services/default/far: it has other node ports, because its own are not free here',
+      'Note: services/default/far: it got new node ports, because the original ones are not available here',
       'Note: persistentvolumeclaims/default/data: it gets the default storage class instead of gp2',
       'Note: pods/team/alone: its finalizers were removed, because nothing here completes them',
       'Note: pods/team/alone: its owner is not in the file, so it has none now',

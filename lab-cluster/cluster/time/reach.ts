@@ -48,7 +48,7 @@ export function reachText({ oldest, complete, keyframes, rewindFromUs, rewindBef
   const earlier = keyframes === 0 ? '' : ` Before it, ${keyframes} keyframes go back to ${since(oldest)}.`;
   const end = rewindBeforeUs === undefined ? 'now' : `${clockOf(rewindBeforeUs)}, when the log of inputs became full`;
   return [
-    `Look and restore reach every revision since ${since(complete)}.${earlier}`,
-    `A rewind reaches every instant from ${clockOf(rewindFromUs)} to ${end}.`,
+    `You can view or restore any revision since ${since(complete)}.${earlier}`,
+    `You can rewind to any moment from ${clockOf(rewindFromUs)} to ${end}.`,
   ];
 }

@@ -81,8 +81,8 @@ test.each<readonly [string, unknown, string]>([
 
 test.each([
   ['{"kubelab":"session",', 'it is damaged: its JSON is not valid'],
-  ['text', 'it is no session file of kubelab'],
-  ['{"kubelab":"other"}', 'it is no session file of kubelab'],
+  ['text', 'it is not a kubelab session file'],
+  ['{"kubelab":"other"}', 'it is not a kubelab session file'],
   [
     '{"kubelab":"session","release":"9.0.0","format":2}',
     'kubelab 9.0.0 wrote it in format 2, and this release reads format 1: install a newer one',

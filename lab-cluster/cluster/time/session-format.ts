@@ -111,7 +111,7 @@ export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly u
 /** Throws an error with a sentence for users. */
 export function readSession(text: string): SessionFile {
   const file = parse(text);
-  if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is no session file of kubelab');
+  if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is not a kubelab session file');
   const { format, release, dateMs, options, state, recording } = file;
   need(typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release), 'release', 'a version');
   need(isWhole(format), 'format', 'a whole number');
@@ -137,7 +137,7 @@ function parse(text: string): unknown {
   try {
     return parseTaggedJson(text);
   } catch {
-    throw new Error(text.startsWith('{"kubelab":"session"') ? 'it is damaged: its JSON is not valid' : 'it is no session file of kubelab');
+    throw new Error(text.startsWith('{"kubelab":"session"') ? 'it is damaged: its JSON is not valid' : 'it is not a kubelab session file');
   }
 }
 

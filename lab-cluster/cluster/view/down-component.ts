@@ -45,7 +45,7 @@ function expectedActor(object: KubeObject): ExpectedActor | undefined {
       if (isJobFinished(object as Job)) return undefined;
       return { process: 'kube-controller-manager', consequence: 'the Job gets no more pods, and its status is not updated' };
     case 'CronJob':
-      return { process: 'kube-controller-manager', consequence: 'no Job starts at the next date of its schedule' };
+      return { process: 'kube-controller-manager', consequence: 'no Job starts at the next scheduled time' };
     case 'Service':
       return afterService(object as Service);
     default:
@@ -69,7 +69,7 @@ function afterWorkload(workload: Workload): ExpectedActor | undefined {
   const isObserved = workload.status.observedGeneration === workload.metadata.generation;
   const { total, wanted } = workloadCounts(workload);
   if (isObserved && total === wanted) return undefined;
-  return { process: 'kube-controller-manager', consequence: 'the workload does not get the wanted number of pods' };
+  return { process: 'kube-controller-manager', consequence: 'the workload does not get the desired number of pods' };
 }
 
 function afterService({ spec, status }: Service): ExpectedActor | undefined {

@@ -99,7 +99,8 @@ function serviceWords(service: Service): ObjectTexts {
   const reached = address === undefined ? '' : ` and, from outside, ${address}`;
   const numbers = (service.spec.ports ?? []).map(({ port }) => String(port));
   const ports = numbers.length === 0 ? '' : `, ${numbers.length === 1 ? 'port' : 'ports'} ${listed(numbers, 8)}`;
-  const place = clusterIP === 'None' ? 'Headless: its name gives the addresses of its pods' : `${type}: ${clusterIP} inside the cluster`;
+  const place =
+    clusterIP === 'None' ? 'Headless: its name resolves to the addresses of its pods' : `${type}: ${clusterIP} inside the cluster`;
   const pending = type === 'LoadBalancer' && address === undefined ? 'It has no external address yet.' : '';
   return { state: `${place}${reached}${ports}.`, trouble: pending };
 }

@@ -37,7 +37,7 @@ const processes: Readonly<Record<string, Role>> = {
   etcd: {
     plain: 'etcd stores every object, with numbered revisions. An object that is not in etcd does not exist for the cluster.',
     port: 'The ledger on the wall. A crate that is not written there is not in the port.',
-    office: 'The filing cabinet that all departments believe.',
+    office: 'The filing cabinet that all departments trust.',
   },
   'kube-scheduler': {
     plain: 'The scheduler picks a node for each pod that has none. It only writes its choice. The kubelet on that node starts the pod.',
@@ -58,10 +58,10 @@ const processes: Readonly<Record<string, Role>> = {
   kubelet: {
     plain: 'The kubelet runs the pods that are bound to its node, and reports their status.',
     port: 'The ship’s captain. Follows the radio, sees that exactly the listed crates are on board, reports their state.',
-    office: 'The team leader of one room. Takes the assignments for that room and says how they go.',
+    office: 'The team leader of one room. Takes the assignments for that room and reports on their progress.',
   },
   containerd: {
-    plain: 'The container runtime pulls images, and starts and stops containers. It acts only on requests of the kubelet.',
+    plain: 'The container runtime pulls images, and starts and stops containers. It acts only on requests from the kubelet.',
     port: 'The crane. It lifts what the captain points at.',
     office: 'The machine that does the work once somebody presses the button.',
   },
@@ -86,8 +86,7 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The supplier’s agent who delivers cabinets and rolls them into rooms.',
   },
   'cluster-autoscaler': {
-    plain:
-      'The cluster autoscaler orders machines from the provider for pods that fit on no node, and returns machines that are not needed.',
+    plain: 'The cluster autoscaler adds nodes from the cloud provider when pods do not fit, and removes nodes that are not needed.',
     port: 'The agent who charters more ships when crates pile up on the quay, and sends empty ones home.',
     office: 'The manager who rents more floors when people stand in the corridor.',
   },
@@ -102,7 +101,7 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The person who reads the electricity meters on each floor.',
   },
   operator: {
-    plain: 'An operator is a controller in a pod. kubelab simulates this one with the rules in the file of its image.',
+    plain: 'An operator is a controller in a pod. kubelab simulates this one with the rules in its image file.',
     port: 'A specialist firm in the port that looks after one type of cargo.',
     office: 'An outside expert who looks after one type of order.',
   },
@@ -122,7 +121,7 @@ const processes: Readonly<Record<string, Role>> = {
     office: 'The name plate at a door.',
   },
   router: {
-    plain: 'The router connects the machines with the world outside. It learns from MetalLB which node receives requests to a Service.',
+    plain: 'The router connects the nodes to the outside world. It learns from MetalLB which node receives requests to a Service.',
     port: 'The junction outside the gates.',
     office: 'The post office of the town.',
   },
@@ -150,7 +149,8 @@ const controllers: Readonly<Record<string, Role>> = {
     office: 'Hangs a first-aid kit in every open room, and replaces outdated ones room by room.',
   },
   'statefulset-controller': {
-    plain: 'It creates the pods of a StatefulSet in order, each with its own volume, and waits until one is ready before the next.',
+    plain:
+      'It creates the pods of a StatefulSet in order, each with its own volume, and waits for each to be ready before creating the next.',
     port: 'Loads a convoy by number: crate 2 waits until crate 1 stands and answers.',
     office: 'Fills the desks of a team in order, and keeps each drawer for whoever comes next.',
   },
@@ -323,7 +323,7 @@ const kinds: Readonly<Record<string, Role>> = {
     office: 'A task with an end. Somebody new gets it if the first one fails.',
   },
   CronJob: {
-    plain: 'A CronJob creates a Job at each time of its schedule.',
+    plain: 'A CronJob creates Jobs on a repeating schedule.',
     port: 'The timetable: every night at three, one delivery.',
     office: 'The recurring entry in the calendar.',
   },
@@ -350,7 +350,7 @@ const kinds: Readonly<Record<string, Role>> = {
   PodDisruptionBudget: {
     plain: 'A PodDisruptionBudget limits how many pods may be evicted at the same time.',
     port: 'The rule that no more than one of these crates may be unloaded at once for repairs of ships.',
-    office: 'The rule that never more than one of this team is sent on a course.',
+    office: 'The rule that only one member of this team may be away at a time.',
   },
   ValidatingAdmissionPolicy: {
     plain: 'A ValidatingAdmissionPolicy is a rule that you write: an expression that every matching request must satisfy.',
@@ -360,7 +360,7 @@ const kinds: Readonly<Record<string, Role>> = {
   ValidatingAdmissionPolicyBinding: {
     plain:
       'A ValidatingAdmissionPolicyBinding activates a policy, for example for some namespaces. It sets whether violations are rejected or only reported.',
-    port: 'The notice that says from which quays the house rule holds.',
+    port: 'The notice that says at which quays the house rule applies.',
     office: 'The memo that says for which departments a policy holds, and how strictly.',
   },
   MutatingWebhookConfiguration: {
@@ -399,13 +399,13 @@ const kinds: Readonly<Record<string, Role>> = {
     office: 'The letter that gives somebody a post in the whole company.',
   },
   PersistentVolume: {
-    plain: 'A PersistentVolume is storage that remains when pods are deleted: a cloud disk, a network share, a folder of a node.',
+    plain: 'A PersistentVolume is storage that remains when pods are deleted: a cloud disk, a network share, or a folder on a node.',
     port: 'A cold room on the quay. Crates come and go; what was put there stays.',
     office: 'A storage cabinet that belongs to the company, not to whoever uses it.',
   },
   PersistentVolumeClaim: {
     plain: 'A PersistentVolumeClaim requests storage of a certain size and class. It is bound to one volume, and pods refer to the claim.',
-    port: 'The order form for a cold room: so large, for so many keys.',
+    port: 'The order form for a cold room: its size, and how many keys it needs.',
     office: 'The request for a cabinet, with the size that is needed.',
   },
   StorageClass: {
@@ -424,7 +424,7 @@ const kinds: Readonly<Record<string, Role>> = {
     office: 'The note that a cabinet stands in this room now.',
   },
   CertificateSigningRequest: {
-    plain: 'A CertificateSigningRequest requests a certificate for a key. After its approval it contains the certificate.',
+    plain: 'A CertificateSigningRequest requests a certificate for a key. Once approved, it contains the certificate.',
     port: 'An application for papers: it is approved at the office, then sealed.',
     office: 'The form with which somebody asks for a badge.',
   },

@@ -17,7 +17,7 @@ const PAST: Readonly<Record<string, string>> = {
   delete: 'deleted',
   deletecollection: 'deleted',
   'dry-run': 'sent a dry run of',
-  'expire the certificate of': 'ended the validity of the certificate of',
+  'expire the certificate of': 'expired the certificate of',
   cut: 'cut',
   'fill the disk of': 'filled the disk of',
   'free the disk of': 'freed the disk of',

@@ -113,8 +113,8 @@ function described(object: KubeObject, reason: string, pod: Pod | undefined): Wo
   const isProbed = ['livenessProbe', 'startupProbe'].some((probe) => valueAt(object, [...at, probe]) !== undefined);
   const isStopped = isProbed && [0, 137, 143].includes(end.exitCode);
   const ends = (status?.restartCount ?? 0) + (status?.state?.running === undefined ? 1 : 0);
-  const repeated = isStopped ? 'The container keeps restarting.' : 'The container keeps ending.';
-  const ending = !isStopped && end.exitCode !== 0 ? title : ends > 1 ? repeated : 'The container has ended once.';
+  const repeated = isStopped ? 'The container keeps restarting.' : 'The container keeps exiting.';
+  const ending = !isStopped && end.exitCode !== 0 ? title : ends > 1 ? repeated : 'The container exited once.';
   if (isStopped && ends === 1 && status?.state?.running !== undefined)
     return { ...plain, note: { title: 'The container has restarted once.' } };
   const crash = !isStopped && end.exitCode !== 0 && { crash: { container: status?.name ?? '', end } };

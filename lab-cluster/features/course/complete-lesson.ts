@@ -4,7 +4,7 @@ import { LESSON_FILE, readLesson } from './read-lesson.ts';
 
 /** Too far from every real name for a "did you mean". */
 const PROBE = 'zzzzzzzzzzzz';
-const UNKNOWN_FIELD = new RegExp(`${PROBE}: unknown field; known are (.*)`);
+const UNKNOWN_FIELD = new RegExp(`${PROBE}: unknown field; valid fields are (.*)`);
 const WRONG_CHOICE = new RegExp(`must be one of (.*), not "${PROBE}"`);
 const WRONG_FLAG = new RegExp(`must be true or false, not "${PROBE}"`);
 

@@ -33,7 +33,7 @@ describe('a check', () => {
     [{ object: 'deploy/coredns', namespace: '*' }, ''],
     [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods.'],
     [{ object: 'pods', labels: 'app=web', together: 'objects[0].spec.nodeName != objects[1].spec.nodeName' }, ''],
-    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client exists, but with other settings.'],
+    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client exists, but with different settings.'],
     [{ object: 'deploy/web', where: 'object.status.readyReplicas >= 6' }, 'Deployment web asks for 2 pods, and has 2 ready.'],
     [{ object: 'pod/client', condition: 'Ready=False' }, expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 container ready/)],
     [{ object: 'pods', condition: 'Ready', where: "object.metadata.name == 'cache'" }, 'No Pod meets this goal.'],
@@ -98,7 +98,7 @@ describe('a check', () => {
     const run = runOf({ always: { object: 'cm/forbidden', count: 0 } });
     expect(goalOf(run)).toMatchObject({ isMet: true });
     run.type('kubectl create cm forbidden; kubectl delete cm forbidden');
-    expect(goalOf(run)).toEqual({ isMet: false, isLost: true, found: 'At one moment it did not hold. ConfigMap forbidden exists.' });
+    expect(goalOf(run)).toEqual({ isMet: false, isLost: true, found: 'It did not hold the whole time. ConfigMap forbidden exists.' });
   });
 });
 

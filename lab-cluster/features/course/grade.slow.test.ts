@@ -32,7 +32,7 @@ test('text that the submission prints itself earns no points', () => {
   const values = "printf 'color\\nred\\nPUT\\ncolor\\nred\\nPUT\\ncolor\\nblue\\n'";
   const files = { 'task-1.sh': 'echo /registry/pods/default/web-', 'task-3.sh': values, 'task-4.sh': values };
   const found = grade(courseLesson('lessons/27-etcd'), files).map(({ goals }) => goals[0]?.found);
-  expect(found).toEqual(Array.from({ length: 3 }, () => expect.stringContaining('not as an answer of the cluster')));
+  expect(found).toEqual(Array.from({ length: 3 }, () => expect.stringContaining('did not come from the cluster')));
 });
 
 test("the lesson's own manifests earn no points, also with a comment or beside a file that no graded task applies", () => {
@@ -53,7 +53,7 @@ test.each([
   ['prints without end', 'while :; do kubectl get all -A -o yaml; done >/dev/null'],
 ])('a script that %s is stopped, and the next task is graded', (_, script) => {
   const tasks = grade(twoTasks, { 'task-1.sh': script, 'task-2.sh': 'kubectl create cm b' });
-  expect(tasks[0]?.output).toMatch(/The script was stopped, because it (?:needed more work|ran for)/);
+  expect(tasks[0]?.output).toMatch(/The script was stopped, because it (?:exceeded the simulation limit|ran for)/);
   expect(tasks.map(({ goals }) => goals[0]?.isMet)).toEqual([false, true]);
 });
 
@@ -65,7 +65,7 @@ test('a script that starts processes without end does not stop the clock', () =>
 test('steps that take a second each end the whole submission', () => {
   let cpuMs = 0;
   const tasks = grade(twoTasks, { 'task-1.sh': 'sleep 1000', 'task-2.sh': 'kubectl create cm b' }, () => (cpuMs += 1000));
-  expect(tasks[1]?.goals[0]).toMatchObject({ isMet: false, found: expect.stringContaining('needed more work') });
+  expect(tasks[1]?.goals[0]).toMatchObject({ isMet: false, found: expect.stringContaining('exceeded its simulation limit') });
 });
 
 test.each([
@@ -73,7 +73,7 @@ test.each([
   ['runs endless loops in pods', "kubectl create deployment busy --image=busybox --replicas=30 -- sh -c 'while :; do :; done'"],
 ])('the cluster of a script that %s is stopped', (_, script) => {
   const lesson = { ...twoTasks, tasks: twoTasks.tasks.slice(0, 1) };
-  expect(grade(lesson, { 'solution.sh': script })[0]?.output).toMatch(/The cluster was stopped, because it needed more work/);
+  expect(grade(lesson, { 'solution.sh': script })[0]?.output).toMatch(/The cluster was stopped, because it exceeded the simulation limit/);
 });
 
 test('a lesson and a submission work with CRLF and byte order marks', () => {

@@ -31,7 +31,7 @@ const MAX_OUTPUT = 20_000;
 const WATCHING_MS = 20_000;
 const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no manifest.';
 const UNCHANGED = "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
-const TOO_MUCH_WORK = 'This goal was not reached, because the submission needed more work than it may take.';
+const TOO_MUCH_WORK = 'This goal was not reached, because the submission exceeded its simulation limit.';
 
 /** Tasks without goals are left out: a submission does not answer questions. `cpuMs` reads the real CPU time. */
 export function grade(lesson: Lesson, files: Readonly<Record<string, string>>, cpuMs?: () => number): readonly GradedTask[] {
@@ -112,7 +112,7 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
     }
     if (!isCommand || isRun) learner.finish(index);
     if (budget.isExceeded && progress.current === index)
-      output += 'The cluster was stopped, because it needed more work than a submission may take.\n';
+      output += 'The cluster was stopped, because it exceeded the simulation limit for a submission.\n';
     const goals = goalsAfterScript(progress, index);
     const isOpen = progress.current === index;
     if (isOpen && hasOnlyManifests && (isCommand || laterUses(lesson, index).length > 0)) author.solve();

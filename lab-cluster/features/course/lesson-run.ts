@@ -17,7 +17,7 @@ type Files = Readonly<Record<string, string>>;
 type SolvedRun = Conduct & { readonly steps: number };
 
 const solvedRuns = new WeakMap<Lesson, SolvedRun>();
-const TOO_MUCH_WORK = 'needed more work than a submission may take';
+const TOO_MUCH_WORK = 'exceeded the simulation limit for a submission';
 /** The metrics server is the last add-on that gets ready. */
 export const ADD_ONS_READY_US = 35_000_000;
 /** Longer than the eviction of a failed node's pods takes. */

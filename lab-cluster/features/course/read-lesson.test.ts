@@ -35,10 +35,10 @@ test('a task has its own taught parts, or else those of the lesson', () => {
 test.each([
   ['object: deploymnt/web', 'object: unknown kind "deploymnt"; did you mean "deployment"?'],
   ['object: pods, labls: app=web', 'labls: unknown field; did you mean "labels"?'],
-  ['object: pods/shop/web', 'object: must be KIND or KIND/NAME; the namespace has a field of its own'],
-  ['object: pods, count: many', "count: must be a whole number, or a text such as '>=2' or '<5'"],
+  ['object: pods/shop/web', 'object: must be KIND or KIND/NAME; the namespace is a separate field'],
+  ['object: pods, count: many', "count: must be a whole number, or a string such as '>=2' or '<5'"],
   ['object: pods, has: 3', 'has: must be a map: a part of the object, such as {spec: {replicas: 3}}'],
-  ['object: pods, running: etcd', 'running: cannot stand beside `object`; put both into a list below `all`'],
+  ['object: pods, running: etcd', 'running: cannot be combined with `object`; put both in a list under `all`'],
   ['logs: deploy/web, contains: x', 'logs: must name pods'],
   ['printed: "(a"', 'printed: error parsing regexp: missing closing ): `(a`'],
   ['holds: { running: etcd }', 'holds: needs `for` beside it, such as `for: 30s`'],
@@ -69,7 +69,7 @@ test('rejects paths that leave the folder, invalid images and folders that are t
   const text = withGoal('running: etcd');
   expect(problemsOf(text, { 'files/../../x': '' })).toEqual(["files/../../x: the path must be inside the lesson's folder"]);
   expect(problemsOf(text, { 'images/a.yaml': 'ports: [80]' })).toEqual(['images/a.yaml: image: is required']);
-  expect(problemsOf(text, { 'files/big': 'x'.repeat(2_000_000) })).toEqual(['a lesson may have at most 200 files, with 2 MB together']);
+  expect(problemsOf(text, { 'files/big': 'x'.repeat(2_000_000) })).toEqual(['a lesson may have at most 200 files, with 2 MB in total']);
 });
 
 test.each([

@@ -44,7 +44,7 @@ export function readLesson(given: LessonFolder): ReadLesson {
   const folder = withPlainLines(Object.fromEntries(Object.entries(given).map(([path, text]) => [path, withReplacementCharacters(text)])));
   const texts = Object.values(folder);
   if (texts.length > FOLDER_LIMITS.files || texts.reduce((sum, text) => sum + text.length, 0) > FOLDER_LIMITS.characters)
-    return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB together`] };
+    return { problems: [`a lesson may have at most ${FOLDER_LIMITS.files} files, with 2 MB in total`] };
   const outside = Object.keys(folder).find((path) => path.split(/[/\\]/).some((name) => name === '' || name === '..'));
   if (outside !== undefined) return { problems: [`${outside}: the path must be inside the lesson's folder`] };
   const parsed = parseFields(folder[LESSON_FILE]);

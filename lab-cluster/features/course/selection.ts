@@ -27,7 +27,7 @@ export function readSelection(reader: FieldReader, field: string, allowed?: read
   const [word = '', name = '', ...more] = (written ?? '').split('/');
   const kind = namedKind(word);
   if (written !== undefined && kind === undefined) reader.addProblem(field, unknownKind(word));
-  if (more.length > 0) reader.addProblem(field, 'must be KIND or KIND/NAME; the namespace has a field of its own');
+  if (more.length > 0) reader.addProblem(field, 'must be KIND or KIND/NAME; the namespace is a separate field');
   if (kind !== undefined && allowed?.includes(kind.plural) === false) reader.addProblem(field, `must name ${allowed.join(' or ')}`);
   const namespace = reader.text('namespace') ?? 'default';
   const labels = reader.text('labels') ?? '';

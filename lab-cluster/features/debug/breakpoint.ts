@@ -108,7 +108,7 @@ function checkFieldExists(object: string, pattern: FieldPattern, catalog: Catalo
 
 function fieldError(text: string): Error {
   return new InvalidText(
-    `${text} is no field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]`,
+    `${text} is not a field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]`,
   );
 }
 

@@ -95,7 +95,7 @@ describe('a breakpoint', () => {
   });
 
   const FORMS = 'a breakpoint has the form "event REASON [OBJECT]", "change OBJECT [FIELD [= VALUE]]" or "write COMPONENT"';
-  const NO_FIELD = 'is no field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]';
+  const NO_FIELD = 'is not a field. Examples are spec.replicas, status.conditions[type=Ready].status and metadata.labels["a.b/c"]';
 
   test.each([
     ...['', 'stop pod', 'event', 'event Killing pod web', 'change', 'write', 'write kubelet now'].map((text) => [text, FORMS]),
@@ -209,7 +209,7 @@ describe('a search', () => {
   test.each([
     ['configmaps/default/none', '', 'the cluster has never had ConfigMap none'],
     ['configmaps/default/web-one', 'data.size', 'ConfigMap web-one has never had a value in data.size'],
-    ['configmaps/default/web-one', 'data = 1', 'data = 1 is no field.'],
+    ['configmaps/default/web-one', 'data = 1', 'data = 1 is not a field.'],
   ])('fails for %s "%s"', (object, field, message) => {
     expect(() => revisionOfValue(cluster, object, field)).toThrow(message);
   });

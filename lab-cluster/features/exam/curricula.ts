@@ -28,7 +28,7 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
       title: 'Cluster architecture, installation and configuration',
       weight: 25,
       items: [
-        { id: 'cka/rbac', text: 'Give users and ServiceAccounts rights with roles and bindings' },
+        { id: 'cka/rbac', text: 'Give users and ServiceAccounts permissions with roles and bindings' },
         { id: 'cka/prepare-machines', text: 'Get machines ready for Kubernetes' },
         { id: 'cka/kubeadm', text: 'Build and run a cluster with kubeadm' },
         { id: 'cka/lifecycle', text: 'Upgrade and maintain a cluster' },
@@ -90,14 +90,14 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
         { id: 'ckad/images', text: 'Write, build and change container images' },
         { id: 'ckad/workloads', text: 'Pick the kind of workload that fits a job' },
         { id: 'ckad/multi-container', text: 'Combine containers in a pod, as sidecars and init containers' },
-        { id: 'ckad/volumes', text: 'Give pods lasting and temporary volumes' },
+        { id: 'ckad/volumes', text: 'Give pods persistent and ephemeral volumes' },
       ],
     },
     {
       title: 'Application deployment',
       weight: 20,
       items: [
-        { id: 'ckad/strategies', text: 'Release as blue and green, or with a canary' },
+        { id: 'ckad/strategies', text: 'Run blue-green and canary releases' },
         { id: 'ckad/rollouts', text: 'Update a Deployment step by step' },
         { id: 'ckad/helm', text: 'Install charts with Helm' },
         { id: 'ckad/kustomize', text: 'Adapt manifests with Kustomize' },
@@ -133,7 +133,7 @@ export const curricula: Readonly<Record<ExamName, readonly Domain[]>> = {
       weight: 20,
       items: [
         { id: 'ckad/network-policies', text: 'Restrict traffic with NetworkPolicies' },
-        { id: 'ckad/services', text: 'Offer an application through a Service, and repair that' },
+        { id: 'ckad/services', text: 'Expose an application through a Service, and debug it' },
         { id: 'ckad/ingress', text: 'Publish an application with an Ingress' },
       ],
     },

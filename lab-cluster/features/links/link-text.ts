@@ -8,7 +8,7 @@ import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 
 const FORMAT = '1';
 const TOO_LARGE = `it holds more than ${LINK_LIMITS.unpackedBytes >> 20} MiB`;
-const DAMAGED = 'it is damaged or incomplete. Chats and mails can cut a long link, so ask for it as a file';
+const DAMAGED = 'it is damaged or incomplete. Chat and email apps can truncate a long link, so ask for it as a file';
 /** The longest address or file that is read. */
 export const MAX_LINK_CHARACTERS = 4 * 1024 * 1024;
 export const TOO_LONG = `it has more than ${MAX_LINK_CHARACTERS} characters`;
@@ -29,7 +29,7 @@ export function readLink(text: string): Link {
   if (text.length > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
   // Mail programs break long lines.
   const [, format, packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
-  if (packed === undefined) throw new Error('it is no link of kubelab, which contains "#link=1."');
+  if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link=1."');
   if (format !== FORMAT) throw new Error(`it has format ${format}, and this release reads format ${FORMAT}: use a newer one`);
   let bytes = '';
   let content: unknown;

@@ -131,6 +131,6 @@ test('calls no port of the computer after a link, and refuses to serve its clust
   await lab.call('openLink', { address: linkWith({ commands: [script], instantUs: 0 }) });
   await lab.call('callComputer', { on: true });
   expect(lab.type(script)).toContain('failed calling webhook');
-  await expect(lab.call('serve', { port: 0, dir: 'unused', holder: 'test' })).rejects.toThrow('gets no port');
+  await expect(lab.call('serve', { port: 0, dir: 'unused', holder: 'test' })).rejects.toThrow('cannot open ports');
   expect(calls).toBe(1);
 });

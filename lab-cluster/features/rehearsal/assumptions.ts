@@ -11,8 +11,8 @@ export function assumptionsOf({ workers, nodeCpus, nodeMemoryGi }: Size, variati
   return [
     `The cluster has ${workers} nodes in 3 zones, each with ${nodeCpus} CPUs and ${nodeMemoryGi} GiB, so it has room for extra pods.`,
     `Each scenario ran with the seeds ${listed(variations.map(({ seed }) => String(seed)))}. In one run, pods got the worst nodes that their manifests allow.`,
-    `A program without an image file starts in ${range('startMs')}, and stops in ${range('stopMs')}. A server refuses new connections from SIGTERM on.`,
-    `The rules of nodes follow ${range('rulesLagMs')} late, and load balancers a further ${range('balancerLagMs')}.`,
-    'Each request is short, has its own connection, and is not retried. Any answer below status 500 is a success. One pod can carry all load.',
+    `A program without an image file starts in ${range('startMs')}, and stops in ${range('stopMs')}. A server refuses new connections after SIGTERM.`,
+    `Packet rules on nodes lag by ${range('rulesLagMs')}, and load balancers by a further ${range('balancerLagMs')}.`,
+    'Each request is short, has its own connection, and is not retried. Any answer below status 500 is a success. One pod can handle the whole load.',
   ];
 }

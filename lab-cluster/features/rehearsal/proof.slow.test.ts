@@ -20,7 +20,7 @@ test('proves independent repairs one by one', async () => {
 test('names the repair without which another one fails', async () => {
   const text = sound.replace('replicas: 2', 'replicas: 1').replace('maxUnavailable: 1', 'minAvailable: 2');
   const lines = reportLines(await reportOf(text, { only: ['drain', 'restart'] })).map((line) => line.text);
-  expect(lines.join('\n')).toContain('Proven only together with the repair of single-replica:api. Alone it was not enough.');
+  expect(lines.join('\n')).toContain('Proven only together with the repair of single-replica:api. On its own, it was not enough.');
   expect(lines.at(-1)).toContain('(1 only together with the others)');
 });
 
@@ -33,6 +33,6 @@ test('says that a repair was not tried alone if the rehearsal has used up its wo
   const [repair] = (first && (await proveRepairs(rounds, first)))?.values() ?? [];
   expect(repair).toMatchObject({
     isProvenWithOthers: true,
-    proof: 'Proven only together with the repair of ready-too-early:api. It was not tried alone.',
+    proof: 'Proven only together with the repair of ready-too-early:api. It was not tried on its own.',
   });
 });

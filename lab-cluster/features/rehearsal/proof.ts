@@ -86,7 +86,7 @@ function proofText(alone: Alone, others: readonly Merged[]): string {
   if (alone === 'proven') return 'Proven by a second run.';
   const names = others.map(({ cause, object }) => `${cause}:${object?.name}`);
   const company = names.length > 3 ? 'all other repairs of this report' : `the repair of ${listed([...new Set(names)])}`;
-  return `Proven only together with ${company}. ${alone === 'refuted' ? 'Alone it was not enough' : 'It was not tried alone'}.`;
+  return `Proven only together with ${company}. ${alone === 'refuted' ? 'On its own, it was not enough' : 'It was not tried on its own'}.`;
 }
 
 function contains(plan: RepairPlan, other: RepairPlan): boolean {

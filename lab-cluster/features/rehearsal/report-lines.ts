@@ -33,10 +33,10 @@ export function reportLines(report: Report, showPath: ShowPath = String): readon
       'Ignored:',
       report.ignored.map((remark) => headline(remark, showPath)),
     ),
-    ...section('No manifest prevents these losses, so they are no failure:', unavoidableLines(report.unavoidable)),
+    ...section('No manifest can prevent these losses, so they do not count as failures:', unavoidableLines(report.unavoidable)),
     ...section('Assumed:', report.assumptions),
     ...report.scenarios.map(({ name, outcome, summary }) => ({
-      text: `${name.padEnd(width)}  ${outcome.replace('-', ' ').padEnd(10)}  ${outcome === 'skipped' ? 'it applies to no workload' : summary}`,
+      text: `${name.padEnd(width)}  ${outcome.replace('-', ' ').padEnd(10)}  ${outcome === 'skipped' ? 'it does not apply to any workload' : summary}`,
       tone: TONES[outcome],
     })),
     GAP,
@@ -87,7 +87,7 @@ function unavoidableLines(losses: readonly UnavoidableLoss[]): readonly string[]
 
 function lastLine({ outcome, findings }: Report): string {
   if (outcome === 'not-judged') return 'Not passed: the rehearsal cannot judge all of this application.';
-  if (outcome === 'passed') return 'Passed: no finding under these assumptions.';
+  if (outcome === 'passed') return 'Passed: no findings under these assumptions.';
   const proven = findings.filter(({ repair }) => repair !== undefined).length;
   const joint = findings.filter(({ repair }) => repair?.isProvenWithOthers === true).length;
   const limit = joint === 0 ? '' : ` (${joint} only together with the others)`;

@@ -36,7 +36,7 @@ function streamOf(bytes: Uint8Array): ReadableStream<Uint8Array<ArrayBuffer>> {
 }
 
 async function unpacked(bytes: Uint8Array): Promise<string> {
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw new Error('it is no session file of kubelab');
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) throw new Error('it is not a kubelab session file');
   const reader = streamOf(bytes).pipeThrough<Uint8Array>(new DecompressionStream('gzip')).getReader();
   const decoder = new TextDecoder();
   let text = '';

@@ -75,7 +75,7 @@ async function createAll(lab: Lab, batch: readonly PlannedObject[]): Promise<rea
     created.push({
       planned,
       problem: problemOf(again),
-      notes: [...planned.notes, 'it has other node ports, because its own are not free here'],
+      notes: [...planned.notes, 'it got new node ports, because the original ones are not available here'],
     });
   }
   return created;
@@ -100,7 +100,7 @@ async function send(lab: Lab, batch: readonly PlannedObject[]): Promise<readonly
 
 function problemOf(response: ApiResponse | undefined): string | undefined {
   if (response === undefined) return 'the API server has not answered yet';
-  if (response.code === 409) return 'this cluster has an object with that name already';
+  if (response.code === 409) return 'this cluster already has an object with that name';
   return response.code < 400 ? undefined : `the API server rejected it: ${(response.body as Status | undefined)?.message ?? response.code}`;
 }
 

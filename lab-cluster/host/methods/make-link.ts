@@ -14,7 +14,7 @@ export const makeLink = defineMethod({
     const { cluster, options } = lab;
     if (timeUs === undefined || timeUs >= cluster.nowUs) return writeLink(cluster, options, work);
     if (timeUs < (options.resume?.timeUs ?? 0) || timeUs >= (cluster.inputsEndUs ?? Number.POSITIVE_INFINITY))
-      throw new Error('the cluster cannot run again to the instant that the picture shows. Go back to the present first');
+      throw new Error('the cluster cannot be replayed to the moment shown. Go back to the present first');
     const time = lab.feature(TimeTravel);
     const earlier = await time.alone(() => time.replay(options, [...cluster.inputs], { timeUs: Math.round(timeUs) }));
     return writeLink(earlier.cluster, options, work);

@@ -43,7 +43,7 @@ describe('an import', () => {
     const spec = { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] };
     expect((await importAll(named('Service', 'a', { spec }), named('Service', 'b', { spec }))).lines).toEqual([
       'Imported 2 of 2 objects.',
-      expect.stringMatching(/^Note: services\/default\/[ab]: it has other node ports, because its own are not free here$/),
+      expect.stringMatching(/^Note: services\/default\/[ab]: it got new node ports, because the original ones are not available here$/),
     ]);
   });
 

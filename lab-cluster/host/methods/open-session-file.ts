@@ -105,7 +105,8 @@ async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Pr
   }
   const { traceHash, eventCount, nowUs } = arrival.cluster;
   const replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
-  if (traceHash === hash) return { arrival, outcome: 'replayed', replay, text: `The session ran again to its recorded hash ${hash}.` };
+  if (traceHash === hash)
+    return { arrival, outcome: 'replayed', replay, text: `The session was replayed, and matches its recorded hash ${hash}.` };
   if (otherRelease !== undefined) return openState(lab, session, options, otherRelease);
   const reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
   return { ...(await openState(lab, session, options, { outcome: 'diverged', reason })), replay };

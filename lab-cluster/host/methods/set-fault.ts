@@ -11,7 +11,9 @@ export const setFault = defineMethod({
     answerFaults(lab.cluster.faults, request, (input, planned) => {
       const isLasting = planned?.values['for'] === '';
       if (isLasting && planned.plan.ends?.includes(portOwner(lab.cluster.parts.machines)) === true)
-        throw new Error("this fault closes the API server's port, so this command could not repair it. Give it an end, such as --for 60s");
+        throw new Error(
+          "this fault closes the API server's port, so this command could not repair it. Give it a duration, such as --for 60s",
+        );
       lab.applyFault(input);
     }),
 });

@@ -16,7 +16,7 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
     let folder: RecordFolder | undefined;
     try {
       folder = await hold(dir);
-      if (folder === undefined) return { result: { outcome: 'held', problem: 'another tab uses the saved cluster' } };
+      if (folder === undefined) return { result: { outcome: 'held', problem: 'another tab is using the saved cluster' } };
       const records = await folder.read(STATE);
       const batches = intactBatches(records);
       const kept = afresh ? undefined : sumOf(batches);

@@ -25,7 +25,7 @@ export async function openStoredPast(
     const files = new Map(await Promise.all((await texts(NAMES)).map(async (name) => [name, await texts(name)] as const)));
     return { past: new PastFolder(createStore(folder, files), { ...options, index }) };
   } catch (error) {
-    return { pastProblem: `Bookmarks and the past end with this tab: ${storageProblem(error)}.` };
+    return { pastProblem: `Bookmarks and history will be lost when this tab closes: ${storageProblem(error)}.` };
   }
 }
 

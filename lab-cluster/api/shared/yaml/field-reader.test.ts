@@ -81,7 +81,7 @@ test('reports unknown fields with their path, and suggests a similar name', () =
     [
       'steps[0].titel: unknown field; did you mean "title"?',
       'steps[1]: must be a map of fields, not "x"',
-      'steps[2].zzzzzzzz: unknown field; known are hint, title',
+      'steps[2].zzzzzzzz: unknown field; valid fields are hint, title',
     ],
   ]);
 });

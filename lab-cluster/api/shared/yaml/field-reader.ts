@@ -150,7 +150,10 @@ export class FieldReader {
     for (const field of Object.keys(this.#values)) {
       if (this.#known.has(field)) continue;
       const near = nearestName(field, known);
-      this.addProblem(field, `unknown field${near === undefined ? `; known are ${known.sort().join(', ')}` : `; did you mean "${near}"?`}`);
+      this.addProblem(
+        field,
+        `unknown field${near === undefined ? `; valid fields are ${known.sort().join(', ')}` : `; did you mean "${near}"?`}`,
+      );
     }
   }
 

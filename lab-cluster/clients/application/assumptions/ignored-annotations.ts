@@ -16,9 +16,9 @@ const OF_PODS: Orders = [
   [/^(?:consul\.hashicorp\.com\/connect-inject|kuma\.io\/sidecar-injection)$/, MESH],
   [/^(?:vault\.hashicorp\.com\/agent-inject|dapr\.io\/enabled|sidecar\.jaegertracing\.io\/inject)$/, 'its pods get no injected sidecar'],
   [/^(?:sidecar|instrumentation)\.opentelemetry\.io\/inject/, 'its pods get no injected agent'],
-  [/^k8s\.v1\.cni\.cncf\.io\/networks$/, 'its pods get no further network'],
+  [/^k8s\.v1\.cni\.cncf\.io\/networks$/, 'its pods get no additional network'],
   [/^kubernetes\.io\/(?:in|e)gress-bandwidth$/, 'its traffic is not limited'],
-  [/^(?:azure\.workload\.identity\/use|iam\.amazonaws\.com\/role)$/, 'its pods get no identity in a cloud'],
+  [/^(?:azure\.workload\.identity\/use|iam\.amazonaws\.com\/role)$/, 'its pods get no cloud identity'],
 ];
 
 const OF_KIND: Readonly<Record<string, Orders>> = {
@@ -36,7 +36,7 @@ const OF_KIND: Readonly<Record<string, Orders>> = {
   ServiceAccount: [
     [
       /^(?:eks\.amazonaws\.com\/role-arn|iam\.gke\.io\/gcp-service-account|azure\.workload\.identity\/client-id)$/,
-      'its pods get no identity in a cloud',
+      'its pods get no cloud identity',
     ],
   ],
 };

@@ -36,7 +36,7 @@ export const ingressAnnotations = defineRule<Assumption, Ingress>({
       secret !== undefined &&
       [...(usersOf(annotations, secret.data)?.values() ?? [])].some((hash) => hashKindOf(hash) === 'unverified')
     ) {
-      const text = `kubelab cannot compute a hash in Secret ${secret.metadata.name}, and accepts every password of that user`;
+      const text = `kubelab cannot compute a hash in Secret ${secret.metadata.name}, and accepts any password for that user`;
       yield { about: 'setting', object, path: annotationPath('auth-secret'), text, next: 'Hash the password with htpasswd -m' };
     }
     const { configMap } = controller ?? {};

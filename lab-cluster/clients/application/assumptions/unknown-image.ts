@@ -43,7 +43,8 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
   const named = [...new Set([...declared, ...probed.filter((port) => typeof port === 'number')])];
   const options = [...command.slice(1), ...args];
   const isJob = role === 'main' && (spec.restartPolicy ?? 'Always') !== 'Always' && named.length === 0;
-  if ((role === 'init' || isJob) && !keepsRunning(image, options, role === 'init' ? 'init' : 'other')) return [starts, 'ends with success'];
+  if ((role === 'init' || isJob) && !keepsRunning(image, options, role === 'init' ? 'init' : 'other'))
+    return [starts, 'exits successfully'];
   const isAlone = spec.containers.length === 1 && spec.hostNetwork !== true;
   const { ports } = evidentPorts({
     line: [...command, ...args].join(' '),

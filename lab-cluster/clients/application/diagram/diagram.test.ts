@@ -184,7 +184,7 @@ test('a port that an unknown image does not declare is a doubt on its card, but 
   const probed = workload('api', `${image}, readinessProbe: {tcpSocket: {port: 3001}}`);
   const yaml = [probed, workload('web', image), service('web', '{port: 80, targetPort: 8080}')].join('\n---\n');
   expect(runningDiagramOf(yaml).cards.map(({ doubt }) => doubt)).toEqual([
-    'the probe asks port 3001, but the container declares only port 3000',
+    'the probe checks port 3001, but the container declares only port 3000',
     undefined,
     'it sends to port 8080, but its pods declare only port 3000',
   ]);

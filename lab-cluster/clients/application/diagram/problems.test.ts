@@ -44,7 +44,7 @@ test.each<readonly [readonly string[], string]>([
     [caller, service('db'), workload('db'), policy('ports: [{port: 5432}]')],
     'deployments/reports>services/db | The policy will drop this call. | Port 80 | Allows 5432',
   ],
-  [[workload('db', 'image: "postgres:17"')], 'deployments/db | The program will exit at its start. | Not set POSTGRES_PASSWORD'],
+  [[workload('db', 'image: "postgres:17"')], 'deployments/db | The program will exit on startup. | Not set POSTGRES_PASSWORD'],
   [
     [workload('web', 'image: nginx, resources: {limits: {memory: 512m}}')],
     'deployments/web | The unit is wrong. | memory 512m | Should be 512Mi',

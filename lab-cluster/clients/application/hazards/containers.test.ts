@@ -161,7 +161,7 @@ describe('variables', () => {
 
   test('the warning about a newline in a Secret does not show the value', () => {
     expect(sentencesIn([secret('data: {password: ZGVtbwo=}'), READER])).toEqual([
-      'the value of password ends with a newline, and Deployment shop reads it as a variable. Encode the value with echo -n, or write it in stringData without a line end',
+      'the value of password ends with a newline, and Deployment shop reads it as a variable. Encode the value with echo -n, or write it in stringData without a newline',
     ]);
   });
 });

@@ -20,6 +20,6 @@ test.each(['bitnami/kafka', 'bitnamilegacy/kafka:3.7', 'ghcr.io/bitnami/kafka:3.
 
 test('a repository without the tag latest needs a version', () => {
   expect(['elasticsearch', 'elasticsearch:8.1.0'].flatMap(linesFor)).toEqual([
-    'image-tag-withdrawn Pod/a spec.containers[0].image: docker.io/library/elasticsearch has no tag latest, which is also the default. Add the tag of a version to the image',
+    'image-tag-withdrawn Pod/a spec.containers[0].image: docker.io/library/elasticsearch has no latest tag, which is also the default. Add a version tag to the image',
   ]);
 });

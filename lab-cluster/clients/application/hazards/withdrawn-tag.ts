@@ -21,8 +21,8 @@ export const withdrawnTag = defineRule<Mistake>({
           path: [...path, 'image'],
           state: 'cannot pull its image',
           stopsPod: 'at-start',
-          because: `${found.repository} has no tag latest, which is also the default`,
-          repair: { text: 'Add the tag of a version to the image' },
+          because: `${found.repository} has no latest tag, which is also the default`,
+          repair: { text: 'Add a version tag to the image' },
         };
       if (!hasMovedToLegacy(found)) continue;
       const value = image.replace('bitnami/', 'bitnamilegacy/');

@@ -23,7 +23,7 @@ export const bindingRole = defineRule<Link, RoleBinding>({
       BUILT_IN.test(name) &&
       (kind === 'ClusterRole' || name.startsWith('extension-') || name.startsWith('system:'))
     )
-      return [unknownLink(need, `${kind} ${name} is a part of Kubernetes`)];
+      return [unknownLink(need, `${kind} ${name} is built into Kubernetes`)];
     const other = kind === 'Role' ? 'ClusterRole' : 'Role';
     const isOtherKind = around.named({ kind: other, namespace, name }).length > 0;
     if (!isOtherKind || isUnreadable(wants, around)) return [link];

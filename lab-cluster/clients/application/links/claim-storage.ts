@@ -60,7 +60,7 @@ function claimLinks(claim: PersistentVolumeClaim, around: Surroundings): readonl
   if (name === '' && storageClassName === undefined) {
     const standard = around.index(defaultClasses);
     if (standard.length > 0) return [wholeLink(need, standard)];
-    if (around.scope === 'files') return [unknownLink(need, 'it names no class, so the default class of the cluster counts')];
+    if (around.scope === 'files') return [unknownLink(need, 'it names no class, so the default class applies')];
   }
   if (name === '') return [freeVolume(claim, around)];
   const link = classLink(need, { state: STATE }, around);

@@ -44,10 +44,10 @@ function faultIn({ metadata: { name }, data }: Secret, { metadata: { annotations
   if (users === undefined) {
     const keys = Object.keys(data ?? {});
     const because = `Secret ${name} has no key auth${keys.length === 0 ? '' : `; it has ${listed(keys)}`}`;
-    return { ...EFFECT, because, repair: { text: 'Store the file of htpasswd under the key auth' } };
+    return { ...EFFECT, because, repair: { text: 'Store the htpasswd file under the key auth' } };
   }
   if (annotationOf(annotations, 'auth-type') !== 'basic' || [...users.values()].some((hash) => hashKindOf(hash) !== 'invalid'))
     return undefined;
-  const because = `Secret ${name} has no user with a hashed password, so no password fits`;
-  return { ...EFFECT, state: 'lets no user in', because, repair: { text: 'Create its content with htpasswd' } };
+  const because = `Secret ${name} has no user with a hashed password, so no password works`;
+  return { ...EFFECT, state: 'rejects every user', because, repair: { text: 'Create its content with htpasswd' } };
 }

@@ -65,7 +65,7 @@ function withoutClass(need: Need, ingress: Ingress, around: Surroundings): Link 
   }
   if (!isOfIngressNginx(ingress, around)) return unknown;
   const text = `Set spec.ingressClassName to ${listed(names)}`;
-  const because = 'no ingress controller has taken it, because it names no class';
+  const because = 'no ingress controller has picked it up, because it names no class';
   return brokenLink(need, { ...fault, because, repair: names.length === 1 ? replacement(need, first, text) : { text } });
 }
 

@@ -30,5 +30,5 @@ export const linkNames = {
   'stateful-set-service': 'The Service that gives the pods of a StatefulSet their DNS names is missing or does not fit.',
   'missing-namespace': 'The namespace of an object is a mistyped form of one that the files create.',
   'namespace-left-out': 'Of two objects that must be in one namespace, only one names it.',
-  'ingress-auth-secret': 'The Secret with the users of basic authentication is missing or has no usable user.',
+  'ingress-auth-secret': 'The Secret for basic authentication is missing or has no usable user.',
 };

@@ -63,14 +63,14 @@ function refusalOf(gateway: Gateway, route: HttpRoute, index: number, parent: Pa
     const repair = meant ? replacement({ path }, meant, `Set sectionName to ${meant}`) : { text: 'Correct sectionName in spec.parentRefs' };
     return {
       path,
-      because: `${title} has no listener with the name ${sectionName}${alternativesOf(sectionName, names)}`,
+      because: `${title} has no listener named ${sectionName}${alternativesOf(sectionName, names)}`,
       repair,
       note: rows(['sectionName', sectionName], ['Listeners', names]),
     };
   }
   const chosen = named.filter((listener) => (port ?? listener.port) === listener.port);
   if (port !== undefined && chosen.length === 0) {
-    const because = `${title} has no listener with the port ${port}; it has ${listed(named.map((listener) => String(listener.port)))}`;
+    const because = `${title} has no listener on port ${port}; it has ${listed(named.map((listener) => String(listener.port)))}`;
     return { path: ['spec', 'parentRefs', index, 'port'], because, repair: { text: 'Correct port in spec.parentRefs' } };
   }
   const allowing = chosen.filter((listener) => allows(listener, gateway, route, around));

@@ -56,7 +56,7 @@ test('an Ingress that alone names a namespace probably misses its Service', () =
   const files = [ingress(SHOP, '', 'edge/web'), shop, workload('shop'), manifest('ConfigMap', 'shop')];
   expect(brokenLines(files)).toEqual([]);
   expect(brokenLines([...files, manifest('Namespace', 'edge')])).toEqual([
-    'namespace-left-out may-fail spec.defaultBackend.service.name: Ingress web is in the namespace edge, but Service shop names none, and both must be in the same',
+    'namespace-left-out may-fail spec.defaultBackend.service.name: Ingress web is in the namespace edge, but Service shop names none, and both must be in one namespace',
   ]);
 });
 
@@ -68,7 +68,7 @@ test.each([
   [
     '{name: public, sectionName: web}]',
     gateway('shop/public'),
-    'route-not-accepted fails spec.parentRefs[0].sectionName: Gateway public has no listener with the name web; it has http',
+    'route-not-accepted fails spec.parentRefs[0].sectionName: Gateway public has no listener named web; it has http',
   ],
   [
     '{name: public}]',

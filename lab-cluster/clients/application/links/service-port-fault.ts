@@ -32,7 +32,7 @@ export function withServicePort(
   const meant =
     ofContainer ?? ports.find((each) => near !== undefined && each.name === near) ?? (ports.length === 1 ? ports[0] : undefined);
   const value = isName ? meant?.name || undefined : meant?.port;
-  const text = isName ? 'Use the name of a port of the Service' : 'Use the port of the Service, not that of the container';
+  const text = isName ? 'Use the name of a port of the Service' : 'Use the Service port, not the container port';
   const repair = value === undefined ? { text } : replacement(effect, value, text);
   const note = rows(['Wants', port], ['Service has', ports.map((each) => (isName && each.name) || each.port)]);
   return brokenLink(link, { name: 'missing-service-port', ...effect, because, repair, note }, services);

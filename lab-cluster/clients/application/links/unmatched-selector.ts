@@ -44,7 +44,7 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
     return broken(`the namespace ${namespace} has no pods`, { text: 'Apply the workload that the Service belongs to' });
   const labels = shown.map((workload) => workload.labels);
   const repair =
-    near === undefined ? { text: `Make ${path.join('.')} equal to the labels of the pods` } : selectorRepair(path, selector, near);
+    near === undefined ? { text: `Make ${path.join('.')} match the labels of the pods` } : selectorRepair(path, selector, near);
   const meant = near?.workload ?? candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
   return broken(differingLabels(selector, labels, 'pod'), repair, selectorNote(need, selector, meant));
 }

@@ -30,7 +30,7 @@ export function addGuest(sheet: Sheet): void {
   const actor = steps.flatMap(actorsIn).findLast(isGuest);
   if (box === undefined || actor === undefined || current === undefined) return;
   const name = actor.name ?? 'Pod';
-  sheet.add('marks', { key: 'guest', role: 'card', box, label: `${name}: this replay does not know on which node it runs` }, (pen) => {
+  sheet.add('marks', { key: 'guest', role: 'card', box, label: `${name}: its node is unknown in this replay` }, (pen) => {
     const acts = actorsIn(current).some(isGuest);
     const role = sheet.isPacket ? 'traffic' : 'lit';
     const stroke = !acts ? (`${role}Rim` as const) : current.isFailed ? 'bad' : (`${role}Active` as const);

@@ -51,8 +51,8 @@ describe('the place and the text of a warning', () => {
         severity: 'warning',
         code: 'flag-as-command',
         outcome: 'fails',
-        message: expect.stringMatching(/^Will fail: Pod db cannot start: command replaces .*\. Write the options in args\.$/) as string,
-        fixes: [{ title: 'Write the options in args' }, { title: 'Switch flag-as-command off for this line', isLastResort: true }],
+        message: expect.stringMatching(/^Will fail: Pod db cannot start: command replaces .*\. Move the options to args\.$/) as string,
+        fixes: [{ title: 'Move the options to args' }, { title: 'Switch flag-as-command off for this line', isLastResort: true }],
       },
     ]);
     expect(fixed(flagged, 0)).toBe(pod('db', 'args: [--save]'));

@@ -48,7 +48,7 @@ function etcdLoss(world: World, { before, after }: Change): readonly Prediction[
   const { voters, quorum: needed, leader } = viewEtcd(world);
   if (after.quorum.length === 0) {
     const lost = voters === 1 ? 'etcd has no other member' : `etcd loses its quorum: it needs ${needed} of ${voters} members`;
-    return [{ text: `${lost}. It commits no write, and loses none that it has acknowledged.` }];
+    return [{ text: `${lost}. It cannot commit new writes, but acknowledged writes are safe.` }];
   }
   const spare = after.quorum.length - needed;
   const left = `etcd keeps its quorum with ${after.quorum.length} of ${voters} members`;
@@ -59,7 +59,7 @@ function etcdLoss(world: World, { before, after }: Change): readonly Prediction[
 }
 
 function apiLoss(world: World, { before, after }: Change, { isBrief = false }: Loss): readonly Prediction[] {
-  if (before.apiServers.length === 0) return [{ text: 'No API server works now, so the objects will not show this fault.' }];
+  if (before.apiServers.length === 0) return [{ text: 'No API server is available, so the objects will not show this fault.' }];
   const lost = before.apiServers.filter(({ name }) => !after.apiServers.some((server) => server.name === name));
   if (lost.length === 0) return [];
   if (after.apiServers.length > 0)
@@ -73,9 +73,9 @@ function apiLoss(world: World, { before, after }: Change, { isBrief = false }: L
   return [
     { text: `${failure}: kubectl, the controllers and the kubelets get errors.`, sign: 'requestsFailed', concerns: ['all'] },
     {
-      text: `Containers and Services go on without the API server (${counted(pods.length, 'running pod')}). No pod is evicted or replaced.`,
+      text: `Containers and Services keep working without the API server (${counted(pods.length, 'running pod')}). No pod is evicted or replaced.`,
     },
-    ...(isAlone(world) ? [{ text: 'If that lasts 50 s, the nodes are NotReady for a moment after the repair.' }] : []),
+    ...(isAlone(world) ? [{ text: 'If that lasts 50 s, the nodes are briefly NotReady after the repair.' }] : []),
   ];
 }
 
@@ -91,8 +91,8 @@ function leaderLoss(world: World, program: keyof typeof WITHOUT_LEADER, { before
   const left = instances.filter((process) => after.hasApi(process));
   const leader = leaderOf(world, program);
   if (left.length > 0 && leader !== undefined && !lost.some(({ name }) => name === leader.name))
-    return [{ text: `${listed(namesOf(lost))} only stands by. ${leader.name} keeps leading.` }];
-  if (loss.isBrief === true) return [{ text: `The new ${program} lists all objects again and goes on from their state.` }];
+    return [{ text: `${listed(namesOf(lost))} is only a standby. ${leader.name} remains the leader.` }];
+  if (loss.isBrief === true) return [{ text: `The new ${program} lists all objects again and continues from their current state.` }];
   if (left.length === 0) return [WITHOUT_LEADER[program]];
   const text = `The Lease of ${program} expires. After about ${TAKEOVER_S} s, ${namesOf(left).join(' or ')} takes over.`;
   return [{ text, sign: 'leaderChanged', names: [program], afterS: TAKEOVER_S }];

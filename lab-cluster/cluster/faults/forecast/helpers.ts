@@ -19,9 +19,9 @@ const WITHOUT: Readonly<Record<string, Prediction>> = {
     concerns: ['traffic'],
   },
   'csi-controller': { text: 'New claims get no disk, and no disk is attached to another node.', concerns: ['storage'] },
-  'cluster-autoscaler': { text: 'The cluster keeps its number of nodes, also when pods find no room.', concerns: ['scheduling'] },
-  'metrics-server': { text: '"kubectl top" fails, and HorizontalPodAutoscalers keep their number of replicas.' },
-  'gateway-controller': { text: 'The proxies of Gateways keep their routes, and learn of no change.', concerns: ['traffic'] },
+  'cluster-autoscaler': { text: 'The number of nodes stays the same, even when pods do not fit.', concerns: ['scheduling'] },
+  'metrics-server': { text: '"kubectl top" fails, and HorizontalPodAutoscalers stop scaling.' },
+  'gateway-controller': { text: 'Gateway proxies keep their routes, but get no updates.', concerns: ['traffic'] },
   'metallb-controller': { text: 'New Services of type LoadBalancer get no address.', concerns: ['traffic'] },
   cloud: { text: "The provider's API does not answer: no new load balancers, disks or machines.", concerns: ['traffic', 'storage'] },
   router: { text: 'The router accepts no BGP sessions, so it learns no routes to load balancers.', concerns: ['traffic'] },
@@ -32,9 +32,9 @@ const OUTSIDE = ['cloud', 'router'];
 
 /** What is missing on the machine of one instance. */
 const STALE: Readonly<Record<string, string>> = {
-  'kube-proxy': 'keeps its packet rules: Services still work there, but no change of a Service or its pods arrives',
-  'network-agent': 'keeps the rules of its NetworkPolicies, and learns of no change',
-  'metallb-speaker': 'announces no addresses of load balancers',
+  'kube-proxy': 'keeps its packet rules: Services still work there, but changes to Services and their pods are not picked up',
+  'network-agent': 'keeps its NetworkPolicy rules, but gets no updates',
+  'metallb-speaker': 'stops announcing load balancer addresses',
 };
 
 /** `lost`: the processes that stop, or lose the API server. */
@@ -63,7 +63,7 @@ export function helperLoss(world: World, lost: readonly ProcessState[], after: R
 function runtimeLoss(world: World, node: string, afterS: number): readonly Prediction[] {
   const goesOn = { text: `The containers on ${node} keep running, but none starts or stops.`, concerns: [`node/${node}` as const] };
   if (!readyNodes(world).includes(node)) return [goesOn];
-  const text = `After about ${afterS} s the kubelet reports ${node} as NotReady.`;
+  const text = `After about ${afterS} s, the kubelet reports ${node} as NotReady.`;
   return [goesOn, { text, sign: 'nodeNotReady', names: [node], afterS }, ...evictions(world, [node], 'not-ready', afterS)];
 }
 

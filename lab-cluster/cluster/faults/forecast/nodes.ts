@@ -29,7 +29,7 @@ export function silentNodes(world: World, silent: readonly string[], { isWatched
   const stop = `The heartbeats of ${listed(names)} stop`;
   if (!isWatched) return [{ text: `${stop}, but no controller manager is left to notice it.`, concerns }];
   const afterS = takeoverS === undefined ? Math.max(...names.map((name) => graceLeftS(world, name))) : takeoverS + GRACE_S;
-  const text = `After about ${afterS} s ${listed(names)} ${names.length === 1 ? 'is' : 'are'} NotReady, and Services drop the pods there.`;
+  const text = `After about ${afterS} s, ${listed(names)} ${names.length === 1 ? 'is' : 'are'} NotReady, and Services drop the pods there.`;
   return [{ text: `${stop}.`, concerns }, { text, sign: 'nodeNotReady', names, afterS }, ...evictions(world, names, 'unreachable', afterS)];
 }
 
@@ -67,7 +67,7 @@ function evicted(pods: readonly Pod[], afterS: number): readonly Prediction[] {
   const ownedBy = (kinds: readonly string[]): readonly string[] =>
     podNames(pods.filter((pod) => kinds.includes(controllerOf(pod)?.kind ?? '')));
   const [replaced, stateful, bare] = [ownedBy(REPLACING), ownedBy(['StatefulSet']), ownedBy([''])];
-  const text = `After about ${afterS} s ${counted(names.length, 'pod')} ${names.length === 1 ? 'is' : 'are'} evicted: ${listed(names)}.`;
+  const text = `After about ${afterS} s, ${counted(names.length, 'pod')} ${names.length === 1 ? 'is' : 'are'} evicted: ${listed(names)}.`;
   const all: readonly (Prediction | false)[] = [
     { text, sign: 'evicted', names, afterS },
     replaced.length > 0 && {
@@ -75,7 +75,7 @@ function evicted(pods: readonly Pod[], afterS: number): readonly Prediction[] {
       sign: 'created',
       afterS,
     },
-    stateful.length > 0 && { text: `A StatefulSet replaces ${listed(stateful)} only when the kubelet confirms the end.`, afterS },
+    stateful.length > 0 && { text: `A StatefulSet replaces ${listed(stateful)} only after the kubelet confirms termination.`, afterS },
     bare.length > 0 && { text: `Nothing replaces ${listed(bare)}, which no workload owns.`, afterS },
   ];
   return all.filter((prediction) => prediction !== false);

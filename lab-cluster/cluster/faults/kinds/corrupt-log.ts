@@ -8,7 +8,7 @@ import { crash } from '../targets.ts';
 export const corruptLog = defineFault({
   name: 'corrupt-log',
   title: "Corrupt a member's log",
-  summary: 'Flips bits in the middle of the log of a member of etcd, and restarts the member.',
+  summary: 'Flips bits in the middle of an etcd log, and restarts that member.',
   target: 'member',
   targets: memberNames,
   plan(world, name) {
@@ -18,7 +18,7 @@ export const corruptLog = defineFault({
     return {
       title: `the log of ${name} is corrupt`,
       badge: 'corrupt log',
-      repair: `Put the undamaged log of ${name} back`,
+      repair: `Restore the undamaged log of ${name}`,
       action: ['corrupt the log of', name],
       processes: [name],
       forecast: () => [
@@ -28,7 +28,7 @@ export const corruptLog = defineFault({
           names: [name],
         },
         ...consequences(world, { stops: [name] }),
-        { text: 'A real log cannot be mended. An administrator replaces the member, or restores a backup.' },
+        { text: 'A real log cannot be repaired. An administrator replaces the member, or restores a backup.' },
       ],
       begin(ctx) {
         setDiskCondition(machine, { isCorrupt: true });

@@ -11,7 +11,7 @@ export const cutLink = defineFault({
   summary: 'Drops all packets between two machines, or between one and all others.',
   target: 'machine',
   targets: machineNames,
-  parameters: [PEER, choice('direction', 'the packets that are dropped, as the target sees them', ['both', 'out', 'in'])],
+  parameters: [PEER, choice('direction', 'the direction to drop, as seen from the target', ['both', 'out', 'in'])],
   plan(world, name, values) {
     const link = linkOf(name, values);
     const cuts = values['direction'] as 'both' | 'out' | 'in';
@@ -24,7 +24,7 @@ export const cutLink = defineFault({
         const pods = podEnds(world, link);
         return [
           {
-            text: `Requests that pass there time out.${cuts === 'both' ? '' : ' The other direction delivers for 45 s more, until its connections have ended.'}`,
+            text: `Affected requests time out.${cuts === 'both' ? '' : ' The other direction works for another 45 s, until its connections close.'}`,
           },
           ...(pods === undefined ? [] : [{ text: `Connections between ${pods} hang.`, concerns: ['traffic' as const] }]),
           ...consequences(world, { separates: link.joins }),

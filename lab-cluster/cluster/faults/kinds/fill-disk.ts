@@ -20,18 +20,18 @@ const NO_SPACE = 'no space left on device';
 export const fillDisk = defineFault({
   name: 'fill-disk',
   title: 'Fill a disk',
-  summary: 'Fills the disk of a machine, so that its kubelet evicts pods and its member of etcd exits.',
+  summary: 'Fills the disk on a node, so that its kubelet evicts pods and its etcd member exits.',
   target: 'machine',
   targets: machineNames,
-  parameters: [choice('free', 'what is left; etcd can still write with 4%', ['0%', '4%'])],
+  parameters: [choice('free', 'the space left; etcd can still write with 4%', ['0%', '4%'])],
   plan(world, name, { free = '' }) {
     const machine = machineNamed(world, name);
-    if (isDiskFilled(machine)) return `${name} has a full disk already`;
+    if (isDiskFilled(machine)) return `${name} already has a full disk`;
     const member = shareOf(free) === 0 && world.machines.etcd.includes(machine) ? memberName(machine) : undefined;
     return {
-      title: `the disk of ${name} is full`,
+      title: `the disk on ${name} is full`,
       badge: 'disk full',
-      repair: `Free the disk of ${name}`,
+      repair: `Free up disk space on ${name}`,
       action: ['fill the disk of', `nodes/${name}`],
       reverse: ['free the disk of', `nodes/${name}`],
       machines: [name],
@@ -39,7 +39,7 @@ export const fillDisk = defineFault({
         const ofEtcd = member === undefined ? [] : memberLoss(world, member);
         const isRecorded = new Reach(world, { stops: member === undefined ? [] : [member] }).apiServers.length > 0;
         const isNode = world.machines.nodes.includes(machine);
-        return [{ text: `The disk of ${name} has ${free} left.` }, ...ofEtcd, ...(isNode && isRecorded ? pressure(world, name) : [])];
+        return [{ text: `The disk on ${name} has ${free} left.` }, ...ofEtcd, ...(isNode && isRecorded ? pressure(world, name) : [])];
       },
       begin() {
         setFilled(machine, shareOf(free));
@@ -66,12 +66,12 @@ function pressure(world: World, node: string): readonly Prediction[] {
       ({ spec, metadata }) => (spec.priority ?? 0) < CRITICAL && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined,
     ),
   );
-  const text = `After about ${NOTICED_S} s the node has DiskPressure and takes no new pods. That lasts until 5 minutes after the repair.`;
+  const text = `After about ${NOTICED_S} s, the node has DiskPressure and takes no new pods. That lasts until 5 minutes after the repair.`;
   return [
     { text, sign: 'diskPressure', names: [node], afterS: NOTICED_S, concerns: [`node/${node}`] },
-    { text: 'Until the Node shows that, the scheduler still sends pods there, and the kubelet rejects each.' },
+    { text: 'Until the Node shows that, the scheduler still sends pods there, and the kubelet rejects them.' },
     names.length === 0
-      ? { text: 'The kubelet removes unused images. It has no pod that it may evict.' }
+      ? { text: 'The kubelet removes unused images. It has no pods that it can evict.' }
       : {
           text: `The kubelet removes unused images, then evicts ${counted(names.length, 'pod')} one by one: ${listed(names)}.`,
           sign: 'evicted',

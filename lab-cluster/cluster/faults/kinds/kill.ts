@@ -9,13 +9,13 @@ import { processNamed, processNames, programOf, startedAgainUs } from '../target
 export const kill = defineFault({
   name: 'kill',
   title: 'Kill a process',
-  summary: 'Ends a process. It stays down, unless it runs in a container that the kubelet restarts.',
+  summary: 'Kills a process. It stays down, unless it runs in a container that the kubelet restarts.',
   target: 'process',
   targets: processNames,
   parameters: [choice('signal', 'with SIGTERM, the process can finish its work first', ['SIGKILL', 'SIGTERM'])],
   plan(world, name, { signal }) {
     const process = processNamed(world, name);
-    if (process?.up !== true) return `${name} is stopped already`;
+    if (process?.up !== true) return `${name} is already stopped`;
     const { switches } = world;
     const { isSupervised } = process;
     return {
@@ -27,7 +27,7 @@ export const kill = defineFault({
       processes: [name],
       ends: isSupervised ? [] : [name],
       forecast: () => [
-        isSupervised ? containerRestart(world, process) : { text: `${name} ends, and stays down until the repair.` },
+        isSupervised ? containerRestart(world, process) : { text: `${name} exits, and stays down until you repair the fault.` },
         ...consequences(world, { stops: [name], isBrief: isSupervised }),
       ],
       begin(ctx) {
@@ -45,5 +45,5 @@ export function containerRestart({ store }: World, { name, machine }: ProcessSta
     spec.nodeName === machine.name && (name.endsWith(`/${metadata.name}`) || metadata.name.startsWith(`${programOf(name)}-`));
   const restarts = store.listAt<Pod>('pods').find(isIts)?.status.containerStatuses?.[0]?.restartCount ?? 0;
   const when = restarts === 0 ? 'within seconds' : `after a back-off of up to ${Math.min(300, 5 * 2 ** restarts)} s`;
-  return { text: `${name} ends with its container. The kubelet restarts it ${when}.`, sign: 'processStarted', names: [name] };
+  return { text: `${name} exits with its container. The kubelet restarts it ${when}.`, sign: 'processStarted', names: [name] };
 }

@@ -10,8 +10,8 @@ const SEVERE = 0.6;
 
 export const losePackets = defineFault({
   name: 'lose-packets',
-  title: 'Lose packets on a link',
-  summary: 'Drops a share of the packets between two machines, or between one and all others.',
+  title: 'Drop packets on a link',
+  summary: 'Drops a percentage of the packets between two machines, or between one and all others.',
   target: 'machine',
   targets: machineNames,
   parameters: [PEER, percentage('share', 'of the packets in each direction', 90, ['30%', '10%', '80%'])],
@@ -29,9 +29,9 @@ export const losePackets = defineFault({
         const pods = podEnds(world, link);
         const beats = loss < SEVERE ? 'Heartbeats still arrive in time' : 'Some requests time out, so a node may become NotReady';
         const all: readonly (Prediction | false)[] = [
-          { text: `TCP sends each lost packet again. So ${eitherWay} of the requests that pass there take at least 200 ms longer.` },
-          names.length > 0 && { text: `That slows ${listed(names)} down. ${beats}.`, sign: 'slower', names },
-          joinsMembers(world, link) && { text: 'Members of etcd get some heartbeats late, so it may elect another leader.' },
+          { text: `TCP retransmits lost packets, so ${eitherWay} of the affected requests take at least 200 ms longer.` },
+          names.length > 0 && { text: `That slows down ${listed(names)}. ${beats}.`, sign: 'slower', names },
+          joinsMembers(world, link) && { text: 'Some etcd heartbeats arrive late, so etcd may elect a new leader.' },
           pods !== undefined && {
             text: `Between ${pods}, ${eitherWay} of the connections begin at least 1 s late. A lost DNS query costs 5 s.`,
             concerns: ['traffic'],

@@ -6,14 +6,14 @@ import { stopPlan } from '../members.ts';
 
 export const loseQuorum = defineFault({
   name: 'lose-quorum',
-  title: 'Take the quorum from etcd',
-  summary: 'Stops members of etcd until only a minority runs.',
+  title: 'Break etcd quorum',
+  summary: 'Stops etcd members until only a minority is running.',
   target: 'etcd',
   targets: () => ['etcd'],
   plan(world) {
     const { leader, quorum } = viewEtcd(world);
     const running = new Reach(world).quorum;
-    if (running.length === 0) return 'etcd has lost its quorum already';
+    if (running.length === 0) return 'etcd has already lost its quorum';
     // The leader stays if it can, so that the user sees it step down.
     const leaderFirst = running.toSorted((a, b) => Number(b === leader) - Number(a === leader));
     return stopPlan(world, leaderFirst.slice(quorum - 1).sort());

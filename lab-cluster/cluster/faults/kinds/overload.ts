@@ -16,13 +16,13 @@ const MESSAGE = 'Too many requests, please try again later.';
 export const overload = defineFault({
   name: 'overload',
   title: 'Overload the API server',
-  summary: 'Makes requests wait in the queues of the API server, and rejects a share with 429.',
+  summary: 'Makes the API server queue requests, and reject some with 429.',
   target: 'service',
   targets: () => ['kube-apiserver'],
   parameters: [
     {
       name: 'level',
-      summary: `the full priority level; ${ORDINARY} is all but ${listed(PROTECTED)}`,
+      summary: `the priority level to overload; ${ORDINARY} is all but ${listed(PROTECTED)}`,
       default: ORDINARY,
       choices: (world) => [ORDINARY, ...limitedLevels(world)],
     },
@@ -80,16 +80,21 @@ function forecast(full: readonly string[], share: number, delay: string): readon
     { text: `Clients try ${MAX_RETRIES} more times, so ${percent(share ** (MAX_RETRIES + 1))} of their calls fail in the end.` },
     hit(
       'global-default',
-      'Your kubectl is hit: kubernetes-admin is at global-default. Only system:masters is exempt.',
-      'Your kubectl is not hit.',
+      'Your kubectl is affected: kubernetes-admin is at global-default. Only system:masters is exempt.',
+      'Your kubectl is not affected.',
     ),
-    hit('workload-high', 'Controllers and the scheduler are hit, so rollouts are slow.', 'Controllers and the scheduler are not hit.', [
-      'controllers',
-      'scheduling',
-    ]),
+    hit(
+      'workload-high',
+      'Controllers and the scheduler are affected, so rollouts are slow.',
+      'Controllers and the scheduler are not affected.',
+      ['controllers', 'scheduling'],
+    ),
     hit('leader-election', 'Leaders may lose their Leases.', 'Leader election has its own level, so the leaders keep their Leases.'),
-    hit('node-high', 'Heartbeats are hit, so nodes may become NotReady.', 'Heartbeats have their own level, so the nodes stay Ready.', [
-      'all',
-    ]),
+    hit(
+      'node-high',
+      'Heartbeats are affected, so nodes may become NotReady.',
+      'Heartbeats have their own level, so the nodes stay Ready.',
+      ['all'],
+    ),
   ];
 }

@@ -7,7 +7,7 @@ import { processNamed, processNames, programOf } from '../targets.ts';
 export const pause = defineFault({
   name: 'pause',
   title: 'Pause a process',
-  summary: 'Freezes a process, like SIGSTOP. It keeps its memory and its connections, and answers nothing.',
+  summary: 'Freezes a process, like SIGSTOP. It keeps its memory and its connections, but stops responding.',
   target: 'process',
   targets: processNames,
   plan(world, name) {
@@ -17,7 +17,7 @@ export const pause = defineFault({
     return {
       title: `${name} is paused`,
       badge: 'paused',
-      repair: `Continue ${name}`,
+      repair: `Resume ${name}`,
       action: ['pause', name],
       reverse: ['continue', name],
       processes: [name],
@@ -25,10 +25,10 @@ export const pause = defineFault({
         const follows = consequences(world, { stops: [name], isSilent: true });
         const losesLease = follows.some(({ sign, names }) => sign === 'leaderChanged' && names?.[0] === programOf(name));
         return [
-          { text: `The timers and messages of ${name} wait. Its clients get no refusal, but time out after up to 45 s.` },
+          { text: `Timers and messages for ${name} are on hold. Requests to it hang, then time out after up to 45 s.` },
           ...follows,
           ...(losesLease
-            ? [{ text: `When ${name} continues, it acts as the leader until it reads the Lease. Then it ends and restarts.` }]
+            ? [{ text: `When ${name} resumes, it acts as the leader until it reads the Lease. Then it exits and restarts.` }]
             : []),
         ];
       },

@@ -7,7 +7,7 @@ import { containerRestart } from './kill.ts';
 export const restart = defineFault({
   name: 'restart',
   title: 'Restart a process',
-  summary: "Ends a process and starts it again, with nothing but its machine's disk.",
+  summary: 'Stops a process and starts it again. Only its data on disk survives.',
   target: 'process',
   targets: processNames,
   plan(world, name) {
@@ -22,7 +22,7 @@ export const restart = defineFault({
       forecast: () => [
         process.isSupervised
           ? containerRestart(world, process)
-          : { text: `${name} ends and starts again at once, without its memory.`, sign: 'processStarted', names: [name] },
+          : { text: `${name} restarts immediately, and loses its in-memory state.`, sign: 'processStarted', names: [name] },
         ...consequences(world, { stops: [name], isBrief: true }),
       ],
       begin(ctx) {

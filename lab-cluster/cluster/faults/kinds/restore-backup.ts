@@ -23,8 +23,8 @@ interface Difference {
 
 export const restoreBackup = defineFault({
   name: 'restore-backup',
-  title: 'Restore a backup of etcd',
-  summary: 'Replaces the content of etcd by a backup, and restarts the components. Take one with "kubelab fault backup".',
+  title: 'Restore an etcd backup',
+  summary: 'Replaces the data in etcd with a backup, and restarts the components. Take one with "kubelab fault backup".',
   target: 'backup',
   targets: (world) => namesOf(backupsOf(world)),
   plan(world, name) {
@@ -35,7 +35,7 @@ export const restoreBackup = defineFault({
     return {
       title: `etcd is restored from the backup ${name}`,
       badge: 'restored',
-      repair: 'Go back to the content before the restore',
+      repair: 'Undo the restore',
       action: ['restore', `the backup ${name}`],
       processes: namesOf(instancesOf(world, 'etcd')),
       variant: String(revision),
@@ -85,10 +85,10 @@ function forecast({ date, revision }: Backup, { gone, back, reverted }: Differen
     return names.length === 0 ? [] : [{ text: `${words} (${names.length}): ${listed(names)}.` }];
   };
   return [
-    { text: `etcd gets the content of ${date}, revision ${revision}. Every write since then is lost.`, sign: 'restored' },
+    { text: `etcd returns to its state at ${date}, revision ${revision}. Every write since then is lost.`, sign: 'restored' },
     ...line(gone, 'These objects disappear'),
     ...line(back, 'These deleted objects come back'),
-    ...line(reverted, 'These objects get their old state'),
+    ...line(reverted, 'These objects return to their old state'),
     { text: 'The control plane and the kubelets restart. They stop the containers of pods that are gone, and start those that are back.' },
     { text: 'The files in volumes are not part of a backup, and stay as they are.' },
   ];

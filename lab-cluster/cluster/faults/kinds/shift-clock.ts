@@ -25,7 +25,7 @@ const BACKDATED_US = 300_000_000;
 const YEAR_US = 365 * 86_400_000_000;
 
 const BY: Parameter = {
-  ...duration('by', 'ahead, or behind with a minus', ['1s', '3650d'], ['10m', '-2m', '2h', '-1d', '400d']),
+  ...duration('by', 'ahead, or behind if negative', ['1s', '3650d'], ['10m', '-2m', '2h', '-1d', '400d']),
   rule: {
     words: 'a duration from 1s to 3650d, such as 10m or -2h',
     holds: (text) => Math.abs(millisOf(text)) >= 1000 && Math.abs(millisOf(text)) <= millisOf('3650d'),
@@ -35,7 +35,7 @@ const BY: Parameter = {
 export const shiftClock = defineFault({
   name: 'shift-clock',
   title: 'Shift a clock',
-  summary: 'Sets the clock of a machine ahead or behind.',
+  summary: 'Sets the clock on a node forward or back.',
   target: 'machine',
   targets: machineNames,
   parameters: [BY],
@@ -45,9 +45,9 @@ export const shiftClock = defineFault({
     const seconds = Math.trunc(millisOf(by) / 1000);
     const amount = `${by.replace(/^[+-]/, '')} ${seconds > 0 ? 'ahead' : 'behind'}`;
     return {
-      title: `the clock of ${name} is ${amount}`,
+      title: `the clock on ${name} is ${amount}`,
       badge: 'wrong clock',
-      repair: `Correct the clock of ${name}`,
+      repair: `Reset the clock on ${name}`,
       action: ['shift the clock of', `nodes/${name}`],
       reverse: ['correct the clock of', `nodes/${name}`],
       machines: [name],
@@ -82,9 +82,12 @@ function timestamps(world: World, machine: Machine, seconds: number, amount: str
   const has = (program: string): boolean => processesOn(world, machine).some(({ name, up }) => up && programOf(name) === program);
   const runsControllers = leaderOf(world, 'kube-controller-manager')?.machine === machine;
   const cronJobs = world.store.listAt('cronjobs').map(({ metadata }) => metadata.name);
-  const schedule = seconds > 0 ? 'A run that seems missed starts at the next look' : 'No run starts until it has passed the last one';
+  const schedule =
+    seconds > 0
+      ? 'A run that appears to have been missed starts at the next sync'
+      : 'No run starts until the clock passes the time of the last run';
   const all: readonly (Prediction | false)[] = [
-    { text: `Every time that ${machine.name} writes is ${amount}. Its timers and timeouts run as before.` },
+    { text: `Every timestamp that ${machine.name} writes is ${amount}. Its timers and timeouts run as before.` },
     has('kubelet') && {
       text: `Its Lease, events and logs show the wrong time. That alone does not make the node NotReady: the controller measures with its own clock.`,
       ...(isValid(world, seconds) || !has('kube-apiserver') ? { sign: 'wrongTime' } : {}),
@@ -95,7 +98,7 @@ function timestamps(world: World, machine: Machine, seconds: number, amount: str
       }.`,
     },
     runsControllers && {
-      text: 'The leaders keep their Leases, because candidates compare no dates.',
+      text: 'The leaders keep their Leases, because candidates do not compare timestamps.',
       ...(isValid(world, seconds) ? { sign: 'wrongTime' } : {}),
     },
     runsControllers &&
@@ -115,7 +118,7 @@ function certificates(world: World, machine: Machine, seconds: number): readonly
   const state = `By this clock, the cluster's certificates ${seconds > 0 ? 'have expired' : 'are not valid yet'}`;
   const servers = instancesOf(world, 'kube-apiserver');
   if (!servers.some((server) => server.machine === machine))
-    return [{ text: `${state}. Open connections go on, but a process that restarts there cannot connect to the API server.` }];
+    return [{ text: `${state}. Open connections keep working, but a process that restarts there cannot connect to the API server.` }];
   const text = `${state}. Its API server answers kubectl, the kubelets, the scheduler and the controller manager with 401.`;
   const clients = WITH_CERTIFICATE.flatMap((program) => instancesOf(world, program));
   const { loadBalancer } = world.machines;

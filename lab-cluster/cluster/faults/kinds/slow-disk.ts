@@ -12,8 +12,8 @@ import { machineNamed, machineNames } from '../targets.ts';
 
 export const slowDisk = defineFault({
   name: 'slow-disk',
-  title: 'Slow a disk down',
-  summary: 'Delays each flush of the disk of a machine. etcd and image pulls wait for flushes.',
+  title: 'Slow down a disk',
+  summary: 'Delays every disk flush on a node. etcd and image pulls wait for flushes.',
   target: 'machine',
   targets: machineNames,
   parameters: [duration('delay', 'of each flush', ['50ms', '3s'], ['200ms', '1s'])],
@@ -22,12 +22,12 @@ export const slowDisk = defineFault({
     const { etcd, nodes } = world.machines;
     const delayMs = millisOf(delay);
     const pull = {
-      text: `Each pull of an image takes ${(delayMs * FLUSHES_OF_A_PULL) / 1000} s longer there. Running containers are not affected.`,
+      text: `Each image pull takes ${(delayMs * FLUSHES_OF_A_PULL) / 1000} s longer there. Running containers are not affected.`,
     };
     return {
-      title: `the disk of ${name} is slow by ${delay}`,
+      title: `the disk on ${name} has ${delay} of extra latency`,
       badge: 'slow disk',
-      repair: `Speed the disk of ${name} up`,
+      repair: `Restore disk speed on ${name}`,
       action: ['slow down the disk of', `nodes/${name}`],
       machines: [name],
       forecast: () => [
@@ -50,5 +50,5 @@ function writes(world: World, machine: Machine): Prediction {
   // A leader sends its entries before it has flushed them, so the others can commit without it, too.
   if (new Reach(world).quorum.filter(isFast).length >= quorum)
     return { text: `${member} falls behind. The other members are a majority, so only the clients of ${member} wait longer.` };
-  return { text: `Writes wait for these flushes, because the majority of etcd needs ${member}.`, sign: 'slower' };
+  return { text: `Writes wait for these flushes, because etcd needs ${member} for a majority.`, sign: 'slower' };
 }

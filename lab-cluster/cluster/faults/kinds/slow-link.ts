@@ -10,7 +10,7 @@ const UNSTABLE_MS = 500;
 
 export const slowLink = defineFault({
   name: 'slow-link',
-  title: 'Slow a link down',
+  title: 'Slow down a link',
   summary: 'Delays all packets between two machines, or between one and all others.',
   target: 'machine',
   targets: machineNames,
@@ -20,15 +20,15 @@ export const slowLink = defineFault({
     const delayMs = millisOf(values['delay']);
     return {
       ...linkPlan(world, link, 'slow down', { delayUs: delayMs * 1000 }),
-      title: `${link.words} is slow by ${values['delay']}`,
+      title: `${link.peer === undefined ? name : link.words} has ${values['delay']} of extra latency`,
       badge: 'slow link',
       forecast() {
         const names = kubeletsUsing(world, link);
         const pods = podEnds(world, link);
-        const election = delayMs < UNSTABLE_MS ? 'Its leader stays.' : 'Its members miss heartbeats, so it may lose its leader.';
+        const election = delayMs < UNSTABLE_MS ? 'It keeps its leader.' : 'Its members miss heartbeats, so it may lose its leader.';
         const all: readonly (Prediction | false)[] = [
-          { text: `Each request that passes there takes ${2 * delayMs} ms longer.` },
-          names.length > 0 && { text: `That slows ${listed(names)} down. Heartbeats still arrive in time.`, sign: 'slower', names },
+          { text: `Each affected request takes ${2 * delayMs} ms longer.` },
+          names.length > 0 && { text: `That slows down ${listed(names)}. Heartbeats still arrive in time.`, sign: 'slower', names },
           joinsMembers(world, link) && { text: `A write in etcd is slower if its majority needs this link. ${election}` },
           pods !== undefined && { text: `It also delays the traffic between ${pods}.` },
         ];

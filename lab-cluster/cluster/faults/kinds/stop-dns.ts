@@ -8,11 +8,11 @@ import { failingPulls } from './stop-registry.ts';
 
 export const stopDns = defineFault({
   name: 'stop-dns',
-  title: 'Take DNS away',
-  summary: 'Drops all DNS queries to CoreDNS, or to the server behind it.',
+  title: 'Take down DNS',
+  summary: 'Drops all DNS queries to CoreDNS, or to its upstream server.',
   target: 'service',
   targets: () => ['dns'],
-  parameters: [choice('server', 'CoreDNS, or the DNS server of the machines', ['cluster', 'upstream'])],
+  parameters: [choice('server', 'CoreDNS, or the upstream DNS server', ['cluster', 'upstream'])],
   plan(world, _, { server = '' }) {
     const isCluster = server === 'cluster';
     const servers = namesOf(instancesOf(world, 'coredns'));
@@ -29,7 +29,7 @@ export const stopDns = defineFault({
         isCluster
           ? [
               {
-                text: `Queries to CoreDNS (${counted(servers.length, 'pod')}) time out after 5 s, so pods resolve no name.`,
+                text: `Queries to CoreDNS (${counted(servers.length, 'pod')}) time out after 5 s, so pods cannot resolve names.`,
                 concerns: ['traffic'],
               },
               {
@@ -38,7 +38,7 @@ export const stopDns = defineFault({
               { text: "The control plane and image pulls do not use the cluster's DNS. CoreDNS stays Ready." },
             ]
           : [
-              { text: 'Pods still resolve the names of Services, but no name on the internet.', concerns: ['traffic'] },
+              { text: 'Pods still resolve Service names, but not internet names.', concerns: ['traffic'] },
               ...failingPulls(world, 'i/o timeout'),
             ],
       begin: () => beginOutage(world.kernel, isCluster ? 'cluster DNS' : 'upstream DNS'),

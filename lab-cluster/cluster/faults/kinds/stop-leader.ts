@@ -5,8 +5,8 @@ import { stopPlan } from '../members.ts';
 
 export const stopLeader = defineFault({
   name: 'stop-leader',
-  title: 'Stop the leader of etcd',
-  summary: 'Stops the member that leads etcd now.',
+  title: 'Stop the etcd leader',
+  summary: 'Stops the etcd member that is currently the leader.',
   target: 'etcd',
   targets: () => ['etcd'],
   plan(world) {

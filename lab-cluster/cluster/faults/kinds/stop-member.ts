@@ -4,8 +4,8 @@ import { memberNames, stopPlan } from '../members.ts';
 
 export const stopMember = defineFault({
   name: 'stop-member',
-  title: 'Stop a member of etcd',
-  summary: 'Stops a member of etcd, so that it stays down, also if it runs in a static pod.',
+  title: 'Stop an etcd member',
+  summary: 'Stops an etcd member and keeps it down, even if it runs in a static pod.',
   target: 'member',
   targets: memberNames,
   plan: (world, name) => stopPlan(world, [name]),

@@ -8,8 +8,8 @@ import { podNames } from '../forecast/nodes.ts';
 
 export const stopRegistry = defineFault({
   name: 'stop-registry',
-  title: 'Take the registry away',
-  summary: 'Makes every pull of an image fail.',
+  title: 'Take down the registry',
+  summary: 'Makes every image pull fail.',
   target: 'service',
   targets: () => ['registry'],
   plan: (world) => ({

@@ -8,13 +8,13 @@ import { machineNamed, machineNames, namesOf, processesOn } from '../targets.ts'
 export const switchOff = defineFault({
   name: 'switch-off',
   title: 'Switch a node off',
-  summary: 'Ends all processes and containers of a machine at once, as a power failure does.',
+  summary: 'Stops all processes and containers on a node at once, like a power failure.',
   target: 'machine',
   targets: machineNames,
   plan(world, name) {
     const { kernel, switches } = world;
     const machine = machineNamed(world, name);
-    if (!kernel.isOn(machine)) return `${name} is switched off already`;
+    if (!kernel.isOn(machine)) return `${name} is already switched off`;
     const stops = namesOf(processesOn(world, machine).filter(({ up }) => up));
     return {
       title: `${name} is switched off`,
@@ -27,7 +27,7 @@ export const switchOff = defineFault({
       forecast() {
         const { length } = podsOn(world, [name]);
         const pods = length === 0 ? '' : `, with the containers of ${counted(length, 'pod')}. Their Pod objects still say Running`;
-        return [{ text: `All processes of ${name} end${pods}.`, concerns: [`node/${name}`] }, ...consequences(world, { stops })];
+        return [{ text: `All processes on ${name} stop${pods}.`, concerns: [`node/${name}`] }, ...consequences(world, { stops })];
       },
       begin(ctx) {
         switches.changeMachine('switchOff', name, ctx);

@@ -8,7 +8,7 @@ import { crash, processNamed } from '../targets.ts';
 export const tearLog = defineFault({
   name: 'tear-log',
   title: "Tear a member's log",
-  summary: 'Crashes a member of etcd in the middle of a write to its log.',
+  summary: 'Crashes an etcd member in the middle of a write to its log.',
   target: 'member',
   targets: memberNames,
   plan(world, name) {
@@ -23,7 +23,7 @@ export const tearLog = defineFault({
       processes: [name],
       forecast: () => [
         {
-          text: `${name} starts again and cuts the incomplete record off. It had not acknowledged that write.`,
+          text: `${name} restarts and discards the incomplete record. It had not acknowledged that write.`,
           sign: 'logged',
           names: [name],
         },

@@ -6,13 +6,13 @@ import { machineNamed, machineNames } from '../targets.ts';
 export const unplug = defineFault({
   name: 'unplug',
   title: 'Unplug a node',
-  summary: 'Takes a machine off the network, while its processes and containers keep running.',
+  summary: 'Takes a node off the network, while its processes and containers keep running.',
   target: 'machine',
   targets: machineNames,
   plan(world, name) {
     const { kernel, switches } = world;
     const machine = machineNamed(world, name);
-    if (!kernel.isPlugged(machine)) return `${name} is unplugged already`;
+    if (!kernel.isPlugged(machine)) return `${name} is already unplugged`;
     return {
       title: `${name} is unplugged`,
       badge: 'unplugged',
@@ -21,7 +21,7 @@ export const unplug = defineFault({
       reverse: ['plug in', `nodes/${name}`],
       machines: [name],
       forecast: () => [
-        { text: `Everything on ${name} keeps running, but no packet arrives there or leaves.`, concerns: [`node/${name}`] },
+        { text: `Everything on ${name} keeps running, but no packets get in or out.`, concerns: [`node/${name}`] },
         ...consequences(world, { separates: (a, b) => a === machine || b === machine }),
       ],
       begin(ctx) {

@@ -57,7 +57,7 @@ function nodeChanges(before: KubeNode | undefined, after: KubeNode): ReturnType<
     gains(after, before, 'Ready') && { sign: 'nodeNotReady', words: 'became NotReady' },
     gains(before, after, 'Ready') && { sign: 'nodeReady', words: 'became Ready' },
     gains(before, after, 'DiskPressure') && { sign: 'diskPressure', words: 'reported DiskPressure' },
-    gains(after, before, 'DiskPressure') && has(after, 'Ready') && { sign: 'diskRelief', words: 'reported the end of DiskPressure' },
+    gains(after, before, 'DiskPressure') && has(after, 'Ready') && { sign: 'diskRelief', words: 'cleared DiskPressure' },
   ];
 }
 

@@ -35,7 +35,7 @@ export function inputStep(tree: SpanTree, input: SpanRow): StepDraft {
     name: 'You',
     sentence: say`${strong('You')} ${brief(did || `asked to ${title}`, 80)}.`,
     evidence: { cells: [cell('Action', brief(title)), ...names('Stopped', ended), ...names('Started', started)] },
-    note: ended.length > started.length ? 'The other components get no message about this. They have to notice it.' : undefined,
+    note: ended.length > started.length ? 'The other components are not notified. They have to detect it.' : undefined,
     messages: [messageOf(tree, input, brief(title), input.verb)],
     objects: input.object.startsWith('nodes/') ? [input.object] : [],
   };

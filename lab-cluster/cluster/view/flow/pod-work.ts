@@ -47,7 +47,7 @@ export function runtimeCells(calls: readonly SpanRow[]): readonly EvidenceCell[]
     const [, address] = /address (\S+)/.exec(sandbox.decided) ?? [];
     cells.push(
       cell('Sandbox', `made in ${took(sandbox)}`, 'passed'),
-      cell('IP address', address ? code(address) : 'that of the node', 'passed'),
+      cell('IP address', address ? code(address) : 'same as the node', 'passed'),
     );
   }
   if (pull !== undefined) {

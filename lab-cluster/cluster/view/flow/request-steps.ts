@@ -99,7 +99,7 @@ function clientStep(tree: SpanTree, request: SpanRow, { file, others = [], unsen
 
 function otherRequests(count: number, title: string): string {
   return count === 1
-    ? `${upperFirst(title)} goes in a request of its own.`
+    ? `${upperFirst(title)} goes in a separate request.`
     : `${counted(count, 'more object')} go the same way, each in its own request.`;
 }
 
@@ -154,7 +154,7 @@ function etcdStep(tree: SpanTree, write: Write): StepDraft {
   const next =
     verb === 'delete' && kind === 'CustomResourceDefinition'
       ? 'The API server then deletes all objects of that kind, and finally the definition.'
-      : `${actorName(actorOf(tree, request))} now gets its answer, and watchers hear of the change.`;
+      : `${actorName(actorOf(tree, request))} now gets its answer, and watchers are notified.`;
   const followers = listed(distinct(copies.map(({ component }) => component)).sort());
   return {
     span: commit.id,

@@ -36,7 +36,7 @@ export function webhookStep(tree: SpanTree, serve: SpanRow): readonly StepDraft[
       name: 'Webhook',
       sentence: say`The ${strong('webhook')} ${brief(webhook, 40)} ${VERDICTS[verdict]}.`,
       evidence: { cells: [cell('Type', type), cell('Called at', brief(place, 40)), result] },
-      note: verdict === 'ignored' ? 'Its failurePolicy is Ignore, so the request goes on.' : usual,
+      note: verdict === 'ignored' ? 'Its failurePolicy is Ignore, so the request proceeds.' : usual,
       messages: calls.map((call) => messageOf(tree, call)),
       objects: pod ? [`pods/${pod}`] : [],
       ...(isFailed && { isFailed }),

@@ -14,7 +14,7 @@ export function absentController(source: WhySource, ...controllers: readonly str
     const node = source.nodeWithout?.(name);
     if (node === undefined) continue;
     return {
-      because: `the flag --controllers of the controller manager leaves out ${name}`,
+      because: `the --controllers flag of the controller manager leaves out ${name}`,
       repair: `After ssh ${node}, correct the flag in /etc/kubernetes/manifests/kube-controller-manager.yaml`,
     };
   }

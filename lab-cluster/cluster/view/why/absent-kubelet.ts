@@ -36,5 +36,5 @@ export function absentKubelet(source: WhySource, name: string): Absence | undefi
   const node = source.list<KubeNode>('nodes').find(({ metadata }) => metadata.name === name);
   if (node === undefined) return { because: `node ${name} no longer exists`, repair };
   const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
-  return ready?.status === 'Unknown' ? { because: `${kubelet} does not report any more`, repair } : undefined;
+  return ready?.status === 'Unknown' ? { because: `${kubelet} has stopped reporting`, repair } : undefined;
 }

@@ -48,6 +48,6 @@ function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
     const line = firstLines.find((each) => isAboutSimulation(each) && !each.startsWith('kubelab: known but'));
     return line === undefined
       ? []
-      : [{ about: 'setting', text: `container ${name} met a limit of the simulation: ${quoted(line)}`, next: '' }];
+      : [{ about: 'setting', text: `container ${name} hit a limit of the simulation: ${quoted(line)}`, next: '' }];
   });
 }

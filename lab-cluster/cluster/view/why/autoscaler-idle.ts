@@ -38,7 +38,7 @@ function metricsAdvice({ spec }: HorizontalPodAutoscaler, target: Deployment | u
     const bare = target?.spec.template.spec.containers.find(({ resources }) => resources?.requests?.[name] === undefined);
     if (target === undefined || bare === undefined) continue;
     return {
-      steps: [`Utilisation is a share of the request, and container ${bare.name} requests no ${name}`],
+      steps: [`Utilization is a percentage of the request, and container ${bare.name} requests no ${name}`],
       next: `Set resources.requests.${name} of container ${bare.name} in the template of ${target.kind} ${target.metadata.name}`,
     };
   }

@@ -92,6 +92,6 @@ function waitsForProvisioner(provisioner: string, className: string): Finding {
     state: STATE,
     because,
     awaitsController: true,
-    next: `Check that this provisioner runs. Without one, create a PersistentVolume of class ${className}`,
+    next: `Check that this provisioner is running. Without one, create a PersistentVolume of class ${className}`,
   };
 }

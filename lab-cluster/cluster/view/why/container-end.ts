@@ -31,19 +31,19 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   const words = end.exitCode === 0 ? (lines.at(-1) ?? '') : tellingLine(lines);
   const symptom = { kind: 'crash', container: name, lines } as const;
   const meaning = MEANINGS[end.exitCode];
-  const said = words === '' ? '' : `; its last words were ${quoted(words)}`;
+  const said = words === '' ? '' : `; its last output was ${quoted(words)}`;
   if (end.exitCode === 0) {
     return {
-      because: `container ${name} ended normally, but the pod's restartPolicy is ${pod.spec.restartPolicy ?? 'Always'}${said}`,
+      because: `container ${name} exited normally, but the pod's restartPolicy is ${pod.spec.restartPolicy ?? 'Always'}${said}`,
       steps: ['A container of such a pod must keep running, as a server does'],
-      next: 'Start a program that does not end, or use a Job for work that ends',
+      next: 'Start a long-running program, or use a Job for one-off work',
       symptom: { ...symptom, lines: lines.slice(-1) },
       hasCause: true,
     };
   }
   return {
     because: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
-    next: `Read all that it printed: ${logs}`,
+    next: `Read its logs: ${logs}`,
     symptom,
   };
 }
@@ -88,7 +88,7 @@ function failedProbeEnd(pod: Pod, name: string, source: WhySource): End {
   return {
     because: `the kubelet restarts container ${name}, because its ${lowerFirst(failure?.message?.trim() ?? 'liveness probe failed')}`,
     steps: ['After failureThreshold failures in a row, the kubelet stops the container and starts it again'],
-    next: `Check path, port and delays of the probe: kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,
+    next: `Check the path, port and delays of the probe: kubectl describe pod ${pod.metadata.name}${inNamespace(pod.metadata)}`,
     symptom: { kind: 'probe', container: name, lines: [failure?.message?.trim() ?? ''] },
   };
 }

@@ -47,7 +47,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
       return {
         state: 'cannot start',
         because: `container ${status.name} has imagePullPolicy Never, and ${pod.spec.nodeName} does not have its image`,
-        steps: [`The kubelet reports: ${waiting.message}`, 'An image that was built on the computer is not on the nodes'],
+        steps: [`The kubelet reports: ${waiting.message}`, 'An image built on your computer is not on the nodes'],
         next: 'Push the image to a registry and set imagePullPolicy to IfNotPresent, or load the image onto every node',
       };
     case 'CreateContainerConfigError':
@@ -97,8 +97,8 @@ function pullAdvice(image: string, source: WhySource): string {
   const found = source.application().around.images.find(image);
   const written = /^[\w.-]+(?=(:[^/]*)?$)/.exec(image)?.[0] ?? '';
   const near = found !== undefined && 'missing' in found && found.missing === 'repository' ? popularNameNear(written) : undefined;
-  if (near !== undefined) return `Did you mean ${image.replace(written, near)}? Correct the name of the image`;
-  return 'Check the name and the tag of the image. For a private registry, set spec.imagePullSecrets';
+  if (near !== undefined) return `Did you mean ${image.replace(written, near)}? Correct the image name`;
+  return 'Check the image name and tag. For a private registry, set spec.imagePullSecrets';
 }
 
 /** An image without a registry and a user in its name is often one that the user has built. */

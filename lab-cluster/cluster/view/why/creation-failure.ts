@@ -32,5 +32,5 @@ function adviceFor(refusal: string, { metadata }: KubeObject): string {
     return `Create the ServiceAccount, or correct spec.serviceAccountName: kubectl get serviceaccount${scope}`;
   if (refusal.includes('violates PodSecurity'))
     return 'Change the securityContext as the message says, or relax the label of the namespace';
-  return 'Correct the template of the pods, then apply it again';
+  return 'Correct the pod template, then apply it again';
 }

@@ -21,7 +21,7 @@ export const cronJobIdle = defineQuestion<CronJob>({
       const blocking = jobs.find(({ metadata: { uid } }) => uid === active.uid);
       const found = blocking && ask(blocking);
       const why = found === undefined ? '' : `, which ${found.state}: ${found.because}`;
-      const because = `concurrencyPolicy is Forbid, and it waits for its Job ${active.name}${why}`;
+      const because = `concurrencyPolicy is Forbid, and it is waiting for its Job ${active.name}${why}`;
       return { ...found, state, because, next: found?.next ?? 'Wait for the Job, or set concurrencyPolicy to Allow or Replace' };
     }
     const [newest, earlier] = jobs.toSorted((left, right) => (left.metadata.creationTimestamp < right.metadata.creationTimestamp ? 1 : -1));

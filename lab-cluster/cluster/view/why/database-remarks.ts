@@ -32,7 +32,7 @@ function temporaryData(object: KubeObject, around: Surroundings): readonly Note[
     if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && volume?.emptyDir === undefined)) return [];
     if (held.isProjected) return [];
     const because = `the data folder of ${name} is on volume ${held.mount.name}, an emptyDir, which is deleted with the pod`;
-    return [{ state: 'loses its data with its pod', because, next: 'To keep the data, replace the emptyDir by a PersistentVolumeClaim' }];
+    return [{ state: 'loses its data with its pod', because, next: 'To keep the data, replace the emptyDir with a PersistentVolumeClaim' }];
   });
 }
 

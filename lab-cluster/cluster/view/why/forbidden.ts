@@ -41,9 +41,9 @@ function refusalFinding(
     `kubectl create ${scope} ${account}-${name.split('=').at(-1)} --${name} --serviceaccount=${owner.namespace}:${account}${target}`;
   const group = apiGroup === '' ? '' : `.${apiGroup}`;
   return {
-    state: 'is forbidden to act',
+    state: 'lacks a permission',
     because: `ServiceAccount ${account} may not ${verb} ${resource}${group} ${where}`,
-    steps: [role === undefined ? 'No role of the cluster allows exactly this' : `The ${role.kind} ${role.metadata.name} would allow it`],
+    steps: [role === undefined ? 'No role in the cluster allows exactly this' : `The ${role.kind} ${role.metadata.name} would allow it`],
     next:
       role === undefined
         ? `Create a role: kubectl create ${namespace === '' ? 'clusterrole' : 'role'} NAME --verb=${verb} --resource=${resource}${group}${target}, then bind it`

@@ -45,7 +45,7 @@ export function isCurrent({ metadata }: KubeObject, conditions: readonly Conditi
 
 export function unseen(controllerName: string): Finding {
   const because = `the controller ${controllerName} has not seen its newest version`;
-  return { state: 'is not in effect', because, next: 'Check that the pod of the controller runs, and read its log' };
+  return { state: 'is not in effect', because, next: 'Check that the controller pod is running, and read its log' };
 }
 
 /** The message of a condition as a clause. */
@@ -58,7 +58,7 @@ function classFinding({ spec, status }: GatewayClass): Finding | undefined {
   const state = 'is not accepted';
   if (accepted?.status === 'True') return undefined;
   if (accepted?.status === 'False') return { state, because: clauseOf(accepted), next: ADVICE[accepted.reason ?? ''] ?? '' };
-  const because = `no controller with the name ${spec.controllerName} has taken it`;
+  const because = `no controller named ${spec.controllerName} has accepted it`;
   return {
     state,
     because,
@@ -75,7 +75,7 @@ function listenerFinding({ status }: Gateway): Finding | undefined {
   });
   const [first] = faults;
   if (first === undefined) return undefined;
-  const state = faults.length === listeners.length ? STATE : 'works only in part';
+  const state = faults.length === listeners.length ? STATE : 'only partly works';
   return {
     state,
     because: `its listener ${first.name} is invalid: ${clauseOf(first.fault)}`,

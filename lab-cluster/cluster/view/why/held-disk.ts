@@ -26,7 +26,7 @@ export function heldDisk(pod: Pod, source: WhySource): Pick<Finding, 'because' |
         because: `${because}; a rolling update keeps that pod until this one is ready`,
         next: 'Set strategy.type: Recreate in the Deployment. The volume is correct',
       };
-    return { because, next: 'Give each pod a claim of its own, as a StatefulSet does, or use a volume with ReadWriteMany' };
+    return { because, next: 'Give each pod its own claim, as a StatefulSet does, or use a volume with ReadWriteMany' };
   }
   return undefined;
 }

@@ -59,7 +59,7 @@ function causeOf(
     case 502:
       if (!isForwarded) return undefined;
       return {
-        because: `the controller speaks ${protocol} with the pod, which may expect another protocol or listen on another port`,
+        because: `the controller speaks ${protocol} to the pod, which may expect another protocol or listen on another port`,
         next: `Check targetPort of the Service. For a pod that expects TLS, set the annotation ${PREFIX}backend-protocol: HTTPS`,
       };
     case 404:
@@ -67,8 +67,8 @@ function causeOf(
       return annotation('rewrite-target') === undefined
         ? { because: `the pod got the whole path ${path}, and has no such page`, next: `To remove a prefix, use ${PREFIX}rewrite-target` }
         : {
-            because: `the pod has no page at the path that rewrite-target makes of ${path}`,
-            next: 'Check the groups of the path, and rewrite-target',
+            because: `the pod has no page at the path that rewrite-target produces for ${path}`,
+            next: 'Check the capture groups in the path, and rewrite-target',
           };
     default:
       return undefined;

@@ -19,8 +19,8 @@ export const ingressWithoutBackend = defineQuestion<Ingress>({
     if ((ingress.status.loadBalancer.ingress ?? []).length > 0) return undefined;
     return {
       state: STATE,
-      because: 'no ingress controller has taken it yet',
-      next: `${ingress.spec.ingressClassName === undefined ? 'Set spec.ingressClassName. ' : ''}Check that the pod of the controller runs, and read its log`,
+      because: 'no ingress controller has picked it up yet',
+      next: `${ingress.spec.ingressClassName === undefined ? 'Set spec.ingressClassName. ' : ''}Check that the controller pod is running, and read its log`,
       awaitsController: true,
     };
   },

@@ -25,7 +25,7 @@ function absentProxy(source: WhySource): Pick<Finding, 'steps' | 'next'> {
   const others = source.list('nodes').flatMap(({ metadata }) => (served.has(metadata.name) ? [] : [metadata.name]));
   if (system.length === 0 || others.length === 0) return {};
   return {
-    steps: [`No kube-proxy is ready on ${listed(others)}, so the rules there do not follow changes of Services`],
+    steps: [`No kube-proxy is ready on ${listed(others)}, so the rules there do not follow changes to Services`],
     next: 'kubectl get daemonset,pods -n kube-system -l k8s-app=kube-proxy',
   };
 }
@@ -45,7 +45,7 @@ function findingOf(state: string, { sender, verdict }: LostPacket, source: WhySo
     state,
     because: verdict,
     steps: sender === '' ? [] : [`The request came from ${from}`],
-    next: 'Follow a packet from place to place, in the cluster view or with "kubelab packet"',
+    next: 'Trace a packet hop by hop, in the cluster view or with "kubelab packet"',
     ...policyCause(verdict, source),
   };
 }
@@ -82,7 +82,7 @@ function missingPort(
   if (port === undefined || numbers.length === 0 || numbers.length < allowed.length || numbers.includes(port)) return {};
   return {
     because: `${verdict}; the cause is that the ${side} rules allow only port ${listed([...new Set(numbers)])}`,
-    next: `If this traffic is wanted, allow ${protocol} port ${port} in spec.${side} of the NetworkPolicy`,
+    next: `If this traffic is intended, allow ${protocol} port ${port} in spec.${side} of the NetworkPolicy`,
   };
 }
 

@@ -63,7 +63,7 @@ export function violatedRule({ spec }: Pod, nodes: readonly KubeNode[], message:
   );
   if (message.includes('free ports') && ports.length > 0)
     return {
-      fact: `The pod needs port ${listed(ports)} of its node, and only one pod of a node can have a port`,
+      fact: `The pod needs port ${listed(ports)} of its node, and only one pod per node can use a given port`,
       next: 'Remove hostPort or hostNetwork and use a Service, or run fewer pods. For an update, set maxUnavailable: 1',
     };
   if (/volume node affinity|PersistentVolume's node affinity/.test(message))

@@ -61,7 +61,7 @@ function probeFinding(pod: Pod, { name, started, state }: ContainerStatus, sourc
         : `container ${name}: ${lowerFirst(failure)}`,
     ...(failure !== undefined && { symptom: { kind: 'probe', container: name, lines: [failure] } }),
     steps: [`The kubelet probes it every ${probe.periodSeconds ?? 10} s: ${probeText(probe)}`, ...delay, ...ports],
-    next: `Check path and port of ${word}Probe, and what the container prints: kubectl logs ${pod.metadata.name} -c ${name}${inNamespace(pod.metadata)}`,
+    next: `Check the path and port of ${word}Probe, and what the container prints: kubectl logs ${pod.metadata.name} -c ${name}${inNamespace(pod.metadata)}`,
   };
 }
 

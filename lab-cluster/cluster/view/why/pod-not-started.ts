@@ -24,22 +24,22 @@ export const podNotStarted = defineQuestion<Pod>({
     if (init !== undefined) {
       return {
         state: STATE,
-        because: `its init container ${init.name} still runs`,
+        because: `its init container ${init.name} is still running`,
         symptom: { kind: 'waiting', container: init.name, lines: source.lastWords(pod, init.name) },
         steps: [
           lastWordsStep(source, pod, init.name),
           'The other containers start after the last init container has ended with exit code 0',
         ].filter((text) => text !== ''),
-        next: `See what it waits for: kubectl logs ${metadata.name} -c ${init.name}${inNamespace(metadata)}`,
+        next: `See what it is waiting for: kubectl logs ${metadata.name} -c ${init.name}${inNamespace(metadata)}`,
       };
     }
-    return unmounted(pod, source) ?? { state: 'is starting', because: 'the kubelet prepares its volumes, network and images' };
+    return unmounted(pod, source) ?? { state: 'is starting', because: 'the kubelet is preparing its volumes, network and images' };
   },
 });
 
 function lastWordsStep(source: WhySource, pod: Pod, container: string): string {
   const words = source.lastWords(pod, container).at(-1) ?? '';
-  return words === '' ? '' : `It printed last: ${words}`;
+  return words === '' ? '' : `Its last output was: ${words}`;
 }
 
 function mountAdvice(message: string, { metadata, spec }: Pod): string {

@@ -15,7 +15,7 @@ export const podRestarted = defineQuestion<Pod>({
     const end = status?.lastState?.terminated;
     if (status === undefined || end === undefined) return undefined;
     const found = containerEnd(pod, status, end, source);
-    const state = `runs again after ${counted(status.restartCount, 'restart')}`;
+    const state = `is running again after ${counted(status.restartCount, 'restart')}`;
     const isOver = source.dateMs - parseDateMs(end.finishedAt ?? '') > RECOVERED_MS;
     return { state, ...found, ...(isOver && { isHarmless: true, isExamined: true }) };
   },

@@ -36,7 +36,7 @@ export const podUnscheduled = defineQuestion<Pod>({
       return claim && !claim.awaitsController ? claim : { state: STATE, because: 'the scheduler has not chosen a node yet' };
     }
     if (status.nominatedNodeName) {
-      const because = `it waits until pods with lower priority have left ${status.nominatedNodeName}`;
+      const because = `it is waiting for lower-priority pods to leave ${status.nominatedNodeName}`;
       return { state: STATE, because, steps: ['The scheduler evicts them, because no node had room'] };
     }
     return claimFinding(pod, source, ask) ?? unfit(pod, source, scheduled.message ?? scheduled.reason ?? '');
@@ -48,7 +48,7 @@ function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | u
   if (schedulerName !== DEFAULT_SCHEDULER && status.conditions?.some(({ type }) => type === 'PodScheduled') !== true) {
     return {
       state: STATE,
-      because: `no scheduler with the name ${schedulerName} has looked at it`,
+      because: `no scheduler named ${schedulerName} has looked at it`,
       steps: [`The cluster's own scheduler takes pods whose spec.schedulerName is ${DEFAULT_SCHEDULER}, or that of another profile`],
       awaitsController: true,
       next: 'Remove spec.schedulerName, or run that scheduler',

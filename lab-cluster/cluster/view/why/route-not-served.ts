@@ -19,7 +19,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   NoMatchingParent: 'Correct sectionName or port in spec.parentRefs',
   NotAllowedByListeners: 'Allow the namespace in allowedRoutes of the listener, or move the route',
   NoMatchingListenerHostname: 'Use a host name that the listener covers',
-  BackendNotFound: 'Correct the name and port in backendRefs. The port is that of the Service, not that of the container',
+  BackendNotFound: 'Correct the name and port in backendRefs. Use the Service port, not the container port',
   RefNotPermitted: 'Create a ReferenceGrant in the namespace of the Service',
 };
 
@@ -40,7 +40,7 @@ export const routeNotServed = defineQuestion<HttpRoute>({
 
 function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySource, ask: Ask): Finding | undefined {
   const key = gatewayKeyOf(route, parent);
-  if (key === undefined) return { state: STATE, because: `its parent ${parent.name} is no Gateway, and only Gateways are simulated` };
+  if (key === undefined) return { state: STATE, because: `its parent ${parent.name} is not a Gateway, and only Gateways are simulated` };
   const gateways = source.list<Gateway>(`gateways.${GATEWAY_GROUP}`);
   const gateway = gateways.find((each) => keyOf(each) === key);
   // The model names a Gateway that is missing.
@@ -55,7 +55,7 @@ function parentFinding(route: HttpRoute, parent: ParentReference, source: WhySou
     };
   const found = usesOnlyWorkingListener(gateway, parent) ? undefined : ask(gateway);
   if (found !== undefined) {
-    const state = found.state === 'works only in part' && parent.sectionName === undefined ? found.state : STATE;
+    const state = found.state === 'only partly works' && parent.sectionName === undefined ? found.state : STATE;
     return { ...found, state, because: `Gateway ${parent.name} ${found.state}: ${found.because}` };
   }
   if (isCurrent(route, conditions)) return undefined;

@@ -36,7 +36,7 @@ function closedPort({ spec }: Service, pod: Pod, source: WhySource): Omit<Findin
   if (ports.loopback.includes(port))
     return {
       because: `pod ${name} listens on port ${port} only at 127.0.0.1, its loopback address`,
-      next: 'Let the program listen on 0.0.0.0',
+      next: 'Make the program listen on 0.0.0.0',
     };
   if (ports.isStarting) return undefined;
   const listens = ports.open.length === 0 ? 'no port' : `port ${listed(ports.open.map(String), 5)}`;

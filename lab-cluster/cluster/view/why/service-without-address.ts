@@ -21,7 +21,7 @@ export const serviceWithoutAddress = defineQuestion<Service>({
       return {
         state,
         because: 'the cluster has no cloud provider, and MetalLB is not installed, so nothing gives load balancers an address',
-        steps: ['Its cluster IP works inside the cluster all the same'],
+        steps: ['Its cluster IP still works inside the cluster'],
         next: 'Install MetalLB, or use a Service of type NodePort',
       };
     }
@@ -38,7 +38,7 @@ export const serviceWithoutAddress = defineQuestion<Service>({
       state,
       awaitsController: true,
       because: failure ?? 'no load balancer has been created for it yet',
-      steps: ['Its cluster IP works inside the cluster all the same'],
+      steps: ['Its cluster IP still works inside the cluster'],
       next: `See what happens to it: kubectl describe service ${metadata.name}${inNamespace(metadata)}`,
     };
   },

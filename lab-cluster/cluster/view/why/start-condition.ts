@@ -61,7 +61,7 @@ function findingOf(pod: Pod, source: WhySource): Finding | undefined {
     return {
       state: isRestarting ? 'keeps restarting' : STATES[effect],
       because: `in container ${name}, ${cause}`,
-      steps: words.length === 0 ? [] : [`Its last words were “${words.join(' ')}”`],
+      steps: words.length === 0 ? [] : [`Its last output was “${words.join(' ')}”`],
       next: repair,
       ...(effect !== 'exit' && { isQuiet: true }),
     };

@@ -32,13 +32,13 @@ function stoppingPod(pod: Pod, source: WhySource): Finding | undefined {
       state: 'stays Terminating',
       because: `${absent.because}, so nothing confirms that its containers have ended`,
       steps: [`The API server keeps the pod until the kubelet on ${spec.nodeName} reports that the containers have stopped`],
-      next: `${absent.repair}. If the machine is lost: kubectl delete pod ${metadata.name}${inNamespace(metadata)} --force`,
+      next: `${absent.repair}. If the node is gone for good: kubectl delete pod ${metadata.name}${inNamespace(metadata)} --force`,
     };
   }
   const seconds = metadata.deletionGracePeriodSeconds ?? 0;
   return {
     state: STATE,
-    because: `its containers have ${seconds} s to end (the grace period), until ${metadata.deletionTimestamp?.slice(11, 19)}`,
+    because: `its containers have ${seconds} s to exit (the grace period), until ${metadata.deletionTimestamp?.slice(11, 19)}`,
     steps: ['The kubelet has sent them SIGTERM. At the end of the grace period it sends SIGKILL'],
   };
 }

@@ -190,7 +190,7 @@ test.each([
   ['deployments/disk/web', 'broken', /holds the disk/, /Recreate/],
   ['jobs/script/task', 'broken', /exec: "\/task\/run\.sh": permission denied/, /defaultMode/],
   ['deployments/role/web', 'broken', /may not get deployments\.apps.*Role reader has apiGroups \[""\]/, /"apps"/],
-  ['deployments/unnamed/web', 'broken', /the cause is that .*has no port with the name http/, /port/],
+  ['deployments/unnamed/web', 'broken', /the cause is that .*has no port named http/, /port/],
   ['deployments/tiny/web', 'broken', /OOM-killed.*the cause is that m means thousandths/, /512Mi/],
   ['deployments/user/web', 'broken', /\/var\/cache\/nginx.*user 1000/, /emptyDir|unprivileged/],
   ['deployments/probed/web', 'broken', /connection refused; the cause is that the program listens on 127\.0\.0\.1:5000/, /0\.0\.0\.0/],

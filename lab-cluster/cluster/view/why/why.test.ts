@@ -153,7 +153,7 @@ describe('why is a user forbidden to act', () => {
     const headers = { 'impersonate-user': 'system:serviceaccount:default:default' };
     request('GET', '/api/v1/namespaces/default/pods', undefined, headers);
     expect(why('serviceaccounts/default/default')).toMatchObject({
-      text: 'ServiceAccount default is forbidden to act: ServiceAccount default may not list pods in the namespace default.',
+      text: 'ServiceAccount default lacks a permission: ServiceAccount default may not list pods in the namespace default.',
       steps: ['The ClusterRole view would allow it.'],
       next: 'kubectl create rolebinding default-view --clusterrole=view --serviceaccount=default:default',
     });

@@ -118,8 +118,8 @@ function pausedRollout(workload: Workload): Finding | undefined {
 
 function waitingText(workload: Workload): string {
   const { updated, total, toUpdate, wanted } = workloadCounts(workload);
-  if (total > wanted) return `${counted(total - wanted, 'old pod')} must end first`;
-  return updated < Math.min(total, toUpdate) ? 'its controller replaces the pods step by step' : 'its controller is creating the pods';
+  if (total > wanted) return `${counted(total - wanted, 'old pod')} must terminate first`;
+  return updated < Math.min(total, toUpdate) ? 'its controller is replacing the pods gradually' : 'its controller is creating the pods';
 }
 
 /** A workload with all its pods may still not follow its load. */

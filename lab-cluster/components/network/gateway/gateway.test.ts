@@ -188,7 +188,7 @@ test('an HTTPS listener works when its Secret exists, and only for its host', ()
   ]);
   route('secure', ['tls.example'], [to('b')]);
   expect(lab.why('gateways', 'default/main')).toContain(
-    'works only in part: its listener tls is invalid: Secret default/cert does not exist',
+    'only partly works: its listener tls is invalid: Secret default/cert does not exist',
   );
   const stringData = { 'tls.crt': CERTIFICATE, 'tls.key': 'key' };
   lab.applyText(JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cert' }, stringData }));
@@ -216,7 +216,7 @@ test('a Gateway whose listeners are all invalid gets no proxy, and one of an unk
   expect(reasons(lab.gateway('lost').status?.conditions)).toBe('Pending Pending');
   expect(lab.why('gateways', 'default/lost')).toContain('there is no GatewayClass other');
   lab.apply('GatewayClass', 'other', { controllerName: 'example.com/none' });
-  expect(lab.why('gateways', 'default/lost')).toContain('no controller with the name example.com/none has taken it');
+  expect(lab.why('gateways', 'default/lost')).toContain('no controller named example.com/none has accepted it');
 });
 
 test('a Gateway leaves a Service with the name of its proxy alone', () => {

@@ -65,7 +65,7 @@ export const mayOnly = defineCheck({
           return { holds: false, text: `${user.name} may also ${more.verb} ${more.resource} in ${place ?? 'the whole cluster'}.` };
       }
     }
-    return { holds: true, text: `${user.name} has no other rights.` };
+    return { holds: true, text: `${user.name} has no other permissions.` };
   },
 });
 

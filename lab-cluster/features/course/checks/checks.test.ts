@@ -82,8 +82,8 @@ test.each([
   ['object: cm/new, condition: Ready', '- ConfigMap new has no condition Ready.'],
   ["object: deploy/shop, where: 'object.spec.replicas > 1'", '- Deployment shop has spec.replicas 1.'],
   ['object: pod/web, where: "object.spec.containers[0].image.endsWith(\'28\')"', '- Pod web has spec.containers[0].image nginx:1.27.'],
-  ["object: pod/web, where: 'object.spec.containers.size() > 1'", '- Pod web exists, but with other settings.'],
-  ["object: pod/web, where: 'object.kind == object.apiVersion'", '- Pod web exists, but with other settings.'],
+  ["object: pod/web, where: 'object.spec.containers.size() > 1'", '- Pod web exists, but with different settings.'],
+  ["object: pod/web, where: 'object.kind == object.apiVersion'", '- Pod web exists, but with different settings.'],
   ["object: deploy/shop, where: 'object.status.replicas > object.spec.replicas'", '- Deployment shop asks for 1 pod, and has 1 ready.'],
   [
     "object: deploy/shop, where: 'object.status.replicas == 1 && object.spec.paused'",
@@ -118,14 +118,14 @@ test.each([
   ['can: list, resource: nodes, as: bob', '+ bob may list nodes in the whole cluster.'],
   ['can: get, resource: nodes, as: eve', '- eve may not get nodes in the whole cluster.'],
   ["can: list, resource: nodes, as: 'system:serviceaccount:shop:a'", '+ system:serviceaccount:shop:a may list nodes in the whole cluster.'],
-  ['mayOnly: [get], as: ann', '+ ann has no other rights.'],
-  ['mayOnly: [get], resources: [pods, pods/log], as: ann', '+ ann has no other rights.'],
+  ['mayOnly: [get], as: ann', '+ ann has no other permissions.'],
+  ['mayOnly: [get], resources: [pods, pods/log], as: ann', '+ ann has no other permissions.'],
   ['mayOnly: [get], resources: [pods], as: ann', '- ann may also get pods/log in default.'],
   ['mayOnly: [list], as: ann', '- ann may also get pods in default.'],
   ['mayOnly: [get], as: ann, namespace: shop', '- ann may also get pods in default.'],
   ['mayOnly: [get], as: eve', '- eve may also get * in default.'],
   ['mayOnly: [list], as: bob', '- bob may also list nodes in the whole cluster.'],
-  ["mayOnly: [list], as: bob, namespace: '*'", '+ bob has no other rights.'],
+  ["mayOnly: [list], as: bob, namespace: '*'", '+ bob has no other permissions.'],
 
   ['running: etcd', '+ etcd runs.'],
   ['running: kubelet/node-1', '+ kubelet/node-1 runs.'],
@@ -136,7 +136,7 @@ test.each([
   ['etcd: {leader: etcd-1}', '- etcd-0 leads etcd.'],
   ['etcd: {alarm: NOSPACE}', '- etcd has no alarm.'],
   ['etcd: {key: colo}', '- etcd has no key colo.'],
-  ['etcd: {key: color, value: blue}', '- The key color has another value.'],
+  ['etcd: {key: color, value: blue}', '- The key color has a different value.'],
   ['fault: cut-link', '- The cluster has had no fault cut-link.'],
   ['fault: any, target: node-1, is: repaired', '- The cluster has had no fault on node-1.'],
 
@@ -189,9 +189,9 @@ describe('checks of what the learner did', () => {
     ['requested: read, resource: svc', '- You have not sent this request yet.'],
     ['requested: any, resource: svc, name: db', '- You have not sent this request yet.'],
     ['requested: any, resource: svc, name: web, code: 400', '+ You sent such a request for services.'],
-    ['requested: patch, resource: svc', '- Your last request failed with the code 400.'],
-    ['requested: list, resource: pods, code: 403', '- Your last request succeeded, but this goal needs another answer.'],
-    ['requested: create, resource: secrets', '- Your last request failed with the code 404.'],
+    ['requested: patch, resource: svc', '- Your last request failed with status 400.'],
+    ['requested: list, resource: pods, code: 403', '- Your last request succeeded, but this goal needs a different response.'],
+    ['requested: create, resource: secrets', '- Your last request failed with status 404.'],
     ['requested: delete, resource: nodes', '- Your last request failed, because a was not found.'],
     [
       'requested: get, resource: pods/log',
@@ -208,7 +208,7 @@ describe('checks of what the learner did', () => {
 
   test('a text that is not earned does not count', () => {
     expect(verdict('printed: one', { deeds: [...deeds], isEarned: () => false })).toMatch(
-      /^- The terminal has shown the text, but not as an answer/,
+      /^- The terminal has shown the text, but it did not come from/,
     );
   });
 });
@@ -231,7 +231,7 @@ describe('checks about time', () => {
   });
 
   test('always stays lost', () => {
-    const lost = `lost At one moment it did not hold. ${NOT_YET}`;
+    const lost = `lost It did not hold the whole time. ${NOT_YET}`;
     expect(history('always: {sent: any}', [true, false, true])).toEqual(['+ Fine.', lost, lost]);
   });
 

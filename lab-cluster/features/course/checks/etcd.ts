@@ -41,7 +41,7 @@ export const etcd = defineCheck({
         (alarm === 'none' ? view.alarms.length > 0 : !view.alarms.includes(alarm)) &&
         `etcd has ${view.alarms.length === 0 ? 'no alarm' : `the alarm ${view.alarms.join(' and ')}`}.`,
       key !== undefined && stored === undefined && `etcd has no key ${key}.`,
-      value !== undefined && stored?.value !== value && `The key ${key} has another value.`,
+      value !== undefined && stored?.value !== value && `The key ${key} has a different value.`,
     ];
     const problem = problems.find((each) => each !== false);
     return { holds: problem === undefined, text: problem ?? state };

@@ -34,8 +34,8 @@ export const requested = defineCheck({
 
 function failureText(last: { readonly resource: string; readonly name: string; readonly code: number } | undefined): string {
   if (last === undefined) return 'You have not sent this request yet.';
-  if (last.code < 400) return 'Your last request succeeded, but this goal needs another answer.';
-  if (last.code !== 404 || last.name === '') return `Your last request failed with the code ${last.code}.`;
+  if (last.code < 400) return 'Your last request succeeded, but this goal needs a different response.';
+  if (last.code !== 404 || last.name === '') return `Your last request failed with status ${last.code}.`;
   const advice = last.resource.startsWith('pods') ? ' The cluster view shortens names; kubectl get pods shows the full ones.' : '';
   return `Your last request failed, because ${last.name} was not found.${advice}`;
 }
@@ -49,7 +49,7 @@ export const printed = defineCheck({
     verdicts.set(deeds, known.set(pattern, found));
     if (!found.isShown) return { holds: false, text: 'The terminal has not shown it yet.' };
     if (isEarned === undefined || (found.isEarned ??= isEarned(pattern))) return { holds: true, text: 'The terminal has shown it.' };
-    return { holds: false, text: 'The terminal has shown the text, but not as an answer of the cluster to your command.' };
+    return { holds: false, text: 'The terminal has shown the text, but it did not come from the cluster.' };
   },
 });
 

@@ -105,7 +105,7 @@ function flawOf(candidate: KubeObject, { selection, has, condition, where }: Obj
   const readsSettings = /object\.(?!status|spec\.replicas|metadata\.generation)/.test(where);
   if (candidate.kind === 'EndpointSlice' && where.includes('object.endpoints'))
     return () => `${name} has ${endpointsText(candidate as EndpointSlice)}.`;
-  if (!readsStatus) return () => `${name} ${fieldText(candidate, where) ?? 'exists, but with other settings'}.`;
+  if (!readsStatus) return () => `${name} ${fieldText(candidate, where) ?? 'exists, but with different settings'}.`;
   return () => {
     const state = stateText(candidate, name);
     if (state === undefined) return `${name} ${fieldText(candidate, where) ?? 'exists, but has not reached this state'}.`;
@@ -167,7 +167,7 @@ function readExpression(reader: FieldReader, field: string, wrap: (text: string)
 function readCount(reader: FieldReader): { readonly least: number; readonly most: number } {
   const written = reader.value('count') ?? '>=1';
   const [, sign = '', digits] = /^(>=|<=|>|<)? ?(\d{1,6})$/.exec(typeof written === 'string' ? written : JSON.stringify(written)) ?? [];
-  if (digits === undefined) reader.addProblem('count', "must be a whole number, or a text such as '>=2' or '<5'");
+  if (digits === undefined) reader.addProblem('count', "must be a whole number, or a string such as '>=2' or '<5'");
   const count = Number(digits ?? 1);
   const margin = sign.length === 1 ? 1 : 0;
   if (sign.startsWith('>')) return { least: count + margin, most: Number.POSITIVE_INFINITY };

@@ -28,7 +28,7 @@ export function readCheck(reader: FieldReader, checkKinds = lessonChecks): Check
         .map(({ key }) => key)
         .join(', ')}`,
     );
-  if (second !== undefined) reader.addProblem(second.key, `cannot stand beside \`${kind?.key}\`; put both into a list below \`all\``);
+  if (second !== undefined) reader.addProblem(second.key, `cannot be combined with \`${kind?.key}\`; put both in a list under \`all\``);
   return { key: kind?.key ?? '', fields: kind?.read(reader, (inner) => readCheck(inner, checkKinds)) };
 }
 

@@ -17,7 +17,7 @@ export const always = defineCheck({
   test(fields, world) {
     const verdict = fields.inner && !world.marks.has(fields) ? world.test(fields.inner) : undefined;
     if (verdict?.holds === true) return verdict;
-    return { holds: false, isLost: true, text: `At one moment it did not hold. ${markOf(fields, world, verdict?.text).text}` };
+    return { holds: false, isLost: true, text: `It did not hold the whole time. ${markOf(fields, world, verdict?.text).text}` };
   },
 });
 

@@ -89,7 +89,7 @@ function readExpected(reader: FieldReader): Expected {
   const texts = (field: string): readonly string[] => {
     const items: readonly unknown[] = [reader.value(field) ?? []].flat();
     const plain = items.filter((item) => typeof item === 'string' || typeof item === 'number' || typeof item === 'boolean');
-    if (plain.length < items.length) reader.addProblem(field, 'must be a text, or a list of texts');
+    if (plain.length < items.length) reader.addProblem(field, 'must be a string, or a list of strings');
     return plain.map(String);
   };
   return {
@@ -115,7 +115,7 @@ function flawOf(text: string, { is, sameAs, isAnyOrder, contains, lacks, matches
   if (absent !== undefined) return `does not contain ${shown([absent])}`;
   const present = lacks.find((part) => text.includes(part));
   if (present !== undefined) return `contains ${shown([present])}`;
-  return matches === undefined || isMatch(matches, text) ? undefined : 'has other content';
+  return matches === undefined || isMatch(matches, text) ? undefined : 'has different content';
 }
 
 /** Without empty lines, and with one space between words. */

@@ -34,7 +34,7 @@ test.each([
   [{ file, sameAs: names }, `${file} has "node-1, control-plane" instead of "control-plane, node-1".`],
   [{ file, contains: ['node-1', 'node-2'] }, `${file} does not contain "node-2".`],
   [{ file, lacks: 'plane' }, `${file} contains "plane".`],
-  [{ file, matches: '^node-2$' }, `${file} has other content.`],
+  [{ file, matches: '^node-2$' }, `${file} has different content.`],
   [{ file: '/opt/answers/none' }, 'There is no file /opt/answers/none.'],
   [
     { file: '/opt/answers/empty', sameAs: 'kubectl get pods -o name' },

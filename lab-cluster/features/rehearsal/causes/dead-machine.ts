@@ -6,7 +6,7 @@ export const deadMachine = defineCause({
   verdict: 'unavoidable',
   explain(symptom) {
     return symptom.type === 'loss' && symptom.fate === 'dead-machine'
-      ? { because: 'a machine that has died gets requests until its failure is noticed' }
+      ? { because: 'a dead node still gets requests until its failure is detected' }
       : undefined;
   },
 });

@@ -25,6 +25,6 @@ export const keepsRestarting = defineCause({
     const status = pods.flatMap(lastingStatuses).find(({ restartCount }) => restartCount > 0);
     const field = workload.containers.find(({ container }) => container.name === status?.name)?.path;
     const { reason, exitCode } = status?.lastState?.terminated ?? {};
-    return status && { field, because: `container ${status.name} ends by itself (${reason}, exit code ${exitCode})` };
+    return status && { field, because: `container ${status.name} exits on its own (${reason}, exit code ${exitCode})` };
   },
 });

@@ -10,7 +10,7 @@ export const lostDns = defineCause({
     const servers = run.store.listAt<Pod>('pods').filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns');
     if (!servers.some(({ spec }) => run.deadNodes.has(spec.nodeName ?? ''))) return undefined;
     return {
-      because: "its other pods failed while a pod of the cluster's DNS was on a dead machine",
+      because: "its other pods failed while a pod of the cluster's DNS was on a dead node",
       advice: 'Check whether its probes depend on DNS',
     };
   },

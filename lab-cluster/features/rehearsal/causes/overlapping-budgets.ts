@@ -11,7 +11,7 @@ export const overlappingBudgets = defineCause({
     const workload = symptom.type === 'not-evicted' ? workloadOf(symptom.object) : undefined;
     const budgets = workload === undefined ? [] : budgetsOf(run, workload);
     if (budgets.length < 2) return undefined;
-    const because = `the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select the same pod, and the API server evicts no such pod`;
-    return { object: budgets.at(-1), field: ['spec', 'selector'], because, advice: 'Keep one budget for these pods' };
+    const because = `the budgets ${listed(budgets.map(({ metadata }) => metadata.name))} select the same pod, so the API server refuses to evict it`;
+    return { object: budgets.at(-1), field: ['spec', 'selector'], because, advice: 'Keep one PodDisruptionBudget for these pods' };
   },
 });

@@ -82,7 +82,7 @@ function noteAssumptions(run: Run): void {
     // These depend on what programs and clients really do, which no scenario shows.
     for (const { outcome, name, because } of application.mistakesOf(object))
       if (outcome === 'may-fail' && name !== 'data-outside-volume')
-        run.assumptions.add(`${object.kind} ${object.metadata.name} may fail, and that warning alone is no finding: ${because}.`);
+        run.assumptions.add(`${object.kind} ${object.metadata.name} may fail, and that warning alone is not a finding: ${because}.`);
     const own = application.assumptionsOf(object).filter((each) => each.object.metadata.uid === object.metadata.uid);
     const isCustom = kindKeyOf(object) !== object.kind;
     for (const { about, text } of own) {

@@ -39,9 +39,9 @@ const SERIES_GAP_US = 20_000_000;
 
 const STUCK: Readonly<Record<Disturbance, string>> = {
   none: 'does not work',
-  update: 'can hang in an update',
+  update: 'can hang during an update',
   eviction: 'may not recover from a drain',
-  'power-loss': 'may not recover when its machine returns',
+  'power-loss': 'may not recover when its node returns',
   scaling: 'cannot scale',
   deletion: 'may not recover from the loss of a pod',
 };

@@ -62,7 +62,7 @@ function noteLateNamespaces({ setup: { release }, assumptions }: Run, supplied: 
     const first = release.objects.find(({ kind, metadata }) => (kind === 'Namespace' ? metadata.name : metadata.namespace) === name);
     if (first?.kind !== 'Namespace')
       assumptions.add(
-        `The namespace ${name} exists already. The files do not create it before they use it, so a first apply fails without it.`,
+        `The namespace ${name} already exists. The files do not create it before they use it, so a first apply fails without it.`,
       );
   }
 }

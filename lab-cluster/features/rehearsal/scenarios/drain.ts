@@ -19,7 +19,7 @@ export const drain = defineScenario({
   async play(run) {
     const pods = evictablePods(run).map(({ pod }) => pod);
     if (pods.length === 0) return 'skipped';
-    run.assumptions.add('In one run all nodes are drained at once, as when a new pool of nodes replaces them.');
+    run.assumptions.add('In one run all nodes are drained at once, as when a new node pool replaces them.');
     return underTraffic(run, 'eviction', async () => {
       // Simplified: the same nodes stand for the new pool.
       if (run.variation.hasWorstPlacement) await evict(run, ({ metadata }) => pods.some((old) => old.metadata.uid === metadata.uid));

@@ -9,7 +9,7 @@ import { defineScenario } from './scenario.ts';
 
 export const scale = defineScenario({
   name: 'scale',
-  summary: 'each workload gets more pods, and loses them again',
+  summary: 'each workload scales up, then back down',
   async play(run) {
     const steps = run.workloads.flatMap((workload) => {
       const { object } = workload;

@@ -58,7 +58,7 @@ function markData(run: Run, workload: Workload, placed: PlacedContainer): Marked
   if (old === undefined) return undefined;
   const onClaims = old.folders.filter((data) => isOnClaim(data, workload));
   if (onClaims.length < old.folders.length)
-    run.assumptions.add('An upgrade need only keep the data on claims. The scenario restart judges the other data.');
+    run.assumptions.add('An upgrade need only keep the data on claims. The restart scenario checks the other data.');
   return { ...old, markers: new Map(onClaims.map((data) => [data.folder, writeMarker(run, workload, old.pod, data)])) };
 }
 

@@ -118,9 +118,9 @@ describe('a session file', () => {
   });
 
   test.each<[string, () => Buffer]>([
-    ['it is no session file of kubelab', () => Buffer.from('')],
-    ['it is no session file of kubelab', () => Buffer.from('apiVersion: v1')],
-    ['it is no session file of kubelab', () => gzipSync('{"other":1}')],
+    ['it is not a kubelab session file', () => Buffer.from('')],
+    ['it is not a kubelab session file', () => Buffer.from('apiVersion: v1')],
+    ['it is not a kubelab session file', () => gzipSync('{"other":1}')],
     ['it is damaged: its end is missing', () => gzipSync(text).subarray(0, 5000)],
     ['it is damaged: its checksum or compression is wrong', () => gzipSync(text).fill(7, 3000, 3001).fill(8, 3001, 3002)],
     ['it is damaged: its JSON is not valid', () => gzipSync(text.slice(0, 900))],

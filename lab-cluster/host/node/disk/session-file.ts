@@ -29,7 +29,7 @@ export function packSession(text: string): Promise<Buffer> {
 /** The message of an error continues "cannot open FILE: ". */
 export async function readSessionFile(path: string): Promise<string> {
   const bytes = await readLimited(path, MAX_SESSION_BYTES);
-  if (bytes.length < 2 || bytes.readUInt16BE() !== GZIP_START) throw new Error('it is no session file of kubelab');
+  if (bytes.length < 2 || bytes.readUInt16BE() !== GZIP_START) throw new Error('it is not a kubelab session file');
   try {
     return (await promisify(gunzip)(bytes, { maxOutputLength: MAX_SESSION_BYTES })).toString();
   } catch (error) {

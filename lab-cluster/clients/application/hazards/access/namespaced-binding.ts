@@ -30,7 +30,7 @@ export const namespacedBinding = defineRule<Mistake, KubeObject & BindingParts>(
       object,
       path: ['roleRef'],
       state: 'grants less than it seems to',
-      because: `ClusterRole ${name} has rules for ${listed([...new Set(useless.map(({ resource }) => resource))])}, which are in no namespace, and a RoleBinding grants access only within its own`,
+      because: `ClusterRole ${name} has rules for ${listed([...new Set(useless.map(({ resource }) => resource))])}, which are cluster-scoped, and a RoleBinding grants access only within its namespace`,
       repair: { text: 'Use a ClusterRoleBinding' },
     };
   },

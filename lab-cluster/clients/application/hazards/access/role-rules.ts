@@ -156,7 +156,7 @@ function resourceFault(role: Role, rule: PolicyRule, at: Path, place: number, gr
   return {
     name: 'role-cluster-resource',
     path,
-    because: `${plural} are in no namespace, and a Role grants access only within its own`,
+    because: `${plural} are cluster-scoped, and a Role grants access only within its namespace`,
     repair: { text: 'Grant this with a ClusterRole and a ClusterRoleBinding' },
   };
 }
@@ -172,8 +172,8 @@ function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] 
         {
           name: 'role-unknown-verb',
           path,
-          because: 'several verbs in one item are one unknown verb',
-          repair: { text: 'Write each verb as an item of its own' },
+          because: 'several verbs in one item count as one unknown verb',
+          repair: { text: 'Write each verb as a separate item' },
         },
       ];
     if (value === undefined || verbs.includes(value)) return [];
@@ -181,14 +181,14 @@ function verbFaults({ verbs, resources = [], resourceNames = [], apiGroups = [] 
       {
         name: 'role-unknown-verb',
         path,
-        because: `the API server checks no verb ${verb}; such requests need ${value}`,
+        because: `the API server never checks the verb ${verb}; such requests need ${value}`,
         repair: replacement({ path }, value),
       },
     ];
   });
   const index = resourceNames.findIndex((name) => name.includes('*'));
   if (index < 0 || resources.includes('signers')) return faults;
-  const because = 'resourceNames has no wildcards, so the rule is only for an object whose name has the star';
+  const because = 'resourceNames has no wildcards, so the rule matches only a name with a literal asterisk';
   return [
     ...faults,
     {

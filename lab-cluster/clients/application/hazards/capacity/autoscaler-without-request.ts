@@ -61,7 +61,7 @@ export const autoscalerWithoutRequest = defineRule<Mistake, HorizontalPodAutosca
         object,
         path,
         state: `cannot measure ${resource}`,
-        because: `utilization is a share of the request, and container ${silent[0]?.name} of ${kind} ${name} has no ${resource} request`,
+        because: `utilization is a percentage of the request, and container ${silent[0]?.name} of ${kind} ${name} has no ${resource} request`,
         repair: { text: `Set resources.requests.${resource} on every container of ${kind} ${name}` },
         note: rows(['Not set', `requests.${resource}`]),
       };

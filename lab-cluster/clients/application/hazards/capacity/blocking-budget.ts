@@ -52,7 +52,7 @@ export const blockingBudget = defineRule<Mistake, PodDisruptionBudget>({
         ?.find((one) => !isSameObject(one, object));
       if (other === undefined) continue;
       const because = `${nameOf(other)} also selects the pods of ${nameOf(owner)}, and a pod with two budgets cannot be evicted`;
-      yield { ...effect, path: ['spec', 'selector'], because, repair: { text: 'Keep one budget for these pods' } };
+      yield { ...effect, path: ['spec', 'selector'], because, repair: { text: 'Keep one PodDisruptionBudget for these pods' } };
       return;
     }
   },

@@ -17,9 +17,9 @@ export const busyboxLookup = defineRule<Mistake>(
     yield {
       name: 'lookup-of-short-name',
       outcome: 'can-hang',
-      state: 'waits for ever',
+      state: 'waits forever',
       path: script.path,
-      because: `nslookup of BusyBox 1.29 and later reports a failure for the short name ${host}, even if the Service exists`,
+      because: `nslookup in BusyBox 1.29 and later reports a failure for the short name ${host}, even if the Service exists`,
       repair: { text: `Look up ${service}.${namespace}.svc.cluster.local` },
     };
   }),

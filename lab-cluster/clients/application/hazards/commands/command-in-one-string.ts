@@ -46,7 +46,7 @@ export const commandInOneString = defineRule<Mistake>(
           because: `${flag} and the text after its space are one item, so the program gets them as one word`,
           repair:
             joined === undefined
-              ? { text: 'Write each word as an item of its own' }
+              ? { text: 'Write each word as a separate item' }
               : { text: `Write ${flag}=VALUE, or two items`, edits: [{ op: 'set', path: word.path, value: joined }] },
         };
       }
@@ -59,7 +59,7 @@ function splitProgram({ words }: CommandLine, first: Word): Repair {
   const rest = words.slice(1).filter((word) => word.path.at(-2) === path.at(-1));
   if (!/[|&;<>$*'"`\n]|^\w+=/.test(first.text.trim())) {
     const value = [...first.text.trim().split(/,?\s+/), ...rest.map(({ text }) => text)];
-    return { text: 'Write each word as an item of its own', edits: [{ op: 'set', path, value }] };
+    return { text: 'Write each word as a separate item', edits: [{ op: 'set', path, value }] };
   }
   const text = 'Let a shell run the line: [sh, -c, LINE]';
   return words.length > 1 ? { text } : { text, edits: [{ op: 'set', path, value: ['sh', '-c', first.text] }] };

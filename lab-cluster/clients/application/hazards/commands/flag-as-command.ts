@@ -15,7 +15,7 @@ export const flagAsCommand = defineRule<Mistake>(
         ...effect,
         path: [...path, 'command', 0],
         because: 'command replaces the entry point of the image, and its first item is an option instead of a program',
-        repair: { text: 'Write the options in args', ...(edits.length > 0 && { edits }) },
+        repair: { text: 'Move the options to args', ...(edits.length > 0 && { edits }) },
       };
     }
     if (program !== undefined || container.args?.[0]?.startsWith('-') !== true) return;

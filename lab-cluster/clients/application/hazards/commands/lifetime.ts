@@ -41,11 +41,11 @@ export function lifetimeOf(placed: PlacedContainer, around: Surroundings): Lifet
   if (definition === undefined || definition.entrypoint !== undefined) return undefined;
   if (line === undefined && !hasTerminal) {
     if (isBaseSystem(image))
-      return { is: 'short', path: at, reason: `has no command, and the shell of the image ${name} ends without input` };
+      return { is: 'short', path: at, reason: `has no command, and the shell of the image ${name} exits without input` };
     const isInterpreter = definition.interactive || /^(?:node|python3?)$/.test(definition.command?.join(' ') ?? '');
     if (isInterpreter) return { is: 'short', path: at, reason: `has no command, and the image ${name} has no program that keeps running` };
     if (definition.exit?.code === 0 && definition.ports === undefined)
-      return { is: 'short', path: at, reason: `runs the image ${name}, whose program ends at once` };
+      return { is: 'short', path: at, reason: `runs the image ${name}, whose program exits immediately` };
   }
   const isServer = definition.exit === undefined && definition.command === undefined && definition.operator === undefined;
   // An operand can choose a command that ends, and so can options such as --version.
@@ -65,15 +65,15 @@ function lifetimeOfLine(line: CommandLine, { container }: PlacedContainer): Life
   const { statements = [] } = line;
   const last = statements.at(-1);
   if (line.shell !== undefined && line.words.length === 1 && container.stdin !== true && container.tty !== true)
-    return { is: 'short', path, reason: 'runs a shell without a script, which ends without input' };
+    return { is: 'short', path, reason: 'runs a shell without a script, which exits without input' };
   if (last === undefined) return undefined;
   const text = script?.text ?? '';
   if (!/\b(?:break|exit|kill|pkill|timeout|trap|return)\b|set -\w*e/.test(text)) {
     if (statements.some((one) => !one.isBackground && !one.isGuarded && isEndless(one)) && !/\bif\b|\|/.test(text))
-      return { is: 'endless', path, reason: 'has a command that waits for ever' };
+      return { is: 'endless', path, reason: 'has a command that waits forever' };
     const isStrict = line.words.some((word) => word !== script && /^-\w*e/.test(word.text));
     if (/\bwhile (?:true|:|\[ (?:1|true) \])\s*[;\n]/.test(text) && /\bdone\s*;?\s*$/.test(text) && !isStrict)
-      return { is: 'endless', path, reason: 'has a loop without an end' };
+      return { is: 'endless', path, reason: 'has an endless loop' };
   }
   // A script of several items has a mistake of its own.
   if (/\b(?:while|until|for)\b|\$\(|`/.test(text) || (line.shell?.operands.length ?? 0) > 1) return undefined;
@@ -86,7 +86,7 @@ function lifetimeOfLine(line: CommandLine, { container }: PlacedContainer): Life
   return {
     is: 'short',
     path,
-    reason: isDetached ? 'starts its program in the background, and then ends' : 'has a command that ends at once',
+    reason: isDetached ? 'starts its program in the background, and then exits' : 'has a command that exits immediately',
   };
 }
 

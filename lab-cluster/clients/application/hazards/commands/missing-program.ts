@@ -52,7 +52,7 @@ export const missingProgram = defineRule<Mistake>(
         note: rows(['Runs', name]),
         because:
           image.definition === undefined
-            ? `the name ${placed.container.image} is that of a small image, and such images have no ${name}`
+            ? `the name ${placed.container.image} suggests a minimal image, and such images have no ${name}`
             : `the image ${placed.container.image} has no ${name}`,
         repair: {
           text: isProbe ? 'Use an httpGet probe' : (!lacking.includes('sh') && REPLACEMENTS[name]) || `Use an image with ${name}`,

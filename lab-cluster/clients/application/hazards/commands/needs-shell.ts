@@ -26,7 +26,7 @@ export const needsShell = defineRule<Mistake>(
       if (syntax !== undefined) {
         yield {
           name: 'needs-shell',
-          ...(isBuiltIn ? effectOf(line) : { outcome: 'may-fail', state: 'runs another command than it seems to' }),
+          ...(isBuiltIn ? effectOf(line) : { outcome: 'may-fail', state: 'does not run the command as intended' }),
           path: syntax.path,
           because: `only a shell understands ${syntax.text}, and this command runs without one`,
           repair: { text: 'Let a shell run the line: [sh, -c, LINE]' },
@@ -35,7 +35,7 @@ export const needsShell = defineRule<Mistake>(
       }
       for (const { text, path } of words) {
         if (hasProgram && FILE_COMMANDS.test(baseName(program)) && /^[^-].*\*|^\*/.test(text)) {
-          const because = `only a shell replaces the * in ${text} by file names, and this command runs without one`;
+          const because = `only a shell replaces the * in ${text} with file names, and this command runs without one`;
           yield {
             name: 'needs-shell',
             outcome: 'may-fail',
@@ -48,7 +48,7 @@ export const needsShell = defineRule<Mistake>(
         }
         const [, option, , quoted] = QUOTED_ADDRESS.exec(text) ?? [];
         if (option !== undefined) {
-          const because = `only a shell removes quotes, so they become a part of the value of ${option}`;
+          const because = `only a shell removes quotes, so they become part of the value of ${option}`;
           const repair = {
             text: 'Remove the quotes around the value',
             edits: [{ op: 'set', path, value: `${option}=${quoted}` } as const],

@@ -19,7 +19,7 @@ function hazardsOf(line: CommandLine): readonly Hazard[] {
     if (!/\S\s+\S/.test(script.text)) return [];
     const hasOption = /^-\w*c\s/.test(script.text);
     const because = hasOption ? '-c and the script are one item' : 'without -c, the shell takes this item as the name of a file';
-    return [{ ...effect, path: script.path, because, repair: { text: 'Write -c as an item of its own, before the script' } }];
+    return [{ ...effect, path: script.path, because, repair: { text: 'Write -c as a separate item, before the script' } }];
   }
   const [extra] = rest;
   // The further words are $0, $1 and so on. By convention the first one names the script. A lost `wait` or `true` changes nothing.
@@ -35,9 +35,9 @@ function hazardsOf(line: CommandLine): readonly Hazard[] {
     {
       name: 'shell-arguments',
       outcome: 'may-fail',
-      state: 'runs only a part of its command',
+      state: 'runs only part of its command',
       path: extra.path,
-      because: 'the shell runs only the first item after -c, and ignores the further items',
+      because: 'the shell runs only the first item after -c, and ignores the rest',
       repair: { text: 'Write the whole script as one item', ...(canJoin && { edits: [{ op: 'set', path, value }] }) },
     },
   ];

@@ -22,7 +22,7 @@ export const wrongLifetime = defineRule<Mistake>(
         stopsPod: 'at-start',
         path: script.path,
         because: 'the postStart hook never ends, and the container counts as running only after it',
-        repair: { text: 'Move the command into a container of its own' },
+        repair: { text: 'Move the command to a separate container' },
       };
     }
     const lifetime = lifetimeOf(placed, around);
@@ -37,7 +37,7 @@ export const wrongLifetime = defineRule<Mistake>(
         ...KEEPS_RESTARTING,
         path,
         because: `container ${container.name} ${reason}; with restartPolicy Always that leads to CrashLoopBackOff`,
-        repair: { text: `Give it a command that keeps running, or for work that ends, ${once}` },
+        repair: { text: `Give it a command that keeps running, or for one-off work, ${once}` },
       };
     }
     if (is !== 'endless') return;
@@ -50,7 +50,7 @@ export const wrongLifetime = defineRule<Mistake>(
         path,
         because: `init container ${container.name} ${reason}, and the other containers start only after it has ended`,
         repair: {
-          text: 'Give it a command that ends, or make it a sidecar with restartPolicy: Always',
+          text: 'Give it a command that exits, or make it a sidecar with restartPolicy: Always',
           edits: [{ op: 'set', path: [...placed.path, 'restartPolicy'], value: 'Always' }],
         },
       };
@@ -62,7 +62,7 @@ export const wrongLifetime = defineRule<Mistake>(
         state: 'never completes',
         path,
         because: `container ${container.name} ${reason}, and a Job is complete only when all its containers have ended`,
-        repair: { text: isAlone ? 'Give it a command that ends' : 'Move it to initContainers, with restartPolicy: Always' },
+        repair: { text: isAlone ? 'Give it a command that exits' : 'Move it to initContainers, with restartPolicy: Always' },
       };
     }
   }),

@@ -89,7 +89,7 @@ test('names what the simulated controller ignores, and nothing else', () => {
   const assumptions = application.around.ofKind('Ingress').flatMap((object) => application.assumptionsOf(object));
   expect(assumptions.map(({ text }) => text)).toEqual([
     `kubelab ignores the annotations ${PREFIX}limit-rps and konghq.com/plugins of Ingress web`,
-    'kubelab cannot compute a hash in Secret logins, and accepts every password of that user',
+    'kubelab cannot compute a hash in Secret logins, and accepts any password for that user',
     'kubelab ignores use-gzip in ConfigMap settings of ingress-nginx',
   ]);
 });

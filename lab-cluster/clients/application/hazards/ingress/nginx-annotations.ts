@@ -23,7 +23,7 @@ export const nginxSnippets = forNginx(function* ({ metadata }, { settings, isPre
 });
 
 const EFFECTS = {
-  ignores: { state: 'has an annotation without effect', clause: 'ignores the annotation' },
+  ignores: { state: 'has an annotation that has no effect', clause: 'ignores the annotation' },
   rejects: { state: 'is refused by ingress-nginx', clause: 'refuses the Ingress' },
   denies: { state: 'answers 503', clause: 'answers every request with 503' },
 };
@@ -64,7 +64,7 @@ const SWITCHES = [
 ] as const;
 
 export const nginxNames = forNginx(function* ({ metadata: { annotations = {} } }) {
-  const effect = { name: 'ingress-annotation-name', outcome: 'may-fail', state: 'has an annotation without effect' } as const;
+  const effect = { name: 'ingress-annotation-name', outcome: 'may-fail', state: 'has an annotation that has no effect' } as const;
   for (const [key, value] of Object.entries(annotations)) {
     const [, prefix = '', name = ''] = /^(.*\/)([^/]*)$/.exec(key) ?? [];
     if (!/^(?:ingress\.kubernetes\.io|(?:ngi?ni?x|nignx)[\w.-]*|(?:ingress|kubernetes)[.-]nginx[\w.]*)\/$/.test(prefix)) continue;

@@ -47,7 +47,7 @@ export const mountedProgram = defineRule<Mistake>(
             name: 'script-not-executable',
             ...effect,
             path,
-            because: `${file} comes from ${sourceName(mount)} without the permission to execute it, so its start ends with "permission denied"`,
+            because: `${file} comes from ${sourceName(mount)} without execute permission, so it fails with "permission denied"`,
             repair: hasOwnMode
               ? { text: 'Set the mode of its item to 0755' }
               : { text: 'Set defaultMode: 0755 in the volume', edits: [{ op: 'set', path: modePath, value: 0o755 }] },
@@ -65,7 +65,7 @@ export const mountedProgram = defineRule<Mistake>(
             path,
             because: lacksBash
               ? `${file} asks for bash in its first line, and the image ${image.name} has none`
-              : `${file} does not begin with #!, so its start ends with "exec format error"`,
+              : `${file} does not begin with #!, so it fails with "exec format error"`,
             repair: { text: 'Begin the script with #!/bin/sh' },
           };
         } else continue;

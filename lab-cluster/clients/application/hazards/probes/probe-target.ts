@@ -87,12 +87,10 @@ function unknownName(port: string, container: Container, path: Path, probe: (typ
     outcome: probe === 'livenessProbe' ? 'may-fail' : 'fails',
     ...(probe === 'livenessProbe' ? { state: 'has a liveness probe that never runs' } : NEVER_READY),
     path,
-    because: `container ${container.name} has no port with the name ${port}${names.length === 0 ? '' : `; it has ${listed(names)}`}`,
+    because: `container ${container.name} has no port named ${port}${names.length === 0 ? '' : `; it has ${listed(names)}`}`,
     note: rows(['Probe port', port], ['Pods have', ports.map(({ name, containerPort }) => name ?? containerPort)]),
     repair:
-      value === undefined
-        ? { text: 'Write the number of the port' }
-        : { text: `Set the port to ${value}`, edits: [{ op: 'set', path, value }] },
+      value === undefined ? { text: 'Use the port number' } : { text: `Set the port to ${value}`, edits: [{ op: 'set', path, value }] },
   };
 }
 
@@ -112,7 +110,7 @@ function otherPort(
   if (fixed !== undefined && others.length === 0)
     return {
       outcome: 'fails',
-      because: `the probe asks port ${port}, but the image ${container.image} listens on port ${fixed}`,
+      because: `the probe checks port ${port}, but the image ${container.image} listens on port ${fixed}`,
       value: fixed,
     };
   const [only, second] = container.ports ?? [];
@@ -124,7 +122,7 @@ function otherPort(
   );
   if (asking.length > 1 && around.scope === 'files' && !around.index(servedWorkloads).has(object)) return undefined;
   const value = only.containerPort;
-  return { outcome: 'may-fail', because: `the probe asks port ${port}, but the container declares only port ${value}`, value };
+  return { outcome: 'may-fail', because: `the probe checks port ${port}, but the container declares only port ${value}`, value };
 }
 
 function wrongProtocol(

@@ -36,7 +36,7 @@ export const rootUser = defineRule<Mistake>(
     const user = traits?.userName;
     if (user === undefined && (definition?.user === undefined ? ROOT.test(name) : definition.user.uid === 0)) {
       const because = `the image ${name} starts as root, which runAsNonRoot forbids`;
-      const text = 'Set runAsUser to a user with which the image works, or choose an image that does not need root';
+      const text = 'Set runAsUser to a user that the image supports, or choose an image that does not need root';
       yield { ...effect, outcome: 'fails', path: placeOf('runAsNonRoot'), because, repair: { text } };
     } else if (user !== undefined) {
       const value = definition?.user?.uid ?? (user === 'nobody' ? 65_534 : undefined);

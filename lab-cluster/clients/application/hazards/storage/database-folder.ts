@@ -79,7 +79,7 @@ export function* databaseHazards(placed: PlacedContainer, workload: Workload, ar
     yield {
       name: 'disk-blocks-update',
       outcome: 'can-hang',
-      state: 'can hang at an update',
+      state: 'can hang during an update',
       path: ['spec', 'strategy'],
       because: `only one server of ${name} can use the data on claim ${claim}; in a rolling update the old pod holds the disk until the new pod is ready`,
       repair: RECREATE,

@@ -54,7 +54,7 @@ export const sharedDisk = defineRule<Mistake>(
         yield {
           name: 'disk-shared-by-replicas',
           outcome: isForOnePod ? 'fails' : 'can-hang',
-          state: isForOnePod ? 'cannot run beside the other workload' : 'cannot start on another node than the other workload',
+          state: isForOnePod ? 'cannot run beside the other workload' : 'cannot start on a different node from the other workload',
           path: [...path, 'spec', 'volumes', index, 'persistentVolumeClaim', 'claimName'],
           because: `${only}, but ${nameOf(first)} uses it too`,
           repair: { text: 'Give each workload its own claim, or use storage with ReadWriteMany' },
@@ -65,7 +65,7 @@ export const sharedDisk = defineRule<Mistake>(
       yield {
         name: 'disk-blocks-update',
         outcome: 'can-hang',
-        state: 'can hang at an update',
+        state: 'can hang during an update',
         path: ['spec', 'strategy'],
         because: `${only}; in a rolling update the old pod holds the disk until the new pod is ready`,
         repair: RECREATE,

@@ -25,8 +25,8 @@ export const damagedValue = defineRule<Mistake, ConfigMap>({
           path,
           state: 'has a script that cannot run',
           stopsPod: 'at-start',
-          because: `the lines of ${key} end with CR LF, and on Linux the CR becomes a part of the last word of each line`,
-          repair: { text: 'Save the script with LF line ends', edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }] },
+          because: `the lines of ${key} end with CR LF, and on Linux the CR becomes part of the last word of each line`,
+          repair: { text: 'Save the script with LF line endings', edits: [{ op: 'set', path, value: stored.replaceAll('\r\n', '\n') }] },
         };
       }
       if (stored.length > MAX_VALUE_LENGTH) continue;
@@ -56,19 +56,19 @@ function lineEnd(key: string): Omit<Damage, 'repair'> {
   return {
     name: 'stray-line-end',
     outcome: 'may-fail',
-    state: 'has a value with a line end',
+    state: 'has a value with a trailing newline',
     because: `the value of ${key} ends with a newline`,
   };
 }
 
 function damageOfSetting(key: string, value: string): Damage | undefined {
   if (!hasStrayEnd(value)) return undefined;
-  return { ...lineEnd(key), repair: { text: 'Remove the line end', edits: [{ op: 'set', path: ['data', key], value: value.trimEnd() }] } };
+  return { ...lineEnd(key), repair: { text: 'Remove the newline', edits: [{ op: 'set', path: ['data', key], value: value.trimEnd() }] } };
 }
 
 function damageOfSecret(key: string, bytes: string): Damage | undefined {
   if (hasStrayEnd(bytes) && isText(bytes))
-    return { ...lineEnd(key), repair: { text: 'Encode the value with echo -n, or write it in stringData without a line end' } };
+    return { ...lineEnd(key), repair: { text: 'Encode the value with echo -n, or write it in stringData without a newline' } };
   const name = 'secret-wrongly-encoded';
   if (!isText(bytes)) {
     return {

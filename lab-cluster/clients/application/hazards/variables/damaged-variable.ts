@@ -12,10 +12,10 @@ export const damagedVariable = defineRule<Mistake>(
       yield {
         name: 'stray-line-end',
         outcome: 'may-fail',
-        state: 'has a variable with a line end',
+        state: 'has a variable with a trailing newline',
         path,
         because: `the value of ${name} ends with a newline, which YAML keeps after | and >`,
-        repair: { text: 'Remove the line end, or write |- or >-', edits: [{ op: 'set', path, value: value.trimEnd() }] },
+        repair: { text: 'Remove the newline, or write |- or >-', edits: [{ op: 'set', path, value: value.trimEnd() }] },
       };
     }
     for (const line of commandLinesOf(placed)) {
@@ -27,8 +27,8 @@ export const damagedVariable = defineRule<Mistake>(
         state: 'has a script that cannot run',
         stopsPod: 'at-start',
         path: script.path,
-        because: 'the lines of the script end with CR LF, and on Linux the CR becomes a part of the last word of each line',
-        repair: { text: 'Use LF line ends', edits: [{ op: 'set', path: script.path, value: script.text.replaceAll('\r\n', '\n') }] },
+        because: 'the lines of the script end with CR LF, and on Linux the CR becomes part of the last word of each line',
+        repair: { text: 'Use LF line endings', edits: [{ op: 'set', path: script.path, value: script.text.replaceAll('\r\n', '\n') }] },
       };
     }
   }),

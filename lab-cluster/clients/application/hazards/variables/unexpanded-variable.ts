@@ -58,7 +58,7 @@ function* inVariables({ container, path }: PlacedContainer): Iterable<Hazard> {
         state: `loses the ${own} of its image`,
         path: at,
         because,
-        repair: { text: 'Write all folders out' },
+        repair: { text: 'List all folders explicitly' },
       };
       continue;
     }

@@ -57,7 +57,7 @@ export const podStop = defineCard({
       : [cell('Containers', 'none was running')];
     const others =
       killed > 0 && killed < acts.length
-        ? `${killed} of the ${acts.length} pods did not end on SIGTERM, and got SIGKILL.`
+        ? `${killed} of the ${acts.length} pods did not exit on SIGTERM, and got SIGKILL.`
         : otherPods(acts);
     const labels = span.saw.includes('being deleted') ? ['pod is Terminating', 'watch'] : [];
     return {

@@ -11,5 +11,5 @@ export const statusResult = defineCard({
     const isAnswer = writes.length > 0 && `${tree.spans[0]?.object}/`.startsWith(`${span.object}/`);
     return isAnswer ? [{ span, topic: span.component, writes }] : undefined;
   },
-  describe: ([first], tree) => observed.describe([{ ...first, span: { ...first.span, did: 'wrote its result into the status' } }], tree),
+  describe: ([first], tree) => observed.describe([{ ...first, span: { ...first.span, did: 'wrote its result to the status' } }], tree),
 });

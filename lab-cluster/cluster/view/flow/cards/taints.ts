@@ -61,7 +61,7 @@ export const taintEviction = defineCard({
         ],
       },
       note: hasWaited
-        ? 'That time is over. A pod sets it with tolerationSeconds.'
+        ? 'That time is up. A pod sets it with tolerationSeconds.'
         : 'A NoExecute taint evicts a pod at once, unless the pod tolerates it.',
     };
   },

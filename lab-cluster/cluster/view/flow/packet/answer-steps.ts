@@ -14,7 +14,7 @@ export function lossStep(journey: Journey): StepDraft {
   const lost =
     stop === lookup
       ? say`The ${strong('DNS lookup')} failed.`
-      : say`The ${strong('request')} ${stop.hops.length > 0 ? 'was lost on its way' : 'could not be sent'}.`;
+      : say`The ${strong('request')} ${stop.hops.length > 0 ? 'was lost in transit' : 'could not be sent'}.`;
   const back = wayBack(journey, stop, 'refused');
   // The network plugin enforces policies, not kube-proxy.
   const isPolicy = isDropped && reason.includes('NetworkPolic');
@@ -68,7 +68,7 @@ export function answerSteps(journey: Journey): readonly StepDraft[] {
       },
       note:
         assumption(journey) ??
-        (walk.chain && hasAnswer ? 'The reply took the same way back. The pod’s own address stays hidden.' : undefined),
+        (walk.chain && hasAnswer ? 'The reply took the same path back. The pod’s own address stays hidden.' : undefined),
       messages: messages.map((message) => ({ ...message, timeUs: Math.max(message.timeUs, answeredUs), ...(isFailed && { isFailed }) })),
       ...(isFailed && { isFailed }),
     },

@@ -36,7 +36,7 @@ export function wayOut(journey: Journey): readonly StepDraft[] {
       ...stepAt(sender),
       sentence: say`${placeName(sender.actor)} sent a request to ${service ? `Service ${nameOf(service)}` : sent.destination}.`,
       evidence: { cells: [cell('From', code(sent.source)), cell('To', code(sent.destination)), ...route] },
-      note: route.length > 0 ? 'The node only routes it. No rule of kube-proxy applies to this address.' : undefined,
+      note: route.length > 0 ? 'The node only routes it. No kube-proxy rule applies to this address.' : undefined,
       messages: out.slice(0, 1).map((next) => traffic(sender, next, `request to ${sent.destination}`, 'request')),
     },
   ];

@@ -11,12 +11,12 @@ export function missingProgram(line: string, failure: Failure): Cause | undefine
   if (program.startsWith('-'))
     return {
       because: 'command replaces the entry point of the image, so it cannot begin with an option',
-      next: 'Write the options in args',
+      next: 'Move the options to args',
     };
   if (/\s/.test(program))
     return {
       because: 'the whole command is one item of the list, so it is taken as the name of a program',
-      next: 'Write each word as an item of its own, or use [sh, -c, "…"]',
+      next: 'Write each word as a separate item, or use [sh, -c, "…"]',
     };
   if (!hasKnownFiles(failure))
     return { because: `kubelab does not know whether ${failure.container.image} has ${program}`, next: DESCRIBE_IMAGE, isAssumed: true };
@@ -30,11 +30,11 @@ export function unexecutable(line: string, failure: Failure): Cause | undefined 
   const volume = mountedAt(path, failure)?.volume;
   if (/exec format error/i.test(line)) {
     return volume === undefined
-      ? { because: 'the program is built for another processor than that of the node', next: 'Build the image for linux/amd64' }
+      ? { because: 'the program is built for a different CPU architecture than the node', next: 'Build the image for linux/amd64' }
       : { because: `the script ${path} does not begin with #!`, next: 'Begin the script with #!/bin/sh' };
   }
   if (/(?:\^M|\\r|\r)['"]?: (?:bad interpreter|no such file|(?:command )?not found)/i.test(line))
-    return { because: 'the script has the line ends of Windows', next: 'Save it with LF line ends' };
+    return { because: 'the script has Windows line endings', next: 'Save it with LF line endings' };
   const files = volume?.configMap ?? volume?.secret;
   if (volume === undefined || files === undefined || !/permission denied$/i.test(line)) return undefined;
   if (
@@ -69,7 +69,7 @@ export function unknownOption(line: string, { container }: Failure): Cause | und
 /** The simulated programs say so when they meet something that they do not have. */
 export function unsimulatedFeature(line: string): Cause | undefined {
   if (!isAboutSimulation(line)) return undefined;
-  return { because: 'kubelab cannot run this program, which says nothing about the manifest', next: '', isAssumed: true };
+  return { because: 'kubelab cannot run this program, which does not mean that the manifest is wrong', next: '', isAssumed: true };
 }
 
 export function isAboutSimulation(line: string): boolean {

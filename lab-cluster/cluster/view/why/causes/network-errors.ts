@@ -71,7 +71,7 @@ function unresolved(service: Service, parts: readonly string[], { pod, source, a
 
 function shortLookUp({ metadata: { name, namespace } }: Service): Cause {
   return {
-    because: `Service ${name} exists, but nslookup of BusyBox after 1.28 fails if one of the search domains does not know the name`,
+    because: `Service ${name} exists, but nslookup in BusyBox after 1.28 fails if one of the search domains does not know the name`,
     next: `Look up the full name, ${name}.${namespace}.svc.cluster.local`,
   };
 }
@@ -108,7 +108,7 @@ export function takenPort(line: string, { pod, container }: Failure): Cause | un
   if (others.length > 0)
     return {
       because: `the containers of a pod share one network, and ${what} is taken by container ${others.join(' or ')}`,
-      next: 'Let one of the programs listen on another port, or give each a pod of its own',
+      next: 'Make one of the programs listen on another port, or run them in separate pods',
     };
   if (pod.spec.hostNetwork !== true) return undefined;
   return {

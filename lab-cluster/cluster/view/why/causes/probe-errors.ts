@@ -25,7 +25,7 @@ export function failedProbe(line: string, { pod, container, source }: Failure): 
   if (loopback.includes(port))
     return {
       because: `the program listens on 127.0.0.1:${port}, and the kubelet probes the pod's address`,
-      next: 'Let the program listen on 0.0.0.0',
+      next: 'Make the program listen on 0.0.0.0',
     };
   if (open.length > 0 && !open.includes(port))
     return {

@@ -62,5 +62,5 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
 function lostRequest({ pod, source }: Failure): Cause | undefined {
   const lost = source.lostRequestOf(pod);
   if (lost?.isUnexplained !== true) return undefined;
-  return { because: `its last request got no answer: ${lost.verdict}`, next: 'Follow a packet from place to place with "kubelab packet"' };
+  return { because: `its last request got no answer: ${lost.verdict}`, next: 'Trace a packet hop by hop with "kubelab packet"' };
 }
