@@ -65,7 +65,7 @@ export function describeKey(machines: Machines, key: string): string {
     name,
     `createRevision: ${version.createRevision}  # the revision of the whole store at which this key was created\n`,
     `modRevision: ${version.modRevision}  # its last change${holdsObject(version) ? '. The API server shows it as resourceVersion' : ''}\n`,
-    `version: ${version.version}  # how often it was written\n`,
+    `version: ${version.version}  # how many times it was written\n`,
     `revisions: [${all
       .slice(-MAX_REVISIONS)
       .map(({ modRevision }) => modRevision)
@@ -92,7 +92,7 @@ function valueLines(version: KeyValue, bytes: string): string {
       return `encoding: encrypted  # begins with ${printable(seal.prefix)} and is decrypted below. etcd itself cannot do that\n${yamlText({ value: object })}`;
     return `encoding: ${bytes.startsWith('k8s\0') ? 'protobuf' : 'json'}  # decoded below\n${yamlText({ value: object })}`;
   }
-  const note = version.key.startsWith(REGISTRY) ? '# This is no valid object for this key, so the API server ignores it.\n' : '';
+  const note = version.key.startsWith(REGISTRY) ? '# This is not a valid object for this key, so the API server ignores it.\n' : '';
   const isText = toBytes(toText(bytes)) === bytes && !/[\0-\x08\x0b-\x1f\x7f]/.test(bytes);
   return note + yamlText(isText ? { encoding: 'text', value: toText(bytes) } : { encoding: 'base64', value: base64Of(toByteArray(bytes)) });
 }

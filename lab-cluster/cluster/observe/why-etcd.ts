@@ -14,7 +14,7 @@ interface Trouble {
 }
 
 const LAST_LINES = 5;
-const WITHOUT_QUORUM = 'Writes and linearizable reads fail. Running containers and their network go on.';
+const WITHOUT_QUORUM = 'Writes and linearizable reads fail. Running containers and their network keep working.';
 
 export function whyEtcd(parts: EtcdParts): Why {
   const view = viewEtcd(parts);
@@ -57,7 +57,7 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
   const machine = member === undefined ? parts.kernel.processes().find((each) => each.name === name)?.machine : machineOf(parts, member);
   const steps = (machine && journalOf(machine))?.lines.slice(-LAST_LINES) ?? [];
   if (member === undefined && machine === undefined) return undefined;
-  const removed = { text: 'is no member of the cluster', next: `${addAgain(name)}, then start it again` };
+  const removed = { text: 'is not a member of the cluster', next: `${addAgain(name)}, then start it again` };
   const trouble = member === undefined ? removed : troubleOf(parts, view, member);
   const text = trouble?.text ?? stateOf(member as MemberView);
   const verdict = trouble === undefined ? 'works' : 'broken';
@@ -76,11 +76,15 @@ export function whyMember(parts: EtcdParts, name: string): Why | undefined {
 export function withEtcdProblem(parts: EtcdParts, why: Why): Why {
   const etcd = whyEtcd(parts);
   if (!etcd.isProblem) return why;
-  return { ...why, steps: [`${etcd.text} Until that ends, the stored state of this object cannot change.`, ...why.steps], next: etcd.next };
+  return {
+    ...why,
+    steps: [`${etcd.text} Until that is fixed, the stored state of this object cannot change.`, ...why.steps],
+    next: etcd.next,
+  };
 }
 
 const FORM_NEW_CLUSTER = 'kubelab fault backup now; kubelab fault apply restore-backup now';
-const RECONNECT = 'Restore its links, or continue its process';
+const RECONNECT = 'Restore its links, or resume its process';
 
 function troubleOf(parts: EtcdParts, view: EtcdView, member: MemberView): Trouble | undefined {
   const { kernel } = parts;

@@ -186,7 +186,7 @@ describe('machine, component and control-plane', () => {
     ['machine load-balancer plug-in', { isChanged: true }, 'load-balancer is plugged in.'],
     ['component a stop', { isChanged: true, isSupervised: true }, 'a is stopped. It runs in a container, which the kubelet restarts'],
     ['component a start', { isChanged: true }, 'a is started.'],
-    ['component a start', { isChanged: false }, 'a is running already.'],
+    ['component a start', { isChanged: false }, 'a is already running.'],
     ['component a stop', { isChanged: false }, 'a is already stopped.'],
   ])('%s after %j prints one line', (line, answer, printed) => {
     expect(run(line, answer).lines).toEqual([printed]);

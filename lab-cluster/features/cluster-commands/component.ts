@@ -8,7 +8,7 @@ export function* component({ process, isRunning }: ComponentArguments): Asking<P
   const next = isSupervised ? 'It runs in a container, which the kubelet restarts' : `Start it with: kubelab component ${process} start`;
   const changed = isRunning ? `${process} is started.` : `${process} is stopped. ${next}`;
   return {
-    lines: [isChanged ? changed : `${process} is ${isRunning ? 'running' : 'stopped'} already.`, ...shortFormLines(fault)],
+    lines: [isChanged ? changed : `${process} is already ${isRunning ? 'running' : 'stopped'}.`, ...shortFormLines(fault)],
     exitCode: 0,
   };
 }

@@ -80,7 +80,7 @@ test('a name that does not resolve fails on the line to the missing Service, unt
   addShop('slip');
   shell.run('kubectl -n slip exec client -- nslookup other');
   expect(follow('kubectl -n slip exec client -- curl -s wbe')).toEqual([
-    '[pods/client → services/wbe] client looks up `wbe`. The name of the server does not resolve.',
+    '[pods/client → services/wbe] client looks up `wbe`. The host name does not resolve.',
     'failed: The name wbe does not resolve. **client** got no address.',
   ]);
   expect(counts('slip')).toEqual(['pods/client → services/wbe: 1, 1 unknown host']);
@@ -117,7 +117,7 @@ test('a request through an Ingress is followed to the pod, and has the verdict t
   const curl = (host: string, path = '/'): readonly string[] => follow(`curl -s -H 'Host: ${host}' ${controller}${path}`);
   expect(curl('shop.example.com')).toEqual([
     '[outside → deployments/ingress-nginx-controller] The load balancer passes the connection to the controller’s pod.',
-    '[deployments/ingress-nginx-controller → ingresses/shop] The controller matches host and path with a rule of Ingress shop.',
+    '[deployments/ingress-nginx-controller → ingresses/shop] The controller matches the host and path to a rule in Ingress shop.',
     '[ingresses/shop → services/web, services/web → deployments/web] It picks an endpoint of Service web: IP:80. The pod answers **200 OK**.',
     'ok: **Ingress shop** sent the request to web-X of Service web. The client got 200 OK.',
   ]);
@@ -126,7 +126,7 @@ test('a request through an Ingress is followed to the pod, and has the verdict t
     'failed: **Ingress shop** found no endpoint of Service empty. The client got 503 Service Temporarily Unavailable.',
   ]);
   expect(curl('other.example.com')).toEqual([
-    '[outside → deployments/ingress-nginx-controller] The load balancer passes the connection to the proxy’s pod. No rule matches host and path. The proxy answers **404 Not Found**.',
+    '[outside → deployments/ingress-nginx-controller] The load balancer passes the connection to the proxy’s pod. No rule matches the host and path. The proxy answers **404 Not Found**.',
     'failed: No rule of the proxy ingress-nginx-controller-X matches the request. The client got 404 Not Found.',
   ]);
   expect(plain(shell.run('kubelab traffic start ingress/shop -n entry; sleep 1.95; kubelab traffic stop'))).toEqual(
@@ -151,7 +151,7 @@ test('a request through a Gateway is followed to the pod, and to the Service tha
   shell.run('sleep 30');
   expect(follow('curl -s $(kubectl -n gate get gtw main -o jsonpath={.status.addresses[0].value})')).toEqual([
     '[outside → gateways/main] The load balancer passes the connection to the proxy’s pod.',
-    '[gateways/main → httproutes/shop] The proxy matches host and path with a rule of HTTPRoute shop.',
+    '[gateways/main → httproutes/shop] The proxy matches the host and path to a rule in HTTPRoute shop.',
     '[httproutes/shop → services/front, services/front → pods/front] It picks an endpoint of Service front: IP:80. The pod answers **200 OK**.',
     '[pods/front → services/web, services/web → deployments/web] front calls Service web. Pod web-X answers **200 OK**.',
     'ok: **HTTPRoute shop** sent the request to front of Service front. The client got 200 OK.',

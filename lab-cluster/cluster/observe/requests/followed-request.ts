@@ -87,8 +87,8 @@ function proxiedLegs(request: LoggedRequest, walk: PacketWalk, { ends, lines }: 
         : `${passes} passes the connection to the ${proxy}’s pod.`,
   };
   const answers = `The ${proxy} ${answerOf(request)}.`;
-  if (route === undefined) return [{ ...first, text: `${first.text} No rule matches host and path. ${answers}` }];
-  const matches = `The ${proxy} matches host and path with a rule of ${route.kind} ${nameOf(route.key)}.`;
+  if (route === undefined) return [{ ...first, text: `${first.text} No rule matches the host and path. ${answers}` }];
+  const matches = `The ${proxy} matches the host and path to a rule in ${route.kind} ${nameOf(route.key)}.`;
   if (service === undefined) return [first, { lines: toRoute, text: `${matches} It ${answerOf(request)} by itself.` }];
   const second = { lines: toRoute, text: matches };
   const last = forwardedOf(request);
@@ -119,7 +119,7 @@ function laterLeg(call: LoggedRequest, { ends, lines }: RequestSources): Leg {
 /** Why a program's call made no connection. It leaves out a name that did not resolve, which may be secret. */
 export function endOf({ address, verdict, result }: LoggedRequest): string {
   if (address !== '') return verdict;
-  return result?.failure === 'unknown host' ? 'The name of the server does not resolve.' : 'No DNS server answered.';
+  return result?.failure === 'unknown host' ? 'The host name does not resolve.' : 'No DNS server answered.';
 }
 
 /** The first sentence of the summary: where the request went. */
