@@ -107,7 +107,7 @@ test.each(Object.entries(menus))('the menu %s has at most ten entries, in every 
 });
 
 test('a command that is in no palette, picker or menu has a CodeLens, a row or a button', () => {
-  const callers = ['editor', 'lessons', 'views'].flatMap((folder) =>
+  const callers = ['editor/lenses', 'lessons', 'views'].flatMap((folder) =>
     readdirSync(path.join(import.meta.dirname, '..', folder)).flatMap((name) =>
       /(?<!\.test)\.ts$/.test(name) ? read(`../${folder}/${name}`) : [],
     ),
