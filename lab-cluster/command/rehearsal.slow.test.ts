@@ -69,3 +69,8 @@ test.each([
 ])('refuses a wrong request (%#)', async (manifests, flags, message) => {
   expect(await kubelabTest(fileWith(manifests), ...flags)).toEqual({ code: 1, text: expect.stringContaining(message) });
 });
+
+test('the first sample survives drains and the loss of a zone', async () => {
+  const { code, text } = await kubelabTest('walkthroughs/samples/first-app.yaml', '--only', 'drain,zone-loss');
+  expect(code, text).toBe(0);
+});

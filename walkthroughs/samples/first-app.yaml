@@ -26,6 +26,20 @@ spec:
             requests:
               cpu: 100m
               memory: 64Mi
+          # Wait until nginx answers.
+          readinessProbe:
+            httpGet: { port: http }
+          # Serve 15 s more before stopping.
+          lifecycle:
+            preStop:
+              sleep: { seconds: 15 }
+      # Spread the pods over zones.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: { app: web }
 ---
 apiVersion: v1
 kind: Service

@@ -30,7 +30,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'for learner in', reason: 'a loop of the real shell around a command that runs above it' },
 ];
 
-const APP = 'walkthroughs/samples/first-app.yaml';
+const APP = 'lab-cluster/testing/testdata/plain-app.yaml';
 const server = (name: string, type = 'LoadBalancer'): string =>
   `kubectl create deployment ${name} --image=nginx:1.27\nkubectl expose deployment ${name} --port=80 --type=${type}`;
 /** Only a served cluster has ports on the computer. The first load balancer has this address. */
@@ -52,7 +52,11 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   },
   'etcd.md': { options: { etcdMembers: 3 }, instead: { 'kubelab why': 'sleep 10; kubelab why' } },
   'etcdctl.md': { options: { preset: 'kubeadm' }, savesBackup: true, instead: { '--etcd-port 2379': '--etcd-port 0' } },
-  'faults.md': { script: `kubectl apply -f ${APP}`, instead: { 'kubelab fault report': 'sleep 340; kubelab fault report' } },
+  'faults.md': {
+    files: { 'app.yaml': APP },
+    script: 'kubectl apply -f app.yaml',
+    instead: { 'kubelab fault report': 'sleep 340; kubelab fault report' },
+  },
   'gateway.md': { script: server('shop', 'ClusterIP'), instead: { ...OUTSIDE, curl: 'curl --fail' } },
   'high-availability.md': {
     options: { preset: 'stacked' },
