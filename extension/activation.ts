@@ -27,6 +27,7 @@ import { createClusterStarter } from './lab/cluster-starter.ts';
 import { Emitter } from './lab/emitter.ts';
 import { LabClient } from './lab/lab-client.ts';
 import { LabKubeApi } from './lab/lab-kube-api.ts';
+import { createReturningTerminal } from './lab/returning-terminal.ts';
 import { ServiceAddresses } from './lab/service-addresses.ts';
 import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/course-loader.ts';
 import { createLinkLoader } from './links/link-loader.ts';
@@ -114,6 +115,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     ...createViews(app, new KindNotes(reader), files),
     manifests,
     registerLinkHandler(),
+    ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),
   );
   sources.start();

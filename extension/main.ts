@@ -25,13 +25,13 @@ export function activate(extension: vscode.ExtensionContext): Exports {
   const shared = createApp(extension, () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course);
   const { lab, clusterView } = shared;
   const kubectl = new KubectlServer(lab, extension, (line) => shared.log(line));
-  const forwards = new Forwards(lab, (line) => shared.log(line));
+  const forwards = new Forwards(lab, shared.api, (line) => shared.log(line));
   const app = Object.assign(shared, { kubectl, forwards });
   extension.subscriptions.push(
     kubectl,
     forwards,
     createAccessNotices(app),
-    createStatusBar(lab, clusterView, kubectl),
+    createStatusBar(lab, shared.keeper, clusterView, kubectl),
     vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...registerCommands(app, portCommands),
   );

@@ -67,11 +67,14 @@ Measures this version of kubelab, and prints a table.
                   warnings    warnings about applications: while typing, and in kubelab check
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
+                  keystroke   from a keystroke to its diagnostics in a real VS Code. It runs only if it is named
                   vscode      the extension in a real VS Code
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
+                  starts      the first of these waits, up to the start of a lesson, in four rounds. It runs only if it is named
                   page        the page: its bytes, and the time to the first running pod, beside the extension
   --quick         smaller sizes and shorter times
-  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes and waits.
+  --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
+                  keystroke, waits and starts.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -118,6 +121,8 @@ const parts = {
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),
   view: async () => (await import('./bench/view.mjs')).measureView({ quick, say, other }),
   editor: async () => (await import('./bench/editor.mjs')).measureEditor({ quick, say }),
+  keystroke: async () => (await import('./bench/editor.mjs')).measureKeystrokes({ quick, say, other }),
+  starts: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'starts' }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
   page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),
   waits: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other }),
@@ -132,7 +137,7 @@ if (unknown.length > 0) {
 await mustRun(process.execPath, ['scripts/build.mjs', '--sizes']);
 const rows = [];
 for (const [name, measure] of Object.entries(parts)) {
-  if (only.length > 0 ? !only.includes(name) : name === 'largest') continue;
+  if (only.length > 0 ? !only.includes(name) : ['largest', 'keystroke', 'starts'].includes(name)) continue;
   say(`measuring ${name} …`);
   const measured = await measure();
   for (const { what, measured: figure } of measured) say(`  ${what}: ${figure}`);

@@ -84,6 +84,7 @@ import { stop } from './stop.ts';
 import { stopRecording } from './stop-recording.ts';
 import { undoFileChanges } from './undo-file-changes.ts';
 import { undoInLesson } from './undo-in-lesson.ts';
+import { switchCluster } from './switch-cluster.ts';
 import { switchMachine } from './switch-machine.ts';
 import { undoRollout } from './undo-rollout.ts';
 import { why } from './why.ts';
@@ -131,6 +132,7 @@ export const commands: readonly Command[] = [
   endExam,
   previewLesson,
   ...pickerCommands,
+  switchCluster,
   startPreset,
   reset,
   addWorker,

@@ -8,6 +8,8 @@ export const stop = defineCommand({
   palette: when.running,
   menus: [{ menu: 'view/title', when: `view == kubelab.explorer && ${when.running}`, group: '9_cluster@2' }],
   async run(app) {
+    // A reload keeps a pause, but Start Cluster must give a cluster that runs. The stop rejects this call.
+    if (app.lab.state?.paused === true) app.lab.call('resume', null).catch(() => undefined);
     await app.starter.stop();
   },
 });

@@ -217,7 +217,8 @@ export class MockExams implements vscode.Disposable {
       case 'lesson':
         return this.#parts.openLesson(message.id);
       case 'leave':
-        return this.panel.dispose();
+        this.panel.dispose();
+        return this.#parts.services.starter.continueOwn();
     }
   }
 

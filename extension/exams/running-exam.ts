@@ -1,6 +1,6 @@
 // What the window notes of a running mock exam or exam task, so that it continues after a reload. It loads with the extension.
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
-import type { Running } from '../lab/cluster-keeper.ts';
+import type { Running } from '../lab/running.ts';
 
 /** `practice`: a single task, with feedback. */
 export type SittingKind = 'exam' | 'practice';

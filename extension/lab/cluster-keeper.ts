@@ -4,23 +4,17 @@ import { host } from '#host';
 import { workspaceStorage } from '../host/places.ts';
 import type { LabMethods, LabOptions } from '../../lab-cluster/host/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
+import { ownerOf } from './cluster-owner.ts';
+import { Emitter } from './emitter.ts';
 import type { LabClient } from './lab-client.ts';
-
-/** Lessons, recordings, links and the instants of rehearsals have folders of their own, so that they do not replace the user's cluster. */
-export type Shelf = 'cluster' | 'lesson-cluster' | 'rehearsal-cluster' | 'link-cluster';
-
-/** What ran in the window. It starts again after a reload or a crash. */
-export interface Running {
-  readonly shelf: Shelf;
-  /** What the course needs to continue its lesson. */
-  readonly lesson?: unknown;
-  /** During the visit of a link: the folder with its files, and what ran before it. */
-  readonly link?: { readonly folder: string; readonly before: Running | undefined; readonly isOpening?: true };
-}
+import type { Running, Shelf } from './running.ts';
 
 type KeepResult = LabMethods['keep']['result'];
 
 const runningKey = 'kubelab.running';
+const waitingKey = 'kubelab.waiting';
+const saidKey = 'kubelab.saidNotKept';
+const NOT_KEPT = 'The cluster is back. Container logs, memory and temporary files are not kept.';
 const windowKey = 'kubelab.window';
 /** After a reload, the earlier extension host may hold the folder for a moment. */
 export const waitForLock = { attempts: 10, everyMs: 200 };
@@ -36,6 +30,10 @@ export class ClusterKeeper implements vscode.Disposable {
   /** Windows that share a storage folder have the numbers 1, 2 … and a cluster each. */
   #window: number;
   #isKept = false;
+  readonly #changes = new Emitter<void>();
+
+  /** Fires when `running` changes. */
+  readonly onChange = this.#changes.event;
 
   constructor(lab: LabClient, context: vscode.ExtensionContext, log: (line: string) => void) {
     this.#lab = lab;
@@ -54,7 +52,29 @@ export class ClusterKeeper implements vscode.Disposable {
   }
 
   set running(running: Running | undefined) {
-    if (JSON.stringify(running) !== JSON.stringify(this.running)) void this.#memory.update(runningKey, running);
+    const before = this.running;
+    if (JSON.stringify(running) === JSON.stringify(before)) return;
+    void this.#memory.update(runningKey, running);
+    const [earlier, owner] = [ownerOf(before), ownerOf(running)];
+    if (before !== undefined && earlier !== owner && (earlier === 'practice' || (earlier === 'lesson' && this.#isKept)))
+      this.setAside(before);
+    const others = this.waiting.filter((other) => ownerOf(other) !== owner);
+    if (others.length < this.waiting.length) void this.#memory.update(waitingKey, others);
+    this.#changes.fire();
+  }
+
+  /** The saved clusters that the user can switch back to, the newest first. Each waits until another one of its kind starts. */
+  get waiting(): readonly Running[] {
+    return this.#memory.get(waitingKey, []);
+  }
+
+  setAside(running: Running): void {
+    void this.#memory.update(waitingKey, [running, ...this.waiting.filter((other) => ownerOf(other) !== ownerOf(running))]);
+  }
+
+  /** Whether the running cluster is saved in its folder. */
+  get isKept(): boolean {
+    return this.#isKept;
   }
 
   /** Undefined unless the cluster of a link runs, or waits while that of a rehearsal runs. */
@@ -98,11 +118,19 @@ export class ClusterKeeper implements vscode.Disposable {
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && window === this.#window)
       void this.#warn(`A new cluster starts, because ${this.#storage} has no saved one. Another window of this workspace may use it.`);
+    if (result.options !== undefined) this.#sayOnce();
     return result.options;
   }
 
   dispose(): void {
     this.#subscription.dispose();
+  }
+
+  #sayOnce(): void {
+    if (this.#memory.get(saidKey) === true) return;
+    void this.#memory.update(saidKey, true);
+    this.#log(NOT_KEPT);
+    vscode.window.setStatusBarMessage(`$(info) ${NOT_KEPT}`, 20_000);
   }
 
   #folder(shelf: Shelf, window: number): string {

@@ -1,12 +1,14 @@
 // Starts the cluster and shows its progress, restores it after a reload or a crash, and sets the context keys that menus depend on.
 import { vscode } from '../vscode.ts';
+import { host } from '#host';
 import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
 import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
-import type { ClusterKeeper, Running, Shelf } from './cluster-keeper.ts';
+import type { ClusterKeeper } from './cluster-keeper.ts';
 import { firstLine, textOf } from './errors.ts';
 import type { LabClient } from './lab-client.ts';
+import type { Running, Shelf } from './running.ts';
 import { readUserImages } from './user-images.ts';
 import { bugIn, bugInCrash, clusterStopped } from '../../lab-cluster/base/text/internal-error.ts';
 import { showBug } from '../bug-report.ts';
@@ -16,6 +18,8 @@ export interface ClusterStarter extends vscode.Disposable {
   ensure(): Promise<boolean>;
   /** Replaces the cluster on a shelf with an empty one. Default: the shelf of the running cluster. */
   startAfresh(shelf?: Shelf, options?: StartOptions): Promise<boolean>;
+  /** Continues the user's own cluster, if one is saved and no other runs. */
+  continueOwn(): Promise<boolean>;
   /** Saves and ends the cluster. The next start continues `next`, or else the user's own one. */
   stop(next?: Running): Promise<void>;
 }
@@ -50,6 +54,8 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
       if (link !== undefined) return start('link-cluster', false);
       // The report that explains a rehearsal's cluster does not outlast a reload.
       if (lesson === undefined) return start(shelf === 'lesson-cluster' ? shelf : 'cluster', false);
+      // The cluster's worker loads while another one reads the lesson.
+      lab.expectStart();
       await continueLesson(lesson);
       return lab.isRunning || start('cluster', false);
     });
@@ -57,6 +63,7 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     while (starting !== undefined) await starting;
     return once(() => lab.stop().then(() => start(shelf, true, how)));
   };
+  const continueOwn = async (): Promise<boolean> => (await keeper.hasOwnCluster()) && keeper.running === undefined && ensure();
   const stop = (next?: Running): Promise<void> => {
     keeper.running = next;
     return lab.stop();
@@ -104,9 +111,20 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
   const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
-  // After the activation, which must stay quick.
-  const timer = keeper.running === undefined ? undefined : setTimeout(() => void ensure());
-  return Object.assign(vscode.Disposable.from(...subscriptions, { dispose: () => clearTimeout(timer) }), { ensure, startAfresh, stop });
+  return Object.assign(vscode.Disposable.from(...subscriptions, continueSoon(keeper.running, ensure)), {
+    ensure,
+    startAfresh,
+    continueOwn,
+    stop,
+  });
+}
+
+/** Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored page first. */
+function continueSoon(running: Running | undefined, ensure: () => unknown): vscode.Disposable {
+  const isUrgent = running?.shelf === 'cluster' && host.hasPorts;
+  if (isUrgent) queueMicrotask(ensure);
+  const timer = running === undefined || isUrgent ? undefined : setTimeout(ensure);
+  return { dispose: () => clearTimeout(timer) };
 }
 
 /** Calls `report` once for each bug that stops the cluster. */

@@ -6,7 +6,8 @@ import { host } from '#host';
 import { textOf } from './errors.ts';
 import { loadImageReader } from './load-image-reader.ts';
 
-const FILES = '.kubelab/images/*.{yaml,yml}';
+const FOLDER = '.kubelab/images';
+const FILES = `${FOLDER}/*.{yaml,yml}`;
 const MAX_FILES = 1_000;
 
 export interface UserImages {
@@ -18,7 +19,7 @@ export interface UserImages {
 export async function readUserImages(): Promise<UserImages> {
   const images: ImageDefinition[] = [];
   const problems: string[] = [];
-  if (!vscode.workspace.isTrusted) return { images, problems };
+  if (!vscode.workspace.isTrusted || !(await mayHaveImages())) return { images, problems };
   const files = await host.findFiles(FILES, null, MAX_FILES);
   for (const file of files.sort((a, b) => (a.path < b.path ? -1 : 1))) {
     const name = vscode.workspace.asRelativePath(file);
@@ -31,4 +32,11 @@ export async function readUserImages(): Promise<UserImages> {
     }
   }
   return { images, problems };
+}
+
+/** A search passes through the window and starts a process. After a reload, the cluster would wait long for that. */
+async function mayHaveImages(): Promise<boolean> {
+  const mayHave = async ({ uri }: vscode.WorkspaceFolder): Promise<boolean> =>
+    host.diskFolder(uri) === undefined || host.files.exists(host.path.join(host.pathOf(uri), FOLDER));
+  return (await Promise.all((vscode.workspace.workspaceFolders ?? []).map(mayHave))).includes(true);
 }

@@ -5,6 +5,7 @@ import { globalStorage, shippedPath } from '../host/places.ts';
 import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
+import { ownerOf } from '../lab/cluster-owner.ts';
 import { textOf } from '../lab/errors.ts';
 import { showInformation } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
@@ -38,9 +39,13 @@ type Place =
 interface NotedLesson {
   readonly id: string;
   readonly drill: SavedDrill | undefined;
+  /** Earlier releases noted neither of these. */
+  readonly title?: string;
+  readonly task?: number;
 }
 
-const nextWorkerDelayMs = { page: 300, lesson: 1_000 };
+const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.';
+const nextWorkerDelayMs = { page: 300, lesson: 2_000 };
 
 export class Course implements vscode.Disposable {
   readonly tree: LessonsTree;
@@ -58,6 +63,7 @@ export class Course implements vscode.Disposable {
   #isClockWaiting = false;
   #isStarting = false;
   #wasOver = false;
+  #restoring: Promise<unknown> = Promise.resolve();
 
   constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void, createLayout?: CreateLayout) {
     const { extension, lab, clusterView } = services;
@@ -173,9 +179,29 @@ export class Course implements vscode.Disposable {
     if ('lesson' in loaded && this.#place === place) this.#place = { at: 'reading', entry, lesson: loaded.lesson, isPreview: true };
   }
 
-  /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. */
-  start(id: string, task: number): Promise<void> {
-    return this.#start(id, task, undefined);
+  /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a waiting cluster again. */
+  async start(id: string, task: number): Promise<void> {
+    const waiting = this.#services.keeper.waiting.find((other) => ownerOf(other) === 'lesson')?.lesson as NotedLesson | undefined;
+    if (task === 0 || waiting?.id !== id || waiting.task !== task) await this.#start(id, task, undefined);
+    else await this.resume(waiting);
+  }
+
+  /** Continues a lesson or an exam task that the user has left. */
+  async resume(noted: unknown): Promise<void> {
+    if (!(await this.#mayReplaceCluster('The lesson'))) return;
+    if (sittingKindOf(noted) === undefined) await this.#reveal();
+    await this.continue(noted);
+  }
+
+  /** Brings back the user's layout and cluster. The cluster of the lesson or exam task is saved, and waits. */
+  async leave(): Promise<void> {
+    const { keeper, starter } = this.#services;
+    if (this.#isStarting) return;
+    if (this.teacher.isRecording) throw new Error(IS_RECORDING);
+    if (this.exams.running === 'practice') this.exams.panel.dispose();
+    if (ownerOf(keeper.running) === 'lesson') void starter.stop();
+    this.#panel.dispose();
+    await Promise.all([this.#restoring, starter.continueOwn()]);
   }
 
   /** Continues the lesson or exam that ran before a reload or a crash. */
@@ -251,16 +277,25 @@ export class Course implements vscode.Disposable {
     const files = await LearnerFiles.open(globalStorage(extension), entry.id);
     const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
     services.log('', `# ${entryName(entry)}: ${entry.title}`);
+    if (keeper.keepsOwnCluster)
+      vscode.window.setStatusBarMessage('Your cluster is saved. Click “Lesson’s cluster” to switch back.', 10_000);
     const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
-    const { files: changed, isContinued = false } = await lab.startLesson({ folder, task, options }, keep);
-    await saveFiles(globalStorage(extension));
-    const replaced = isContinued ? [] : await files.replace({ ...lesson.files, ...changed });
-    await reloadFiles(files.folder);
+    const started = lab.startLesson({ folder, task, options }, keep).then(async ({ files: changed, isContinued: isKept = false }) => {
+      await saveFiles(globalStorage(extension));
+      const names = isKept ? [] : await files.replace({ ...lesson.files, ...changed });
+      await reloadFiles(files.folder);
+      return { isContinued: isKept, replaced: names };
+    });
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
-    // The learner may have removed the file before a reload.
-    const file = open !== undefined && (await host.files.exists(files.pathOf(open))) ? files.pathOf(open) : undefined;
-    // A lesson that continues does not open a page that the learner has closed.
-    if (!isContinued || this.#panel.isOpen) await this.#layout.arrange(files.folder, file, lesson.kind);
+    const arrange = async (): Promise<void> => {
+      // A solution may write the file, and the learner may have removed it before a reload.
+      const isCertain = noted === undefined && (open === undefined || Object.hasOwn(lesson.files, open));
+      // A lesson that continues does not open a page that the learner has closed.
+      if (!isCertain && (await started).isContinued && !this.#panel.isOpen) return;
+      const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
+      await this.#layout.arrange(files.folder, file, lesson.kind, started);
+    };
+    const [{ isContinued, replaced }] = await Promise.all([started, arrange()]);
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
     this.#running = new RunningLesson({
@@ -289,8 +324,7 @@ export class Course implements vscode.Disposable {
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
     await this.exams.leavePractice();
-    if (this.teacher.isRecording)
-      throw new Error('A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.');
+    if (this.teacher.isRecording) throw new Error(IS_RECORDING);
     const { lab, keeper } = this.#services;
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
@@ -330,7 +364,9 @@ export class Course implements vscode.Disposable {
   /** A learner who closes the page in the middle of a lesson still works in its terminal and its cluster view. */
   #restoreAfterLesson(): void {
     if (this.#panel.isOpen || this.#isStarting || this.#running?.isOver === false || this.exams.running !== undefined) return;
-    void saveFiles(globalStorage(this.#services.extension)).then(() => this.#layout.restore());
+    // The end of the finished lesson's cluster leads here again.
+    if (this.#running !== undefined) return void this.leave();
+    this.#restoring = saveFiles(globalStorage(this.#services.extension)).then(() => this.#layout.restore());
   }
 
   #runningChanged(): void {
@@ -345,8 +381,8 @@ export class Course implements vscode.Disposable {
     this.#update();
   }
 
-  #noteLesson({ entry, drill }: RunningLesson): void {
-    const lesson: NotedLesson = { id: entry.id, drill: drill?.save() };
+  #noteLesson({ entry, drill, record }: RunningLesson): void {
+    const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task };
     this.#services.keeper.running = { shelf: 'lesson-cluster', lesson };
   }
 
@@ -378,10 +414,11 @@ export class Course implements vscode.Disposable {
       case 'chooseLesson':
         return vscode.commands.executeCommand(`${lessonsViewId}.focus`);
       case 'ownManifests':
+        if (this.#running !== undefined) await this.leave();
         await vscode.commands.executeCommand('kubelab.explorer.focus');
         return vscode.commands.executeCommand('kubelab.openSample');
       case 'leave':
-        return this.#panel.dispose();
+        return this.teacher.isRecording ? this.#panel.dispose() : this.leave();
       case 'report':
         return vscode.commands.executeCommand('kubelab.reportLesson');
       default:

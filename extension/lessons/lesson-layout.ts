@@ -44,8 +44,9 @@ const examPx = { page: 420, widePage: 560, terminal: 900 };
 /** The commands that open a part of the window again, by the command that closes it. */
 const reopeners = { closePanel: 'focusPanel', closeAuxiliaryBar: 'focusAuxiliaryBar', closeSidebar: 'focusSideBar' } as const;
 type Closer = keyof typeof reopeners;
-/** The parts that an exam has closed, which a reload must not forget. */
+/** The parts that a lesson or an exam has closed, and the layout before it. A reload must forget neither. */
 const closedKey = 'kubelab.closedForExam';
+const beforeKey = 'kubelab.layoutBeforeLesson';
 
 export class LessonLayout implements vscode.Disposable {
   readonly #services: CourseServices;
@@ -53,9 +54,6 @@ export class LessonLayout implements vscode.Disposable {
   /** That of the last lesson's terminal. */
   #folder: vscode.Uri | undefined;
   #kind: Lesson['kind'] = 'lesson';
-  /** What the window had before the first of the lessons that follow each other. */
-  #before: UserLayout | undefined;
-  readonly #closed = new Set<Closer>();
   /** The width of the page when it was last seen directly beside the cluster view and the terminal. */
   #pagePx: number | undefined;
   #hadThirdColumn = false;
@@ -70,8 +68,11 @@ export class LessonLayout implements vscode.Disposable {
     this.#subscription.dispose();
   }
 
-  /** `folder`: that of the learner's files. `file`: the first one that the lesson opens. */
-  async arrange(folder: string, file: string | undefined, kind: Lesson['kind']): Promise<void> {
+  /**
+   * `folder`: that of the learner's files. `file`: the first one that the lesson opens. The columns are made while the cluster starts,
+   * and the file and the terminal follow when `started` has resolved.
+   */
+  async arrange(folder: string, file: string | undefined, kind: Lesson['kind'], started: Promise<unknown>): Promise<void> {
     const { clusterView, columns, terminals, extension } = this.#services;
     await columns.whileArranging(async () => {
       // The page first explains VS Code's question about trust, and has a button for the terminal.
@@ -80,20 +81,18 @@ export class LessonLayout implements vscode.Disposable {
       const isSameKind = kind === this.#kind;
       this.#kind = kind;
       this.#hadThirdColumn = false;
-      if (!isArranged) {
-        // After a reload, the window may still have the layout of a lesson.
-        if (!hasLessonGroups()) this.#before ??= await readUserLayout();
-        await this.#joinColumns();
-        await this.#close('closePanel');
-      }
+      const groups = isArranged ? undefined : await this.#clearGroups();
       const area = await this.#makeRoom(file !== undefined ? readableColumnsPx : kind === 'drill' ? drillColumnsPx : twoColumnsPx);
       const hasFileColumn = file !== undefined && (isArranged || area.widthPx >= threeColumnsPx);
+      if (groups === 'page cluster' && hasFileColumn) await workbench('newGroupRight');
+      if (groups === 'page file cluster' && !hasFileColumn) await this.#joinColumns();
       // Keep the widths that the user has chosen, unless they hide a group.
       if (!isArranged || !isSameKind || (await hasCollapsedGroup())) await setColumns(area, hasFileColumn, kind, { hasTerminal });
+      clusterView.show(true, hasFileColumn ? 3 : 2);
+      await started;
       // An editor that loses the focus at once never asks for its CodeLenses, so the file must not get it.
       const options = { viewColumn: hasFileColumn ? 2 : 1, preview: false, preserveFocus: true };
       if (file !== undefined) await vscode.window.showTextDocument(host.uriOf(file), options);
-      clusterView.show(true, hasFileColumn ? 3 : 2);
       const earlier = isArranged && String(this.#folder) !== String(host.uriOf(folder)) ? this.#folder : undefined;
       const opened = earlier && untilTerminalTab();
       this.#folder = host.uriOf(folder);
@@ -109,7 +108,11 @@ export class LessonLayout implements vscode.Disposable {
 
   /** Closes what the lesson has opened, and brings back the user's editor groups and bars. A window that the user has rearranged stays. */
   async restore(): Promise<void> {
-    await this.#restore(hasLessonGroups);
+    const folder = this.#folder;
+    // The learner may have closed the terminal or the view.
+    await this.#restore(() => /cluster|terminal/.test(shape()));
+    // The lesson's terminal must not continue in the user's cluster.
+    if (folder !== undefined) this.#services.terminals.close(folder);
   }
 
   /** `folder`: the one by which the terminals know that of the exam. The terminal gets the keyboard. */
@@ -125,8 +128,6 @@ export class LessonLayout implements vscode.Disposable {
       // The candidate has closed the page, and its column has gone with it.
       else await workbench('newGroupLeft');
       const { widthPx } = await this.#makeRoom(examPx.page + examPx.terminal);
-      this.#recallClosed();
-      void this.#services.extension.workspaceState.update(closedKey, [...this.#closed]);
       const pagePx = Math.min(Math.max(examPx.page, (widthPx - examPx.terminal) / 2), examPx.widePage, widthPx * 0.42);
       const groups = [{ size: Math.round(pagePx) }, { size: widthPx - Math.round(pagePx) }];
       await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups });
@@ -136,23 +137,34 @@ export class LessonLayout implements vscode.Disposable {
   }
 
   async restoreAfterExam(): Promise<void> {
-    this.#recallClosed();
-    void this.#services.extension.workspaceState.update(closedKey, undefined);
     // An exam whose time ran out while the window was closed has arranged nothing.
-    if (this.#closed.size > 0) this.#before ??= await readUserLayout();
+    if (this.#closed.length > 0) this.#before ??= await readUserLayout();
     await this.#restore(() => true);
   }
 
-  #recallClosed(): void {
-    for (const closer of this.#services.extension.workspaceState.get<readonly Closer[]>(closedKey, [])) this.#closed.add(closer);
+  /** What the window had before the first of the lessons that follow each other. */
+  get #before(): UserLayout | undefined {
+    return this.#services.extension.workspaceState.get(beforeKey);
+  }
+
+  set #before(layout: UserLayout | undefined) {
+    void this.#services.extension.workspaceState.update(beforeKey, layout);
+  }
+
+  get #closed(): readonly Closer[] {
+    return this.#services.extension.workspaceState.get(closedKey, []);
+  }
+
+  set #closed(closers: readonly Closer[]) {
+    void this.#services.extension.workspaceState.update(closedKey, [...new Set(closers)]);
   }
 
   async #restore(isArranged: () => boolean): Promise<void> {
     const { clusterView, columns, extension } = this.#services;
     const before = this.#before;
-    const closed = [...this.#closed];
+    const closed = this.#closed;
     this.#before = undefined;
-    this.#closed.clear();
+    this.#closed = [];
     if (before === undefined || !isArranged()) return;
     await columns.whileArranging(async () => {
       await closeOtherTabs(globalStorage(extension), undefined);
@@ -209,6 +221,22 @@ export class LessonLayout implements vscode.Disposable {
     terminals.run(script, { folder: host.uriOf(folder), preserveFocus: true });
   }
 
+  /** A new cluster view takes long to load, so one that is alone in the last column stays. Returns the groups that have stayed. */
+  async #clearGroups(): Promise<string | undefined> {
+    if (!hasLessonGroups()) this.#before ??= await readUserLayout();
+    const groups = shape();
+    const isAlone = vscode.window.tabGroups.all.some(({ tabs }) => tabs.length === 1 && tabs.every(isClusterView));
+    const isKept = isAlone && this.#folder === undefined && /^page (?:file )?cluster$/.test(groups);
+    if (isKept) {
+      // With the terminal's group, VS Code also reports the height of the editor area.
+      const above = groups === 'page cluster' ? {} : { groups: [{}, {}] };
+      const layout = { orientation: 0, groups: [{ size: 0.3 }, { size: 0.7, groups: [above, {}] }] };
+      await Promise.all([vscode.commands.executeCommand('vscode.setEditorLayout', layout), workbench('focusFirstEditorGroup')]);
+    } else await this.#joinColumns();
+    await this.#close('closePanel');
+    return isKept ? groups : undefined;
+  }
+
   async #joinColumns(): Promise<void> {
     // VS Code removes a column when its last tab moves away, so these two open anew.
     this.#services.clusterView.close();
@@ -230,7 +258,7 @@ export class LessonLayout implements vscode.Disposable {
     const before = known ?? (await editorArea());
     await workbench(closer);
     const area = await editorArea();
-    if (area.widthPx > before.widthPx || area.heightPx > before.heightPx) this.#closed.add(closer);
+    if (area.widthPx > before.widthPx || area.heightPx > before.heightPx) this.#closed = [...this.#closed, closer];
     return area;
   }
 

@@ -59,7 +59,7 @@ export class Teacher implements vscode.Disposable {
     if (title === undefined || task === undefined) return;
     if (!(await starter.startAfresh('lesson-cluster'))) return;
     const recording = new Recording();
-    const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 13);
+    const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 14);
     Object.assign(item, {
       name: 'Kubelab: recording',
       command: 'kubelab.recordNextTask',

@@ -9,8 +9,8 @@ export interface UserLayout {
 }
 
 interface UserGroup {
-  /** The active one is the last. */
-  readonly files: readonly vscode.Uri[];
+  /** Their URIs. The active one is the last. */
+  readonly files: readonly string[];
   readonly hasClusterView: boolean;
   /** VS Code cannot move such tabs, so they stay in the first column. */
   readonly hasOtherTabs: boolean;
@@ -43,10 +43,10 @@ export async function restoreUserLayout({ layout, groups }: UserLayout, showClus
   for (const [index, { files, hasClusterView }] of kept.entries()) {
     if (hasClusterView) showClusterView(index + 1);
     for (const uri of index === 0 ? files.slice(-1) : files)
-      await vscode.window.showTextDocument(uri, { viewColumn: index + 1, preview: false, preserveFocus: true });
+      await vscode.window.showTextDocument(vscode.Uri.parse(uri), { viewColumn: index + 1, preview: false, preserveFocus: true });
   }
-  const staying = new Set(kept[0]?.files.map(String));
-  const moved = kept.flatMap(({ files }) => files.flatMap((uri) => (staying.has(String(uri)) ? [] : (tabOf(uri) ?? []))));
+  const staying = new Set(kept[0]?.files);
+  const moved = kept.flatMap(({ files }) => files.flatMap((uri) => (staying.has(uri) ? [] : (tabOf(uri) ?? []))));
   // Each of these files is open in its own group now, so VS Code does not ask to save it.
   await vscode.window.tabGroups.close([...new Set(moved)], true);
 }
@@ -69,12 +69,12 @@ export function keptLayout({ orientation, groups }: EditorLayout, isKept: readon
   return { orientation, groups: keptOf(groups) };
 }
 
-function fileOf({ input }: vscode.Tab): vscode.Uri | undefined {
-  return input instanceof vscode.TabInputText ? input.uri : undefined;
+function fileOf({ input }: vscode.Tab): string | undefined {
+  return input instanceof vscode.TabInputText ? String(input.uri) : undefined;
 }
 
 /** The tab of a file in the first column. */
-function tabOf(uri: vscode.Uri): vscode.Tab | undefined {
+function tabOf(uri: string): vscode.Tab | undefined {
   const first = vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === vscode.ViewColumn.One);
-  return first?.tabs.find((tab) => String(fileOf(tab)) === String(uri));
+  return first?.tabs.find((tab) => fileOf(tab) === uri);
 }

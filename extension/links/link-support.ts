@@ -24,6 +24,8 @@ export interface LinkScreen {
   show(folder: vscode.Uri, file: vscode.Uri | undefined): Promise<void>;
   /** Shows what ran before the link. */
   showEarlier(): Promise<unknown>;
+  /** Shows the user's own files, while the link's cluster waits. */
+  showOwn?(): Promise<void>;
   /** Another command, such as Stop Cluster, has ended the visit. */
   showEnded?(): Promise<void>;
 }

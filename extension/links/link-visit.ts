@@ -33,14 +33,17 @@ export class LinkVisit implements vscode.Disposable {
       command: LEAVE,
     });
     let visited: string | undefined;
+    let shown: string | undefined;
     // Stop Cluster and lessons also end a visit. The way back must also show while the link's cluster fails.
     const follow = (): void => {
       const { linkFolder } = app.keeper;
-      if (linkFolder === visited) return;
-      const ended = visited;
-      visited = linkFolder;
+      const folder = linkFolder ?? this.#waitingFolder;
+      const ended = folder === visited ? undefined : visited;
+      visited = folder;
       if (ended !== undefined)
         this.#end(ended).catch((error: unknown) => app.log(`The files of the link stay in ${ended}: ${textOf(error)}`));
+      if (linkFolder === shown) return;
+      shown = linkFolder;
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
       else item.show();
     };
@@ -59,13 +62,14 @@ export class LinkVisit implements vscode.Disposable {
     const { lab, keeper } = this.#app;
     // A cluster that continues after a reload knows only then whether it is saved.
     if (keeper.running !== undefined) await this.#app.ensureCluster();
-    if (lab.state === null && this.#screen().isPlayground) return true;
+    if (lab.state === null && this.#screen().isPlayground && this.#waitingFolder === undefined) return true;
     const loss =
       keeper.linkFolder === undefined
         ? keeper.switchText('the link’s cluster')
         : 'It replaces the cluster of the link that is open now, with your changes to that cluster.';
     const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
-    const detail = lab.state === null ? about : `${about}\n\n${loss} Open terminals of Kubelab close.`;
+    const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
+    const detail = (lab.state === null ? about : `${about}\n\n${loss} Open terminals of Kubelab close.`) + replaced;
     return this.#app.confirm({ message: 'Open the cluster of this link?', detail, action: 'Open Link' });
   }
 
@@ -102,6 +106,11 @@ export class LinkVisit implements vscode.Disposable {
 
   dispose(): void {
     this.#subscriptions.dispose();
+  }
+
+  /** That of a link from which the user has switched away. Its visit goes on. */
+  get #waitingFolder(): string | undefined {
+    return this.#app.keeper.waiting.find(({ link }) => link !== undefined)?.link?.folder;
   }
 
   async #run(address: string): Promise<LinkOutcome | undefined> {

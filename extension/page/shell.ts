@@ -64,8 +64,8 @@ export async function createShell({ storage, isEmbedded = false }: PageOptions) 
     frame,
     debug,
     configuration: createConfiguration(settings),
-    status: new StatusLine(run),
-    panels: new Panels(frame, themes),
+    status: new StatusLine(run, (item) => header.setOwner(item)),
+    panels: new Panels(frame, themes, workspace.context.workspaceState),
     terminals: new TerminalTabs(frame.terminals, themes, settings),
     trees: new TreeViews({ commands, run, side: frame.side, header }),
   };

@@ -27,14 +27,18 @@ export class PortForward {
     this.#onProblem = onProblem;
   }
 
-  /** Begins to listen on a free port. */
-  async listen(): Promise<void> {
-    this.#local = await listenLocally({ ports: [], hosts: this.#hosts, connect: this.#connect, onProblem: this.#onProblem });
+  /** Begins to listen on one of these ports, or else on a free one. */
+  async listen(ports: readonly number[] = []): Promise<void> {
+    this.#local = await listenLocally({ ports, hosts: this.#hosts, connect: this.#connect, onProblem: this.#onProblem });
+  }
+
+  get localPort(): number {
+    return this.#local?.port ?? 0;
   }
 
   /** `127.0.0.1:40123`. */
   get address(): string {
-    return `127.0.0.1:${this.#local?.port ?? 0}`;
+    return `127.0.0.1:${this.localPort}`;
   }
 
   /** Lets browsers use the port under the name of the editor's proxy. */

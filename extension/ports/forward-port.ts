@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import type { App } from '../app.ts';
 import type { Service } from '../kube/shapes.ts';
-import { podOf, readObject } from '../pods/container-ref.ts';
+import { readObject } from '../pods/container-ref.ts';
 import { type ForwardablePort, portsOfPod, portsOfService } from '../pods/forwardable-ports.ts';
 import { openInBrowser } from '../pods/open-in-browser.ts';
 import { defineCommand, when } from '../commands/command.ts';
@@ -28,10 +28,7 @@ export const forwardPort = defineCommand({
     const forward = await app.forwards.start({
       name: `${ref.namespace === app.namespace ? '' : `${ref.namespace}/`}${ref.name}:${chosen.shown}`,
       port: chosen.port,
-      findPod: async () => {
-        const { metadata } = await podOf(app.api, ref);
-        return { namespace: metadata.namespace ?? '', pod: metadata.name };
-      },
+      ref,
     });
     app.log('', `# ${forward.address} is forwarded to ${forward.target.name}`);
     openInBrowser(forward);

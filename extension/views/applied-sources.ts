@@ -1,5 +1,5 @@
 // Remembers the file and line from which each object was last applied, so that the user can open them in the cluster view after a failure.
-import type { vscode } from '../vscode.ts';
+import { vscode } from '../vscode.ts';
 import type { FromView, Source, SourceLines } from '../../webview/protocol.ts';
 import { type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { pluralOfKind } from '../kube/resources.ts';
@@ -10,10 +10,18 @@ import type { ManifestOutline } from '../../lab-cluster/clients/manifests/manife
 
 interface Place {
   readonly uri: vscode.Uri;
-  /** The manifest as it was applied. */
+  /** The manifest as it was applied. Empty if it was too long to save. */
   readonly text: string;
   readonly lines: SourceLines;
 }
+
+export interface SavedPlace extends Omit<Place, 'uri'> {
+  readonly object: string;
+  readonly uri: string;
+}
+
+/** Beyond this, the longest manifests are saved without their text. Their fields are then found only while their files are open. */
+const MAX_SAVED_CHARACTERS = 500_000;
 
 export interface AppliedText {
   readonly uri: vscode.Uri;
@@ -67,6 +75,28 @@ export class AppliedSources {
 
   forget(refs: readonly ObjectRef[]): void {
     for (const ref of refs) this.#places.delete(refText(ref));
+  }
+
+  clear(): void {
+    this.#places.clear();
+  }
+
+  save(): readonly SavedPlace[] {
+    let room = MAX_SAVED_CHARACTERS;
+    const bySize = [...this.#places.values()].sort((a, b) => a.text.length - b.text.length);
+    const fitting = new Set(bySize.filter(({ text }) => (room -= text.length) >= 0));
+    return [...this.#places].map(([object, place]) => ({
+      ...place,
+      object,
+      uri: String(place.uri),
+      ...(!fitting.has(place) && { text: '' }),
+    }));
+  }
+
+  /** An Apply that has started the cluster counts more. */
+  restore(saved: readonly SavedPlace[]): void {
+    for (const { object, uri, ...place } of saved)
+      if (!this.#places.has(object)) this.#places.set(object, { ...place, uri: vscode.Uri.parse(uri) });
   }
 
   of(object: string): Pick<Place, 'uri' | 'text'> | undefined {

@@ -7,6 +7,7 @@ import type { FaultyLines, FromView, LessonStrip, Preview, ToView, ViewMethod } 
 import { type ObjectRef, parseRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import type { Manifests } from '../editor/manifests.ts';
+import { type ClusterMemo, createMemo } from '../lab/cluster-memo.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -14,7 +15,7 @@ import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import { showError } from '../notifications.ts';
 import { readSetting, writeAnalogy } from '../settings.ts';
 import { ApplicationRelay } from './application-relay.ts';
-import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources } from './applied-sources.ts';
+import { type AppliedOutline, AppliedSources, type AppliedText, type RenderedSources, type SavedPlace } from './applied-sources.ts';
 import type { Columns } from './editor-columns.ts';
 import { FilePlaces } from './file-places.ts';
 import type { ObjectDocuments } from './object-documents.ts';
@@ -66,6 +67,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   #isDrillStarting = false;
   readonly #drillChanges = new Emitter<void>();
   readonly #sources = new AppliedSources();
+  readonly #savedSources: ClusterMemo<SavedPlace>;
   readonly #sourceChanges = new Emitter<void>();
   #faultyLines: FaultyLines = {};
   readonly #relay: ApplicationRelay;
@@ -81,7 +83,12 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
     this.#extensionUri = extensionUri;
     this.#lab = lab;
     this.#documents = documents;
+    this.#savedSources = createMemo<SavedPlace>(lab, 'sources', (saved) => {
+      this.#sources.restore(saved);
+      this.#announceSources();
+    });
     this.#subscriptions = [
+      this.#savedSources,
       vscode.window.registerWebviewPanelSerializer(clusterViewType, this),
       vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && this.#postAnalogy()),
       vscode.Disposable.from(
@@ -89,6 +96,8 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
           if (state === null) {
             this.#setPast(undefined);
             this.#relay.stop();
+            this.#sources.clear();
+            this.#announceSources();
           }
           this.#post({ type: 'state', state });
         }),
@@ -250,12 +259,14 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
   /** Call this when manifests of a file were applied. */
   noteSources(file: AppliedText, outlines: readonly AppliedOutline[], refs: readonly ObjectRef[]): void {
     this.#sources.note(file, outlines, refs);
+    this.#savedSources.save(this.#sources.save());
     this.#announceSources();
   }
 
   /** Call this when a chart or an overlay has written these objects. */
   forgetSources(refs: readonly ObjectRef[]): void {
     this.#sources.forget(refs);
+    this.#savedSources.save(this.#sources.save());
   }
 
   /** Call this when the objects of charts and overlays have changed, or their files. */

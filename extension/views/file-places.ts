@@ -75,7 +75,7 @@ export class FilePlaces implements vscode.Disposable {
     });
     const text = await textAt(uri);
     // A closed file has no outlines, so its manifest must still be as it was applied.
-    const start = outline?.start ?? text.indexOf(source.text);
+    const start = outline?.start ?? (source.text === '' ? -1 : text.indexOf(source.text));
     if (start < 0) return undefined;
     const end = outline?.end ?? start + source.text.length;
     return { uri, text, manifest: { start, end }, field: await this.#reader.call(method, { text: text.slice(start, end), path }) };

@@ -1,4 +1,4 @@
-// Adds what the tree says about the members of etcd to the rows of their processes. Pure.
+// Orders the rows of processes, and adds what the tree says about the members of etcd. Pure.
 import type { ClusterPicture, ComponentRow } from '../../lab-cluster/index.ts';
 
 export interface TreeComponent extends ComponentRow {
@@ -11,9 +11,23 @@ export interface TreeComponent extends ComponentRow {
   };
 }
 
+/** Others follow by name. The picture has the order of their starts, which a reload changes. */
+const ORDER = [
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'containerd',
+  'cri',
+  'docker',
+  'kubelet',
+  'network-agent',
+];
+
 /** A member in a static pod has no process while it is stopped, but keeps its row. */
 export function withMembers(picture: Pick<ClusterPicture, 'components' | 'etcd' | 'etcdStatus'>): readonly TreeComponent[] {
-  const { components, etcd, etcdStatus } = picture;
+  const { etcd, etcdStatus } = picture;
+  const components = picture.components.toSorted((a, b) => rankOf(a) - rankOf(b) || (a.name < b.name ? -1 : 1));
   if (etcd.length <= 1) return components;
   const hasQuorum = etcdStatus.available >= etcdStatus.quorum;
   const members = etcd.map(({ name, host, role, term, absence }): TreeComponent => {
@@ -23,4 +37,9 @@ export function withMembers(picture: Pick<ClusterPicture, 'components' | 'etcd' 
     return { ...process, up, member: { text, takesPart: absence === undefined && role !== 'candidate', hasQuorum } };
   });
   return [...members, ...components.filter(({ name }) => !etcd.some((member) => member.name === name))];
+}
+
+function rankOf({ name }: ComponentRow): number {
+  const rank = ORDER.findIndex((program) => name.startsWith(program));
+  return rank < 0 ? ORDER.length : rank;
 }

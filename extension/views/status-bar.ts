@@ -1,6 +1,8 @@
-// The items in the status bar: the cluster's state, virtual time, speed and port for kubectl. They change at most twice a second.
+// The items in the status bar: whose cluster runs, its state, time, speed and port for kubectl. They change at most twice a second.
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
+import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
+import { type Owner, ownerLabel, ownerOf } from '../lab/cluster-owner.ts';
 import type { Subscription } from '../lab/emitter.ts';
 import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
@@ -8,6 +10,14 @@ import { speedText } from '../lab/virtual-time.ts';
 import { labClock } from '../../webview/protocol.ts';
 
 const updateMs = 500;
+export const ownerItemId = 'kubelab.status.owner';
+const itemNames = {
+  [ownerItemId]: 'whose cluster',
+  'kubelab.status.0': 'state',
+  'kubelab.status.1': 'virtual time',
+  'kubelab.status.2': 'speed',
+  'kubelab.status.3': 'served to kubectl',
+};
 
 interface ItemText {
   readonly text: string;
@@ -29,15 +39,19 @@ interface KubectlServer {
   onChange(listener: () => void): Subscription;
 }
 
-export function createStatusBar(lab: LabClient, picture: Picture, kubectl?: KubectlServer): vscode.Disposable {
-  const items = [12, 11, 10, 9].map((priority, index) => {
-    const item = vscode.window.createStatusBarItem(`kubelab.status.${index}`, vscode.StatusBarAlignment.Left, priority);
-    item.name = ['Kubelab: state', 'Kubelab: virtual time', 'Kubelab: speed', 'Kubelab: served to kubectl'][index] ?? '';
+export function createStatusBar(lab: LabClient, keeper: ClusterKeeper, picture: Picture, kubectl?: KubectlServer): vscode.Disposable {
+  const items = Object.entries(itemNames).map(([id, name], index) => {
+    const item = vscode.window.createStatusBarItem(id, vscode.StatusBarAlignment.Left, 13 - index);
+    item.name = `Kubelab: ${name}`;
     return item;
   });
   let shown = '';
   const update = throttle(updateMs, () => {
-    const texts = statusTexts(lab.state, kubectl?.served, picture.showsPast);
+    const noted = ownerOf(keeper.running);
+    // An exam is noted only when it has started.
+    const owner = lab.hasExam && noted !== 'practice' ? 'exam' : noted;
+    // Without a cluster there are no items, so that they do not disturb other work.
+    const texts = lab.state === null ? [] : [ownerItem(owner), ...statusTexts(lab.state, kubectl?.served, picture.showsPast)];
     const signature = JSON.stringify(texts);
     if (signature === shown) return;
     shown = signature;
@@ -56,20 +70,28 @@ export function createStatusBar(lab: LabClient, picture: Picture, kubectl?: Kube
     { dispose: () => update.dispose() },
     vscode.Disposable.from(
       lab.onState(() => update()),
+      keeper.onChange(() => update()),
       ...(kubectl === undefined ? [] : [kubectl.onChange(() => update())]),
       picture.onShowsPast(() => update()),
     ),
   );
 }
 
-/** Returns no items while there is no cluster, so that they do not disturb other users. `showsPast`: the cluster view shows the past. */
-function statusTexts(state: LabState | null, served: Served | undefined, showsPast: boolean): readonly ItemText[] {
-  if (state === null) return [];
+function ownerItem(owner: Owner): ItemText {
+  const text = ownerLabel(owner);
+  if (owner === 'exam')
+    return { text, tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
+  const tooltip = owner === 'user' ? 'This is your own cluster. Click to switch to another.' : 'Click to switch to your own cluster.';
+  return { text, tooltip, command: 'kubelab.switchCluster' };
+}
+
+/** `showsPast`: the cluster view shows the past. */
+function statusTexts(state: LabState, served: Served | undefined, showsPast: boolean): readonly ItemText[] {
   const view = 'kubelab.openClusterView';
-  if (state.phase === 'failed') return [{ text: '$(error) Cluster failed', tooltip: state.failure, command: 'kubelab.start' }];
+  if (state.phase === 'failed') return [{ text: '$(error) failed', tooltip: state.failure, command: 'kubelab.start' }];
   if (state.phase === 'starting') {
     const step = state.boot.find((part) => !part.done);
-    return [{ text: '$(loading~spin) Cluster starting', tooltip: step === undefined ? '' : `${step.part}: ${step.text}`, command: view }];
+    return [{ text: '$(loading~spin) starting', tooltip: step === undefined ? '' : `${step.part}: ${step.text}`, command: view }];
   }
   const [waiting] = state.waiting;
   const word = state.paused ? (waiting === undefined ? 'paused' : 'paused, a request waits') : state.idle ? 'idle' : 'working';
@@ -81,7 +103,7 @@ function statusTexts(state: LabState | null, served: Served | undefined, showsPa
         : 'Open the cluster view'
       : `${state.paused ? 'Waiting until time is resumed (click the clock)' : 'Waiting'}: ${state.waiting.join(', ')}`;
   return [
-    { text: `$(symbol-structure) Cluster ${now}${word}`, tooltip, command: view },
+    { text: `${now}${word}`, tooltip, command: view },
     {
       text: `${state.paused ? '$(debug-pause)' : '$(clock)'} ${now}${labClock(state)}`,
       tooltip: state.paused ? 'Virtual time is paused: click to resume' : 'Virtual time since the start of the cluster: click to pause',

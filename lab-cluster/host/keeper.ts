@@ -2,17 +2,20 @@
 import { applyLasting, type Cluster, type ClusterOptions } from '../index.ts';
 import { Bookmarks } from './bookmarks.ts';
 import type { SavedPast } from './saved-past.ts';
-import { keptLooks, type NotedState, optionsToContinue, withNotes } from './saved-notes.ts';
-import type { LabMessage, LabState } from './lab-messages.ts';
+import { keptLooks, type NotedState, optionsToContinue, type UserNotes, withNotes } from './saved-notes.ts';
+import type { LabMessage, LabState, Speed } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import type { Saver, StateSource } from './saver.ts';
-import type { LabFeature } from './lab-feature.ts';
+import type { LabFeature, Start } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
+import { LocalPorts } from './local-ports.ts';
 import type { KeepRequest, KeepResult, SavedFile } from './saved-folder-types.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 
 export class Keeper implements LabFeature, Saver {
+  /** The lists that the editor keeps with the cluster, by their names. */
+  readonly memos = new Map<string, readonly unknown[]>();
   readonly #lab: Lab;
   #file: SavedFile | undefined;
   #kept: NotedState | undefined;
@@ -23,6 +26,10 @@ export class Keeper implements LabFeature, Saver {
   /** Those that this cluster gets after its start. */
   #faults: NotedState['faults'] = [];
   #lastState: LabState | undefined;
+  /** The notes of the kept cluster, until the start that continues it is complete. */
+  #continued: UserNotes | undefined;
+  #pace: UserNotes['pace'];
+  #speedSetting: Speed | undefined;
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -74,7 +81,16 @@ export class Keeper implements LabFeature, Saver {
   continue(kept: NotedState, wanted: LabOptions): LabOptions {
     this.#savedFaults = kept.faults;
     this.#savedLooks = keptLooks(kept);
+    this.#continued = kept;
+    this.#pace = kept.pace;
+    this.#speedSetting = wanted.speed ?? 1;
     return optionsToContinue(kept, wanted);
+  }
+
+  beforeStart({ resume }: Start): void {
+    if (resume === undefined) this.#continued = undefined;
+    this.memos.clear();
+    for (const [name, entries] of this.#continued?.memos ?? []) this.memos.set(name, entries);
   }
 
   onCluster(cluster: Cluster, options: ClusterOptions): void {
@@ -87,30 +103,37 @@ export class Keeper implements LabFeature, Saver {
     this.#savedFaults = [];
     cluster.diagrams.looks.keep(this.#savedLooks);
     this.#savedLooks = [];
+    if (this.#continued !== undefined) this.#restore(this.#continued);
     this.#kept = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
     const source: StateSource = {
       get revision() {
         return lab.isBooting ? 0 : cluster.revision;
       },
-      save(since) {
+      save: (since) => {
         const state = lab.isBooting ? undefined : cluster.save(since, 'all');
         if (state !== undefined) past?.save();
-        return state && withNotes(state, cluster, options, lab.feature(LessonFeed).running);
+        return state && withNotes(state, cluster, options, lab.feature(LessonFeed).running, this.#userNotes());
       },
     };
     this.#file?.follow(source, options);
   }
 
-  /** The containers must run before `afterBoot` if an outage of the API begins then. */
+  /**
+   * A continued cluster runs only when its containers do, so that the user does not see them start again. That time would use up a fault
+   * with a duration. But the containers must run before `afterBoot` if an outage of the API begins then.
+   */
   delaysBoot(cluster: Cluster): boolean {
-    return this.#faults.some(({ isLate }) => isLate === true) && !cluster.idle;
+    if (this.#continued === undefined || cluster.idle) return false;
+    return this.#faults.some(({ isLate }) => isLate === true) || !cluster.faults.active.some(({ values }) => Boolean(values['for']));
   }
 
   /** Faults of containers need them running. */
   afterBoot(cluster: Cluster): void {
+    if (this.#continued !== undefined) cluster.parts.packets.requests.discountSteadyRequests();
     applyLasting(cluster, this.#faults);
     this.#faults = [];
+    this.#continued = undefined;
   }
 
   afterSave(act: (problem: string | undefined) => void): void {
@@ -140,16 +163,36 @@ export class Keeper implements LabFeature, Saver {
     if (this.#file === undefined || !('event' in message)) return;
     const isDue =
       message.event === 'lesson' ||
+      message.event === 'services' ||
       (message.event === 'terminal' && message.change.type === 'line') ||
       (message.event === 'session' && message.change.type === 'closed') ||
       (message.event === 'state' && this.#hasSettled(message.state));
     if (isDue) void this.save();
   }
 
-  /** Whether the cluster has just started, paused or become idle. */
+  #userNotes(): UserNotes {
+    const lab = this.#lab;
+    return {
+      ...(this.#pace && { pace: this.#pace }),
+      computers: lab.feature(TerminalFeed).save(),
+      ports: lab.feature(LocalPorts).save(),
+      openedServices: [...lab.feature(LocalPorts).openedServices],
+      memos: [...this.memos],
+    };
+  }
+
+  #restore({ computers = [], ports = [], openedServices = [] }: UserNotes): void {
+    this.#lab.feature(TerminalFeed).restore(computers);
+    this.#lab.feature(LocalPorts).restore(ports, openedServices);
+  }
+
+  /** Whether the cluster has just started, changed its pace or become idle. */
   #hasSettled(state: LabState): boolean {
     const last = this.#lastState;
     this.#lastState = state;
-    return state.phase === 'running' && (last?.phase !== 'running' || (state.paused && !last.paused) || (state.idle && !last.idle));
+    const { phase, speed, paused, idle } = state;
+    if (phase !== 'running' || this.#lab.isPreparing) return false;
+    this.#pace = { speed, paused, setting: (this.#speedSetting ??= speed) };
+    return last?.phase !== 'running' || paused !== last.paused || speed !== last.speed || (idle && !last.idle);
   }
 }

@@ -10,6 +10,7 @@ export class LocalPorts implements LabFeature {
   readonly browserHosts = new Set<string>();
   /** The Services that the user has opened, as `namespace/name`. */
   readonly openedServices = new Set<string>();
+  readonly #assigned = new Map<string, number>();
   readonly #lab: Lab;
   #open: { readonly listen: ListenLocally; readonly services: ServicePorts } | undefined;
 
@@ -33,8 +34,25 @@ export class LocalPorts implements LabFeature {
     const isWanted = (service: string): boolean => !onDemand || this.openedServices.has(service);
     this.#open = {
       listen,
-      services: new ServicePorts({ listen, isWanted, visit: (visit, receiver) => gateway.visit(visit, receiver), post, platform }),
+      services: new ServicePorts({
+        listen,
+        isWanted,
+        visit: (visit, receiver) => gateway.visit(visit, receiver),
+        post,
+        platform,
+        assigned: this.#assigned,
+      }),
     };
+  }
+
+  /** The local port of each `namespace/name:port`. */
+  save(): readonly (readonly [string, number])[] {
+    return [...this.#assigned];
+  }
+
+  restore(ports: ReturnType<LocalPorts['save']>, opened: readonly string[]): void {
+    for (const [key, port] of ports) this.#assigned.set(key, port);
+    for (const service of opened) this.openedServices.add(service);
   }
 
   afterChange(cluster: Cluster): void {

@@ -1,8 +1,10 @@
-// What the editor saves with a cluster besides its state: options, date, faults, looks and the progress in a lesson.
-// It is one of the state's texts.
+// What the editor saves with a cluster besides its state: options, date, faults, looks, a lesson's progress and private data.
+// It is one of the state's texts. Reading takes it out of the state, so that it reaches no session file and no link.
 import type { Look } from '../clients/drawing/diagram-types.ts';
 import type { Cluster, ClusterOptions, LastingFault, Progress, SavedAttempts, SavedState } from '../index.ts';
 import { lastingFaults } from '../index.ts';
+import type { SavedDisk } from '../features/computer/saved-disk.ts';
+import type { Speed } from './lab-messages.ts';
 import { lookList } from './methods/checks.ts';
 import { type LabOptions, params } from './methods/start-options.ts';
 
@@ -13,7 +15,18 @@ const MAX_LOOKS = 1000;
 /** These options come from the window that starts the cluster. All others belong to the cluster. */
 const OF_THE_WINDOW: ReadonlySet<string> = new Set(['images', 'speed', 'paused', 'timeOfDay', 'calendarMs', 'historyMegabytes']);
 
-interface Notes {
+/** What belongs to the user's work with a cluster. Earlier releases saved none of it. */
+export interface UserNotes {
+  /** `setting`: the speed that the window asked for. If that has changed since, it counts more. */
+  readonly pace?: { readonly speed: Speed; readonly paused: boolean; readonly setting: Speed };
+  readonly computers?: readonly (readonly [string, SavedDisk])[];
+  readonly ports?: readonly (readonly [string, number])[];
+  readonly openedServices?: readonly string[];
+  /** The lists of the method `memo`. */
+  readonly memos?: readonly (readonly [string, readonly unknown[]])[];
+}
+
+interface Notes extends UserNotes {
   readonly version: number;
   readonly options: LabOptions;
   /** The date at virtual instant 0, with all steps by which the date was set forward. */
@@ -29,7 +42,13 @@ export interface NotedState extends Omit<Notes, 'version'> {
   readonly state: SavedState;
 }
 
-export function withNotes(state: SavedState, cluster: Cluster, options: ClusterOptions, progress: Progress | undefined): SavedState {
+export function withNotes(
+  state: SavedState,
+  cluster: Cluster,
+  options: ClusterOptions,
+  progress: Progress | undefined,
+  user: UserNotes,
+): SavedState {
   const notes: Notes = {
     version: VERSION,
     options: ownOptions(options),
@@ -37,6 +56,7 @@ export function withNotes(state: SavedState, cluster: Cluster, options: ClusterO
     faults: lastingFaults(cluster),
     looks: [...cluster.diagrams.looks.all].slice(-MAX_LOOKS),
     ...(progress !== undefined && { lesson: progress.save() }),
+    ...user,
   };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
@@ -78,6 +98,12 @@ export function keptLooks({ looks }: NotedState): NonNullable<Notes['looks']> {
 }
 
 /** The options that continue a kept cluster in a window that has the options `wanted`. */
-export function optionsToContinue({ options, calendarMs }: NotedState, wanted: LabOptions): LabOptions {
-  return { ...Object.fromEntries(Object.entries(wanted).filter(([name]) => OF_THE_WINDOW.has(name))), ...options, calendarMs };
+export function optionsToContinue({ options, calendarMs, pace }: NotedState, wanted: LabOptions): LabOptions {
+  return {
+    ...Object.fromEntries(Object.entries(wanted).filter(([name]) => OF_THE_WINDOW.has(name))),
+    ...options,
+    calendarMs,
+    ...(pace?.paused === true && { paused: wanted.paused ?? true }),
+    ...(pace?.setting === (wanted.speed ?? 1) && { speed: pace.speed }),
+  };
 }

@@ -27,6 +27,8 @@ export interface ServicePortsOptions {
   /** Other Services are listed, but get no port. */
   readonly isWanted: (service: string) => boolean;
   readonly visit: (visit: Visit, receiver: SessionReceiver) => SessionLink;
+  /** The port that each `namespace/name:port` has, or had before a reload. */
+  readonly assigned: Map<string, number>;
   readonly post: (message: LabMessage) => void;
   readonly platform: Platform;
 }
@@ -82,6 +84,7 @@ export class ServicePorts {
       if (wanted.has(key)) continue;
       local?.close();
       this.#open.delete(key);
+      this.#options.assigned.delete(key);
       hasChanged = true;
     }
     for (const [key, visit] of wanted) {
@@ -100,11 +103,15 @@ export class ServicePorts {
   #listen(key: string, port: OpenPort): Promise<void> {
     const { visit } = port;
     const connect = (receiver: SessionReceiver): SessionLink => this.#options.visit(port.visit, receiver);
+    const { assigned } = this.#options;
+    const [earlier, taken] = [assigned.get(key), new Set(assigned.values())];
+    const ports = [...(earlier === undefined ? [] : [earlier]), ...portsFor(visit).filter((each) => !taken.has(each))];
     // The path of the packet says why a connection fails.
-    return this.#options.listen({ ports: portsFor(visit), connect, onProblem: () => {} }).then(
+    return this.#options.listen({ ports, connect, onProblem: () => {} }).then(
       (local) => {
         if (this.#open.get(key) !== port) return local.close();
         port.local = local;
+        assigned.set(key, local.port);
         this.#tell();
       },
       // No port is free. The Service stays reachable inside the cluster.

@@ -1,7 +1,6 @@
 // Tests the terminals of the user's computer through the messages of a worker. The test plays the editor.
 import { beforeEach, expect, test } from 'vitest';
 import type { FileChange, FileUpdate, TerminalChange, TerminalQuestion } from '../index.ts';
-import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 
 let lab: HostedLab;
@@ -180,24 +179,11 @@ test('tells a cluster of the images that were only built, before the editor appl
   });
 });
 
-test('says only in the first terminal of a continued cluster that containers have started again', async () => {
-  lab = new HostedLab({ resume: bootedCluster({ workers: 1 }).save() ?? expect.unreachable() });
-  await lab.ask('start', { workers: 1 });
-  for (const terminal of [1, 2]) {
-    await lab.call('openTerminal', { terminal, columns: 200, rows: 24, history: [] });
-    expect((await pass(100)).includes('containers have started again')).toBe(terminal === 1);
-    await lab.call('closeTerminal', { terminal });
-    await pass(100);
-  }
-});
-
-test('mentions no restart in the exact link of a continued cluster', async () => {
-  lab = new HostedLab({ resume: bootedCluster({ workers: 1 }).save() ?? expect.unreachable() });
-  await lab.ask('start', { workers: 1 });
-  const { fragment } = await lab.ask('makeLink', { files: {}, commands: [] });
-  expect(await lab.ask('openLink', { address: `#${fragment}` })).toEqual({ type: 'exact' });
+test('keeps the files of the computer when its last terminal closes, and mentions no reload', async () => {
+  await type('echo kept$((1 + 1)) > ~/note\r');
+  await lab.call('closeTerminal', { terminal: 1 });
+  await pass(100);
   await lab.call('openTerminal', { terminal: 1, columns: 200, rows: 24, history: [] });
-  const shown = await pass(100);
-  expect(shown).toContain('$');
-  expect(shown).not.toContain('containers have started again');
+  expect(await pass(100)).not.toContain('are back');
+  expect(await type('cat ~/note\r')).toContain('kept2');
 });

@@ -1,11 +1,12 @@
-// The terminals that the editor shows of the user's computer. A computer exists while one of its terminals is open, and runs between the
+// The terminals that the editor shows of the user's computer. A computer runs while one of its terminals is open, between the
 // slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
 import type { LiveComputer, Needs } from '../features/computer/live-computer.ts';
 import { loadComputer } from '../features/computer/load-computer.ts';
-import type { Cluster, SavedState, TerminalChange, TerminalOptions } from '../index.ts';
+import type { SavedDisk } from '../features/computer/saved-disk.ts';
+import type { Cluster, TerminalChange, TerminalOptions } from '../index.ts';
 import type { Pace } from './pace.ts';
 import { createTerminalLink } from './terminal-link.ts';
-import type { LabFeature, Start } from './lab-feature.ts';
+import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
 
@@ -16,9 +17,9 @@ const FLOOD_MS = 10;
 const MAX_WAIT_MS = 60_000;
 /** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
-const AFTER_RESTART = `The cluster continues from its saved state: containers have started again, and emptyDir volumes are empty.
-This computer is new, so it lacks your earlier helm repositories and kubectl settings.
-`;
+const AFTER_RESTART = 'Your files and settings are back. Shell variables and running commands are not.\n';
+/** The key of the computer that the user's own folders share. */
+const OWN = '';
 
 /** A computer that its owner keeps, and on which it opens all terminals. */
 interface OnlyComputer {
@@ -28,10 +29,12 @@ interface OnlyComputer {
 
 export class TerminalFeed implements LabFeature {
   readonly #lab: Lab;
-  /** By the key of the lesson's folder. That of the user's own folders has none. */
-  readonly #computers = new Map<string | undefined, LiveComputer>();
-  /** The saved state that this start has continued, until a terminal says so. A link also has such a state, but restarts nothing. */
-  #unannouncedState: SavedState | undefined;
+  /** By the key of the lesson's folder, or `OWN`. */
+  readonly #computers = new Map<string, LiveComputer>();
+  /** The files of the computers that do not run now. */
+  readonly #disks = new Map<string, SavedDisk>();
+  /** Whether the next terminal says what a reload has ended. */
+  #isRestarted = false;
   #only: OnlyComputer | undefined;
   #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
@@ -41,8 +44,20 @@ export class TerminalFeed implements LabFeature {
     this.#lab = lab;
   }
 
-  beforeStart({ resume }: Start): void {
-    this.#unannouncedState = resume;
+  /** The files of all computers, by their keys. An exam saves its own. */
+  save(): readonly (readonly [string, SavedDisk])[] {
+    if (this.#only !== undefined) return [];
+    return [...this.#disks, ...[...this.#computers].map(([key, computer]) => [key, computer.save()] as const)];
+  }
+
+  restore(disks: ReturnType<TerminalFeed['save']>): void {
+    for (const [key, disk] of disks) this.#disks.set(key, disk);
+    this.#isRestarted = true;
+  }
+
+  beforeStart(): void {
+    this.#disks.clear();
+    this.#isRestarted = false;
     if (this.#only === undefined) this.use((computer) => computer.resetKubeconfig());
   }
 
@@ -51,16 +66,18 @@ export class TerminalFeed implements LabFeature {
   }
 
   open(terminal: number, options: TerminalOptions): void {
-    const key = options.folder?.isLesson === true ? options.folder.key : undefined;
+    const key = options.folder?.isLesson === true ? options.folder.key : OWN;
     if ([...this.#computers.values()].some((computer) => computer.terminal(terminal) !== undefined))
       throw new Error(`terminal ${terminal} is open already`);
     if (this.#only !== undefined) return this.use(() => this.#only?.open(terminal, options));
-    const resume = this.#lab.current() && this.#lab.options.resume;
-    const isRestarted = resume !== undefined && resume === this.#unannouncedState && !this.#computers.has(key);
-    this.#unannouncedState = undefined;
+    const disk = this.#disks.get(key);
+    const note = disk === undefined ? '' : (this.#isRestarted ? AFTER_RESTART : '') + lossText(disk);
+    this.#isRestarted = false;
+    this.#disks.delete(key);
     const own = this.#computers.get(key) ?? this.createComputer();
+    if (disk !== undefined) own.computer.load(disk);
     this.#computers.set(key, own);
-    this.use((computer) => computer === own && computer.open(terminal, options, isRestarted ? AFTER_RESTART : ''));
+    this.use((computer) => computer === own && computer.open(terminal, options, note));
   }
 
   /** `note` sees each change of a terminal before the editor does. */
@@ -81,7 +98,7 @@ export class TerminalFeed implements LabFeature {
     if (this.#only === undefined) for (const computer of this.#computers.values()) computer.switchOff();
     this.#only = only;
     this.#computers.clear();
-    if (only?.computer !== undefined) this.#computers.set(undefined, only.computer);
+    if (only?.computer !== undefined) this.#computers.set(OWN, only.computer);
     this.update();
   }
 
@@ -120,6 +137,7 @@ export class TerminalFeed implements LabFeature {
       const need = this.#runSlice(computer);
       if (computer.isInUse || this.#only !== undefined) return [need];
       this.#computers.delete(key);
+      this.#disks.set(key, computer.save());
       computer.switchOff();
       return [];
     });
@@ -157,4 +175,9 @@ export class TerminalFeed implements LabFeature {
     this.#lab.feature(LessonFeed).print(text);
     this.#lab.afterChange();
   }
+}
+
+function lossText({ tooLarge: [largest, ...others] }: SavedDisk): string {
+  if (largest === undefined) return '';
+  return `Too large to keep: ${JSON.stringify(largest)}${others.length === 0 ? '' : ` and ${others.length} more`}.\n`;
 }

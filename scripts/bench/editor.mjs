@@ -9,9 +9,11 @@ import { ensureChromium } from '../lib/chromium.mjs';
 import { installCodeServer } from '../lib/code-server-install.mjs';
 import { mustRun } from '../lib/exec.mjs';
 import { runInCodeServer } from '../lib/host-suite.mjs';
+import { root } from '../lib/paths.mjs';
 import { launchBrowser } from '../lib/workbench.mjs';
 import { ensureLanguageServer, startLanguageServer } from './language-server.mjs';
 import { median } from './median.mjs';
+import { compared } from './side-by-side.mjs';
 
 const documentCount = 1000;
 
@@ -35,19 +37,39 @@ export async function measureEditor({ quick, say }) {
   }
 }
 
-async function typing({ file, schemaFile, program, quick, say }) {
-  say(`typing in ${documentCount} documents …`);
-  const browser = await launchBrowser(await ensureChromium(say));
+/** Two versions take turns, each with 40 keystrokes in a round. */
+export async function measureKeystrokes({ quick, say, other }) {
+  const checkouts = [root, other].filter(Boolean);
+  await installCodeServer(say);
+  for (const cwd of checkouts) await mustRun(process.execPath, ['scripts/package.mjs', '--built'], { cwd });
+  const samples = checkouts.map(() => []);
+  for (let round = 0; round < (quick ? 1 : 2); round++) {
+    const turns = [...checkouts.entries()];
+    for (const [index, checkout] of round % 2 === 0 ? turns : turns.toReversed())
+      samples[index].push(...(await typeInVscode(checkout, say)).times);
+  }
+  const [own, before] = samples.map((times) => median(times));
+  const what = `keystroke to diagnostics, ${documentCount} documents, median of ${samples[0].length}`;
+  return [{ what, ...compared(own, before, (ms) => `${ms.toFixed(1)} ms`), aim: '≤ 50 ms', met: own <= 50 }];
+}
+
+async function typeInVscode(checkout, say) {
   const tests = await bundleForHost('extension/test/bench/typing.ts');
+  const browser = await launchBrowser(await ensureChromium(say));
   const { code, lines } = await runInCodeServer(browser, {
     tests,
-    files: { 'many.yaml': await readFile(file, 'utf8') },
+    vsixFiles: [path.join(checkout, 'dist/kubelab.vsix')],
+    files: { 'many.yaml': manyDocuments() },
     timeoutMs: 300_000,
-  });
-  await browser.close();
+  }).finally(() => browser.close());
   const found = lines.map((line) => /^typing (\{.*\})$/.exec(line)?.[1]).find((text) => text !== undefined);
   if (code !== 0 || !found) throw new Error(`typing was not measured (${code}):\n${lines.slice(-20).join('\n')}`);
-  const ours = JSON.parse(found);
+  return JSON.parse(found);
+}
+
+async function typing({ file, schemaFile, program, quick, say }) {
+  say(`typing in ${documentCount} documents …`);
+  const ours = await typeInVscode(root, say);
   const theirs = await typingInLanguageServer({ file, schemaFile, program, rounds: quick ? 4 : 10 });
   const [mine, other] = [median(ours.times), median(theirs.times)];
   return [

@@ -16,9 +16,9 @@ const viewport = { width: 1920, height: 1080 };
 /** Single rounds differ by up to a factor of 2. If the versions are equal, one of them wins ten rounds once in 500 tries. */
 const COMPARED_ROUNDS = 10;
 
-export async function measureWaits({ quick, say, other }) {
+export async function measureWaits({ quick, say, other, part = 'all' }) {
   const checkouts = [root, other].filter(Boolean);
-  const rounds = quick ? 1 : other === undefined ? 3 : COMPARED_ROUNDS;
+  const rounds = quick ? 1 : part === 'starts' ? 4 : other === undefined ? 3 : COMPARED_ROUNDS;
   await installCodeServer(say);
   for (const cwd of checkouts) await mustRun('npm', ['run', 'package', '--', '--built'], { cwd });
   const drive = await import(pathToFileURL(await bundleForNode('extension/test/bench/waits.ts')).href);
@@ -29,7 +29,7 @@ export async function measureWaits({ quick, say, other }) {
       // The browser's caches and a drift of the computer's speed would otherwise favour one version.
       const turns = [...checkouts.entries()];
       for (const [index, checkout] of round % 2 === 1 ? turns : turns.toReversed()) {
-        const waits = await measureOnce(browser, drive, checkout);
+        const waits = await measureOnce(browser, drive, checkout, part);
         say(`round ${round} of ${rounds}, ${index === 0 ? 'this' : 'the other'} version: ${[...waits.values()].join(', ')} ms`);
         samples[index].push(waits);
       }
@@ -61,12 +61,12 @@ function geometricMean(times) {
   return Math.round(Math.exp(times.reduce((sum, ms) => sum + Math.log(ms), 0) / times.length));
 }
 
-function measureOnce(browser, drive, checkout) {
+function measureOnce(browser, drive, checkout, part) {
   return withVscode({ vsixFiles: [path.join(checkout, 'dist/kubelab.vsix')] }, async ({ profile, folder, server }) => {
     await writeFile(path.join(profile.userData, 'User/keybindings.json'), JSON.stringify(drive.keybindings));
     const { page, context } = await openWorkbench(browser, server, { folder, viewport });
     try {
-      return await drive.measureWaits(page);
+      return await drive.measureWaits(page, part);
     } catch (error) {
       await page.screenshot({ path: path.join(out, 'waits-failure.png') });
       throw error;

@@ -15,8 +15,11 @@ const suite = path.join(dist, 'test/suite.cjs');
  * Runs a bundled `run()` in the extension host of code-server. `files` (name → text) are added to the workspace with the samples.
  * Resolves to `{ code, lines }`, with code 124 after a timeout.
  */
-export async function runInCodeServer(browser, { tests = suite, settings = {}, files = {}, timeoutMs = 900_000 } = {}) {
-  return withVscode({ settings, allowExtensionTests: true }, async ({ profile, folder, server }) => {
+export async function runInCodeServer(
+  browser,
+  { tests = suite, settings = {}, files = {}, timeoutMs = 900_000, vsixFiles = undefined } = {},
+) {
+  return withVscode({ vsixFiles, settings, allowExtensionTests: true }, async ({ profile, folder, server }) => {
     for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
     const lines = [];
     let end;

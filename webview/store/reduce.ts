@@ -229,6 +229,7 @@ function liveScene({ subject }: ViewState): Scene {
 function applyLab(state: ViewState, lab: LabState | null): ViewState {
   if (lab === null || lab.phase === 'starting') {
     const hasEnded = state.lab?.phase === 'running';
+    const selection = state.subject.kind === 'object' || state.subject.kind === 'component' ? state.subject : undefined;
     return {
       ...initialState,
       lab,
@@ -236,6 +237,10 @@ function applyLab(state: ViewState, lab: LabState | null): ViewState {
       // The focus, the filter and the level were chosen for the application of that cluster.
       drawing: hasEnded ? initialState.drawing : state.drawing,
       endedClusters: state.endedClusters + Number(hasEnded),
+      // A page that has seen no cluster yet has its selection from before a reload.
+      ...(!hasEnded && selection !== undefined && { subject: { ...selection, scene: clusterNow } }),
+      showsSequence: state.showsSequence,
+      hasPorts: state.hasPorts,
       ...(state.preview !== undefined && { preview: state.preview, subject: state.subject, isExplained: state.isExplained }),
       textView: state.textView,
       showsSystemPods: state.showsSystemPods,

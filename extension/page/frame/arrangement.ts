@@ -36,7 +36,8 @@ class PageLayout extends LessonLayout {
     this.#terminals = services.terminals;
   }
 
-  override arrange(folder: string, file: string | undefined, kind: 'lesson' | 'drill'): Promise<void> {
+  override async arrange(folder: string, file: string | undefined, kind: 'lesson' | 'drill', started: Promise<unknown>): Promise<void> {
+    await started;
     return this.#places.showLesson(Uri.file(folder), file === undefined ? undefined : Uri.file(file), kind);
   }
 

@@ -3,9 +3,10 @@ import { html, nothing, render } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import { lessonsViewId } from '../../views/registry.ts';
 import type { PageWorkspace } from '../files/workspace.ts';
-import { namedIcon, toolButton } from '../theme/icons.ts';
+import { namedIcon, splitIcon, toolButton } from '../theme/icons.ts';
 import type { Themes } from '../theme/themes.ts';
 import { LOGO, PRODUCT } from './outline.ts';
+import type { StatusItem } from './status-line.ts';
 
 interface HeaderParts {
   readonly run: (command: string) => void;
@@ -18,6 +19,7 @@ export class Header {
   readonly element = document.createElement('header');
   readonly #parts: HeaderParts;
   #place = 'Course';
+  #owner: StatusItem | undefined;
 
   constructor(parts: HeaderParts) {
     this.#parts = parts;
@@ -38,12 +40,21 @@ export class Header {
     this.#draw();
   }
 
+  setOwner(item: StatusItem | undefined): void {
+    this.#owner = item;
+    this.#draw();
+  }
+
   #draw(): void {
     const { run, themes, storage, isEmbedded } = this.#parts;
     const course = html`<span class="muted product" aria-hidden="true">/</span>
       <button class="tool place" aria-haspopup="dialog" title="Lessons, drills, exams and the playground" @click=${() => run(`${lessonsViewId}.focus`)}>
         <span class="ellipsis">${this.#place}</span>${icon('down')}
       </button>`;
+    const { text = '', tooltip = '', command = '' } = this.#owner ?? {};
+    const owner = html`<button class="tool wide owner" aria-haspopup="dialog" title=${tooltip} @click=${() => run(command)}>
+      ${splitIcon(text).text}${icon('down')}
+    </button>`;
     const [otherTheme, shape] = themes.isDark ? ['light', 'sun'] : ['dark', 'moon'];
     render(
       html`<div class="top-bar">
@@ -52,6 +63,7 @@ export class Header {
           ${isEmbedded ? nothing : course}
           <span class="grow"></span>
           <span class="muted where">The cluster runs in this browser tab.</span>
+          ${isEmbedded || text === '' ? nothing : owner}
           <button class="tool" aria-label="Commands F1" aria-haspopup="dialog" @click=${() => run('kubelab.page.showCommands')}>
             ${icon('search')}<span class="wide">Commands <kbd>F1</kbd></span>
           </button>

@@ -122,17 +122,9 @@ export class Places {
     frame.bringToFront(frame.side);
   }
 
-  /** Asks first if that ends a link with changed files, or a lesson that waits for the end of a link. */
+  /** Asks first if that ends a link with changed files. */
   async openPlayground(): Promise<void> {
-    const { keeper, links, confirm } = this.#app();
-    const question = {
-      message: 'Open the playground?',
-      detail:
-        'The lesson from before the link ends too. Your finished tasks stay, but your work on the current one is lost. “Leave the link’s cluster” continues it.',
-      action: 'Open It',
-    };
-    if (keeper.running?.link?.before?.lesson !== undefined && !(await confirm(question))) return;
-    if (await links().mayLeave()) await this.#showPlayground();
+    if (await this.#app().links().mayLeave()) await this.#showPlayground();
   }
 
   /** For a link that Stop Cluster or a preset has ended. A lesson, an exam and another link show their own places. */
@@ -179,7 +171,10 @@ export class Places {
     if (noted === undefined ? keeper.linkFolder === undefined : noted.id === id) return true;
     return confirm({
       message: `Open ${id === null ? 'the playground' : 'another lesson'}?`,
-      detail: 'This address ends the cluster that runs now. Your finished tasks stay, but your work on the current one is lost.',
+      detail:
+        id === null && noted !== undefined
+          ? 'The cluster that runs now is saved, so you can switch back to it.'
+          : 'This address ends the cluster that runs now. Your finished tasks stay, but your work on the current one is lost.',
       action: 'Open It',
     });
   }

@@ -1,9 +1,10 @@
 // Stands for VS Code's status bar: the newest short message, and the items that the user can click.
 import { html, render, type TemplateResult } from 'lit';
+import { ownerItemId } from '../../views/status-bar.ts';
 import { splitIcon } from '../theme/icons.ts';
 import { Disposable } from '../values/api-values.ts';
 
-interface StatusItem {
+export interface StatusItem {
   text: string;
   tooltip?: string;
   command?: string;
@@ -18,10 +19,13 @@ const REPEATED = 'kubelab.status.';
 export class StatusLine {
   readonly element = Object.assign(document.createElement('div'), { className: 'status-line' });
   readonly #execute: (command: string) => unknown;
+  readonly #showOwner: (item: StatusItem | undefined) => void;
   readonly #messages = new Set<{ text: string }>();
   readonly #items = new Set<StatusItem>();
 
-  constructor(execute: (command: string) => unknown) {
+  /** `showOwner` gets the item that says whose cluster runs. */
+  constructor(execute: (command: string) => unknown, showOwner: (item: StatusItem | undefined) => void) {
+    this.#showOwner = showOwner;
     this.#execute = execute;
     this.#draw();
   }
@@ -54,7 +58,7 @@ export class StatusLine {
       hide,
       dispose: hide,
     };
-    return item;
+    return id === ownerItemId ? Object.assign(item, { show: () => this.#showOwner(item), hide: () => this.#showOwner(undefined) }) : item;
   }
 
   #add(message: { text: string }): Disposable {

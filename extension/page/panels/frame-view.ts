@@ -6,13 +6,15 @@ import { type FromFrame, withBridge } from './bridge.ts';
 export class FrameView {
   readonly element = document.createElement('div');
   readonly cspSource = 'data:';
+  /** What the page has saved with `setState`. */
+  state: unknown;
+  onState: (() => void) | undefined;
   readonly #type: string;
   readonly #title: string;
   readonly #theme: () => Theme;
   readonly #messages = new EventEmitter<unknown>();
   #frame: HTMLIFrameElement | undefined;
   #html = '';
-  #state: unknown;
   #isWanted = false;
   #wantsFocus = false;
 
@@ -47,7 +49,7 @@ export class FrameView {
     const frame = Object.assign(document.createElement('iframe'), { title: this.#title });
     frame.setAttribute('sandbox', 'allow-scripts');
     frame.dataset['view'] = this.#type;
-    frame.srcdoc = withBridge(this.#html, { theme: this.#theme(), state: this.#state });
+    frame.srcdoc = withBridge(this.#html, { theme: this.#theme(), state: this.state });
     frame.addEventListener('load', () => {
       this.paint();
       // The empty document that had the keyboard is gone.
@@ -78,8 +80,10 @@ export class FrameView {
   readonly #receive = ({ source, data }: MessageEvent<FromFrame>): void => {
     if (source === null || source !== this.#frame?.contentWindow) return;
     if (data.type === 'message') this.#messages.fire(data.message);
-    else if (data.type === 'state') this.#state = data.state;
-    else if (data.type === 'key') dispatchEvent(new KeyboardEvent('keydown', data));
+    else if (data.type === 'state') {
+      this.state = data.state;
+      this.onState?.();
+    } else if (data.type === 'key') dispatchEvent(new KeyboardEvent('keydown', data));
     else if (/^https?:\/\//i.test(data.url)) open(data.url, '_blank', 'noopener,noreferrer');
   };
 }

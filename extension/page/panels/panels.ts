@@ -10,7 +10,10 @@ import { FrameView } from './frame-view.ts';
 
 type Place = api.ViewColumn | { readonly preserveFocus?: boolean };
 
+const VIEW_STATE = 'page.clusterView';
+
 export class Panels {
+  readonly #memory: api.Memento;
   readonly #frame: Frame;
   readonly #themes: Themes;
   readonly #open = new Map<string, Panel>();
@@ -20,7 +23,8 @@ export class Panels {
   /** Fires with the type of the panel. */
   readonly onClose = this.#closes.event;
 
-  constructor(frame: Frame, themes: Themes) {
+  constructor(frame: Frame, themes: Themes, memory: api.Memento) {
+    this.#memory = memory;
     this.#frame = frame;
     this.#themes = themes;
     themes.onChange(() => this.#open.forEach(({ webview }) => webview.paint()));
@@ -29,6 +33,7 @@ export class Panels {
   readonly create = (type: string, title: string, place: Place): Panel => {
     const isAtSide = type === lessonPageType || type === examPageType;
     const webview = new FrameView(type, title, () => (type === clusterViewType ? this.#themes.current : this.#textTheme(isAtSide)));
+    if (type === clusterViewType) this.#keepState(webview);
     const pane = isAtSide ? this.#frame.side : this.#frame.picture;
     const panel = new Panel(pane, webview, {
       title,
@@ -58,6 +63,15 @@ export class Panels {
   async restore(type: string, title: string): Promise<void> {
     if (this.#open.has(type)) return;
     await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
+  }
+
+  /** The tab and the selection outlast a reload. An instant of the past does not, because the continued cluster has a new history. */
+  #keepState(webview: FrameView): void {
+    webview.state = this.#memory.get(VIEW_STATE);
+    webview.onState = () => {
+      const lasting = { ...(webview.state as object), goal: undefined, flowStep: undefined, root: undefined };
+      if (JSON.stringify(lasting) !== JSON.stringify(this.#memory.get(VIEW_STATE))) void this.#memory.update(VIEW_STATE, lasting);
+    };
   }
 
   /** The page without which the user could not go on. */

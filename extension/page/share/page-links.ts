@@ -22,6 +22,7 @@ export function addLinks({ commands, report }: Shell, app: App, places: Places):
     offer: (link) => offer(link, links),
     show: (folder, file) => places.showLink(folder, file),
     showEarlier: () => places.showAgain(),
+    showOwn: () => places.openPlayground(),
     showEnded: () => places.leaveLink(),
   };
   commands.register('kubelab.page.share', () => commands.execute('kubelab.shareLink'));

@@ -121,3 +121,30 @@ test('a deletion makes room for a change that did not fit', needsPage, async () 
   await tab.page.reload();
   expect(await fileNames(await ready(tab))).toEqual(['first-app.yaml', 'more.bin']);
 });
+
+test('a reload keeps the view’s tab, the computer’s files and a waiting lesson', needsPage, async () => {
+  const tab = await openPage(LESSON_2);
+  const { page } = tab;
+  const switchTo = async (name: string, prompt: string): Promise<void> => {
+    await page.locator('header .owner').click();
+    await page.getByRole('option', { name }).click();
+    await page.locator('header .owner').getByText(name).waitFor();
+    await tab.untilTerminalShows(prompt);
+  };
+  await tab.type('kubectl create configmap learned');
+  await tab.untilTerminalShows('learned created');
+  await switchTo('My cluster', 'workspace $');
+  const secondTab = page.frameLocator('[data-view="kubelab.cluster"]').getByRole('tab').nth(1);
+  await secondTab.click();
+  // The answer to a write comes when everything is saved.
+  await tab.type('helm repo add lab https://charts.lab.example && sleep 1 && kubectl create configmap mine');
+  await tab.untilTerminalShows('mine created');
+  await page.reload();
+  await tab.type('helm repo list');
+  await tab.untilTerminalShows('charts.lab.example');
+  expect(await secondTab.getAttribute('aria-selected')).toBe('true');
+  await switchTo('Lesson’s cluster', 'first-pod $');
+  await tab.type('kubectl get configmaps -o name');
+  await tab.untilTerminalShows('configmap/learned');
+  expect(tab.errors).toEqual([]);
+});

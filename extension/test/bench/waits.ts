@@ -25,9 +25,11 @@ const onPage = (text: string): Sign => ({ selector: 'main.page[aria-busy=false]'
 const inStatusBar = (text: string): Sign => ({ selector: '.part.statusbar', text });
 
 /** Returns the milliseconds of each wait, by its title. */
-export async function measureWaits(page: Page): Promise<ReadonlyMap<string, number>> {
+export async function measureWaits(page: Page, part: 'starts' | 'all'): Promise<ReadonlyMap<string, number>> {
   const watch = new Watch(page);
   await ownCluster(page, watch);
+  await startLesson(page, watch);
+  if (part === 'starts') return watch.waits;
   await moveInLesson(page, watch);
   await goBack(page, watch);
   return watch.waits;
@@ -48,18 +50,24 @@ async function ownCluster(page: Page, watch: Watch): Promise<void> {
   const startMs = Date.now();
   await Promise.all([page.waitForEvent('domcontentloaded'), page.keyboard.press('Enter')]);
   const windowMs = await whenShown(page, [{ selector: '.part.statusbar .statusbar-item' }]);
+  const activeMs = await whenShown(page, [inStatusBar('[Cc]luster')]);
   const endMs = await whenShown(page, [nodes]);
   watch.waits.set('a reload', endMs - startMs).set('a reload, after VS Code has drawn its window', endMs - windowMs);
+  watch.waits.set('a reload, after VS Code has activated the extension', endMs - activeMs);
 }
 
-async function moveInLesson(page: Page, watch: Watch): Promise<void> {
+async function startLesson(page: Page, watch: Watch): Promise<void> {
   await openSideBar(page, 'Lessons');
   await page.mouse.move(200, 900);
   await expandRow(page, lesson.chapter);
   await watch.click('opening a lesson', treeRow(page, lesson.title), [onPage('Start lesson')]);
+  const start = (await lessonPage(page)).getByRole('button', { name: 'Start lesson' });
+  await watch.click('starting it', start, [onPage('Task 1 of'), nodes, { ...prompt, selector: `.part.editor ${prompt.selector}` }]);
+}
+
+async function moveInLesson(page: Page, watch: Watch): Promise<void> {
   const frame = await lessonPage(page);
   const button = (name: string): Locator => frame.getByRole('button', { name });
-  await watch.click('starting it', button('Start lesson'), [onPage('Task 1 of'), nodes, prompt]);
   await button(`Task ${lesson.tasks.length}, ahead`).click();
   const atLastTask = [onPage(`Task ${lesson.tasks.length} of[^]*Skip task`), object('web'), prompt];
   await watch.click('jumping to its last task', button('Jump to this task'), atLastTask);

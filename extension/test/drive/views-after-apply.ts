@@ -65,11 +65,11 @@ export const viewsAfterApply: readonly Step[] = [
       await page.mouse.up();
       await card(frame, /as it was .* ago/).waitFor();
       await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor();
-      await statusItem(page, 'Cluster now').waitFor();
+      await statusItem(page, /now (idle|working|paused)/).waitFor();
       await takeScreenshots(context, '06-past');
       await returnToLive(frame);
       await page.locator('.part.sidebar > .title').getByText('Resources (now)').waitFor({ state: 'hidden' });
-      await statusItem(page, 'Cluster now').waitFor({ state: 'hidden' });
+      await statusItem(page, /now (idle|working|paused)/).waitFor({ state: 'hidden' });
     },
   },
   {

@@ -9,7 +9,7 @@ type Options = api.TerminalOptions | api.ExtensionTerminalOptions;
 export class Terminal {
   readonly creationOptions: Options;
   readonly pty: api.Pseudoterminal | undefined;
-  exitStatus: { readonly code?: number } | undefined;
+  exitStatus: { readonly code?: number; readonly reason?: number | undefined } | undefined;
   processId = Promise.resolve(100);
   shellIntegration: { executeCommand(line: string): void } | undefined;
   tab: Tab | undefined;
@@ -52,14 +52,15 @@ export class Terminal {
     this.#screen.show(`terminal ${this.name} gets the text: ${text}`);
   }
 
-  dispose(): void {
+  /** `reason`: a value of `TerminalExitReason`. */
+  dispose(reason?: number): void {
     if (this.exitStatus === undefined) this.pty?.close();
-    this.end();
+    this.end(reason);
   }
 
-  end(): void {
+  end(reason?: number): void {
     if (this.exitStatus !== undefined) return;
-    this.exitStatus = {};
+    this.exitStatus = { reason };
     this.#onClose();
   }
 }
@@ -86,6 +87,7 @@ export class Terminals {
   /** As after Cancel in VS Code's question about trust: a new terminal closes, and its pseudoterminal hears nothing. */
   isRefusing = false;
   readonly activations = new EventEmitter<Terminal | undefined>();
+  readonly opened = new EventEmitter<Terminal>();
   readonly closed = new EventEmitter<Terminal>();
   readonly integrations = new EventEmitter<Pick<Terminal, 'shellIntegration'> & { readonly terminal: Terminal }>();
   readonly executions = new EventEmitter<{ readonly terminal: Terminal; readonly execution: object }>();
@@ -153,6 +155,7 @@ export class Terminals {
       `terminal in ${place}: ${joined(terminal.name, (options.iconPath as api.ThemeIcon | undefined)?.id)}${traits}`,
       ...shell,
     );
+    this.opened.fire(terminal);
     if (this.isRefusing) terminal.end();
     else terminal.pty?.open({ columns: 200, rows: 40 });
   }

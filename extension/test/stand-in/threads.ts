@@ -12,6 +12,8 @@ import type { Platform } from '../../../lab-cluster/host/pace.ts';
 import { createManifestServer } from '../../editor/manifest-server.ts';
 import { workerDisk } from '../../editor/worker-disk.node.ts';
 
+const chosenPorts = new Set<number>();
+
 export class Thread extends EventEmitter {
   readonly name: string;
   /** The methods of all requests so far, without the confirmations of events. */
@@ -91,8 +93,9 @@ export class Thread extends EventEmitter {
       diskFiles,
       userFiles: () => Promise.resolve(userFiles),
       listen: async (options) => {
-        // Any free port, because other programs may need the usual ones.
-        const local = await listenLocally({ ...options, ports: [] });
+        // Any free port, because other programs may need the usual ones. After a reload, the one that the system chose before.
+        const local = await listenLocally({ ...options, ports: options.ports.filter((port) => chosenPorts.has(port)) });
+        chosenPorts.add(local.port);
         this.#listeners.push(local);
         return local;
       },

@@ -21,6 +21,8 @@ import { type Settings, Workbench } from './workbench.ts';
 
 /** The user looks at the window for this long after each action. */
 const GLANCE_MS = 100;
+/** `TerminalExitReason.Shutdown` */
+const SHUTDOWN = 1;
 
 export interface WindowOptions extends Contents {
   readonly settings?: Readonly<Record<string, unknown>>;
@@ -71,7 +73,7 @@ export class User {
   async closeWindow(): Promise<void> {
     const { screen, terminals, tabs } = this.window;
     const shown = screen.lines.length;
-    for (const terminal of terminals.open) terminal.dispose();
+    for (const terminal of terminals.open) terminal.dispose(SHUTDOWN);
     for (const tab of tabs.all) tabs.close(tab);
     await finish(deactivate());
     await passTime(1000);

@@ -88,6 +88,7 @@ export class Workbench {
         onDidChangeTextEditorSelection: this.tabs.selectionChanges,
         onDidChangeWindowState: this.focusChanges,
         onDidChangeActiveTerminal: this.terminals.activations,
+        onDidOpenTerminal: this.terminals.opened,
         onDidCloseTerminal: this.terminals.closed,
         onDidChangeTerminalShellIntegration: this.terminals.integrations,
         onDidStartTerminalShellExecution: this.terminals.executions,

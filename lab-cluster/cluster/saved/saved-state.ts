@@ -9,6 +9,8 @@ import { CONTROL_PLANE_NODES, loadControlPlane, loadRoles, ROLES, saveControlPla
 import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { IMAGES, loadImages, saveImages } from './saved-images.ts';
+import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
+import { loadPods, SAME_PODS } from './saved-pods.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
@@ -25,7 +27,7 @@ export interface SavedState {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** `all` adds what a cluster can continue without: etcd's old revisions and alarms, and the images that the nodes have pulled. */
+/** `all` adds what a cluster can continue without: etcd's old revisions and alarms, pulled images, and the addresses of pods. */
 export type Extent = 'newest' | 'all';
 
 /** Returns all state, or with `since` only what has changed in etcd after that revision. Undefined before etcd has ever started. */
@@ -54,6 +56,8 @@ export function saveState(
       ...saveMembers(machines),
       ...saveVolumes(machines),
       ...saveBackups(kernel),
+      ...saveBalancers(machines),
+      ...(extent === 'all' && { [SAME_PODS]: '' }),
       ...saveImages(machines, extent === 'all' ? 'all' : 'built'),
     },
   };
@@ -68,12 +72,14 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   const { controlPlane } = machines;
   for (const [name, content] of Object.entries(saved.files)) {
     if (
-      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC].includes(name) &&
+      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(name) &&
       !loadVolume(machines, name, content)
     )
       controlPlane.disk.set(name, content);
   }
   loadImages(machines, saved.files[IMAGES]);
+  loadBalancers(machines, saved.files[BALANCERS]);
+  if (saved.files[SAME_PODS] !== undefined) loadPods(machines, saved.etcd);
   loadBackups(kernel, saved.files[BACKUPS]);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }

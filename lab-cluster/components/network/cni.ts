@@ -15,6 +15,8 @@ const POD_NETWORK_SLOT = 'pod-network';
  * File with the address that was allocated last. The next search starts after it, so that a freed address is not reused at once.
  */
 const LAST_RESERVED_FILE = '/var/lib/cni/networks/last_reserved_ip';
+/** Kernel slot with the addresses that wait for their pods, in a cluster that continues from its saved state. */
+const RESERVED_SLOT = 'reserved-addresses';
 
 export type PodNetwork = Map<string, string>;
 
@@ -35,6 +37,10 @@ export function createCni(): Cni {
 
 export function podNetworkOf(machine: Machine): PodNetwork {
   return slot<PodNetwork>(machine.kernel, POD_NETWORK_SLOT, () => new Map());
+}
+
+export function reserveAddress(machine: Machine, podKey: string, address: string): void {
+  slot<PodNetwork>(machine.kernel, RESERVED_SLOT, () => new Map()).set(address, podKey);
 }
 
 /** Changes whenever a pod gets an address or loses it. */
@@ -70,15 +76,20 @@ function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[
   const count = range.size - 3;
   const last = machine.disk.get(LAST_RESERVED_FILE);
   const start = typeof last === 'number' && last >= first ? last + 1 - first : 0;
+  const reserved = machine.kernel.get(RESERVED_SLOT) as PodNetwork | undefined;
+  const [own] = [...(reserved ?? [])].find(([, owner]) => owner === podKey) ?? [];
+  if (own !== undefined) reserved?.delete(own);
   for (let step = 0; step < count; step++) {
     const value = first + ((start + step) % count);
     const address = formatAddress(value);
-    if (network.has(address)) continue;
+    if (network.has(address) || (own === undefined ? reserved?.has(address) === true : address !== own)) continue;
     network.set(address, podKey);
     if (hostPorts !== undefined) mapPorts(machine, address, hostPorts);
     machine.disk.set(LAST_RESERVED_FILE, value);
     return { ok: true, address };
   }
+  // The node has another range now.
+  if (own !== undefined) return addPod(machine, podKey, hostPorts);
   const span = `${formatAddress(first - 1)}-${formatAddress(first + count - 1)}`;
   return { ok: false, message: `failed to allocate for range 0: no IP addresses available in range set: ${span}` };
 }

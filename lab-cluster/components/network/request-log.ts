@@ -63,6 +63,11 @@ export class RequestLog {
     this.#ring[this.#count++ % MAX_REQUESTS] = request;
   }
 
+  /** For the end of a reload, whose failures are not the application's. These clients call again, so a real failure shows again. */
+  discountSteadyRequests(): void {
+    for (const request of this.after(0)) request.isReplaced ||= request.from.kind === 'internet' || request.origin === 'assumed';
+  }
+
   /** The kept requests after the first `count` ones, oldest first. */
   *after(count: number): Iterable<LoggedRequest> {
     for (let number = Math.max(count, this.#oldest); number < this.#count; number++) yield this.#at(number);

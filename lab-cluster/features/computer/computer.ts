@@ -2,6 +2,8 @@
 // cluster's history: only its requests are inputs. Its owner runs the kernel.
 import { createKubectl } from '../../clients/kubectl/kubectl.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
+import { DiskVolume } from '../../components/node/disk-volume.ts';
+import { writeEntries } from '../../components/node/saved-files.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import { createKernel, type Kernel } from '../../base/sim/kernel.ts';
 import type { Clock, Sim, Timer } from '../../base/sim/sim.ts';
@@ -9,7 +11,7 @@ import { toBytes, toText } from '../../unix/bytes.ts';
 import { createBaseImage } from '../../unix/files/base-image.ts';
 import type { Files } from '../../unix/files/files.ts';
 import { ProcessFiles } from '../../unix/files/process-files.ts';
-import { Volume } from '../../unix/files/volume.ts';
+import type { Volume } from '../../unix/files/volume.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import { ContainerSystem } from '../../unix/system/container-system.ts';
@@ -24,6 +26,7 @@ import { createHelm } from './programs/helm.ts';
 import { createKustomize } from './programs/kustomize.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
+import { type SavedDisk, saveDisk } from './saved-disk.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -64,6 +67,9 @@ export class Computer {
   /** With the rights of root. */
   readonly files: Files;
   readonly #link: ComputerLink;
+  readonly #installed: Volume;
+  readonly #volume: DiskVolume;
+  #saved: { readonly changes: number; readonly disk: SavedDisk } | undefined;
 
   constructor(link: ComputerLink, options: ComputerOptions = {}) {
     this.#link = link;
@@ -90,7 +96,8 @@ export class Computer {
       program: tool.program ?? tool.names[0] ?? '',
       names: tool.names.filter((name) => !ownNames.has(name)),
     }));
-    const volume = new Volume({ base: createBaseImage([...others, ...own], 'gnu') });
+    this.#installed = createBaseImage([...others, ...own], 'gnu');
+    this.#volume = new DiskVolume({ base: this.#installed });
     this.system = new ContainerSystem(sim, {
       hostname: HOSTNAME,
       network: new ComputerNetwork(
@@ -98,7 +105,7 @@ export class Computer {
         link,
         reportingConnections(link, () => this.system),
       ),
-      volume,
+      volume: this.#volume,
       programs: programsOf([...usual, ...own].map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram))),
       background: false,
       ...(cpuClock && { cpuClock }),
@@ -113,6 +120,17 @@ export class Computer {
     const { calendar, nowUs } = this.kernel;
     const seconds = Math.trunc((this.#link.dateMs * 1000 - calendar.dateUs(nowUs)) / 1_000_000);
     if (seconds !== 0) calendar.setForward(nowUs, seconds);
+  }
+
+  /** `shared`: the folders to leave out. */
+  save(shared: readonly Bytes[]): SavedDisk {
+    const { changes } = this.#volume;
+    if (this.#saved?.changes !== changes) this.#saved = { changes, disk: saveDisk(this.#volume, this.#installed, shared) };
+    return this.#saved.disk;
+  }
+
+  load({ files }: SavedDisk): void {
+    writeEntries(this.#volume, files);
   }
 
   /** Tells the cluster which images exist only here. */

@@ -9,6 +9,7 @@ import { Computer, ENVIRONMENT, HOME } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { LiveTerminal, terminalOf } from './live-terminal.ts';
 import { createEditor, EDITS_IN_TERMINAL } from './programs/editor.ts';
+import type { SavedDisk } from './saved-disk.ts';
 import { type RealModes, SharedFolder } from './shared-folder.ts';
 import type { FolderName, TerminalAnswer, TerminalChange, TerminalOptions } from './terminal-messages.ts';
 
@@ -66,6 +67,10 @@ export class LiveComputer {
     return this.#computer;
   }
 
+  save(): SavedDisk {
+    return this.#computer.save([...this.#folders.values()].map(({ path }) => path));
+  }
+
   terminal(number: number): LiveTerminal | undefined {
     return this.#terminals.get(number);
   }
@@ -99,7 +104,7 @@ export class LiveComputer {
       descriptors: new Map([0, 1, 2].map((descriptor) => [descriptor, terminal])),
       onEnd: (exitCode) => this.close(number, exitCode),
     });
-    if (!shell.ok) throw new Error('The simulated computer has lost its shell. Close all of its terminals to get a new computer.');
+    if (!shell.ok) throw new Error('The simulated computer has lost its shell. Close all of its terminals to get it back.');
     terminal.foreground = shell.value.pid;
     this.#terminals.set(number, terminal);
     this.#startFolders.set(number, folder);

@@ -102,6 +102,7 @@ import { rehearse } from './rehearse.ts';
 import { importObjects } from './import-objects.ts';
 import { isolate } from './isolate.ts';
 import { makeLink } from './make-link.ts';
+import { memo } from './memo.ts';
 import { openLink } from './open-link.ts';
 import { saveSessionTo } from './save-session-to.ts';
 
@@ -183,6 +184,7 @@ export const methods = [
   application,
   followApplication,
   keepLooks,
+  memo,
   followVerdicts,
   verdicts,
   picture,

@@ -1,5 +1,6 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
+import { takeRestartCount } from './restart-counts.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
@@ -64,7 +65,7 @@ export function* startContainer(
     return { ok: false, reason: 'CreateContainerConfigError', message: problem ?? '' };
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
-  const attempt = previous === undefined ? attemptAfterReboot(worker, action) : previous.attempt + 1;
+  const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
   const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target, {
     oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
   });
@@ -129,10 +130,10 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
 }
 
 /** Continues the restart count from the pod's status, because the runtime no longer has the container. */
-function attemptAfterReboot({ reported }: PodWorker, { container, init }: StartAction): number {
+function attemptAfterReboot({ sim }: Kubelet, { uid, reported }: PodWorker, { container, init }: StartAction): number {
   const statuses = (init ? reported.initContainerStatuses : reported.containerStatuses) ?? [];
   const status = statuses.find((each) => each.name === container.name);
-  return status?.containerID === undefined ? 0 : status.restartCount + 1;
+  return takeRestartCount(sim.machine, uid, container.name) ?? (status?.containerID === undefined ? 0 : status.restartCount + 1);
 }
 
 function* removeOldInstances(kubelet: Kubelet, worker: PodWorker, name: string, ctx: Context): Task<void> {

@@ -26,7 +26,7 @@ async function start(dir: string, { afresh = false, historyMegabytes = 256 } = {
   const calls: LabCalls = new LabCalls((request) => void host.receive(request));
   const call: LabCalls['call'] = (method, params) => calls.call(method, params);
   const kept = await call('keep', { dir, holder: 'test', afresh });
-  await call('start', { workers: 1, seed: 5, timeOfDay: true, historyMegabytes });
+  await call('start', { workers: 1, seed: 5, timeOfDay: true, paused: false, historyMegabytes });
   running.push(() => call('pause', null).then(() => call('unkeep', null)));
   const bookmarks = async () => (await call('speed', { speed: 1 })).past?.bookmarks ?? [];
   return {

@@ -33,7 +33,7 @@ function worker() {
     messages,
     keep: (dir: string, more = {}) => call('keep', { dir, holder: 'test', ...more }),
     create: (name: string) => call('api', { method: 'POST', path: CONFIG_MAPS, body: { metadata: { name } } }),
-    end: () => call('pause', null).then(() => call('unkeep', null)),
+    end: () => call('unkeep', null).then(() => call('pause', null)),
   };
 }
 

@@ -1,0 +1,36 @@
+// Opens the terminal of the user's own cluster again after a reload. VS Code would put a real shell in its place.
+import type { App } from '../app.ts';
+import { terminalProfile } from '../views/registry.ts';
+import { vscode } from '../vscode.ts';
+import { ownerOf } from './cluster-owner.ts';
+
+const KEY = 'kubelab.hasTerminal';
+/** `TerminalExitReason.Shutdown` */
+const WINDOW_CLOSES: number = 1;
+
+export function createReturningTerminal({ extension: { workspaceState }, lab, keeper, terminals }: App): vscode.Disposable {
+  const note = (changed: vscode.Terminal): void => {
+    if (!isInPanel(changed) || changed.exitStatus?.reason === WINDOW_CLOSES || ownerOf(keeper.running) !== 'user') return;
+    void workspaceState.update(KEY, hasTerminal());
+  };
+  let isDue = keeper.running?.shelf === 'cluster' && workspaceState.get(KEY) === true;
+  return vscode.Disposable.from(
+    vscode.window.onDidOpenTerminal(note),
+    vscode.window.onDidCloseTerminal(note),
+    lab.onNewCluster(() => {
+      // In an untrusted folder, a new terminal would make VS Code ask its question.
+      if (isDue && !terminals.needsTrust && ownerOf(keeper.running) === 'user' && !hasTerminal())
+        void terminals.open({ preserveFocus: true });
+      isDue = false;
+    }),
+  );
+}
+
+function hasTerminal(): boolean {
+  return vscode.window.terminals.some((terminal) => isInPanel(terminal) && terminal.exitStatus === undefined);
+}
+
+/** Lessons and exams open theirs in editor groups. */
+function isInPanel({ creationOptions: options }: vscode.Terminal): boolean {
+  return 'pty' in options && options.name === terminalProfile.title && typeof options.location !== 'object';
+}

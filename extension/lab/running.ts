@@ -1,0 +1,13 @@
+// What a window notes about the cluster that it runs.
+
+/** Lessons, recordings, links and the instants of rehearsals have folders of their own, so that they do not replace the user's cluster. */
+export type Shelf = 'cluster' | 'lesson-cluster' | 'rehearsal-cluster' | 'link-cluster';
+
+/** What ran in the window. It starts again after a reload or a crash. */
+export interface Running {
+  readonly shelf: Shelf;
+  /** What the course needs to continue its lesson. */
+  readonly lesson?: unknown;
+  /** During the visit of a link: the folder with its files, and what ran before it. */
+  readonly link?: { readonly folder: string; readonly before: Running | undefined; readonly isOpening?: true };
+}

@@ -1,0 +1,29 @@
+// Chooses the files of the user's computer that outlast a reload, such as helm repositories, kubectl settings and built images.
+import { entriesOf, type SavedFiles } from '../../components/node/saved-files.ts';
+import { toText } from '../../unix/bytes.ts';
+import type { Volume } from '../../unix/files/volume.ts';
+import type { Bytes } from '../../unix/program.ts';
+
+export interface SavedDisk {
+  readonly files: SavedFiles;
+  /** The paths of the files that did not fit, the largest first. */
+  readonly tooLarge: readonly string[];
+}
+
+/** Each change writes all files again. */
+const MAX_BYTES = 4 * 1024 * 1024;
+/** What an entry needs besides its path and content. */
+const ENTRY_BYTES = 40;
+/** The installed programs always come back, so that `rm -rf /` does not last. */
+const INSTALLED = /^\/(?:s?bin|lib|dev|usr(?!\/local\/))(?:\/|$)/;
+
+/** `shared`: the folders that mirror real ones. The editor has their files. */
+export function saveDisk(volume: Volume, base: Volume, shared: readonly Bytes[]): SavedDisk {
+  const own = entriesOf(volume, base).filter(
+    ([path, , , , , type]) => type !== 'deleted' && !INSTALLED.test(path) && !shared.some((folder) => `${path}/`.startsWith(`${folder}/`)),
+  );
+  let room = MAX_BYTES;
+  const bySize = own.toSorted((a, b) => a[6].length - b[6].length);
+  const left = new Set(bySize.filter((entry) => (room -= ENTRY_BYTES + entry[0].length + entry[6].length) < 0));
+  return { files: own.filter((entry) => !left.has(entry)), tooLarge: [...left].map(([path]) => toText(path)).reverse() };
+}
