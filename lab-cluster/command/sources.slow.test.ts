@@ -38,7 +38,7 @@ describe('check', () => {
   test('reports a wrong value at its line, with the template that uses it', async () => {
     const kubelab = inFolder({ ...SHOP, 'a.yaml': 'replicaCount: two\n', 'b.yaml': 'debug: true\n' });
     const { code, out } = await kubelab('check @/shop --values @/a.yaml -f @/b.yaml');
-    expect([code, out.replace(/(?<=spec.replicas).*/, '')]).toEqual([
+    expect([code, out]).toEqual([
       1,
       '@/a.yaml:1:15: error: `replicas` must be a whole number, not `two`. (in the Deployment)\n  @/shop/templates/web.yaml:7:13: The field is written here',
     ]);

@@ -85,7 +85,7 @@ function convertedScalar(type: string, text: string, name: string): unknown {
 }
 
 function meantQuantity(text: string, name: string): string | undefined {
-  const [, number, unit = ''] = /^["'“‘]?(\d+(?:\.\d+|,\d\d?)?) *([a-z]*)["'”’]?[,;]?$/i.exec(text.trim()) ?? [];
+  const [, number, unit = ''] = /^["'\u201c\u2018]?(\d+(?:\.\d+|,\d\d?)?) *([a-z]*)["'\u201d\u2019]?[,;]?$/i.exec(text.trim()) ?? [];
   if (number === undefined) return undefined;
   const count = number.replace(',', '.');
   if (name.endsWith('cpu')) return /^m/i.test(unit) ? `${count}m` : /^(?:v?cpus?|cores?|)$/i.test(unit) ? count : undefined;

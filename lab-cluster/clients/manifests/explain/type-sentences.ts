@@ -24,7 +24,7 @@ export const COMMENT_ADVICE = 'Start the comment in this line with `#`. YAML has
 /** Undefined unless the value has a part that another tool or the reader of a tutorial should have replaced or removed. */
 export function placeholderSentence(value: unknown, wanted: string): string | undefined {
   if (typeof value === 'string' && value.search(FOREIGN_COMMENT) > 0) return COMMENT_ADVICE;
-  if (typeof value === 'string' && /^[“”‘’]/.test(value)) return 'Replace the curly quotes with straight ones: `"`.';
+  if (typeof value === 'string' && /^[\u201c\u201d\u2018\u2019]/.test(value)) return 'Replace the curly quotes with straight ones: `"`.';
   const found =
     typeof value === 'string' ? /\$\{[^}]{1,80}\}|\$\(\w+\)|\$[A-Za-z_]\w+|<[\w .-]+>|\{\{.{1,80}?\}\}|__[A-Z_]+__/.exec(value) : null;
   return found === null ? undefined : `Replace the placeholder ${code(found[0], 28)} with ${wanted}. kubectl does not fill it in.`;

@@ -38,8 +38,12 @@ export function indentationRepairs(suspect: Suspect): readonly Repair[] {
       const asField = child?.isItem !== true && line.key !== undefined && !isFull && takes(kind, path, line);
       const asItem = child?.isItem !== false && (formAt(kind, path) ?? 'list') === 'list' && takes(kind, [...path, 0], line);
       const below = (lines[line.index + 1]?.indent ?? 0) - (line.column - line.indent);
-      const least = opener === undefined ? 0 : opener.column + (hasDash(line) ? 0 : 1);
-      const columns = child ? [child.column] : opener ? [opener.column + 2, below, below + line.column - line.indent] : [0, below];
+      const least = opener === undefined ? 0 : opener.column + (asItem ? 0 : 1);
+      const columns = child
+        ? [child.column]
+        : opener
+          ? [...(asItem && !hasDash(line) ? [line.indent - 2] : []), opener.column + 2, below, below + line.column - line.indent]
+          : [0, below];
       return [...new Set(columns)]
         .filter((column) => child !== undefined || column >= least)
         .flatMap((column) => [
@@ -59,7 +63,12 @@ export function parentRepairs(suspect: Suspect, home?: FieldPath): readonly Repa
     const place = child ? `lined up with ${code(child.line.key)}` : `indented under ${code(opener?.key)}`;
     return missingLevels(suspect, path).flatMap((levels) => {
       const by = Math.max(0, column + 2 * (levels.length - 1) + (hasDash(line) ? 0 : 1) - line.indent);
-      if ((by > 0 && !hasDash(line)) || (home !== undefined && dotted(home) !== dotted([...path, ...levels]))) return [];
+      if (
+        levels[0] === child?.line.key ||
+        (by > 0 && !hasDash(line)) ||
+        (home !== undefined && dotted(home) !== dotted([...path, ...levels]))
+      )
+        return [];
       const items = runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && hasDash(next)));
       const head = levels.map((level, depth) => `${' '.repeat(column + 2 * depth)}${level}:\n`).join('');
       const names = levels.map((level) => code(`${level}:`)).join(' → ');
@@ -88,7 +97,7 @@ function missingLevels({ kind, line }: Suspect, path: FieldPath): readonly (read
 /** For a line that has fallen out of a text below `|`. */
 export function textRepairs({ lines, line }: Suspect): readonly Repair[] {
   const opener = lines.slice(0, line.index).findLast(({ isText }) => !isText);
-  if (opener === undefined || !TEXT_START.test(opener.value)) return [];
+  if (line.isText || opener === undefined || !TEXT_START.test(opener.value)) return [];
   const first = lines[opener.index + 1] ?? line;
   const column = first === line ? opener.column + 2 : first.indent;
   const runs = [
@@ -118,20 +127,27 @@ function takes(kind: Typed, path: FieldPath, { key }: Line): boolean {
   return key === undefined ? formAt(kind, path) === 'scalar' : formAt(kind, [...path, key]) !== undefined;
 }
 
-/** The groups of lines that could have slipped together. */
-function runsOf({ kind, lines, line }: Suspect, path: FieldPath): readonly (readonly Line[])[] {
+const MAX_BLOCK_ENDS = 6;
+
+/** The groups of lines that could have slipped together from `column`. */
+function runsOf({ kind, lines, line }: Suspect, path: FieldPath, column: number): readonly (readonly Line[])[] {
   const siblings = (belongs: (next: Line) => boolean): readonly Line[] =>
     runFrom(lines, line, (next) => next.indent > line.indent || (next.indent === line.indent && (hasDash(next) || belongs(next))));
   const here = slotsAbove(lines, line).findLast(({ child }) => child?.column === line.indent && !child.isItem)?.path;
   const isStray = (next: Line): boolean => here === undefined || !hasField(kind, here, next.key ?? '');
+  // A block that has slipped to the left seems to contain the lines after it.
+  const block = blockOf(lines, line);
+  const ends = block.flatMap((next, at) => (at > 1 && next.indent <= column && block[at - 1]?.value !== '' ? [at] : []));
+  const likely = ends.toSorted((a, b) => Number(block[a]?.value !== '') - Number(block[b]?.value !== '')).slice(0, MAX_BLOCK_ENDS);
   const runs = [
-    blockOf(lines, line),
+    block,
     [line],
     siblings((next) => takes(kind, path, next) && isStray(next)),
     siblings((next) => takes(kind, path, next)),
     siblings(isStray),
     siblings(() => true),
     runFrom(lines, line, (next) => next.indent === line.indent),
+    ...likely.map((end) => block.slice(0, end)),
   ];
   return runs.filter((run, at) => runs.findIndex((other) => other.length === run.length) === at);
 }
@@ -149,7 +165,7 @@ function shifts(suspect: Suspect, { path, child }: Slot, column: number): readon
   const neighbour = child?.isItem === true ? `the other items of ${code(lastKey(path))}` : code(child?.line.key);
   const isNextTo = child !== undefined && (child.isItem || path.at(-1) === 0 || path.at(-1) === 'spec');
   const place = path.length === 0 ? 'at the top level' : isNextTo ? `next to ${neighbour}` : `under ${code(lastKey(path))}`;
-  return runsOf(suspect, path).map((run, at) => ({
+  return runsOf(suspect, path, column).map((run, at) => ({
     sentence: `${shiftWords(run, by)}: ${name} belongs ${place}.`,
     title: `Put ${name} ${place}`,
     range: headOf(line),
@@ -175,7 +191,7 @@ function withoutDash({ lines, line }: Suspect, { path, child }: Slot, column: nu
 function withDash(suspect: Suspect, { path, child }: Slot, column: number): readonly Repair[] {
   const { line } = suspect;
   const where = child ? ', lined up with the dash above' : '';
-  return runsOf(suspect, [...path, 0]).map((run) => {
+  return runsOf(suspect, [...path, 0], column).map((run) => {
     const rest = shifted(run.slice(1), column + 2 - line.indent);
     return {
       sentence: `Put \`- \` before ${code(line.key ?? line.content, 24)}${rest.length > 0 ? ", and line up the item's other fields with it" : where}. ${code(lastKey(path))} is a list.`,

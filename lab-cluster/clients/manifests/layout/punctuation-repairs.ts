@@ -9,8 +9,8 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   if (line.isText) return [];
   const { content } = line;
   const start = line.start + line.column;
-  if (!hasDash(line) && /^(?:-[^\s-]|[–—•*] )/.test(content)) return dashRepairs(lines, line);
-  const [head, key, separator = ''] = /^([A-Za-z][\w./-]*)( *:(?=\S)(?!\/\/)| *[=;：] *| +(?![ :])|$)/.exec(content) ?? [];
+  if (!hasDash(line) && /^(?:-[^\s-]|[\u2013\u2014\u2022*] )/.test(content)) return dashRepairs(lines, line);
+  const [head, key, separator = ''] = /^([A-Za-z][\w./-]*)( *:(?=\S)(?!\/\/)| *[=;\uff1a] *| +(?![ :])|$)/.exec(content) ?? [];
   if (head === undefined || key === undefined) return [];
   const isLast = head === content;
   const changes = [{ start: start + key.length, end: start + head.length, text: isLast ? ':' : ': ' }];
@@ -65,8 +65,13 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
       add(`Add \`|\` after ${code(`${key}:`)}, so that the lines below are one text.`, 'Insert `|`', ' |', 0.3);
     return repairs;
   }
-  if (/[“”‘’]/.test(value))
-    add('Replace the curly quotes with straight ones: `"`.', 'Use straight quotes', value.replace(/[“”]/g, '"').replace(/[‘’]/g, "'"), 0);
+  if (/[\u201c\u201d\u2018\u2019]/.test(value))
+    add(
+      'Replace the curly quotes with straight ones: `"`.',
+      'Use straight quotes',
+      value.replace(/[\u201c\u201d]/g, '"').replace(/[\u2018\u2019]/g, "'"),
+      0,
+    );
   if (FOREIGN_COMMENT.test(value)) add(COMMENT_ADVICE, 'Start the comment with `#`', value.replace(FOREIGN_COMMENT, '#'), 0);
   const open = unclosed(value);
   if (open !== undefined && /["']/.test(open)) {
@@ -126,7 +131,7 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
 export function strayRepairs(line: Line): readonly Repair[] {
   if (line.key !== undefined || hasDash(line) || line.isText) return [];
   const range = headOf(line);
-  if (/^(?:--+|[-–—]*[–—]-*)$/.test(line.content)) {
+  if (/^(?:--+|[-\u2013\u2014]*[\u2013\u2014]-*)$/.test(line.content)) {
     const changes = [{ start: line.start, end: line.end, text: '---' }];
     return [
       {

@@ -5,6 +5,7 @@ import { formAt, type Typed } from '../../../api/field-lookup.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
 import { parseYaml } from '../../kubectl/yaml-documents.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
+import { entriesAt } from '../assist/known-objects.ts';
 import { duplicateProblems } from '../duplicate-keys.ts';
 import type { Checker } from '../explain/find-mistakes.ts';
 import { intentOf, isTypo } from '../explain/intents.ts';
@@ -40,7 +41,16 @@ export function mayBeLayout(kind: Typed, object: unknown, finding: ManifestProbl
     );
   if (isAboutShape(finding))
     return typeof value === 'object' || formAt(kind, path) !== 'scalar' || formAt(kind, path.slice(0, -1)) === 'map';
-  return reason === 'NoMatch' || (value === undefined && typeof presentPart(object, path).at(-1) === 'number');
+  return (
+    reason === 'NoMatch' ||
+    (value === undefined && (typeof presentPart(object, path).at(-1) === 'number' || swallowed(object, path).length > 0))
+  );
+}
+
+/** A missing field may have slipped to the end of a neighbour, as `name` into `labels`. */
+function swallowed(object: unknown, path: FieldPath): readonly FieldPath[] {
+  const [parent, name] = [path.slice(0, -1), String(path.at(-1))];
+  return entriesAt(object, parent).flatMap(([key, value]) => (entriesAt(value, []).at(-1)?.[0] === name ? [[...parent, key, name]] : []));
 }
 
 export function repairLayout(document: RepairedText, kind: Typed, checker: Checker): void {
@@ -185,7 +195,8 @@ class Search {
     if (!isAboutShape(error)) {
       // A dash too many splits one item into two incomplete ones.
       const item = presentPart(object, path);
-      return [item, [...item.slice(0, -1), Number(item.at(-1)) + 1]].flatMap((each) => moves(lineOf(each)));
+      const halves = typeof item.at(-1) === 'number' ? [item, [...item.slice(0, -1), Number(item.at(-1)) + 1]] : [];
+      return [...halves, ...swallowed(object, path)].flatMap((each) => moves(lineOf(each)));
     }
     const line = lineOf(path);
     if (line === undefined) return [];
