@@ -13,8 +13,7 @@ export function createManifestKeys(manifests: Manifests): vscode.Disposable {
       (document) => manifests.canApply(document) && vscode.languages.match(manifestFiles(), document) > 0,
     );
     const active = vscode.window.activeTextEditor?.document;
-    // A remote window compares paths in the form of a URI.
-    set('kubelab.manifestPaths', [...new Set(documents.flatMap(({ uri }) => [uri.fsPath, uri.path]))]);
+    set('kubelab.manifestPaths', menuPaths(documents));
     set('kubelab.manifestActive', active !== undefined && documents.includes(active));
   };
   return vscode.Disposable.from(
@@ -22,4 +21,9 @@ export function createManifestKeys(manifests: Manifests): vscode.Disposable {
     manifests.onDidClose(update),
     vscode.window.onDidChangeActiveTextEditor(update),
   );
+}
+
+/** The values that `resourcePath` can have for these documents. A remote window uses the form of a URI. */
+export function menuPaths(documents: readonly vscode.TextDocument[]): readonly string[] {
+  return [...new Set(documents.flatMap(({ uri }) => [uri.fsPath, uri.path]))];
 }

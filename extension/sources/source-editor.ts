@@ -1,5 +1,6 @@
 // The editor's support for charts and overlays: it creates the parts, and leads each command to them. It loads on first use.
 import { vscode } from '../vscode.ts';
+import { menuPaths } from '../editor/manifest-keys.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { hasPath } from '../host/places.ts';
@@ -201,9 +202,9 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
     return picked && this.#open.membershipOf(picked.path);
   }
 
-  /** Menus cannot see the files around a file, so they get the paths. A remote window compares them in the form of a URI. */
+  /** Menus cannot see the files around a file, so they get the paths. */
   #updateMenus(): void {
-    const paths = [...new Set(this.#open.documents.flatMap(({ uri }) => [uri.fsPath, uri.path]))];
+    const paths = menuPaths(this.#open.documents);
     if (paths.join('\n') !== this.#menuPaths) void vscode.commands.executeCommand('setContext', 'kubelab.sourceFiles', paths);
     this.#menuPaths = paths.join('\n');
   }

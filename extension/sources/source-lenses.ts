@@ -1,7 +1,7 @@
 // The row of CodeLenses at the top of each file of a chart or an overlay: what Apply would do, and the state in the cluster.
 import { vscode } from '../vscode.ts';
 import { fileSelector, hasPath } from '../host/places.ts';
-import { counted } from '../../lab-cluster/base/text/phrases.ts';
+import { counted, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import { type ManifestNames, type ObjectRef, refText } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { type Action, createAction, lensesOfRow, LOADING, rehearseAction, type State, whyAction } from '../editor/lenses/lens-row.ts';
 import { LensRequests } from '../editor/lenses/lens-requests.ts';
@@ -116,7 +116,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
     // Until the user has chosen a release or an overlay, any of them may be in the cluster.
     const mayExist = isApplied || (state !== undefined && (plan.open === 'release' || plan.open === 'overlay'));
     const menu = [...why, preview, diff, ...choicesOf(member, plan, document.uri), ...rehearse, ...(mayExist ? [remove] : [])];
-    const subject = titleOf(plan.target).replace(/^./, (first) => first.toUpperCase());
+    const subject = upperFirst(titleOf(plan.target));
     return lensesOfRow({ subject, apply: [apply], state, suggested: why[0] ?? (isApplied ? diff : preview), menu });
   }
 
@@ -174,7 +174,7 @@ export class SourceLenses implements vscode.CodeLensProvider, vscode.Disposable 
       ...(mark === 'assumed' ? ['assumed'] : []),
     ];
     const tooltip = mark === 'assumed' ? assumed.flatMap(assumedLines).join('\n') : 'Open the cluster view';
-    const count = `${present.length}/${refs.length} objects`;
+    const count = `${present.length}/${counted(refs.length, 'object')}`;
     const short =
       installed === undefined || !isWhole ? count : hasOtherValues && !isBad ? 'other values' : `revision ${installed.revision}`;
     return { mark, text: parts.join(', '), short, command: 'kubelab.openClusterView', tooltip };

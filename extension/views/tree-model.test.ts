@@ -159,8 +159,8 @@ describe('explorer tree', () => {
     const rows = ['object::replicasets/default/web-1', 'object::deployments/default/web'];
     expect([...send('pods', 'MODIFIED', failing)]).toEqual(expect.arrayContaining(rows));
     for (const row of rows)
-      expect(model.row(row)).toMatchObject({ health: 'bad', open: 'open', description: expect.stringContaining('ImagePullBackOff') });
-    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: '0/1 ImagePullBackOff' });
+      expect(model.row(row)).toMatchObject({ health: 'bad', open: 'open', tooltip: expect.stringContaining('ImagePullBackOff') });
+    expect(model.row('object::pods/default/web-1-a')).toMatchObject({ health: 'bad', description: 'ImagePullBackOff' });
     send('pods', 'MODIFIED', pod('web-1-a', 'node-1'));
     expect(model.row(rows[1] ?? '')).toMatchObject({ health: 'busy' });
   });
@@ -220,7 +220,7 @@ describe('explorer tree', () => {
     const rows = ['object::pods/default/web-1-a', 'object:node-1:pods/default/web-1-a'];
     expect([...send('nodes', 'MODIFIED', node('Unknown', 1))]).toEqual(['node:node-1', 'section:nodes', ...rows]);
     expect(model.row(rows[0] ?? '')).toMatchObject({ description: 'node NotReady, 0/1 Pending', health: 'bad' });
-    expect(model.row(rows[1] ?? '')).toMatchObject({ description: '0/1 Pending', health: 'bad' });
+    expect(model.row(rows[1] ?? '')).toMatchObject({ description: 'Pending', health: 'bad' });
     expect(model.row('object::pods/default/web-1-b')).toMatchObject({ health: 'busy' });
   });
 

@@ -181,23 +181,29 @@ export function groupRow(folder: Folder, count: number): TreeNode {
   return { ...plainRow, ...folderLooks[folder], description: String(count), open: 'closed', context: 'group' };
 }
 
-/** A closed row unfolds if one of its pods is broken. */
+/** A closed row unfolds if one of its pods is broken. The row of that pod has the reason. */
 export function objectRow(object: KubeObject, ref: ObjectRef, open: TreeNode['open'], surroundings: Surroundings): TreeNode {
   const { text, health, reason } = summarize(object, surroundings);
   const kind = resourceByPlural(ref.plural)?.kind ?? ref.plural;
   const { localAddresses = [], brokenPod } = surroundings;
+  const unfolds = health === 'bad' && brokenPod !== undefined;
   const local = localAddresses.map((address) => address.replace(/^\w+:\/\//, ''));
   return {
     label: shortName(object, 'Deployment'),
     spoken: ref.name,
     kind,
-    description: health === 'ok' ? [...local, withoutServiceType(text)].join(', ') : text,
+    description:
+      health === 'ok'
+        ? [...local, withoutServiceType(text)].join(', ')
+        : unfolds
+          ? text.replace(/, .*/, kind === 'ReplicaSet' ? '' : ', failing')
+          : text,
     tooltip: [`${kind} ${ref.name}`, text, reason, ...localAddresses.map((address) => `From this computer: ${address}`)]
       .filter((line) => line !== '')
       .join('\n'),
     icon: icons[ref.plural] ?? 'symbol-object',
     health,
-    open: health === 'bad' && brokenPod !== undefined ? 'open' : open,
+    open: unfolds ? 'open' : open,
     context: `object.${ref.plural}`,
     ref,
   };
@@ -212,7 +218,7 @@ export function podRow(pod: Pod, ref: ObjectRef, node: Node | undefined, below: 
     label: below === '' ? shortName(pod, 'ReplicaSet') : ref.name,
     kind: 'Pod',
     spoken: ref.name,
-    description: words,
+    description: health === 'bad' ? words.replace(/^0\/1 /, '') : words,
     tooltip: [`Pod ${ref.name}`, text, reason].filter((line) => line !== '').join('\n'),
     icon: icons['pods'] ?? '',
     health,

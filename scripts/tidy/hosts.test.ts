@@ -4,7 +4,7 @@ import { importsOf, typescriptSources } from './sources.ts';
 
 const DISK = /from 'node:|\.fsPath\b|Uri\.file\(|\bextensionPath\b|scheme [!=]== 'file'|workspace\.findFiles\(/;
 /** These exchange paths with VS Code, in its own form. */
-const EXCEPTIONS = ['extension/debug/breakpoint-list.ts', 'extension/sources/source-editor.ts'];
+const EXCEPTIONS = ['extension/debug/breakpoint-list.ts', 'extension/editor/manifest-keys.ts'];
 
 test('shared code of the extension reaches files only through the host', () => {
   const sources = new Map(typescriptSources().map((source) => [source.file, source]));

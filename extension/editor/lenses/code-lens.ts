@@ -258,11 +258,10 @@ function applyFileAction(uri: vscode.Uri, outlines: readonly ManifestOutline[]):
 
 async function showActions(title: string, actions: readonly Action[] = []): Promise<void> {
   // A list cuts off a long description. A detail has a line of its own.
-  const items = actions.map((action) => ({
-    label: `$(${action.icon}) ${action.title}`,
-    [action.tooltip.length > maxDescription ? 'detail' : 'description']: action.tooltip,
-    action,
-  }));
+  const items = actions.map((action) => {
+    const { icon, tooltip, hint = tooltip } = action;
+    return { label: `$(${icon}) ${action.title}`, [hint.length > maxDescription ? 'detail' : 'description']: hint, action };
+  });
   const { action } = (await vscode.window.showQuickPick(items, { title, placeHolder: 'Choose an action' })) ?? {};
   if (action !== undefined) await vscode.commands.executeCommand(action.command, ...((action.arguments ?? []) as unknown[]));
 }

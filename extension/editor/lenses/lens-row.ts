@@ -4,7 +4,7 @@ import type { Why } from '../../../lab-cluster/index.ts';
 import type { ObjectRef } from '../../../lab-cluster/clients/kubectl/resources.ts';
 
 /** What fits between the side bar and the cluster view on a screen of 1366 px. VS Code cuts off the rest of a row. */
-export const ROW_CHARACTERS = 66;
+export const ROW_CHARACTERS = 65;
 const MAX_LENSES = 4;
 
 /** Its arguments are the title of the menu and the actions. */
@@ -26,6 +26,8 @@ const MARKS = {
 export interface Action extends vscode.Command {
   readonly icon: string;
   readonly tooltip: string;
+  /** Replaces a long tooltip in the menu. */
+  readonly hint?: string;
 }
 
 export interface State extends Partial<Omit<vscode.Command, 'title'>> {
@@ -73,5 +75,5 @@ export function rehearseAction(uri: vscode.Uri): Action {
 }
 
 export function whyAction(ref: ObjectRef, { text, next }: Why): Action {
-  return createAction('question', 'Why?', 'why', `${text} ${next}`, ref);
+  return { ...createAction('question', 'Why?', 'why', `${text} ${next}`, ref), hint: 'Show the cause of the problem, and how to fix it' };
 }

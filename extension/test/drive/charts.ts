@@ -49,7 +49,7 @@ export const charts: readonly Step[] = [
       await page.keyboard.press('Control+s');
 
       await openFile(page, 'prod/more-pods.yaml');
-      await clickLens(page, 'Apply overlay prod', waitsFor(page, /(?<!of\s)2\sobjects\sin\sthe\scluster/));
+      await clickLens(page, 'Apply overlay prod', waitsFor(page, /2\/2\sobjects/));
       await takeScreenshots(context, '32-overlay');
     },
   },

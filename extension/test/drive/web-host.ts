@@ -123,7 +123,7 @@ const chart: Step = {
     );
     await runCommand(page, 'Kubelab: Open a Sample Overlay');
     await clickLens(page, 'Apply overlay prod', (timeout) =>
-      codeLens(page, /(?<!of\s)2\sobjects\sin/)
+      codeLens(page, /2\/2\sobjects/)
         .first()
         .waitFor({ timeout }),
     );
