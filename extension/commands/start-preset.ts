@@ -7,7 +7,12 @@ import { defineCommand } from './command.ts';
 export const startPreset = defineCommand({
   id: 'kubelab.startPreset',
   title: 'New Cluster from a Preset…',
-  picker: { name: 'cluster', hint: 'managed cloud, kubeadm or high availability' },
+  picker: {
+    name: 'cluster',
+    hint: 'managed cloud, kubeadm or high availability',
+    // It replaces the user's own cluster, which is out of sight during a lesson or a link's visit.
+    when: ({ lab, keeper }) => lab.state === null || keeper.running?.shelf === 'cluster',
+  },
   async run(app) {
     const configuration = vscode.workspace.getConfiguration();
     const present = readSetting(configuration, 'kubelab.preset');
@@ -16,7 +21,7 @@ export const startPreset = defineCommand({
     if (chosen === undefined) return;
     const detail = 'A preset applies to a new cluster. The objects of your present one will be lost.';
     if (
-      (await app.keeper.hasOwnCluster()) &&
+      (app.lab.isRunning || (await app.keeper.hasOwnCluster())) &&
       !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' }))
     )
       return;
