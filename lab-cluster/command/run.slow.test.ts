@@ -65,8 +65,8 @@ describe('kubelab run', () => {
 
   test.each([
     ['a tab', configMap('a').replace('  name', '\tname'), 'error parsing', ':4:1: error: YAML does not allow tabs'],
-    ['a code fence', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`, 'error parsing', ':1:1: error: This line belongs to Markdown'],
-    ['a no-break space', configMap('a').replace('  name', '\u00a0\u00a0name'), 'name', ':4:1: error: These are non-breaking spaces'],
+    ['a code fence', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`, 'error parsing', ':1:1: error: Remove this line. It belongs to Markdown'],
+    ['a no-break space', configMap('a').replace('  name', '\u00a0\u00a0name'), 'name', ':4:1: error: Replace all non-breaking spaces'],
   ])("adds a plain message to kubectl's for %s", async (_, text, first, plain) => {
     const { code, err } = await kubelab(text);
     expect([code, err.split('\n')[0], err.split('\n').at(-1)]).toEqual([1, expect.stringContaining(first), expect.stringContaining(plain)]);

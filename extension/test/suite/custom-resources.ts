@@ -29,14 +29,14 @@ export const customResources: readonly SuiteTest[] = [
     async run() {
       const file = vscode.Uri.joinPath(vscode.workspace.workspaceFolders?.[0]?.uri ?? assert.fail(), 'boats.yaml');
       const document = await openText(`${boat}  rig: a`);
-      await untilProblems(document, /no valid CustomResourceDefinition/);
+      await untilProblems(document, /Add its CustomResourceDefinition/);
       await vscode.workspace.fs.writeFile(file, Buffer.from(definition(4)));
-      await untilProblems(document, /^5 ← spec\.crew: .* less than or equal to 4$/);
+      await untilProblems(document, /^5 ← `crew` must be at most 4\.$/);
       assert.ok((await offers(document, endOf(document, '  r'))).has('rig'));
       await vscode.workspace.fs.writeFile(file, Buffer.from(definition(9)));
       await untilProblems(document, /^$/);
       await vscode.workspace.fs.delete(file);
-      await untilProblems(document, /no valid CustomResourceDefinition/);
+      await untilProblems(document, /Add its CustomResourceDefinition/);
     },
   },
   {
@@ -49,7 +49,7 @@ export const customResources: readonly SuiteTest[] = [
         () => lensesOf(both),
         (titles) => titles[2] === '≈ in the cluster',
       );
-      await untilProblems(await openText(boat.replace('5', '8')), /less than or equal to 7/);
+      await untilProblems(await openText(boat.replace('5', '8')), /at most 7/);
       await executeCommand('kubelab.editObject', { plural: 'boats.harbor.example', namespace: 'default', name: 'ada' });
       const live = vscode.window.activeTextEditor?.document ?? assert.fail();
       await replace(live, 'crew: 5', 'crew: 6');

@@ -58,7 +58,7 @@ export const running: readonly SuiteTest[] = [
         () => problemsOf(document),
         (found) => found.length > 0,
       );
-      assert.match(problem?.message ?? '', /field is immutable/);
+      assert.match(problem?.message ?? '', /cannot be changed/);
       assert.equal(problem?.text, 'selector');
     },
   },
