@@ -294,7 +294,7 @@ function itemOf(id: string, row: TreeNode): vscode.TreeItem {
   if (row.icon !== '') item.iconPath = new vscode.ThemeIcon(row.icon, color === undefined ? undefined : new vscode.ThemeColor(color));
   // VS Code asks `resolveTreeItem` only for rows without a tooltip.
   if (row.tooltip !== '' && row.ref === undefined) item.tooltip = row.tooltip;
-  item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [·≈])+ /g, ', ')}`.trim() };
+  item.accessibilityInformation = { label: `${row.spoken ?? row.label} ${detailsOf(row).replace(/(?: [\u00b7\u2248])+ /g, ', ')}`.trim() };
   if (row.ref !== undefined && row.open === 'none') {
     item.command = { command: 'kubelab.openYaml', title: 'Open YAML', arguments: [id] };
   }

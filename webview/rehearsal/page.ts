@@ -90,7 +90,7 @@ function runningBody(page: RunningPage, send: Send): TemplateResult {
   const hasBar = !isProving(page);
   return html`${scenarioTiles(scenarios, 'current')}
     ${hasBar ? html`<progress aria-label="Finished runs" max=${Math.max(1, total)} value=${done}></progress>` : nothing}
-    <p class="split muted run"><span>${running === undefined ? text : `Now ${running.summary}.`}</span>
+    <p class="split muted present-run"><span>${running === undefined ? text : `Now ${running.summary}.`}</span>
       <span>${total === 0 ? '' : `run ${done + 1}${hasBar ? ` of ${total}` : ''}`}</span></p>
     <div class="actions"><button class="second" @click=${() => send({ type: 'cancel' })}>Cancel</button></div>
     ${section(

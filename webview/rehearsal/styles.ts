@@ -15,8 +15,8 @@ addStyles(`
   background:color-mix(in srgb,var(--tone) 14%,var(--bg));box-shadow:inset 0 0 0 1.5px var(--tone)}
 .seal .icon{width:22px;height:22px;stroke-width:1.5}
 progress::-webkit-progress-value{background:var(--acc)}
-.rehearsal progress,.rehearsal .run{margin-top:10px}
-.run span+span{flex:none}
+.rehearsal progress,.scenarios+.present-run{margin-top:10px}
+.present-run span+span{flex:none}
 .note{white-space:pre-wrap}
 .rehearsal ul{list-style:none;margin:0;padding:0}
 .scenarios{display:grid;grid-template-columns:repeat(auto-fit,minmax(102px,1fr));gap:5px}
