@@ -91,6 +91,7 @@ test('opened Services and forwarded ports keep their local ports', () =>
   withUser({}, async (user) => {
     const ports = '[{ port: 18473, targetPort: 80 }]';
     await user.has(together(deploymentText('web', 1), ...['web', 'api'].map((name) => serviceText(name, 'LoadBalancer', ports))));
+    await user.waits(1);
     const refOf = (name: string) => ({ plural: 'services', namespace: 'default', name });
     for (const name of ['web', 'api']) await user.runs('openService', refOf(name));
     await user.runs('forwardPort', refOf('web'));

@@ -6,7 +6,8 @@ import { presses, seesPage, seesStrip } from '../test/stand-in/lesson-page.ts';
 import { scenariosIn } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
-const scenario = scenariosIn(import.meta.dirname);
+// The cluster starts while the window is arranged, and the disk decides which is first.
+const scenario = scenariosIn(import.meta.dirname, /^ {2}context: kubelab\.(?:active|starting|paused) .*\n/gm);
 const options = { course: smallCourse, hasCluster: false, files: { 'own.yaml': configMapText('own') } };
 const patch = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
 

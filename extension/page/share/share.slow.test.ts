@@ -89,8 +89,6 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
   await tab.page.reload();
   await expectObject(tab, 'configmap/theirs');
   expect(await fileNames(tab)).toEqual(['theirs.yaml']);
-  await runCommand(tab, 'Open the Playground');
-  await tab.page.getByRole('dialog', { name: 'Open the playground?' }).press('Escape');
   await upload(tab, { 'mine.yaml': '' });
   for (const choice of ['Cancel', 'Delete Them']) {
     await button(tab, 'Leave the link’s cluster').click();

@@ -9,13 +9,13 @@ import { User, type WindowOptions } from './user.ts';
 /** `file` is the name of the transcript, without its extension. */
 type Scenario = (file: string, name: string, options: WindowOptions, act: (user: User) => Promise<void>) => void;
 
-/** `folder` has the folder testdata/. `npm run unit -- PATH -u` writes the transcripts anew. */
-export function scenariosIn(folder: string): Scenario {
+/** `folder` has the folder testdata/. `npm run unit -- PATH -u` writes the transcripts anew. They lack what `unordered` matches. */
+export function scenariosIn(folder: string, unordered?: RegExp): Scenario {
   return (file, name, options, act) =>
     test(name, async () => {
       const transcript = await withUser(options, async (user) => {
         await act(user);
-        return user.transcript;
+        return unordered === undefined ? user.transcript : user.transcript.replace(unordered, '');
       });
       await expect(withoutChance(transcript)).toMatchFileSnapshot(path.join(folder, 'testdata', `${file}.txt`));
     });
