@@ -40,7 +40,7 @@ const virtualWorkspaces = {
 const untrustedWorkspaces = {
   supported: 'limited',
   description:
-    'Manifests are checked and the simulated cluster works. Changes of files from the terminal, the terminal for your own kubectl, forwarded ports, webhooks on this computer and the settings that serve the cluster need a trusted folder.',
+    'Manifests are checked and the simulated cluster works. File changes from the terminal, the terminal for your own kubectl, forwarded ports, webhooks on this computer and the settings that serve the cluster need a trusted folder.',
   restrictedConfigurations: restrictedSettings,
 } as const;
 

@@ -4,27 +4,27 @@ import { type Analogy, DEFAULT_PRESET, presets } from '../lab-cluster/index.ts';
 import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
 export const settings = {
-  'kubelab.workers': { type: 'integer', default: 3, minimum: 1, maximum: 200, description: 'Worker nodes of a new cluster.' },
+  'kubelab.workers': { type: 'integer', default: 3, minimum: 1, maximum: 200, description: 'Number of worker nodes in a new cluster.' },
   'kubelab.maxWorkers': {
     type: 'integer',
     default: 0,
     minimum: 0,
     maximum: 200,
-    description: 'An autoscaler adds worker nodes for pods without room, up to this number. With 0, the number of nodes stays the same.',
+    description: 'An autoscaler adds worker nodes when pods do not fit, up to this number. With 0, the number of nodes stays the same.',
   },
   'kubelab.preset': {
     type: 'string',
     default: DEFAULT_PRESET.name,
     enum: presets.map(({ name }) => name),
     enumDescriptions: presets.map(({ summary }) => summary),
-    description: 'What a new cluster is like.',
+    description: 'The kind of cluster to create.',
   },
   'kubelab.runtime': {
     type: 'string',
     default: 'containerd',
     enum: ['containerd', 'cri-o', 'docker'],
     enumDescriptions: ['containerd with runc', 'CRI-O with crun', 'Docker Engine through cri-dockerd'],
-    description: 'Container runtime of the nodes of a new cluster.',
+    description: 'Container runtime for the nodes in a new cluster.',
   },
   'kubelab.etcdMembers': {
     type: 'integer',
@@ -33,10 +33,10 @@ export const settings = {
     enumDescriptions: [
       'As many as the preset has',
       'One member',
-      'Three members, of which one may fail',
-      'Five members, of which two may fail',
+      'Three members, which tolerate one failure',
+      'Five members, which tolerate two failures',
     ],
-    description: 'Members of etcd in a new cluster, each on a machine of its own.',
+    description: 'Number of etcd members in a new cluster, each on its own machine.',
   },
   'kubelab.standby': {
     type: 'boolean',
@@ -47,7 +47,7 @@ export const settings = {
     type: 'integer',
     default: 1,
     minimum: 0,
-    description: 'Seed of all random numbers in a new cluster. The same seed and the same actions always give the same history.',
+    description: 'Random seed for a new cluster. The same seed and the same actions always give the same history.',
   },
   'kubelab.speed': {
     type: 'number',
@@ -62,7 +62,7 @@ export const settings = {
     minimum: 16,
     maximum: 2048,
     description:
-      'Memory for the past of a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind runs again. On disk, the bookmarks and timelines of a workspace may take as much again.',
+      'Memory for time travel in a new cluster. Half of it holds old revisions, of which the oldest are thinned out to keyframes. The other half holds the inputs that a rewind replays. On disk, the bookmarks and timelines of a workspace may take as much again.',
   },
   'kubelab.namespace': { type: 'string', default: 'default', description: 'Namespace for manifests that do not name one.' },
   'kubelab.pageUrl': {
@@ -70,13 +70,13 @@ export const settings = {
     default: '',
     // A folder's settings must not send links to a stranger's page.
     scope: 'application',
-    description: 'The address at which you or your school serve the page. Shared links then open there, in a browser.',
+    description: 'The URL where you or your school host the web app. Shared links then open there, in a browser.',
   },
   'kubelab.ignoredWarnings': {
     type: 'array',
     default: [] as readonly string[],
     items: { type: 'string' },
-    description: 'The names of warnings about applications that the editor does not show, such as selector-matches-nothing.',
+    description: 'Application warnings to hide in the editor, such as selector-matches-nothing.',
   },
   'kubelab.ignoredFindings': {
     type: 'array',
@@ -107,7 +107,7 @@ export const settings = {
     type: 'string',
     default: 'tab',
     enum: ['tab', 'terminal'],
-    enumDescriptions: ['In a tab of VS Code', 'In the terminal, as in the exams'],
+    enumDescriptions: ['In a VS Code tab', 'In the terminal, as in the exams'],
     description: 'Where vi, nano and kubectl edit show a file in a new terminal. On nodes and in pods they always use the terminal.',
   },
   'kubelab.analogy': {

@@ -12,6 +12,6 @@ export const addControlPlane = defineCommand({
   async run(app) {
     if (!(await app.ensureCluster())) return;
     const { node } = await app.lab.call('changeControlPlane', {});
-    vscode.window.setStatusBarMessage(`$(server) ${node} joins the control plane`, 8000);
+    vscode.window.setStatusBarMessage(`$(server) ${node} is joining the control plane`, 8000);
   },
 });

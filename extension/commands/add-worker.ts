@@ -17,7 +17,7 @@ export const addWorker = defineCommand({
     if (!(await app.ensureCluster())) return;
     const { node, isBare } = await app.lab.call('changeWorkers', {});
     vscode.window.setStatusBarMessage(
-      `$(server) ${node} ${isBare ? 'is a new machine. Run kubeadm join on it' : 'joins the cluster'}`,
+      `$(server) ${node} ${isBare ? 'is a new machine. Run kubeadm join on it' : 'is joining the cluster'}`,
       8000,
     );
   },

@@ -22,7 +22,7 @@ export function deletionQuestion(refs: readonly ObjectRef[], dependents: readonl
   const more = dependents.length > maxNamed ? [`and ${dependents.length - maxNamed} more`] : [];
   return {
     message: `Delete ${what}${isOne || source === undefined ? '' : ` of ${source}`}?`,
-    detail: [`The cluster deletes with ${isOne ? 'it' : 'them'}:`, ...named, ...more].join('\n'),
+    detail: [`Deleted along with ${isOne ? 'it' : 'them'}:`, ...named, ...more].join('\n'),
     action: isOne ? `Delete ${kindOf(only)}` : `Delete ${refs.length} Objects`,
   };
 }

@@ -19,7 +19,7 @@ export const diffDocument = defineCommand({
     if (sources !== undefined) return sources.send('diff', chosenUri(target));
     const found = await lensText(app, target);
     if (found === undefined) {
-      void showInformation('Put the cursor into the manifest that you want to compare with the cluster.');
+      void showInformation('Place the cursor in the manifest that you want to compare with the cluster.');
       return;
     }
     await diffText(app, { text: found.text, source: sourceName(found.document), document: found.document });

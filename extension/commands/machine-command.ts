@@ -24,11 +24,11 @@ const repairs: ReadonlySet<Changes['result']['change']> = new Set(['switchOn', '
 
 const outcomes: Readonly<Record<Changes['result']['change'], string>> = {
   switchOff: 'is off',
-  switchOn: 'is on again, and its pods restart',
+  switchOn: 'is back on, and its pods are restarting',
   unplug: 'has no network connection. Its containers keep running',
-  plugIn: 'has a network connection again',
+  plugIn: 'is back on the network',
   fillDisk: 'has a full disk',
-  freeDisk: 'has space on its disk again',
+  freeDisk: 'has free disk space again',
 };
 
 export function defineMachineCommand({ part, order, ...described }: MachineCommand): Command {

@@ -186,7 +186,7 @@ scenario('time', 'time is paused, stepped, skipped and sped up, and the status b
     await glances();
   }
   await user.runs('speed');
-  await user.answers('a minute each second').runs('speed', 0);
+  await user.answers('one minute per second').runs('speed', 0);
   await user.answers('slow motion').runs('speed', 'fast');
   await user.runs('speed', 'max');
   await user.runs('resume');

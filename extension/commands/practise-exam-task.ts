@@ -9,7 +9,7 @@ export const practiseExamTask = defineCommand({
   async run(app, given) {
     const { exams } = app.course.load();
     const choices = exams.entries.map(({ name, title, items }) => ({ name, label: title, description: items.join(', ') }));
-    const options = { placeHolder: 'The task to practise', matchOnDescription: true };
+    const options = { placeHolder: 'Which task do you want to practise?', matchOnDescription: true };
     const name = typeof given === 'string' ? given : (await vscode.window.showQuickPick(choices, options))?.name;
     if (name !== undefined) await exams.practise(name);
   },

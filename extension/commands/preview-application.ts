@@ -19,7 +19,7 @@ export const previewApplication = defineCommand({
     { menu: 'editor/context', when: inFile, group: '7_kubelab@0' },
   ],
   async run(app, uri) {
-    if (app.warnings.isHidden) return void showInformation('A drill has no preview, because it would show the causes.');
+    if (app.warnings.isHidden) return void showInformation('The preview is not available in a drill, because it would reveal the causes.');
     const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(manifestFiles(), document) > 0;
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();

@@ -18,7 +18,7 @@ export const removeControlPlane = defineCommand({
     const remove = typeof argument === 'string' && parseNodeId(argument) === undefined ? argument : await pickNode(app);
     if (remove === undefined) return;
     await app.lab.call('changeControlPlane', { remove });
-    vscode.window.setStatusBarMessage(`$(server) ${remove} leaves the control plane`, 8000);
+    vscode.window.setStatusBarMessage(`$(server) ${remove} is leaving the control plane`, 8000);
   },
 });
 

@@ -21,7 +21,7 @@ export const removeWorker = defineCommand({
     const remove = await workerOf(app, argument);
     if (remove === undefined) return;
     await app.lab.call('changeWorkers', { remove });
-    vscode.window.setStatusBarMessage(`$(server) ${remove} is gone`, 8000);
+    vscode.window.setStatusBarMessage(`$(server) ${remove} was removed`, 8000);
   },
 });
 
@@ -32,5 +32,5 @@ async function workerOf(app: App, argument: unknown): Promise<string | undefined
   // A machine that has not joined has no Node.
   const { components } = await app.lab.call('picture', { cursor: { at: 'live' } });
   const workers = [...new Set(components.map(({ host }) => host))].filter((host) => host.startsWith('node-'));
-  return vscode.window.showQuickPick(workers, { title, placeHolder: 'Which worker? Its disk is deleted.' });
+  return vscode.window.showQuickPick(workers, { title, placeHolder: 'Which worker node? Its disk will be deleted.' });
 }

@@ -17,7 +17,7 @@ export const restartWorkload = defineCommand({
     if (valueAt(object, ['spec', 'paused']) === true) throw new Error("can't restart paused deployment (run rollout resume first)");
     const now = new Date(app.lab.nowMs()).toISOString().replace(/\.\d+Z$/, 'Z');
     if (object.spec?.template?.metadata?.annotations?.[restartedAt] === now) {
-      throw new Error(`${ref.name} was already restarted in this second of the cluster's time.`);
+      throw new Error(`${ref.name} was already restarted in this second of virtual time.`);
     }
     await changeWorkload(app, target, {
       kubectl: { verb: 'rollout restart' },

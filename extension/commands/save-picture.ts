@@ -26,7 +26,7 @@ export const savePicture = defineCommand({
     const { kind, svg } = picked.picture;
     const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? host.homeFolder();
     const defaultUri = vscode.Uri.joinPath(folder, `${kind}.svg`);
-    const uri = await vscode.window.showSaveDialog({ title: 'Save the picture', defaultUri, filters: { 'SVG pictures': ['svg'] } });
+    const uri = await vscode.window.showSaveDialog({ title: 'Save the picture', defaultUri, filters: { 'SVG images': ['svg'] } });
     if (uri === undefined) return;
     await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(svg));
     vscode.window.setStatusBarMessage(`$(check) Saved ${uri.path.slice(uri.path.lastIndexOf('/') + 1)}`, 8000);

@@ -10,8 +10,8 @@ const speeds: readonly (readonly [speed: Speed, description: string])[] = [
   [1, 'as in a real cluster'],
   [2, ''],
   [10, ''],
-  [60, 'a minute each second'],
-  ['max', 'as fast as it can'],
+  [60, 'one minute per second'],
+  ['max', 'as fast as possible'],
 ];
 
 export const speed = defineCommand({

@@ -4,8 +4,8 @@ import { sittingKindOf } from '../exams/running-exam.ts';
 import { defineCommand } from './command.ts';
 
 const exams = [
-  { label: 'CKA', description: 'for administrators of clusters' },
-  { label: 'CKAD', description: 'for developers of applications' },
+  { label: 'CKA', description: 'for cluster administrators' },
+  { label: 'CKAD', description: 'for application developers' },
 ] as const;
 
 export const startExam = defineCommand({
@@ -15,7 +15,7 @@ export const startExam = defineCommand({
   isForExams: true,
   async run(app, name, seed) {
     const named = sittingKindOf(app.keeper.running?.lesson) === 'exam' ? exams[0] : exams.find(({ label }) => label === name);
-    const exam = named ?? (await vscode.window.showQuickPick(exams, { placeHolder: 'The exam to prepare for' }));
+    const exam = named ?? (await vscode.window.showQuickPick(exams, { placeHolder: 'Which exam are you preparing for?' }));
     if (exam !== undefined) await app.course.load().exams.open(exam.label, Number.isSafeInteger(seed) ? Number(seed) : undefined);
   },
 });

@@ -17,9 +17,9 @@ export const startPreset = defineCommand({
     const configuration = vscode.workspace.getConfiguration();
     const present = readSetting(configuration, 'kubelab.preset');
     const items = presets.map(({ name, summary }) => ({ label: `${name === present ? '$(check) ' : ''}${name}`, detail: summary, name }));
-    const chosen = await vscode.window.showQuickPick(items, { title: 'Preset of the new cluster' });
+    const chosen = await vscode.window.showQuickPick(items, { title: 'Preset for the new cluster' });
     if (chosen === undefined) return;
-    const detail = 'A preset applies to a new cluster. The objects of your present one will be lost.';
+    const detail = 'A preset applies to a new cluster. The objects in your current one will be lost.';
     if (
       (app.lab.isRunning || (await app.keeper.hasOwnCluster())) &&
       !(await app.confirm({ message: 'Replace your saved cluster?', detail, action: 'Replace Cluster' }))

@@ -28,7 +28,7 @@ export const undoRollout = defineCommand({
     if (isFailure(response)) throw new Error(refusal(response.body));
     const revisions = revisionsOf(object, (response.body as ObjectList).items).slice(1);
     if (revisions.length === 0) {
-      void showInformation(`${resource.kind} ${ref.name} has no earlier revision. A change of its template makes one.`);
+      void showInformation(`${resource.kind} ${ref.name} has no earlier revision. Changing its pod template creates one.`);
       return;
     }
     const revision = revisions.length === 1 ? revisions[0] : await pickRevision(revisions);
@@ -41,5 +41,6 @@ export const undoRollout = defineCommand({
 
 async function pickRevision(revisions: readonly Revision[]): Promise<Revision | undefined> {
   const items = revisions.map((revision) => ({ label: `Revision ${revision.number}`, description: revision.images.join(', '), revision }));
-  return (await vscode.window.showQuickPick(items, { title, placeHolder: 'Back to which revision?', matchOnDescription: true }))?.revision;
+  return (await vscode.window.showQuickPick(items, { title, placeHolder: 'Roll back to which revision?', matchOnDescription: true }))
+    ?.revision;
 }

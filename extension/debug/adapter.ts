@@ -110,7 +110,7 @@ export class DebugAdapter implements vscode.DebugAdapter {
         return { variables: (await this.#stop?.variables((args as DebugProtocol.VariablesArguments).variablesReference)) ?? [] };
       case 'source': {
         const content = await this.#stop?.source((args as DebugProtocol.SourceArguments).sourceReference);
-        return { content: content ?? '# The cluster has run on since this step.\n', mimeType: 'text/x-yaml' };
+        return { content: content ?? '# The cluster has moved on since this step.\n', mimeType: 'text/x-yaml' };
       }
       case 'continue':
         await lab.call('resume', null);
@@ -122,10 +122,10 @@ export class DebugAdapter implements vscode.DebugAdapter {
         // Like a program that a debugger leaves, the cluster runs on.
         return void (lab.isRunning && (await lab.call('resume', null)));
       case 'evaluate':
-        throw new Error('The cluster evaluates no expressions. Use kubectl in a Kubelab terminal.');
+        throw new Error('This debugger cannot evaluate expressions. Use kubectl in a Kubelab terminal.');
       default:
         if (moves.has(command) || ['attach', 'launch', 'setExceptionBreakpoints'].includes(command)) return undefined;
-        throw new Error(`The debugger of the cluster has no request ${command}.`);
+        throw new Error(`The cluster debugger does not support the request ${command}.`);
     }
   }
 

@@ -61,7 +61,7 @@ async function askBreakpoint(app: App, argument: unknown): Promise<string | unde
     { label: 'An event occurs', detail: 'For example FailedScheduling or BackOff, for any object', ask: () => askEvent('') },
     { label: 'An object or one of its fields changes', ask: async () => askAbout(app, await pickObject(app, title)) },
     { label: 'A component writes', detail: 'For example the scheduler or a controller', ask: () => askComponent(app) },
-    { label: 'Type the breakpoint…', detail: 'Also for objects that do not exist yet', ask: () => askText(app) },
+    { label: 'Type the breakpoint…', detail: 'Works for objects that do not exist yet, too', ask: () => askText(app) },
   ];
   return (await vscode.window.showQuickPick(choices, { title, placeHolder: 'Pause the cluster when…' }))?.ask();
 }
@@ -72,7 +72,7 @@ async function askAbout(app: App, ref: ObjectRef | undefined): Promise<string | 
   const askChange = async (asksValue: boolean): Promise<string | undefined> => {
     const field = await pickField(app, object, title);
     if (field === undefined || !asksValue) return field && `change ${object} ${field}`;
-    const value = await vscode.window.showInputBox({ title, prompt: `The value that ${field} gets. * stands for any text` });
+    const value = await vscode.window.showInputBox({ title, prompt: `The new value of ${field}. * matches any text` });
     return value === undefined ? undefined : `change ${object} ${field} = ${value}`;
   };
   const choices = [
@@ -86,7 +86,7 @@ async function askAbout(app: App, ref: ObjectRef | undefined): Promise<string | 
 
 async function askEvent(object: string): Promise<string | undefined> {
   const items = [{ label: '*', description: 'any reason' }, ...reasons.map((label) => ({ label }))];
-  const reason = await pickOrType(items, title, 'Choose or type the reason of the event');
+  const reason = await pickOrType(items, title, 'Choose or type an event reason');
   return reason && `event ${reason} ${object}`.trimEnd();
 }
 

@@ -64,7 +64,7 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
   ]);
   expect(() => files.createDirectory(folder)).toThrow('NoPermissions');
   expect(() => files.delete()).toThrow('Run “Kubelab: Change an Object… > Delete Object”.');
-  expect(() => files.rename()).toThrow('The name of an object cannot change.');
+  expect(() => files.rename()).toThrow('An object cannot be renamed.');
 });
 
 scenario('live-conflict', 'after a conflict the user keeps both changes, or overwrites the other one', {}, async (user) => {

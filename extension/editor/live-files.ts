@@ -149,7 +149,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   }
 
   rename(): void {
-    throw vscode.FileSystemError.NoPermissions('The name of an object cannot change.');
+    throw vscode.FileSystemError.NoPermissions('An object cannot be renamed.');
   }
 
   dispose(): void {
@@ -194,7 +194,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     await this.#sources.diffs.openBeside({ title, name: refText(ref), before: await this.#render(live) }, document.uri);
     const keepBoth = canKeepBoth ? ' If you keep both changes, yours win where both changed the same field.' : '';
     const button = await showWarning(
-      `${resource.kind} ${ref.name} has changed in the cluster. Its present state is on the left, your unsaved text on the right.${keepBoth}`,
+      `${resource.kind} ${ref.name} has changed in the cluster. Its current state is on the left, your unsaved text on the right.${keepBoth}`,
       ...(canKeepBoth ? (['Keep Both Changes', 'Overwrite'] as const) : (['Overwrite'] as const)),
     );
     if (button !== undefined && file.compared === live) await this.resolveConflict(document, choices[button]);

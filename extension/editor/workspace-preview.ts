@@ -144,7 +144,7 @@ function noticeOf({ drawn, halfTyped, leftOut, nameOf }: Collected): string | un
   if (length === 0) return 'These files have no manifest.';
   if (repeated === undefined) return undefined;
   const { object, origin } = repeated.later;
-  return `${object.kind} ${object.metadata.name} is written twice. The picture shows ${origin ? `that of ${nameOf(origin.file)}` : 'the later one'}.`;
+  return `${object.kind} ${object.metadata.name} is defined twice. The picture shows ${origin ? `the one in ${nameOf(origin.file)}` : 'the later one'}.`;
 }
 
 function lastName(uri: string): string {

@@ -40,7 +40,7 @@ type Place =
   | { readonly at: 'stopped'; readonly problem: string; readonly retry: () => Promise<void> };
 
 export const EXAM_RUNS = 'A mock exam is running. End it first.';
-const OTHER_WINDOW = 'It runs in another window of VS Code. End it there, or close that window.';
+const OTHER_WINDOW = 'It is running in another VS Code window. End it there, or close that window.';
 
 export class MockExams implements vscode.Disposable {
   readonly entries: readonly TaskEntry[];

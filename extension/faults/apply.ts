@@ -52,10 +52,10 @@ function isFor({ name, target: sort, targets }: Kind, target: string): boolean {
 
 async function pickKind(kinds: readonly Kind[], target: string | undefined): Promise<Kind | undefined> {
   const offered = kinds.filter((kind) => target === undefined || isFor(kind, target));
-  if (offered.length === 0) throw new Error(`No fault can hit ${target}.`);
+  if (offered.length === 0) throw new Error(`No fault applies to ${target}.`);
   const items = offered.map((kind) => ({ label: kind.title, description: kind.name, detail: kind.summary, fault: kind }));
-  const title = target === undefined ? 'Inject a fault' : `Inject a fault to ${target}`;
-  const placeHolder = 'Which fault? You see its forecast before it begins.';
+  const title = target === undefined ? 'Inject a fault' : `Inject a fault into ${target}`;
+  const placeHolder = 'Which fault? You will see a forecast before it starts.';
   return (await vscode.window.showQuickPick(items, { title, placeHolder, matchOnDescription: true, matchOnDetail: true }))?.fault;
 }
 

@@ -13,7 +13,7 @@ export async function repair(app: App, argument: unknown): Promise<void> {
   const { faults, staying } = await app.lab.call('fault', { action: 'repair', fault: String(fault) });
   const last = faults.at(-1);
   if (last === undefined) return void showInformation(staying ?? 'No fault is active.');
-  const text = faults.length === 1 ? `Fault ${last.id} is repaired after ${last.seconds} s.` : `${faults.length} faults are repaired.`;
+  const text = faults.length === 1 ? `Fault ${last.id} was repaired after ${last.seconds} s.` : `${faults.length} faults were repaired.`;
   void showInformation(staying === undefined ? text : `${text} ${staying}`, reportButton).then(
     (picked) => picked && showReport(app, last.id),
   );
@@ -35,9 +35,9 @@ async function faultOf(app: App, argument: unknown, title: string, wanted: 'acti
     .map(({ id, title: label, state, seconds }) => ({
       id,
       label,
-      description: `fault ${id}, ${state === 'active' ? 'active for' : 'over after'} ${seconds} s`,
+      description: `fault ${id}, ${state === 'active' ? 'active for' : 'ended after'} ${seconds} s`,
     }));
   if (items.length > 0) return (await vscode.window.showQuickPick(items.reverse(), { title, placeHolder: 'Which fault?' }))?.id;
-  void showInformation(wanted === 'any' ? 'The cluster has had no fault.' : 'No fault is active.');
+  void showInformation(wanted === 'any' ? 'No faults have been injected yet.' : 'No fault is active.');
   return undefined;
 }

@@ -42,7 +42,7 @@ async function reportText(app: App, fault: string): Promise<string> {
   const lines = faults.flatMap(({ id, title, state, seconds, repair, forecast, report }) => [
     `# Fault ${id}: ${title}`,
     '',
-    state === 'active' ? `Active for ${seconds} s. The reverse: ${repair}.` : `Over after ${seconds} s.`,
+    state === 'active' ? `Active for ${seconds} s. To repair: ${repair}.` : `Ended after ${seconds} s.`,
     ...['', '## What happened', ''],
     ...report.map((line) => `- ${line.trim().replace(/^(\d+ s) {2}/, '$1: ')}`),
     ...['', '## The forecast', ''],

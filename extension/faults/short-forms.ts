@@ -30,7 +30,7 @@ export async function announceFault(app: App, name: string, target: string, chan
   if (fault === undefined) return;
   if (change === 'begun') return app.clusterView.showFault();
   const { id, title, seconds } = fault;
-  void showInformation(`Fault ${id} is repaired after ${seconds} s (${title}).`, 'Show What Happened').then(
+  void showInformation(`Fault ${id} was repaired after ${seconds} s (${title}).`, 'Show What Happened').then(
     (picked) => picked && showReport(app, id),
   );
 }

@@ -9,7 +9,7 @@ const provisioner = { annotations: { 'volume.kubernetes.io/storage-provisioner':
 test.each<[object, object, string, string, string]>([
   [{ status: bound }, {}, 'Bound, 1Gi', 'ok', ''],
   [{ status: { phase: 'Bound' } }, {}, 'Bound', 'ok', ''],
-  [{ status: bound }, { deletionTimestamp: 'now' }, 'Terminating', 'busy', 'It is deleted when no pod uses it any more.'],
+  [{ status: bound }, { deletionTimestamp: 'now' }, 'Terminating', 'busy', 'It will be deleted once no pod uses it.'],
   [{ status: { phase: 'Lost' } }, {}, 'Lost', 'bad', 'Its volume no longer exists, and the data is lost.'],
   [{ status: { ...bound, conditions: [{ type: 'Resizing', status: 'True' }] } }, {}, 'Bound, 1Gi, Resizing', 'busy', ''],
   [
@@ -35,9 +35,9 @@ test.each<[object, object, string, string, string]>([
     '',
   ],
   [{}, {}, 'Pending', 'busy', 'No free volume fits, and it has no storage class that could create one.'],
-  [{ spec: { volumeName: 'disk' } }, provisioner, 'Pending', 'busy', 'It waits for the volume disk.'],
-  [{ spec: { storageClassName: 'fast' } }, provisioner, 'Pending', 'busy', 'It waits until disks.example.com has created a volume.'],
-  [{ spec: { storageClassName: 'fast' } }, {}, 'Pending', 'busy', 'It waits for a pod that uses it, or for a volume of the class fast.'],
+  [{ spec: { volumeName: 'disk' } }, provisioner, 'Pending', 'busy', 'Waiting for volume disk.'],
+  [{ spec: { storageClassName: 'fast' } }, provisioner, 'Pending', 'busy', 'Waiting for disks.example.com to create a volume.'],
+  [{ spec: { storageClassName: 'fast' } }, {}, 'Pending', 'busy', 'Waiting for a pod that uses it, or for a volume of class fast.'],
 ])('a claim with %j and %j is "%s"', (fields, metadata, text, health, reason) => {
   expect(claimSummary(objectWith(fields, metadata))).toEqual({ text, health, reason });
 });
@@ -52,7 +52,7 @@ test.each<[object, string, string, string]>([
     { spec, status: { phase: 'Released' } },
     'Released, 1Gi, claim data',
     'plain',
-    'Its claim is gone. It is free again when spec.claimRef is removed.',
+    'Its claim is gone. Remove spec.claimRef to make it available again.',
   ],
   [{ spec, status: { phase: 'Failed', message: 'No deleter.' } }, 'Failed, 1Gi, claim data', 'bad', 'No deleter.'],
 ])('a volume with %j is "%s"', (fields, text, health, reason) => {

@@ -22,7 +22,7 @@ const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 export function claimSummary(claim: Claim): StorageSummary {
   const { phase = 'Pending', capacity, conditions = [] } = claim.status ?? {};
   if (claim.metadata.deletionTimestamp !== undefined)
-    return { text: 'Terminating', health: 'busy', reason: 'It is deleted when no pod uses it any more.' };
+    return { text: 'Terminating', health: 'busy', reason: 'It will be deleted once no pod uses it.' };
   if (phase === 'Lost') return { text: phase, health: 'bad', reason: 'Its volume no longer exists, and the data is lost.' };
   if (phase !== 'Bound') return { text: phase, health: 'busy', reason: whyPending(claim) };
   const resize = conditions.find(({ type, status }) => status === 'True' && /Resiz/.test(type));
@@ -35,10 +35,10 @@ export function claimSummary(claim: Claim): StorageSummary {
 function whyPending({ metadata, spec = {} }: Claim): string {
   const { volumeName, storageClassName } = spec;
   const provisioner = metadata.annotations?.[PROVISIONER];
-  if (volumeName) return `It waits for the volume ${volumeName}.`;
-  if (provisioner !== undefined) return `It waits until ${provisioner} has created a volume.`;
+  if (volumeName) return `Waiting for volume ${volumeName}.`;
+  if (provisioner !== undefined) return `Waiting for ${provisioner} to create a volume.`;
   if (!storageClassName) return 'No free volume fits, and it has no storage class that could create one.';
-  return `It waits for a pod that uses it, or for a volume of the class ${storageClassName}.`;
+  return `Waiting for a pod that uses it, or for a volume of class ${storageClassName}.`;
 }
 
 interface PersistentVolume extends KubeObject {
@@ -51,6 +51,6 @@ export function volumeSummary({ spec, status }: PersistentVolume): StorageSummar
   const claim = spec?.claimRef?.name;
   const text = [phase, spec?.capacity?.storage, claim === undefined ? undefined : `claim ${claim}`].filter(Boolean).join(', ');
   if (phase === 'Failed') return { text, health: 'bad', reason: status?.message ?? '' };
-  const reason = phase === 'Released' ? 'Its claim is gone. It is free again when spec.claimRef is removed.' : '';
+  const reason = phase === 'Released' ? 'Its claim is gone. Remove spec.claimRef to make it available again.' : '';
   return { text, health: phase === 'Bound' || phase === 'Available' ? 'ok' : 'plain', reason };
 }

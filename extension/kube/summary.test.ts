@@ -15,11 +15,9 @@ describe('summary', () => {
       of({ kind: 'PersistentVolumeClaim', metadata: { name: 'x', annotations }, spec, status });
     expect(claim({}, { phase: 'Bound', capacity: { storage: '1Gi' } })).toEqual({ text: 'Bound, 1Gi', health: 'ok', reason: '' });
     expect(claim({ storageClassName: '' }, { phase: 'Pending' }).reason).toContain('no storage class');
-    expect(claim({ storageClassName: 'standard' }, { phase: 'Pending' }).reason).toContain('waits for a pod that uses it');
+    expect(claim({ storageClassName: 'standard' }, { phase: 'Pending' }).reason).toContain('Waiting for a pod that uses it');
     const asked = { 'volume.kubernetes.io/storage-provisioner': 'example.com/disk' };
-    expect(claim({ storageClassName: 'far' }, { phase: 'Pending' }, asked).reason).toBe(
-      'It waits until example.com/disk has created a volume.',
-    );
+    expect(claim({ storageClassName: 'far' }, { phase: 'Pending' }, asked).reason).toBe('Waiting for example.com/disk to create a volume.');
     expect(claim({}, { phase: 'Lost' })).toMatchObject({ health: 'bad' });
   });
 

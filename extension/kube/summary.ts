@@ -115,7 +115,7 @@ export function summarizePod(pod: Pod, node?: Node): Summary {
     return { text, health: podMark(pod, health), reason: podReason(pod, healthReason) };
   }
   const { name } = node.metadata;
-  const reason = `${name} is NotReady: the last report of its kubelet about this pod may be outdated.`;
+  const reason = `${name} is NotReady: the status of this pod may be out of date.`;
   return { text: `node NotReady, ${text}`, health: 'bad', reason };
 }
 
@@ -164,7 +164,7 @@ function podReason(pod: Pod, healthReason: string): string {
     if (message) return `${container.name}: ${message}`;
   }
   if (healthReason !== 'Unhealthy') return '';
-  return pod.failedProbe?.message ?? 'It was ready, and now its readiness probe fails.';
+  return pod.failedProbe?.message ?? 'It was ready, but its readiness probe is now failing.';
 }
 
 function workloadSummary(workload: Workload, brokenPod: Pod | undefined): Summary {

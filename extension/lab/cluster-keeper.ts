@@ -84,10 +84,10 @@ export class ClusterKeeper implements vscode.Disposable {
 
   /** Says what happens to the running cluster while the `other` one runs. */
   switchText(other: string): string {
-    const later = `It continues when you leave ${other}, as after a reload of the window.`;
+    const later = `It continues when you leave ${other}, as it does after a window reload.`;
     if (this.keepsOwnCluster || (this.#isKept && this.linkFolder !== undefined)) return `Your cluster is saved and stopped. ${later}`;
     if (this.running?.lesson !== undefined) return `The lesson stops. ${later}`;
-    return 'The cluster that runs now is not saved. Its objects will be lost. Your files stay.';
+    return 'The current cluster is not saved. Its objects will be lost. Your files are kept.';
   }
 
   /** Whether the running cluster is the user's own, and comes back after another one has replaced it. */
@@ -110,14 +110,14 @@ export class ClusterKeeper implements vscode.Disposable {
     if (result.outcome === 'off') return undefined;
     if (result.outcome !== 'kept') {
       const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';
-      void this.#warn(`This cluster is not saved, and ends with the window: ${result.problem}${advice}.`);
+      void this.#warn(`This cluster is not saved, and will be lost when the window closes: ${result.problem}${advice}.`);
       return undefined;
     }
     if (result.pastProblem !== undefined) void this.#warn(result.pastProblem);
     if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && window === this.#window)
-      void this.#warn(`A new cluster starts, because ${this.#storage} has no saved one. Another window of this workspace may use it.`);
+      void this.#warn(`A new cluster starts, because ${this.#storage} has no saved one. Another window of this workspace may be using it.`);
     if (result.options !== undefined) this.#sayOnce();
     return result.options;
   }
@@ -153,7 +153,7 @@ export class ClusterKeeper implements vscode.Disposable {
     if (this.#window === wanted) return result;
     // Windows without a folder share their storage folder, but each has a memory of its own.
     if (vscode.workspace.workspaceFolders === undefined) void this.#memory.update(windowKey, this.#window);
-    const text = `Another window uses the saved cluster. This window has a separate one, in ${this.#folder(shelf, this.#window)}.`;
+    const text = `Another window is using the saved cluster. This window has a separate one, in ${this.#folder(shelf, this.#window)}.`;
     this.#log(text);
     void showInformation(text);
     return result;

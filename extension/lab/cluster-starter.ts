@@ -104,7 +104,7 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     // A start that fails has a message of its own. So has a link, which then returns to the earlier cluster.
     if (starting !== undefined || keeper.running?.link?.isOpening === true) return;
     if (isRepeated) void offerRestart(`${firstLine(reason)} “Restart” continues with its saved state.`);
-    else if (await ensure()) void showWarning(`${firstLine(reason)} It was started again from its saved state.`);
+    else if (await ensure()) void showWarning(`${firstLine(reason)} It was restarted from its saved state.`);
     if (bugInCrash(reason) !== undefined) await showBug({ lab, log }, reason);
   };
   const reportBug = (bug: string): void => {
@@ -146,7 +146,7 @@ async function offerReset(kept: LabOptions, wanted: LabOptions): Promise<boolean
   );
   if (others.length === 0) return false;
   const names = others.map(([name]) => `kubelab.${name}`).join(', ');
-  const text = `The saved cluster continues as it was created. Your settings (${names}) apply to a new cluster.`;
+  const text = `The saved cluster keeps its original settings. Your settings (${names}) apply to a new cluster.`;
   return (await showInformation(text, 'Reset Cluster')) !== undefined;
 }
 
@@ -155,7 +155,7 @@ async function readImages(log: (line: string) => void): Promise<readonly ImageDe
   const [first, ...others] = problems;
   for (const problem of problems) log(problem);
   if (first !== undefined) {
-    const more = others.length === 0 ? '' : ` (and ${others.length} more in the output “Kubelab”)`;
+    const more = others.length === 0 ? '' : ` (and ${others.length} more in the “Kubelab” output)`;
     void showWarning(`${first}${more}`);
   }
   return images;

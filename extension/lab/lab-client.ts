@@ -237,7 +237,7 @@ export class LabClient {
     running.catch(() => undefined);
     try {
       const check = (): void => {
-        if (this.#channel !== channel) throw new Error('The cluster was stopped while it started.');
+        if (this.#channel !== channel) throw new Error('The cluster was stopped during startup.');
       };
       await this.#stopping.then(check);
       if (!this.#isTrusted()) await this.call('callComputer', { on: false }).then(check);

@@ -248,7 +248,7 @@ export class Course implements vscode.Disposable {
   async report(): Promise<void> {
     const { page } = this;
     const running = page.kind === 'running' ? this.#running : undefined;
-    if (page.kind === 'start') throw new Error('Open the lesson first. The report then contains your attempt.');
+    if (page.kind === 'start') throw new Error('Open the lesson first. The report will then include your attempt.');
     if (running !== undefined) await saveFiles(running.files.folder);
     const content = reportText({
       entry: page.entry,
@@ -327,7 +327,7 @@ export class Course implements vscode.Disposable {
     if (this.teacher.isRecording) throw new Error(IS_RECORDING);
     const { lab, keeper } = this.#services;
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
-    const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files stay.`;
+    const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files are kept.`;
     return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });
   }
 

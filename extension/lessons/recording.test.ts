@@ -26,7 +26,7 @@ test('a file that a command creates is not given to the learner, and a command t
   expect(recording.files).toEqual({});
   expect(recording.steps[0]?.script.split('\n').slice(1)).toEqual([
     'kubectl apply -f pod.yaml',
-    '# Not repeated, because it waits for a person: kubectl exec -it web -- sh',
+    '# Not repeated, because it is interactive: kubectl exec -it web -- sh',
   ]);
 });
 

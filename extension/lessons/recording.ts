@@ -47,7 +47,7 @@ export class Recording {
       if (writes && (this.#known.has(name) || />/.test(line))) this.#known.set(name, withLf(text));
       else this.#useFile(name, text);
     }
-    this.#add(interactive.test(line) ? `# Not repeated, because it waits for a person: ${line.replaceAll('\n', ' ')}` : line);
+    this.#add(interactive.test(line) ? `# Not repeated, because it is interactive: ${line.replaceAll('\n', ' ')}` : line);
   }
 
   #useFile(name: string, saved: string): void {

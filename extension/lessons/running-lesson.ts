@@ -205,7 +205,7 @@ export class RunningLesson implements vscode.Disposable {
         return this.drill === undefined && !this.isOver && this.#skip();
       case 'undo':
         return (this.#notice = (await lab.call('undoInLesson', null))
-          ? 'The cluster is back at the moment before your last change. If that change solved a task, the task is open again. Your files stay as they are.'
+          ? 'The cluster is back to where it was before your last change. If that change solved a task, the task is open again. Your files stay as they are.'
           : 'There is no change to undo.');
       case 'buyHint':
         return this.drill?.buyHint();

@@ -46,7 +46,7 @@ export class Teacher implements vscode.Disposable {
   /** Asks the user for the titles that the caller does not give. */
   async create(givenTitle?: string): Promise<void> {
     const root = workspaceRoot();
-    const title = givenTitle ?? (await askTitle('New lesson', 'The title of the lesson'));
+    const title = givenTitle ?? (await askTitle('New lesson', 'Lesson title'));
     if (title !== undefined) await this.#write(root, title, lessonTemplate(title));
   }
 
@@ -54,8 +54,8 @@ export class Teacher implements vscode.Disposable {
     const { starter, terminals, sentManifests } = this.#services;
     const root = workspaceRoot();
     if (!(await this.#mayReplaceCluster())) return;
-    const title = givenTitle ?? (await askTitle('Record a lesson', 'The title of the lesson'));
-    const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'The title of the first task')));
+    const title = givenTitle ?? (await askTitle('Record a lesson', 'Lesson title'));
+    const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'Title of the first task')));
     if (title === undefined || task === undefined) return;
     if (!(await starter.startAfresh('lesson-cluster'))) return;
     const recording = new Recording();
@@ -88,7 +88,7 @@ export class Teacher implements vscode.Disposable {
     const choice =
       givenTitle === undefined ? await vscode.window.showQuickPick(choices, { title: `Recording ${recorder.title}` }) : choices[0];
     if (choice === choices[1]) return this.stop();
-    const title = choice === undefined ? undefined : (givenTitle ?? (await askTitle('Record a lesson', 'The title of the next task')));
+    const title = choice === undefined ? undefined : (givenTitle ?? (await askTitle('Record a lesson', 'Title of the next task')));
     if (title !== undefined) this.#add(() => recorder.recording.beginTask(title));
   }
 
@@ -134,7 +134,7 @@ export class Teacher implements vscode.Disposable {
       void showWarning(`The lesson has ${counts.join(' and ')}.`);
       await vscode.commands.executeCommand('workbench.actions.view.problems');
     } else {
-      void showInformation('The lesson is sound: the start fails, the solutions pass, and each mistake gets its hint.');
+      void showInformation('The lesson works: tasks start unsolved, the solutions pass, and each mistake gets its hint.');
     }
   }
 
@@ -192,7 +192,7 @@ function activePath(): string {
 
 function workspaceRoot(): vscode.Uri {
   const root = vscode.workspace.workspaceFolders?.[0]?.uri;
-  if (root === undefined) throw new Error('Open a folder first. The lesson becomes a folder inside it.');
+  if (root === undefined) throw new Error('Open a folder first. The lesson will be created inside it.');
   return root;
 }
 

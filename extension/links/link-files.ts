@@ -133,7 +133,7 @@ function createNameCheck(): (path: string, text: string) => string | undefined {
       const own = names.slice(0, index + 1).join('/');
       const spelling = own === path ? own : `${own}/`;
       const other = spellings.get(folded(own)) ?? spelling;
-      const problem = other === spelling ? nameProblem(name, 'win32') : `some disks take ${spelling} for ${other}`;
+      const problem = other === spelling ? nameProblem(name, 'win32') : `some file systems treat ${spelling} as ${other}`;
       if (problem !== undefined) return problem;
       spellings.set(folded(own), spelling);
     }

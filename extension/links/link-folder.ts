@@ -30,8 +30,8 @@ export async function freeFolder({ extension }: App, files: Link['files']): Prom
 export async function chooseFate(folder: string, { isPlayground, isEmbedded }: LinkScreen): Promise<FolderFate | undefined> {
   if (!documentsIn(folder).some(({ isDirty }) => isDirty) && !(await LearnerFiles.at(folder).hasOwnWork())) return 'delete';
   if (!isPlayground || isEmbedded) return 'stay';
-  const detail = 'You have changed them. They can move into a new folder of the playground, where they count as your own files.';
-  const choice = await choose({ message: 'Keep the files of the link?', detail }, KEEP, 'Delete Them');
+  const detail = 'You have changed them. You can move them to a new folder in the playground, where they count as your own files.';
+  const choice = await choose({ message: 'Keep the files from the link?', detail }, KEEP, 'Delete Them');
   return choice === undefined ? undefined : choice === KEEP ? 'move' : 'delete';
 }
 
@@ -48,7 +48,7 @@ export async function clearFolder(folder: string, fate: FolderFate): Promise<voi
     const home = host.homeFolder();
     const name = await freePath(host.folder(host.pathOf(home)), 'link', '');
     await vscode.workspace.fs.rename(host.uriOf(folder), vscode.Uri.joinPath(home, name));
-    void showInformation(`The files of the link are in the playground’s folder “${name}”.`);
+    void showInformation(`The files from the link are in the playground’s folder “${name}”.`);
   }
   await LearnerFiles.at(folder).remove();
 }

@@ -18,13 +18,14 @@ export function describeLink(
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
-    isPast && 'The picture shows the past, so the link lacks all that happened later. To share the present, click “Live” first.',
-    secrets.length > 0 && `Everyone with the link can read its Secrets and passwords, also deleted ones. Found: ${named(secrets)}.`,
-    !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process starts again.',
+    isPast &&
+      'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “Live” first.',
+    secrets.length > 0 && `Anyone with the link can read its Secrets and passwords, including deleted ones. Found: ${named(secrets)}.`,
+    !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process restarts.',
     leftOut.length > 0 &&
       `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
     fragment.length > LONG_CHARACTERS &&
-      `${length} ${isTooLong ? 'That is too long for an address, so send it as a file.' : 'A chat or a mail may cut it, so a file is safer.'}`,
+      `${length} ${isTooLong ? 'That is too long for a URL, so send it as a file.' : 'Chat or email apps may truncate it, so a file is safer.'}`,
   ].filter((warning) => warning !== false);
   const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}. Nothing is uploaded: the link itself holds all of it.`;
   return { fragment, files, commands, summary, warnings, isTooLong };
@@ -38,10 +39,10 @@ export function openedText(outcome: LinkOutcome, state: LabState | null): { read
   const paused = `The cluster is paused at ${clockOf(state?.timeUs ?? 0)}`;
   if (outcome.type === 'exact') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
   if (outcome.type === 'stored')
-    return { text: `The link holds stored objects without their history, so every process has started again. ${paused}.`, isWarning: true };
+    return { text: `The link holds stored objects without their history, so every process has restarted. ${paused}.`, isWarning: true };
   if (outcome.type === 'script') {
     const ended = outcome.exitCode === 0 ? 'have run' : `ended with exit code ${outcome.exitCode}`;
-    return { text: `The commands of the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`, isWarning: outcome.exitCode !== 0 };
+    return { text: `The commands in the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`, isWarning: outcome.exitCode !== 0 };
   }
   const { release, rejected } = outcome;
   const origin =

@@ -29,7 +29,7 @@ export class LinkVisit implements vscode.Disposable {
     const item = Object.assign(vscode.window.createStatusBarItem('kubelab.linkCluster', vscode.StatusBarAlignment.Left), {
       name: 'Kubelab Link',
       text: '$(link) Leave the link’s cluster',
-      tooltip: 'This cluster comes from a link. Click to end it, and to return to your own.',
+      tooltip: 'This cluster comes from a link. Click to stop it and return to your own.',
       command: LEAVE,
     });
     let visited: string | undefined;
@@ -41,7 +41,7 @@ export class LinkVisit implements vscode.Disposable {
       const ended = folder === visited ? undefined : visited;
       visited = folder;
       if (ended !== undefined)
-        this.#end(ended).catch((error: unknown) => app.log(`The files of the link stay in ${ended}: ${textOf(error)}`));
+        this.#end(ended).catch((error: unknown) => app.log(`The files from the link stay in ${ended}: ${textOf(error)}`));
       if (linkFolder === shown) return;
       shown = linkFolder;
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
@@ -69,8 +69,8 @@ export class LinkVisit implements vscode.Disposable {
         : 'It replaces the cluster of the link that is open now, with your changes to that cluster.';
     const about = `It has ${contentText(Object.keys(link.files), link.commands)}. They stay in a simulation and a folder of their own.`;
     const replaced = this.#waitingFolder === undefined ? '' : ' This link replaces the cluster of your last link.';
-    const detail = (lab.state === null ? about : `${about}\n\n${loss} Open terminals of Kubelab close.`) + replaced;
-    return this.#app.confirm({ message: 'Open the cluster of this link?', detail, action: 'Open Link' });
+    const detail = (lab.state === null ? about : `${about}\n\n${loss} Any open Kubelab terminals will close.`) + replaced;
+    return this.#app.confirm({ message: 'Open the cluster from this link?', detail, action: 'Open Link' });
   }
 
   /** Undefined if the user cancels. After that, and after an error, the earlier cluster runs again. */

@@ -43,12 +43,12 @@ export class Links implements LinkSupport {
     try {
       const written = await withReplay(
         app,
-        'Making the link',
+        'Creating the link',
         app.lab.call('makeLink', { ...files, commands, ...(timeUs !== undefined && { timeUs }) }),
       );
       return written && describeLink(written, { files: Object.keys(files.files), commands, leftOut, isPast: timeUs !== undefined });
     } catch (error) {
-      throw new Error(`The link cannot be made: ${textOf(error)}.`);
+      throw new Error(`The link cannot be created: ${textOf(error)}.`);
     }
   }
 

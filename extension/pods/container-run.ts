@@ -33,7 +33,7 @@ function endText(status: ContainerStatus | undefined, run: string): string {
   if (ended === undefined) return '';
   // The message of the kubelet also has the long names of the pod and its container.
   const [, delay] = /^back-off (\S+) restarting/.exec(status?.state?.waiting?.message ?? '') ?? [];
-  const next = delay === undefined ? '' : ` It crashes repeatedly, so it starts again after ${delay}.`;
+  const next = delay === undefined ? '' : ` It keeps crashing, so it will restart after ${delay}.`;
   return `The container terminated with exit code ${ended.exitCode} (${ended.reason ?? 'Error'}).${next}`;
 }
 

@@ -46,7 +46,7 @@ class FollowedLog {
     while (!this.#isStopped) {
       const { run, isLast, endOf } = await readContainer(api, container);
       if (run !== shown) {
-        if (shown) screen.note('The container has started again.');
+        if (shown) screen.note('The container has restarted.');
         const end = await this.#showRun();
         if (end.cause === 'rewind' || end.cause === 'stop') return screen.end(end.problem);
         if (end.cause === 'refusal') screen.note(end.problem);

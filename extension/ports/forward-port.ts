@@ -48,7 +48,7 @@ async function askForPort(): Promise<ForwardablePort | undefined> {
   const isPort = (text: string): boolean => /^\d{1,5}$/.test(text) && Number(text) > 0 && Number(text) < 65_536;
   const text = await vscode.window.showInputBox({
     title,
-    prompt: 'The pod declares no port. On which port does its program listen?',
+    prompt: 'The pod declares no port. Which port does its program listen on?',
     validateInput: (value) => (isPort(value) ? undefined : 'must be between 1 and 65535, inclusive'),
   });
   return text === undefined ? undefined : { port: Number(text), shown: Number(text), name: '' };

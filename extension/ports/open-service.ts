@@ -20,7 +20,7 @@ export const openService = defineCommand({
     if (!(await app.ensureCluster())) return;
     const ports = argument === undefined ? app.addresses.ports : await portsOf(app, argument);
     if (ports.length > 0) return openOne(app, ports);
-    const text = 'No Service has a load balancer or a node port yet. “Forward a Port” reaches every Service.';
+    const text = 'No Service has a load balancer or a node port yet. “Forward a Port” works with any Service.';
     if (argument === undefined) void showInformation(text);
     else await vscode.commands.executeCommand('kubelab.forwardPort', argument);
   },

@@ -68,7 +68,7 @@ export class InstantVisit implements vscode.Disposable {
     const { lab, keeper, starter } = this.#app;
     if (!this.#isVisiting) {
       const detail = keeper.switchText('the rehearsal’s cluster');
-      const question = { message: 'Switch to the cluster of the rehearsal?', detail, action: 'Switch Cluster' };
+      const question = { message: 'Switch to the rehearsal’s cluster?', detail, action: 'Switch Cluster' };
       if (lab.state !== null && !(await this.#app.confirm(question))) return false;
       keeper.beforeRehearsal = keeper.running;
     }

@@ -76,7 +76,7 @@ export class Rehearsals implements vscode.Disposable {
   }
 
   async #start(choice: Choice): Promise<void> {
-    if (this.#isForbidden) return void showInformation('A drill has no rehearsal, because it would show the causes.');
+    if (this.#isForbidden) return void showInformation('You cannot rehearse in a drill, because that would reveal the causes.');
     const subject = await subjectOf(this.#app, choice);
     if (subject === undefined) return;
     const { title } = subject;

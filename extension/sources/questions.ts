@@ -84,7 +84,7 @@ async function askName(title: string, usual: ReleaseName): Promise<ReleaseName |
     title,
     prompt: 'NAME, or NAMESPACE/NAME. A missing namespace is created.',
     value: `${usual.namespace}/${usual.name}`,
-    validateInput: (text) => (RELEASE.test(text.trim()) ? undefined : 'A name has at most 53 small letters, digits, dots and hyphens.'),
+    validateInput: (text) => (RELEASE.test(text.trim()) ? undefined : 'A name has at most 53 lowercase letters, digits, dots and hyphens.'),
   });
   const [, namespace = usual.namespace, name] = RELEASE.exec(typed?.trim() ?? '') ?? [];
   return name === undefined ? undefined : { name, namespace };

@@ -57,7 +57,7 @@ export class RenderedDocuments implements vscode.Disposable {
   async textOf(uri: vscode.Uri): Promise<string> {
     const document = this.#open.documents.find((each) => String(each.uri) === String(uri));
     const member = (document && this.#open.memberOf(document)) ?? (await this.#open.membershipOf(anchorOf(uri)));
-    if (member === undefined) return `# ${lastParts(anchorOf(uri), 2)} is no longer a part of a chart or an overlay.\n`;
+    if (member === undefined) return `# ${lastParts(anchorOf(uri), 2)} is no longer part of a chart or an overlay.\n`;
     const question = { target: this.#open.planOf(member).target, unsaved: unsavedTexts() };
     const { source } = question.target;
     const answer = await this.#app.reader.call('renderSource', question);
@@ -101,7 +101,7 @@ export class RenderedDocuments implements vscode.Disposable {
     const { heading = '', valid, isStale } = this.#shown.get(String(document.uri)) ?? {};
     const offset = document.offsetAt(position) - heading.length;
     if (valid === undefined || offset < 0) return undefined;
-    const markdown = 'This text is out of date. Repair the error that its first line names.';
+    const markdown = 'This text is out of date. Fix the error named in its first line.';
     if (isStale === true) return { markdown, start: offset + heading.length, end: offset + heading.length, spots: [] };
     const help = await this.#app.reader.call('helpInRendered', { ...valid.question, offset });
     return help === null ? undefined : { ...help, start: help.start + heading.length, end: help.end + heading.length };

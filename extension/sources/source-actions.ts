@@ -94,7 +94,7 @@ export class SourceActions {
       });
     if (installed === undefined || installed.otherKeys.length === 0) return true;
     return app.confirm({
-      message: `Upgrade release ${installed.name} with the values of the files only?`,
+      message: `Upgrade release ${installed.name} with only the values from the files?`,
       detail: `It has other values, for example from --set: ${listed(installed.otherKeys, 8)}. To keep them, write them into a values file.`,
       action: 'Upgrade',
     });

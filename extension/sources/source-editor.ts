@@ -147,7 +147,7 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
 
   async #send(verb: Verb, member: Membership, before?: () => Promise<unknown>): Promise<boolean> {
     if (this.#busy.has(member.home)) {
-      vscode.window.setStatusBarMessage(`$(sync) The last request for ${lastParts(member.home, 1)} has not ended yet.`, 8000);
+      vscode.window.setStatusBarMessage(`$(sync) The last request for ${lastParts(member.home, 1)} has not finished yet.`, 8000);
       return false;
     }
     this.#busy.add(member.home);

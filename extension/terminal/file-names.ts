@@ -29,7 +29,7 @@ export function nameProblem(name: string, platform: string): string | undefined 
 /** Says why no real file may have this content. Git takes a folder with such a HEAD for a repository, and runs what its config names. */
 export function contentProblem(path: string, content: string): string | undefined {
   const isHead = /(?:^|\/)head$/.test(folded(path)) && /^(?:ref:\s*refs\/|[\da-f]{40})/i.test(content);
-  return isHead ? 'Git would take its folder for a repository' : undefined;
+  return isHead ? 'Git would treat its folder as a repository' : undefined;
 }
 
 /** A similar name that every system allows. */

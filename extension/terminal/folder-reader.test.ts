@@ -62,7 +62,7 @@ test('returns all files at first, and then only the changes, with the content of
 
 test.each<[string, [string, RealFacts][], number, readonly string[]]>([
   ['a file of 1 MB', files(1, MB), 1, []],
-  ['larger files', files(4, MB + 1), 0, ['This terminal lacks files over 1 MB: f1000, f1001, f1002 and 1 more.']],
+  ['larger files', files(4, MB + 1), 0, ['This terminal leaves out files over 1 MB: f1000, f1001, f1002 and 1 more.']],
   [
     'a link and a socket',
     [
@@ -70,7 +70,7 @@ test.each<[string, [string, RealFacts][], number, readonly string[]]>([
       ['socket', { ...file(), type: 'other' }],
     ],
     0,
-    ['This terminal lacks symbolic links: link.'],
+    ['This terminal leaves out symbolic links: link.'],
   ],
   ['20 MB', files(20, MB), 20, []],
   ['more than 20 MB', [['a', folder()], ...files(20, MB), ['g', file()], ['a/deep', folder()]], 21, [cut]],

@@ -79,8 +79,8 @@ export class FolderReader {
     }
     const limit = `${LIMITS.entries} files and folders, with ${LIMITS.totalBytes / MB} MB`;
     const problems = [
-      ...(large.length > 0 ? [`This terminal lacks files over ${LIMITS.fileBytes / MB} MB: ${named(large)}.`] : []),
-      ...(links.length > 0 ? [`This terminal lacks symbolic links: ${named(links)}.`] : []),
+      ...(large.length > 0 ? [`This terminal leaves out files over ${LIMITS.fileBytes / MB} MB: ${named(large)}.`] : []),
+      ...(links.length > 0 ? [`This terminal leaves out symbolic links: ${named(links)}.`] : []),
       ...(cutAt === undefined ? [] : [`This terminal has only the first ${limit}. Right-click a smaller folder to open a terminal there.`]),
     ];
     return { found, problems, cutFolders: folders.slice(wholeFolders) };

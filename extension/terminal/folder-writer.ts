@@ -104,7 +104,7 @@ class FolderWriter {
     } else {
       const copy = await freePath(folder, path, '.from-terminal');
       await this.#create(copy, entry, mode);
-      return `${path} stays, because it has also changed outside this terminal. The terminal's version is in ${copy}.`;
+      return `${path} was kept, because it has also changed outside this terminal. The terminal's version is in ${copy}.`;
     }
     return undefined;
   }
@@ -114,12 +114,12 @@ class FolderWriter {
     const facts = await folder.facts(path);
     const present = await entryAt(folder, path, facts);
     if (present === false) return undefined;
-    if (present !== before) return `${path} stays, because it has also changed outside this terminal.`;
+    if (present !== before) return `${path} was kept, because it has also changed outside this terminal.`;
     if (present === true && (await folder.list(path)).length > 0)
-      return `${path} stays, because it has files that this terminal has not removed.`;
-    if (folder.isUnsaved(path)) return `${path} stays, because it has unsaved changes.`;
+      return `${path} was kept, because it has files that this terminal has not removed.`;
+    if (folder.isUnsaved(path)) return `${path} was kept, because it has unsaved changes.`;
     const hasArrived = target === undefined ? undefined : this.#hasArrived.get(target);
-    if (hasArrived === false) return `${path} stays, because ${target} is not a real file.`;
+    if (hasArrived === false) return `${path} was kept, because ${target} is not a real file.`;
     if (present === true || hasArrived === true) await folder.remove(path);
     else if (!(await folder.moveToTrash(path))) {
       await this.#copyToFallbackTrash(path, present, facts?.mode);

@@ -124,7 +124,7 @@ test('writes names with spaces and umlauts, and keeps CRLF', async () => {
 
 test('leaves a file alone whose name differs only in case', async () => {
   const folder = folderWith({ README: 'mine' }, WindowsFolder);
-  expect(await folder.change(created('readme'))).toContain('readme is another name of an existing file');
+  expect(await folder.change(created('readme'))).toContain('readme is another name for an existing file');
   await folder.change(removed('readme', 'mine'));
   expect(folder.contents()).toEqual({ README: 'mine' });
 });
@@ -140,14 +140,14 @@ test.each([DiskFolder, WindowsFolder])('changes the case of a name, and undoes t
 test('keeps a moved file if its new name is rejected', async () => {
   const folder = folderWith({ a: 'mine' });
   expect(await folder.change(removed('a', 'mine'), created('.vscode/a', 'mine'))).toContain(
-    'a stays, because .vscode/a is not a real file',
+    'a was kept, because .vscode/a is not a real file',
   );
   expect(folder.contents()).toEqual({ a: 'mine' });
 });
 
 test('makes no folder look like a Git repository', async () => {
   const folder = folderWith({ a: 'mine' });
-  expect(await folder.change(created('HEAD', 'ref: refs/heads/main\n'), created('b/head', 'HTTP/1.1 200 OK'))).toContain('Git would take');
+  expect(await folder.change(created('HEAD', 'ref: refs/heads/main\n'), created('b/head', 'HTTP/1.1 200 OK'))).toContain('Git would treat');
   expect(folder.contents()).toEqual({ a: 'mine', b: true, 'b/head': 'HTTP/1.1 200 OK' });
 });
 
@@ -186,7 +186,7 @@ test('undoes one command after the other in a new window, without the trash', as
   expect(folder.contents()).toEqual({ ...before, a: 'changed' });
   await folder.undo();
   expect(folder.contents()).toEqual(before);
-  expect((await folder.undo()).problems).toEqual(['There is no change of real files to undo.']);
+  expect((await folder.undo()).problems).toEqual(['There are no changes to real files to undo.']);
 });
 
 test('an undo that cannot restore a moved file leaves it at its new place', async () => {
@@ -210,14 +210,14 @@ test('saves the earlier version of a locked file elsewhere before it gives up th
   expect((await folder.undo()).problems).toEqual(['class/marks.csv is not restored: EBUSY.']);
   const [, saved = ''] = /not restored are in (.*)/.exec((await folder.undo()).problems.join('\n')) ?? [];
   expect(readFileSync(path.join(saved, 'class/marks.csv'), 'utf8')).toBe('mine');
-  expect((await folder.undo()).problems).toEqual(['There is no change of real files to undo.']);
+  expect((await folder.undo()).problems).toEqual(['There are no changes to real files to undo.']);
 });
 
 test('an undo keeps every edit that the user has made since', async () => {
   const folder = folderWith({ over: 'old', gone: 'lost' });
   await folder.change(removed('gone', 'lost'), { path: 'over', before: 'old', entry: 'shell' }, created('new', true), created('new/file'));
   for (const file of ['over', 'gone', 'new/file']) writeFileSync(folder.at(file), 'edited');
-  expect((await folder.undo()).report).toContain('over stays, because it has changed since. Its earlier version is in over.restored.');
+  expect((await folder.undo()).report).toContain('over was kept, because it has changed since. Its earlier version is in over.restored.');
   expect(folder.contents()).toEqual({
     over: 'edited',
     'over.restored': 'old',

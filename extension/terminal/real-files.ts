@@ -79,7 +79,8 @@ export class RealFiles {
       let line: string | undefined;
       for (const name of await this.#log.last(from && { lesson: this.#lessonOf(from.folder) })) {
         const record = await this.#log.read(name);
-        if (!this.#mayWrite(record.folder)) throw new Error('You have not trusted this folder, so the terminal changes no real file.');
+        if (!this.#mayWrite(record.folder))
+          throw new Error('You have not trusted this folder, so the terminal does not change real files.');
         const failed = await undoChanges(this.#services.open(record.folder), record.done, result);
         // The next undo tries the failed changes once more. After that they no longer block the earlier commands.
         const isStuck = failed.length === record.done.length && record.hasFailed === true;
@@ -89,7 +90,7 @@ export class RealFiles {
           : this.#log.replace(name, { ...record, done: failed, hasFailed: true }));
         line = record.line;
       }
-      if (line === undefined) return { report: [], problems: ['There is no change of real files to undo.'] };
+      if (line === undefined) return { report: [], problems: ['There are no changes to real files to undo.'] };
       const parts = (['restored', 'removed'] as const).flatMap((verb) =>
         result[verb].length === 0 ? [] : `${verb} ${named([...new Set(result[verb])].sort())}`,
       );

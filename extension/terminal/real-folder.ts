@@ -54,7 +54,7 @@ export class PathCheck {
       if (facts === undefined) return;
       if (facts.type === 'link') throw new Error(`${name} is a symbolic link`);
       if (!(await this.#isListed(above, name.normalize('NFC'))))
-        throw new Error(`on this disk, ${name} is another name of an existing file or folder`);
+        throw new Error(`on this disk, ${name} is another name for an existing file or folder`);
       above += `${name}/`;
     }
   }

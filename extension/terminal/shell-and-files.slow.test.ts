@@ -97,7 +97,7 @@ test('a lesson leaves nothing that a terminal of the workspace would run', async
 
 test('a lesson cannot undo a command of the workspace', async () => {
   await type('echo new > notes.md');
-  expect(await type('kubelab undo-files', 'lesson')).toContain('There is no change of real files to undo.');
+  expect(await type('kubelab undo-files', 'lesson')).toContain('There are no changes to real files to undo.');
   expect(shop()['notes.md']).toBe('new\n');
 });
 

@@ -42,7 +42,7 @@ async function removeCreated(folder: RealFolder, change: FileChange, { removed, 
   const { path, entry } = change;
   const present = await entryAt(folder, path, await folder.facts(path));
   if (present === false) return;
-  if (present !== entry || folder.isUnsaved(path)) kept.push(`${path} stays, because it has changed since.`);
+  if (present !== entry || folder.isUnsaved(path)) kept.push(`${path} was kept, because it has changed since.`);
   else if (present === true) {
     if ((await folder.list(path)).length === 0) await folder.remove(path);
   } else {
@@ -61,7 +61,7 @@ async function restore(folder: RealFolder, { path, before, entry, mode }: FileCh
   } else {
     const copy = await freePath(folder, path, '.restored');
     await folder.write(copy, before, mode);
-    kept.push(`${path} stays, because it has changed since. Its earlier version is in ${copy}.`);
+    kept.push(`${path} was kept, because it has changed since. Its earlier version is in ${copy}.`);
   }
 }
 

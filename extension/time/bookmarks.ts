@@ -22,9 +22,9 @@ export async function showBookmarks(app: App, argument?: unknown): Promise<void>
   const bookmark = await bookmarkOf(app, argument, 'Bookmarks');
   if (bookmark === undefined) return;
   const look = { label: '$(eye) Look', description: 'Nothing changes', act: async () => app.clusterView.showPast(bookmark.timeUs) };
-  const how = bookmark.isExact ? '' : 'Every process starts again. ';
+  const how = bookmark.isExact ? '' : 'Every process restarts. ';
   const items = [
-    { label: '$(git-branch) Continue from Here', description: `${how}The present gets a bookmark`, act: () => useBookmark(app, bookmark) },
+    { label: '$(git-branch) Continue from Here', description: `${how}The present is bookmarked`, act: () => useBookmark(app, bookmark) },
     ...(bookmark.isHere ? [look] : []),
     { label: '$(edit) Rename', act: () => changeBookmark(app, 'rename', bookmark) },
     { label: '$(trash) Remove', act: () => changeBookmark(app, 'remove', bookmark) },
@@ -57,7 +57,7 @@ async function bookmarkOf({ lab }: App, argument: unknown, title: string): Promi
     return found;
   }
   if (all.length === 0) {
-    void showInformation('There is no bookmark yet. “Kubelab: Time Travel… > Add Bookmark” sets one, and so does each fork.');
+    void showInformation('There are no bookmarks yet. “Kubelab: Time Travel… > Add Bookmark” sets one, and so does each fork.');
     return undefined;
   }
   const items = all.toReversed().map((row) => ({ label: `$(${bookmarkIcon(row)}) ${row.name}`, description: bookmarkFacts(row), row }));
@@ -68,7 +68,7 @@ function askName(title: string, value: string): Thenable<string | undefined> {
   return vscode.window.showInputBox({
     title,
     value,
-    prompt: 'The name of the bookmark',
-    validateInput: (name) => (name.trim() === '' || name.length > maxName ? `A name has 1 to ${maxName} characters.` : undefined),
+    prompt: 'Bookmark name',
+    validateInput: (name) => (name.trim() === '' || name.length > maxName ? `A name must have 1 to ${maxName} characters.` : undefined),
   });
 }

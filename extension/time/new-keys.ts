@@ -6,8 +6,8 @@ import { withReplay } from './travel.ts';
 const question = {
   message: 'Replace the keys of the cluster?',
   detail:
-    'Objects, volumes and the administrator’s kubeconfig stay, and every process starts again. Tokens and certificates that the cluster ' +
-    'has issued end. Token Secrets get new tokens, and bootstrap tokens are deleted.',
+    'Objects, volumes and the administrator’s kubeconfig stay, and every process restarts. Tokens and certificates that the cluster ' +
+    'has issued stop working. Token Secrets get new tokens, and bootstrap tokens are deleted.',
   action: 'Replace Keys',
 };
 

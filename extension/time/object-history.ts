@@ -38,9 +38,9 @@ export async function showHistory(app: App, object: string): Promise<void> {
     { label: '$(diff) Show the Diff', description: 'With the writer and all reasons', act: () => showDiff(app, object, version) },
     ...(change === 'deleted' ? [] : [undoTo(revision, 'Undo to This Version')]),
     ...(change === 'deleted' && previous > 0 ? [undoTo(previous, 'Create It Again')] : []),
-    ...(change === 'changed' && !version.isStatusOnly ? [undoTo(previous, 'Undo to the Version Before')] : []),
+    ...(change === 'changed' && !version.isStatusOnly ? [undoTo(previous, 'Undo to the Previous Version')] : []),
     ...(span === 0 ? [] : [trace]),
-    { label: '$(eye) Look at the Cluster Then', act: () => lookAt(app, { timeUs: version.timeUs }) },
+    { label: '$(eye) Look at the Cluster at That Time', act: () => lookAt(app, { timeUs: version.timeUs }) },
     { label: '$(git-branch) Fork from Here', description: 'The whole cluster goes back', act: () => fork(app, { revision }) },
   ];
   await (await vscode.window.showQuickPick(actions, { title: `${object}, revision ${revision}`, placeHolder: headline(version) }))?.act();
@@ -48,7 +48,7 @@ export async function showHistory(app: App, object: string): Promise<void> {
 
 export async function showDeletedHistory(app: App): Promise<void> {
   const deleted = await app.lab.call('deletedObjects', null);
-  if (deleted.length === 0) return void showInformation('No object has been deleted in the kept history.');
+  if (deleted.length === 0) return void showInformation('The stored history has no deleted objects.');
   const items = deleted.map(({ object, revision }) => ({ label: object, description: `deleted at revision ${revision}` }));
   const choice = await vscode.window.showQuickPick(items, { title: 'Deleted objects', placeHolder: 'Which object?' });
   if (choice !== undefined) await showHistory(app, choice.label);

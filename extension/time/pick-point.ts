@@ -47,11 +47,11 @@ async function askInstant({ lab }: App, title: string): Promise<Point | undefine
   const nowUs = lab.state?.timeUs ?? 0;
   const text = await vscode.window.showInputBox({
     title,
-    prompt: `An instant before ${clockText(nowUs)}, for example 1:30`,
+    prompt: `A time before ${clockText(nowUs)}, for example 1:30`,
     validateInput: (value) => {
       const timeUs = parseClock(value);
-      if (timeUs === undefined) return 'Write seconds, or minutes:seconds.';
-      return timeUs > nowUs ? 'That instant is in the future.' : undefined;
+      if (timeUs === undefined) return 'Enter seconds, or minutes:seconds.';
+      return timeUs > nowUs ? 'That time is in the future.' : undefined;
     },
   });
   return text === undefined ? undefined : { timeUs: parseClock(text) ?? 0 };
@@ -63,7 +63,7 @@ async function askRevision({ lab }: App, title: string): Promise<Point | undefin
     title,
     prompt: `A revision up to ${newest}. The resourceVersion of an object is the revision that wrote it.`,
     validateInput: (value) => {
-      if (!/^\s*[1-9]\d*\s*$/.test(value)) return 'Write a whole number of 1 or more.';
+      if (!/^\s*[1-9]\d*\s*$/.test(value)) return 'Enter a whole number of 1 or more.';
       return Number(value) > (lab.state?.revision ?? 0) ? 'That revision is in the future.' : undefined;
     },
   });

@@ -113,7 +113,7 @@ scenario('object-history', 'the history of an object shows its versions, and wri
   user.seesDiff(/^#|colour: |managedFields/);
   await user.answers('created by you', 'Show the Diff').runs('showHistory', paint);
   user.seesDiff(/^#|colour: /);
-  await user.answers('changed by you', 'Undo to the Version Before').runs('showHistory', paint);
+  await user.answers('changed by you', 'Undo to the Previous Version').runs('showHistory', paint);
   expect(await colour(user)).toBe('red');
   await user.runs('delete', paint);
   await user.runs('showDeletedHistory');

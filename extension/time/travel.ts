@@ -23,7 +23,7 @@ export async function lookAt(app: App, argument?: unknown): Promise<void> {
 
 /** The past before a restart is on disk, and only a replay shows it. */
 async function offerFork(app: App, point: Point): Promise<void> {
-  const text = `The cluster was restarted after ${pointText(point)}. A fork runs that time again, and a bookmark keeps the present.`;
+  const text = `The cluster was restarted after ${pointText(point)}. A fork replays that period, and a bookmark keeps the present.`;
   if ((await showInformation(text, 'Fork from There')) !== undefined && app.lab.isRunning)
     await vscode.commands.executeCommand('kubelab.fork', point);
 }
@@ -38,14 +38,14 @@ export async function restore(app: App, argument?: unknown): Promise<void> {
   const point = await pointOf(app, argument, 'Restore etcd and restart every process', 'kept');
   const result = point && (await withReplay(app, 'Restoring', app.lab.call('restore', point)));
   if (point === undefined || result === undefined) return;
-  announceFork(app, `etcd has the state of ${pointText(point)}, and every process has started again from it.`, result.left);
+  announceFork(app, `etcd has the state of ${pointText(point)}, and every process has restarted from it.`, result.left);
 }
 
 export async function fork(app: App, argument?: unknown): Promise<void> {
   const point = await pointOf(app, argument, 'Fork the timeline', 'replayed');
   const result = point && (await withReplay(app, 'Forking', app.lab.call('fork', point)));
   if (point === undefined || result === undefined) return;
-  const how = result.isExact ? '' : ' The log of inputs ends earlier, so etcd was restored and every process has started again.';
+  const how = result.isExact ? '' : ' The log of inputs ends earlier, so etcd was restored and every process has restarted.';
   announceFork(app, `The cluster continues from ${pointText(point)}.${how}`, result.left);
 }
 
@@ -63,7 +63,7 @@ export async function withReplay<T>(app: App, title: string, work: Promise<T>): 
   let isCancelled = false;
   const timer = setTimeout(() => {
     void vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title, cancellable: true }, (progress, token) => {
-      progress.report({ message: 'the cluster runs its history again' });
+      progress.report({ message: 'replaying the history' });
       token.onCancellationRequested(() => {
         isCancelled = true;
         app.lab.call('cancelReplay', null).catch(() => undefined);

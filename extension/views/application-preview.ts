@@ -77,7 +77,7 @@ export class ApplicationPreview implements PreviewOwner {
     try {
       if (await this.#previewed.apply(this.#looks ?? [])) this.#app.clusterView.endPreview(this);
     } catch (error) {
-      void showError(`Apply all: ${textOf(error)}`);
+      void showError(`Apply: ${textOf(error)}`);
     } finally {
       this.#isApplying = false;
     }

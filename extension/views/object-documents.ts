@@ -94,7 +94,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
 
   async #read(ref: ObjectRef, revision: string | undefined): Promise<KubeObject | string> {
     const resource = resourceByPlural(ref.plural);
-    if (resource === undefined) return `# ${ref.plural} is no resource of this cluster.\n`;
+    if (resource === undefined) return `# ${ref.plural} is not a resource in this cluster.\n`;
     if (revision !== undefined) return this.#readPast(ref, revision);
     const response = await this.#api.request({ method: 'GET', path: objectPath(resource, ref.namespace, ref.name) });
     return isFailure(response) ? `# ${refusal(response.body)}\n` : (response.body as KubeObject);
@@ -103,7 +103,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   /** Reads an earlier revision with a list, because a GET of an object always returns the newest one. */
   async #readPast(ref: ObjectRef, revision: string): Promise<KubeObject | string> {
     const resource = resourceByPlural(ref.plural);
-    if (resource === undefined) return `# ${ref.plural} is no resource of this cluster.\n`;
+    if (resource === undefined) return `# ${ref.plural} is not a resource in this cluster.\n`;
     const query = { fieldSelector: `metadata.name=${ref.name}`, resourceVersion: revision, resourceVersionMatch: 'Exact' };
     const response = await this.#api.request({ method: 'GET', path: collectionPath(resource, ref.namespace), query });
     if (isFailure(response)) return `# ${refusal(response.body)}\n`;

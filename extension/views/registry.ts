@@ -63,7 +63,7 @@ export const welcomes = [
     contents: [
       'This window can run a simulated Kubernetes cluster. It is saved, and continues when you start it again.',
       '[Start Cluster](command:kubelab.start)',
-      'It is like the cluster of a cloud provider. [Other presets](command:kubelab.startPreset) are like one on your own machines.',
+      'It works like a managed cloud cluster. [Other presets](command:kubelab.startPreset) simulate self-hosted clusters.',
       'Then apply a manifest, and the cluster view shows what each component does.',
       '[Open a Sample Manifest](command:kubelab.openSample)',
       'New to Kubernetes? The first lesson of [the course](command:kubelab.openLesson) takes a few minutes.',

@@ -94,7 +94,7 @@ function statusTexts(state: LabState, served: Served | undefined, showsPast: boo
     return [{ text: '$(loading~spin) starting', tooltip: step === undefined ? '' : `${step.part}: ${step.text}`, command: view }];
   }
   const [waiting] = state.waiting;
-  const word = state.paused ? (waiting === undefined ? 'paused' : 'paused, a request waits') : state.idle ? 'idle' : 'working';
+  const word = state.paused ? (waiting === undefined ? 'paused' : 'paused, request waiting') : state.idle ? 'idle' : 'working';
   const now = showsPast ? 'now ' : '';
   const tooltip =
     waiting === undefined
@@ -106,7 +106,7 @@ function statusTexts(state: LabState, served: Served | undefined, showsPast: boo
     { text: `${now}${word}`, tooltip, command: view },
     {
       text: `${state.paused ? '$(debug-pause)' : '$(clock)'} ${now}${labClock(state)}`,
-      tooltip: state.paused ? 'Virtual time is paused: click to resume' : 'Virtual time since the start of the cluster: click to pause',
+      tooltip: state.paused ? 'Virtual time is paused: click to resume' : 'Virtual time since the cluster started: click to pause',
       command: state.paused ? 'kubelab.resume' : 'kubelab.pause',
     },
     { text: `$(dashboard) ${speedText(state.speed)}`, tooltip: 'Speed of virtual time', command: 'kubelab.speed' },

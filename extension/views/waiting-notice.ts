@@ -23,5 +23,5 @@ async function showNotice(waiting: readonly string[]): Promise<void> {
 
 function waitingText([first = '', ...others]: readonly string[]): string {
   const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  return `Time is paused, so ${first}${more} ${others.length === 0 ? 'waits' : 'wait'} for an answer.`;
+  return `Time is paused, so ${first}${more} ${others.length === 0 ? 'is' : 'are'} waiting for a response.`;
 }

@@ -71,5 +71,5 @@ test('a menu has buttons first, then groups in order, and passes its row on', as
 
 test('rejects an unknown command, and a second one with the same id', async () => {
   await expect(createTable().execute('other')).rejects.toThrow('The page has no command other.');
-  expect(() => createTable().register('late', () => 1)).toThrow('exists already');
+  expect(() => createTable().register('late', () => 1)).toThrow('already exists');
 });

@@ -39,7 +39,7 @@ export class CommandTable {
   }
 
   readonly register = (id: string, handler: Handler): Disposable => {
-    if (this.#handlers.has(id)) throw new Error(`The command ${id} exists already.`);
+    if (this.#handlers.has(id)) throw new Error(`The command ${id} already exists.`);
     this.#handlers.set(id, handler);
     return new Disposable(() => this.#handlers.delete(id));
   };

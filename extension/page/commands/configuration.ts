@@ -46,7 +46,7 @@ async function askValue(title: string, setting: Setting, value: string): Promise
   if (type === 'string')
     return showInputBox({
       title,
-      prompt: `${prompt} An empty field gives the default.`,
+      prompt: `${prompt} Leave it empty for the default.`,
       value,
       validateInput: (text) => (/^\S*$/.test(text) ? '' : `${title} must be one word.`),
     });

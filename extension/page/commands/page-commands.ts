@@ -24,7 +24,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   commands.offer('kubelab.page.changeSetting', 'Settings…', () => changeSetting(shell.configuration));
   commands.offer('kubelab.page.switchColours', 'Toggle Light or Dark Theme', () => themes.toggle());
   commands.offer('kubelab.page.switchScreenReader', 'Toggle Screen Reader Mode in the Terminal', () =>
-    status.show(`The terminal’s mode for screen readers is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
+    status.show(`The terminal’s screen reader mode is ${terminals.toggleScreenReader() ? 'on' : 'off'}.`, 8000),
   );
   commands.offer('kubelab.page.showLicences', 'Show Licences', () => shell.workspace.editors.show(Uri.file(`${SHIPPED}/licences.txt`)));
   askBeforeControlW(frame.terminals.body, (text) => void messages.show('warning', text));

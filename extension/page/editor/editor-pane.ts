@@ -97,16 +97,16 @@ function note({ activeTab, documents, close }: Pane): TemplateResult | undefined
     label,
   } = activeTab;
   const line = (content: unknown) => html`<p class="editor-note">${content}</p>`;
-  if (original !== undefined) return line(original.getText() === document.getText() ? 'Both texts are equal.' : legendOf(label));
+  if (original !== undefined) return line(original.getText() === document.getText() ? 'There are no differences.' : legendOf(label));
   if (!documents.isEditable(document)) return line('Read-only');
   if (document.uri.scheme !== 'file' && !document.isUntitled)
-    return line(document.isDirty ? 'Your changes are not in the cluster yet.' : 'This text follows the cluster.');
+    return line(document.isDirty ? 'Your changes are not in the cluster yet.' : 'This text updates with the cluster.');
   if (!isEditedCopy(document.uri.path)) return undefined;
   const cancel = (): Promise<unknown> => {
     document.edit([{ range: new Range(0, 0, document.lineCount, 0), newText: firstText }]);
     return close(activeTab);
   };
-  return line(html`The terminal waits for this file. <button class="link" @click=${cancel}>Cancel the edit</button>`);
+  return line(html`The terminal is waiting for this file. <button class="link" @click=${cancel}>Cancel the edit</button>`);
 }
 
 /** The title of a comparison names its sides, as in `web: in the cluster ↔ after Apply`. */

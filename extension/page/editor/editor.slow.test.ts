@@ -104,7 +104,7 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   await edit('green', 'black');
   await tab.pane.getByText('Your changes are not in the cluster yet.').waitFor();
   await tab.page.keyboard.press('ControlOrMeta+s');
-  await tab.pane.getByText('This text follows the cluster.').waitFor();
+  await tab.pane.getByText('This text updates with the cluster.').waitFor();
   await expectColour('black');
 
   await runCommand(tab, 'Show Which Kubernetes Features');

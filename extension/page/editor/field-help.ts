@@ -50,7 +50,7 @@ export async function renameLabel({ state }: EditorView, { languages, document, 
   const [found] = await languages.ask('rename', document, (provider, asked) => provider.prepareRename?.(asked, position, NO_CANCELLATION));
   if (found === undefined) throw new Error('Labels can be renamed only in manifests.');
   const value = 'placeholder' in found ? found.placeholder : document.getText(found);
-  const name = await host.showInputBox({ title: 'Rename the label', prompt: 'The new name', value });
+  const name = await host.showInputBox({ title: 'Rename the label', prompt: 'New name', value });
   if (name === undefined) return;
   const [edit] = await languages.ask('rename', document, (provider, asked) =>
     provider.provideRenameEdits(asked, position, name, NO_CANCELLATION),

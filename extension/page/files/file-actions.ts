@@ -34,7 +34,7 @@ export interface FileServices {
 export async function createFile({ host, files, editors }: FileServices, folder: string): Promise<void> {
   const name = await host.showInputBox({
     title: 'New file',
-    prompt: 'The name of the file. A name such as base/web.yaml also creates the folder.',
+    prompt: 'File name. A name such as base/web.yaml also creates the folder.',
     value: nameOf(files.saved.freePath(`${folder}/app.yaml`)),
     validateInput: (typed) => newNameProblem(files, folder, typed.trim()),
   });
@@ -47,7 +47,7 @@ export async function createFile({ host, files, editors }: FileServices, folder:
 export async function renameFile({ host, files, documents, editors }: FileServices, folder: string, path: string): Promise<void> {
   const value = path.slice(folder.length + 1);
   const validateInput = (typed: string) => (typed.trim() === value ? undefined : newNameProblem(files, folder, typed.trim()));
-  const name = await host.showInputBox({ title: `Rename ${nameOf(path)}`, prompt: 'The new name', value, validateInput });
+  const name = await host.showInputBox({ title: `Rename ${nameOf(path)}`, prompt: 'New name', value, validateInput });
   if (name === undefined) return;
   const [shown, target] = [editors.active?.document.uri.path ?? '', `${folder}/${name.trim()}`];
   documents.saveFiles();
@@ -99,14 +99,14 @@ export async function addSample({ host, files, editors }: FileServices, folder: 
 }
 
 function newNameProblem(files: FileSystem, folder: string, name: string): string | undefined {
-  return pathProblem(files, folder, name) ?? (files.saved.has(`${folder}/${name}`) ? `${name} exists already.` : undefined);
+  return pathProblem(files, folder, name) ?? (files.saved.has(`${folder}/${name}`) ? `${name} already exists.` : undefined);
 }
 
 function pathProblem({ saved }: FileSystem, folder: string, name: string): string | undefined {
   if (name === '') return 'Type a name.';
   if (name.length > MAX_NAME_LENGTH) return `A name can have at most ${MAX_NAME_LENGTH} characters.`;
   const wrong = name.split('/').find((part) => nameProblem(part, 'linux') !== undefined);
-  if (wrong === '') return 'A slash must stand between two names.';
+  if (wrong === '') return 'A slash needs a name on both sides.';
   if (wrong !== undefined) return `A file or folder cannot be named “${wrong}”.`;
   const typeOf = (relative: string) => saved.has(`${folder}/${relative}`) && saved.stat(`${folder}/${relative}`).type;
   for (let parent = parentOf(name); parent !== ''; parent = parentOf(parent))

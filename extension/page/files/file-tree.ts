@@ -94,7 +94,8 @@ export class FileTree {
   rename(from: string, to: string, { overwrite = false } = {}): void {
     const moved = [from, ...this.pathsBelow(from)].map((path) => [to + path.slice(from.length), this.#entry(path)] as const);
     if (from === to) return;
-    if (isWithin(from, to) || isWithin(to, from)) throw new FileSystemError(`${from} cannot become ${to}, because one contains the other.`);
+    if (isWithin(from, to) || isWithin(to, from))
+      throw new FileSystemError(`${from} cannot be moved to ${to}, because one contains the other.`);
     if (this.has(to) && !overwrite) throw FileSystemError.FileExists(to);
     this.createFolder(parentOf(to));
     for (const path of this.pathsBelow(to)) this.#store.set(path, undefined);

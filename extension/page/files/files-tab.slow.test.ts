@@ -12,9 +12,9 @@ test('creates, renames and deletes files that the terminal sees too, and adds a 
   await button(tab, 'New file').click();
   for (const [name, problem] of Object.entries({
     '../up.yaml': 'cannot be named “..”',
-    'first-app.yaml': 'exists already',
+    'first-app.yaml': 'already exists',
     'first-app.yaml/a': 'is a file, not a folder',
-    '/a': 'A slash must stand between two names',
+    '/a': 'A slash needs a name on both sides',
     ['a'.repeat(201)]: 'at most 200 characters',
   })) {
     await answer(tab, name);

@@ -173,8 +173,8 @@ export class Places {
       message: `Open ${id === null ? 'the playground' : 'another lesson'}?`,
       detail:
         id === null && noted !== undefined
-          ? 'The cluster that runs now is saved, so you can switch back to it.'
-          : 'This address ends the cluster that runs now. Your finished tasks stay, but your work on the current one is lost.',
+          ? 'The current cluster is saved, so you can switch back to it.'
+          : 'Opening this address stops the current cluster. Your finished tasks are kept, but your work on the current one will be lost.',
       action: 'Open It',
     });
   }

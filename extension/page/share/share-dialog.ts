@@ -21,7 +21,7 @@ export async function offerLink(link: MadeLink, links: LinkSupport): Promise<voi
   const content = (close: (wish?: 'file') => void, redraw: () => void): TemplateResult => {
     const copy = async (what: string, text: string): Promise<void> => {
       await clipboard.writeText(text);
-      copied = `The ${what} is copied.`;
+      copied = `The ${what} was copied.`;
       redraw();
     };
     const row = (what: string, text: string, style: string): TemplateResult => html`<div class="share-row">
@@ -30,7 +30,7 @@ export async function offerLink(link: MadeLink, links: LinkSupport): Promise<voi
     </div>`;
     const embed = (): TemplateResult => html`<details>
       <summary>Embed it in an article or in slides</summary>
-      <p class="muted">The frame starts on a click, and leaves the reader’s saved work alone.</p>
+      <p class="muted">The frame starts when clicked, and leaves the reader’s saved work alone.</p>
       ${row('HTML', embedSnippet(page, link.fragment), '')}
     </details>`;
     return html`<p>${link.summary}</p>

@@ -28,7 +28,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await button(tab, 'Share').click();
   expect(await tab.page.locator('.share-warning').first().textContent()).toContain('Secret default/db');
   await tab.page.keyboard.press('Enter');
-  await tab.page.getByText('The link is copied.').waitFor();
+  await tab.page.getByText('The link was copied.').waitFor();
   for (const summary of await tab.page.locator('.share summary').all()) await summary.press('Enter');
   await shoot(tab, 'share');
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
@@ -59,7 +59,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await tab.untilTerminalShows('workspace $');
   await chooseForFile(tab, 'small.kubelab-link', 'Open a Link');
   await button(tab, 'Open Link').click();
-  await message(tab, 'The commands of the link have run').waitFor();
+  await message(tab, 'The commands in the link have run').waitFor();
   await expectObject(tab, 'configmap/theirs');
   expect(tab.errors).toEqual([]);
 });
@@ -85,7 +85,7 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
   await button(tab, 'Open Link').waitFor();
   await tab.page.reload();
   await button(tab, 'Open Link').click();
-  await message(tab, 'The commands of the link have run').waitFor();
+  await message(tab, 'The commands in the link have run').waitFor();
   await tab.page.reload();
   await expectObject(tab, 'configmap/theirs');
   expect(await fileNames(tab)).toEqual(['theirs.yaml']);
@@ -111,7 +111,7 @@ test('an embedded link loads nothing before the click, and stores nothing', need
   await shoot(tab, 'embed-before');
   expect(sent.map(({ name }) => name)).toEqual(['index.html']);
   await start.press('Enter');
-  await frame.getByText('The commands of the link have run').first().waitFor();
+  await frame.getByText('The commands in the link have run').first().waitFor();
   await frame.locator('.xterm-rows').filter({ hasText: '$' }).waitFor();
   await shoot(tab, 'embed');
   const run = async (...options: RegExp[]): Promise<void> => {

@@ -2,7 +2,7 @@
 import { EventEmitter } from '../values/api-values.ts';
 import { openDatabase, readAllRows, readRows, type Row, swapRows } from './database.ts';
 
-const ADVICE = 'You can go on, but download your files and export your progress before you close this tab.';
+const ADVICE = 'You can continue, but download your files and export your progress before you close this tab.';
 const BLOCKED = `This browser does not let the page save anything. ${ADVICE}`;
 const FULL = `The browser's storage is full, so new changes are not saved. ${ADVICE}`;
 const RETRY_MS = 5000;

@@ -31,7 +31,7 @@ export class Screen {
 
   /** Call this when the element is in the document. */
   open(): void {
-    Terminal.strings.promptLabel = 'Terminal. F6 or Shift+Tab leaves it. F1 has a mode for screen readers.';
+    Terminal.strings.promptLabel = 'Terminal. F6 or Shift+Tab leaves it. Press F1 to find the screen reader mode.';
     this.terminal.loadAddon(this.#fit);
     this.terminal.attachCustomKeyEventHandler((event) => this.#isForProgram(event));
     this.terminal.open(this.element);

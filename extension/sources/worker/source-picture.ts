@@ -46,5 +46,5 @@ function mainFilesOf({ source }: RenderedSource): readonly string[] {
 function noticeOf(type: string, objectCount: number, leftOut: number): string | undefined {
   if (objectCount > MAX_DRAWN_OBJECTS) return `This ${type} has ${objectCount} objects. A preview shows at most ${MAX_DRAWN_OBJECTS}.`;
   if (leftOut > 0) return `The picture leaves out ${counted(leftOut, 'invalid manifest')}.`;
-  return objectCount === 0 ? `This ${type} gives no object.` : undefined;
+  return objectCount === 0 ? `This ${type} renders no objects.` : undefined;
 }

@@ -105,7 +105,7 @@ async function goBack(page: Page, watch: Watch): Promise<void> {
   await watch.enter('a rewind to before the last change, after an hour', [...beforeChange, inStatusBar('Rewound to')]);
   await leaveWebview(page);
   await runCommand(page, 'Kubelab: Rewind Time', 'Another instant');
-  await page.locator('.quick-input-widget').filter({ hasText: 'An instant before' }).locator('.quick-input-box input').fill('30:00');
+  await page.locator('.quick-input-widget').filter({ hasText: 'A time before' }).locator('.quick-input-box input').fill('30:00');
   await watch.enter('a rewind to the middle of that hour', [nodes, { selector: 'kl-cluster-view .clock', text: '30:0\\d' }]);
 }
 

@@ -97,14 +97,14 @@ export const pendingWrites: readonly Step[] = [
       const answer = ask(kubeconfig, configMaps, object);
       const frame = await clusterPage(page);
       await card(frame, 'is waiting for a response to').waitFor();
-      await statusItem(page, 'a request waits').waitFor();
+      await statusItem(page, 'request waiting').waitFor();
       await context.shoot('19-waits-dark');
       await frame.getByRole('button', { name: 'Run cluster' }).click();
       const { status } = await answer;
       if (status !== 201) throw new Error(`the write was answered ${status}`);
       await until(
         'no pending request',
-        () => statusItem(page, 'a request waits').count(),
+        () => statusItem(page, 'request waiting').count(),
         (count) => count === 0,
       );
       await runCommand(page, 'Stop Serving the Cluster to kubectl');

@@ -103,7 +103,7 @@ async function runTask(page: Page): Promise<void> {
 }
 
 async function goToInstant(page: Page, command: string, instant: string): Promise<void> {
-  await runCommand(page, command, 'Another instant', { prompt: 'An instant before', text: instant });
+  await runCommand(page, command, 'Another instant', { prompt: 'A time before', text: instant });
 }
 
 async function untilPods(page: Page, count: number): Promise<void> {

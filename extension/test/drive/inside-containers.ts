@@ -105,7 +105,7 @@ export const insideContainers: readonly Step[] = [
     async act(context) {
       const { page } = context;
       // nginx needs no declared port, so the command asks for one.
-      await runCommand(page, 'Forward a Port', 'shop-', { prompt: 'On which port', text: '80' });
+      await runCommand(page, 'Forward a Port', 'shop-', { prompt: 'Which port does', text: '80' });
       await statusItem(page, /shop-/).waitFor();
       await takeAll(context, 'forward');
       await page.keyboard.press('Escape');

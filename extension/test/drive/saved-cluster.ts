@@ -50,7 +50,7 @@ export const keptPast: readonly Step[] = [
   {
     name: 'a bookmark and the time before a reload can be opened after it',
     async act({ page, folder }) {
-      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'The name of the bookmark', text: 'without extra' });
+      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'Bookmark name', text: 'without extra' });
       writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
       const ready = codeLens(page, '1/1 ready').first();
       await openFile(page, 'extra.yaml');
@@ -66,7 +66,7 @@ export const keptPast: readonly Step[] = [
   {
     name: 'a Markdown link in a name stays text in a notification',
     async act({ page }) {
-      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'The name of the bookmark', text: '[stop](command:kubelab.stop)' });
+      await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'Bookmark name', text: '[stop](command:kubelab.stop)' });
       await continueFrom(page, '[stop]');
       const links = await page.locator('.notification-list-item-message a').filter({ hasText: 'stop' }).count();
       if (links > 0) throw new Error('the notification has a link');

@@ -97,14 +97,14 @@ export const simulatedTerminal: readonly SuiteTest[] = [
       await until('the start', () => screen.endsWith('started\r\n'), Boolean);
       writeFileSync(file('name.txt'), 'editor\n');
       await lab.call('resume', null);
-      assert.match(await appended, /name\.txt stays, because it has also changed/);
+      assert.match(await appended, /name\.txt was kept, because it has also changed/);
       assert.deepEqual([read('name.txt'), read('name.from-terminal.txt')], ['editor\n', 'configmap/shop\nshell\n']);
       assert.match(await type('grep -c editor name.txt'), /^0 /);
 
       symlinkSync(outside, file('up'));
       writeFileSync(file('large.bin'), Buffer.alloc(2_000_000));
       const shown = await type('mkdir up .git; echo x | tee up/a .git/config ../b large.bin');
-      assert.match(shown, /lacks files over 1 MB: large\.bin[^]*up is a symbolic link/);
+      assert.match(shown, /leaves out files over 1 MB: large\.bin[^]*up is a symbolic link/);
       assert.deepEqual([readdirSync(outside), existsSync(file('.git')), read('large.bin').length], [['shop'], false, 2_000_000]);
 
       const removed = await type('rm name.txt');

@@ -30,7 +30,7 @@ test('forecasts without a change, applies, lists, reports and repairs', () => {
   expect(run('sleep 60; kubelab fault')).toContain('1  kubelet/node-3 is paused, for 60 s');
   expect(run('kubelab fault report')).toMatch(/s {2}node-3 became NotReady \(forecast: \d+ s\)[^]*Not yet: After about/);
   expect(run('kubelab why node/node-3')).toContain('Fault 1 is active: kubelet/node-3 is paused.\n  → Resume kubelet/node-3');
-  expect(run('kubelab fault repair pause; sleep 20')).toContain('Fault 1 is repaired after 60 s');
+  expect(run('kubelab fault repair pause; sleep 20')).toContain('Fault 1 was repaired after 60 s');
   expect(run('kubelab fault repair all')).toBe('No fault is active.\n');
 });
 

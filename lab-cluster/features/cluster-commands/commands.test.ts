@@ -181,7 +181,7 @@ describe('machine, component and control-plane', () => {
   });
 
   test.each([
-    ['machine node-1 on', { isChanged: false }, 'node-1 is switched on already.'],
+    ['machine node-1 on', { isChanged: false }, 'node-1 is already switched on.'],
     ['machine etcd-1 unplug', { isChanged: true }, 'etcd-1 is unplugged.'],
     ['machine load-balancer plug-in', { isChanged: true }, 'load-balancer is plugged in.'],
     ['component a stop', { isChanged: true, isSupervised: true }, 'a is stopped. It runs in a container, which the kubelet restarts'],
@@ -222,7 +222,7 @@ describe('fault', () => {
     ['list', { kinds, note: 'A drill hides them.' }, [...overview, 'A drill hides them.']],
     ['list', { kinds, faults: [over, ROW] }, [...overview, 'Active:', '  2  node-1 is off, for 9 s']],
     ['list off', { kinds: [kind('off')] }, ['off: does off', '  Targets: none', FOR]],
-    ['forecast off', { faults: [ROW] }, ['If node-1 is off:', '  - soon', 'The reverse: switch it on.']],
+    ['forecast off', { faults: [ROW] }, ['If node-1 is off:', '  - soon', 'To repair: switch it on.']],
     ['apply off', { faults: [ROW] }, APPLIED],
     ['apply off', { faults: [over] }, APPLIED.slice(0, -1)],
     ['report', { faults: [ROW] }, ['Fault 2: node-1 is off (active for 9 s). What happened:', '  past']],
@@ -232,7 +232,7 @@ describe('fault', () => {
     [
       'repair 2',
       { faults: [over], staying: 'One stays.' },
-      ['Fault 2 is repaired after 9 s (node-1 is off). What happened:', '  past', 'One stays.'],
+      ['Fault 2 was repaired after 9 s (node-1 is off). What happened:', '  past', 'One stays.'],
     ],
     ['repair 2', {}, ['No such fault is active.']],
     ['repair all', {}, ['No fault is active.']],

@@ -32,13 +32,13 @@ export function shortFormLines(row: FaultRow | undefined): readonly string[] {
 function faultLines({ action }: FaultRequest, { id, title, repair, state, seconds, forecast, report }: FaultRow): readonly string[] {
   const head = `Fault ${id}: ${title}`;
   const coming = forecast.map((text) => `  - ${text}`);
-  if (action === 'forecast') return [`If ${title}:`, ...coming, `The reverse: ${repair}.`];
+  if (action === 'forecast') return [`If ${title}:`, ...coming, `To repair: ${repair}.`];
   if (action === 'apply') {
     const next = `See what happens with: kubelab fault report ${id}`;
     return [`${head}. What will happen:`, ...coming, next, ...(state === 'active' ? [`Repair it with: kubelab fault repair ${id}`] : [])];
   }
   const past = report.map((line) => `  ${line}`);
-  if (action === 'repair') return [`Fault ${id} is repaired after ${seconds} s (${title}). What happened:`, ...past];
+  if (action === 'repair') return [`Fault ${id} was repaired after ${seconds} s (${title}). What happened:`, ...past];
   return [`${head} (${state === 'active' ? 'active for' : 'over after'} ${seconds} s). What happened:`, ...past];
 }
 

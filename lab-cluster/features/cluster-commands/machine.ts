@@ -21,7 +21,9 @@ export function* machine({ node, change }: MachineArguments): Asking<Printed> {
   const [state, next] = STATES[change];
   return {
     lines: [
-      isChanged ? `${node} ${state}.${WITHOUT_KUBELET.test(node) ? '' : ` ${next}.`}` : `${node} ${state} already.`,
+      isChanged
+        ? `${node} ${state}.${WITHOUT_KUBELET.test(node) ? '' : ` ${next}.`}`
+        : `${node} ${state.replace(/^is /, 'is already ').replace(/^has /, 'already has ')}.`,
       ...shortFormLines(fault),
     ],
     exitCode: 0,

@@ -33,7 +33,7 @@ describe('kubelab', () => {
     ['serve', '1 error: unknown command "serve" in this terminal\nSee \'kubelab --help\' for usage.\n'],
     ['why pod/a b', '1 error: name one object, not also "b"\nSee \'kubelab why --help\' for usage.\n'],
     ['machine node-9 off', '1 error: '],
-    ['machine node-1 on', '0 node-1 is switched on already.\n'],
+    ['machine node-1 on', '0 node-1 is already switched on.\n'],
     ['packet svc/far -n kube-public', '1 Request'],
     ['fault report 1', '0 Fault 1: '],
   ])('"%s" begins its answer with %j', (words, start) => {
