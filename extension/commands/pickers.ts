@@ -52,7 +52,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
     needsCluster: true,
     group: '1_use@5',
   },
-  files: { id: 'kubelab.filesPicker', title: 'Manifests and Charts…', keywords: 'Check, Diff, Preview, Rehearse, Helm, Kustomize' },
+  files: { id: 'kubelab.filesPicker', title: 'Manifests and Charts…', keywords: 'Diff, Preview, Rehearse a Rollout, Helm, Kustomize' },
   share: {
     id: 'kubelab.sharePicker',
     title: 'Save or Share…',
