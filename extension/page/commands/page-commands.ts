@@ -31,6 +31,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
   const wordHint = isMac ? '' : html` · Use <kbd>Ctrl+Backspace</kbd> instead of Ctrl+W`;
   render(
     html`${status.element}<span class="muted ellipsis leave-hint"><kbd>F6</kbd> leaves the terminal${wordHint}</span>
+      <span class="muted ellipsis closed-hint">The terminal is closed. Click + to open it.</span>
       ${toolButton('New terminal', icon('plus'), () => run('kubelab.page.newTerminal'))}`,
     frame.terminals.tools,
   );

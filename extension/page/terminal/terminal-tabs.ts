@@ -71,6 +71,7 @@ export class TerminalTabs {
     this.#screens.set(created, screen);
     this.#configure();
     this.#pane.add(tab);
+    this.#pane.element.classList.add('has-had-terminal');
     screen.open();
     if (typeof location === 'object' && 'viewColumn' in location) created.show(location.preserveFocus);
     // As in VS Code, the caller has its terminal before the program starts.
