@@ -170,7 +170,10 @@ export function quickFix(page: Page, text: string, effect: (timeout: number) => 
   return retry(
     async (timeout) => {
       await page.keyboard.press('Control+.');
-      await page.locator('.action-widget .monaco-list-row').filter({ hasText: text }).first().click({ timeout });
+      const row = page.locator('.action-widget .monaco-list-row').filter({ hasText: text }).first();
+      // Older releases of VS Code cover the list until the mouse moves.
+      await row.hover({ force: true, timeout });
+      await row.click({ timeout });
       await effect(timeout);
     },
     { afterFailure: () => page.keyboard.press('Escape') },
