@@ -36,11 +36,11 @@ scenario('apply-and-repair', 'a fault has a row and a report that follows the cl
   await user.runs('showFaultReport', 1);
   user.seesText();
   await user.waits(2);
-  user.seesText(/Active|Over/);
+  user.seesText(/Active|Ended/);
   await user.answers('Inject Fault').runs('applyFault', { fault: 'kill', target: 'kube-scheduler', parameters: {} });
   await user.dismissesMessages();
   await user.waits(2);
-  user.seesText(/Active|Over/);
+  user.seesText(/Active|Ended/);
   user.seesTree('explorer', 'Active faults');
   user.seesTree('explorer', 'Nodes');
   user.sees(
@@ -56,7 +56,7 @@ scenario('apply-and-repair', 'a fault has a row and a report that follows the cl
   expect(await activeFaults(user)).toEqual(['kill']);
   await user.dismissesMessages();
   await user.waits(2);
-  user.seesText(/Active|Over/);
+  user.seesText(/Active|Ended/);
   await user.runs('repairFault');
   await user.runs('showFaultReport');
   await user.answers('kube-scheduler').runs('showFaultReport');

@@ -72,7 +72,7 @@ export function faultRow({ id, title, repair }: FaultMark): TreeNode {
     ...plainRow,
     label: title,
     kind: 'Fault',
-    tooltip: `Fault ${id}: ${title}\nThe reverse: ${repair}`,
+    tooltip: `Fault ${id}: ${title}\nTo repair: ${repair}`,
     icon: 'zap',
     health: 'bad',
     context: 'fault',

@@ -120,6 +120,6 @@ test('"repair all" leaves a restored backup', () => {
   run(
     'kubelab fault backup old; kubectl create configmap newer; kubelab fault apply restore-backup old; kubelab fault apply stop-registry',
   );
-  expect(run('sleep 20; kubelab fault repair all')).toMatch(/is repaired[^]*\nThe restored backup old stays\./);
+  expect(run('sleep 20; kubelab fault repair all')).toMatch(/was repaired[^]*\nThe restored backup old stays\./);
   expect(run('sleep 20; kubectl get configmap newer')).toContain('NotFound');
 });

@@ -50,7 +50,7 @@ export function forecastOf({ plan, values }: Planned): readonly Prediction[] {
   const forS = millisOf(values['for']) / 1000;
   if (!(forS > 0)) return plan.forecast();
   const early = plan.forecast().filter(({ afterS = 0 }) => afterS <= forS);
-  return [...early, { text: `The fault was repaired after ${forS} s.` }];
+  return [...early, { text: `The fault will be repaired after ${forS} s.` }];
 }
 
 function valuesOf(world: World, kind: FaultKind, target: string, given: Values): Values | string {

@@ -45,8 +45,8 @@ export const linksWithBadFiles: readonly BadLink[] = [
   ['markup in a name', withFile('<img src=x onerror=alert(1)>.yaml'), 'Windows does not allow'],
   ['a package', withFile('node_modules/a/index.js'), 'does not change node_modules'],
   ['a Git repository', withFile('HEAD', 'ref: refs/heads/main'), 'Git would treat'],
-  ['two spellings', linkWith({ files: { 'a.yaml': '', 'A.yaml': '' } }), 'some disks take'],
-  ['a file below a file', linkWith({ files: { a: '', 'a/b': '' } }), 'some disks take'],
+  ['two spellings', linkWith({ files: { 'a.yaml': '', 'A.yaml': '' } }), 'some file systems treat'],
+  ['a file below a file', linkWith({ files: { a: '', 'a/b': '' } }), 'some file systems treat'],
 ];
 
 /** The worker rejects these. */
