@@ -1,4 +1,4 @@
-// Takes a backup of etcd, which the fault "Restore a backup of etcd" can restore.
+// Takes a backup of etcd, which the fault "Restore an etcd backup" can restore.
 import { showInformation } from '../notifications.ts';
 import { defineCommand } from './command.ts';
 import { hasCluster } from './picker-conditions.ts';

@@ -60,7 +60,7 @@ export interface PreviewAnswer {
   readonly uris: Readonly<Record<string, string>>;
 }
 
-/** What "Apply all" of a preview sends. */
+/** What "Apply" of a preview sends. */
 export interface PreviewManifests {
   readonly title: string;
   readonly manifests: readonly unknown[];

@@ -1,4 +1,4 @@
-// The manifests that "Apply all" of a preview sends: those of the objects in the picture. It runs in the worker.
+// The manifests that "Apply" of a preview sends: those of the objects in the picture. It runs in the worker.
 import { loadKustomize } from '../../lab-cluster/clients/kubectl/kustomize/load-kustomize.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import { stringAt } from '../../lab-cluster/clients/kubectl/values.ts';

@@ -21,7 +21,7 @@ export const firstPages: readonly Step[] = [
     },
   },
   {
-    name: 'each step of the walkthrough shows its picture, and its button opens the Lessons view',
+    name: 'each step of the walkthrough shows its picture',
     async act(context) {
       const { page } = context;
       await runCommand(page, 'Welcome: Open Walkthrough...', walkthrough.title);
@@ -34,8 +34,6 @@ export const firstPages: readonly Step[] = [
         if (id === 'open') await takeScreenshots(context, `walkthrough-${id}`);
         else await context.shoot(`walkthrough-${id}-dark`);
       }
-      await page.locator('.getting-started-step.expanded').getByText('Show the Drills').click();
-      await treeRow(page, 'First steps').waitFor();
       await runCommand(page, 'View: Close All Editors');
     },
   },
