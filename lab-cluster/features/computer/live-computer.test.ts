@@ -364,3 +364,16 @@ describe('a terminal on a node', () => {
     expect(shown).toContain('\nDescription=mine\n');
   });
 });
+
+test('saves nothing of a shared folder after its terminal has closed, not even a symbolic link', () => {
+  const editor = new Editor();
+  editor.run('ln -s a b; touch ~/note');
+  editor.computer.close(1);
+  editor.pass(0);
+  expect(
+    editor.computer
+      .save()
+      .files.map(([path]) => path)
+      .filter((path) => /shop|note/.test(path)),
+  ).toEqual(['/root/note']);
+});

@@ -40,6 +40,8 @@ export class LiveComputer {
   readonly #computer: Computer;
   readonly #terminals = new Map<number, LiveTerminal>();
   readonly #folders = new Map<string, SharedFolder>();
+  /** A symbolic link keeps a dropped folder in place. If that were saved, the folder could never get its name again. */
+  readonly #sharedPaths = new Set<string>();
   /** The folder in which each terminal was opened. */
   readonly #startFolders = new Map<number, SharedFolder | undefined>();
   /** Processes that have used up their turn. */
@@ -68,7 +70,7 @@ export class LiveComputer {
   }
 
   save(): SavedDisk {
-    return this.#computer.save([...this.#folders.values()].map(({ path }) => path));
+    return this.#computer.save([...this.#sharedPaths]);
   }
 
   terminal(number: number): LiveTerminal | undefined {
@@ -204,6 +206,7 @@ export class LiveComputer {
     for (let number = 2; files.linkFacts(path).ok; number++) path = `${wanted}-${number}`;
     const folder = new SharedFolder(files, key, path, this.#realModes);
     this.#folders.set(key, folder);
+    this.#sharedPaths.add(path);
     return folder;
   }
 }
