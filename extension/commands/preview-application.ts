@@ -20,15 +20,14 @@ export const previewApplication = defineCommand({
   ],
   async run(app, uri) {
     if (app.warnings.isHidden) return void showInformation('The preview is not available in a drill, because it would reveal the causes.');
-    const isManifest = (document: vscode.TextDocument): boolean => vscode.languages.match(manifestFiles(), document) > 0;
     // While the cluster view has the focus, no editor is active.
     const editors = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat();
-    const visible = editors.map((each) => each.document).find((each) => isManifest(each) || app.sources.claims(each));
+    const visible = editors.map((each) => each.document).find((each) => app.manifests.mayHaveManifests(each) || app.sources.claims(each));
     const chosen = uri instanceof vscode.Uri ? uri : visible?.uri;
     const sources = uri instanceof vscode.Uri && (await isFolder(uri)) ? app.sources.load() : await app.sources.editorFor(chosen);
     if (sources !== undefined && chosen !== undefined) return sources.showPicture(chosen);
     const document = uri instanceof vscode.Uri ? await vscode.workspace.openTextDocument(uri) : visible;
-    if (document === undefined || !isManifest(document))
+    if (document === undefined || vscode.languages.match(manifestFiles(), document) === 0)
       return void showInformation('Open a YAML file of the application that you want to see.');
     const { ApplicationPreview, previewedFiles } = await import('../views/application-preview.ts');
     app.clusterView.beginPreview(new ApplicationPreview(app, previewedFiles(app, document.uri.toString())));

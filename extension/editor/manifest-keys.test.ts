@@ -25,7 +25,6 @@ async function signsOf(user: User, name: string): Promise<readonly unknown[]> {
   if (name.startsWith('templates/')) await languages.api.setTextDocumentLanguage(document, 'helm');
   await user.waits(1);
   return [
-    context.get('kubelab.manifestActive'),
     (context.get('kubelab.manifestPaths') as readonly string[]).includes(document.uri.path),
     (languages.lenses.get(document) ?? []).length > 0,
     languages.api.getDiagnostics(document.uri).length > 0,
@@ -35,7 +34,9 @@ async function signsOf(user: User, name: string): Promise<readonly unknown[]> {
 test('recognises manifests in JSON and in the language helm, and leaves the files of other tools alone', () =>
   withUser({ files: { ...manifests, ...foreign }, hasCluster: false }, async (user) => {
     for (const name of Object.keys({ ...manifests, ...foreign }))
-      expect(await signsOf(user, name), name).toEqual(Array.from({ length: 4 }, () => name in manifests));
+      expect(await signsOf(user, name), name).toEqual(Array.from({ length: 3 }, () => name in manifests));
+    await user.runs('previewApplication');
+    expect(user.app.clusterView.hasPreview).toBe(false);
   }));
 
 test('keeps a JSON manifest valid through its quick fixes, and completes no YAML there', () =>

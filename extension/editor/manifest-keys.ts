@@ -3,24 +3,17 @@ import { vscode } from '../vscode.ts';
 import { type Manifests, manifestFiles } from './manifests.ts';
 
 export function createManifestKeys(manifests: Manifests): vscode.Disposable {
-  const sent = new Map<string, string>();
-  const set = (key: string, value: boolean | readonly string[]): void => {
-    if (sent.get(key) !== String(value)) void vscode.commands.executeCommand('setContext', key, value);
-    sent.set(key, String(value));
-  };
+  let sent: string | undefined;
   const update = (): void => {
-    const documents = vscode.workspace.textDocuments.filter(
-      (document) => manifests.canApply(document) && vscode.languages.match(manifestFiles(), document) > 0,
+    const paths = menuPaths(
+      vscode.workspace.textDocuments.filter(
+        (document) => manifests.canApply(document) && vscode.languages.match(manifestFiles(), document) > 0,
+      ),
     );
-    const active = vscode.window.activeTextEditor?.document;
-    set('kubelab.manifestPaths', menuPaths(documents));
-    set('kubelab.manifestActive', active !== undefined && documents.includes(active));
+    if (sent !== String(paths)) void vscode.commands.executeCommand('setContext', 'kubelab.manifestPaths', paths);
+    sent = String(paths);
   };
-  return vscode.Disposable.from(
-    manifests.onDidRead(update),
-    manifests.onDidClose(update),
-    vscode.window.onDidChangeActiveTextEditor(update),
-  );
+  return vscode.Disposable.from(manifests.onDidRead(update), manifests.onDidClose(update));
 }
 
 /** The values that `resourcePath` can have for these documents. A remote window uses the form of a URI. */

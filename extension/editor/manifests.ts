@@ -121,6 +121,11 @@ export class Manifests implements vscode.Disposable {
     return documents.some(({ isTemplate }) => !isTemplate) || problems.length > 0;
   }
 
+  /** For commands that look for a file among the visible ones. A YAML file counts while it is still empty. */
+  mayHaveManifests(document: vscode.TextDocument): boolean {
+    return vscode.languages.match(manifestFiles(), document) > 0 && (document.languageId !== 'json' || this.canApply(document));
+  }
+
   /** `warnings` are for the document's present text. */
   setWarnings(document: vscode.TextDocument, warnings: readonly Problem[]): void {
     const tracked = this.#tracked.get(document.uri.toString());

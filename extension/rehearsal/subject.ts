@@ -3,7 +3,6 @@ import { vscode } from '../vscode.ts';
 import { hasPath } from '../host/places.ts';
 import type { RehearsalOrder } from '../../lab-cluster/index.ts';
 import type { App } from '../app.ts';
-import { manifestFiles } from '../editor/manifests.ts';
 import { isFolder } from '../editor/workspace-files.ts';
 import { showInformation } from '../notifications.ts';
 import { titleOf, valuesText } from '../sources/file-names.ts';
@@ -29,9 +28,7 @@ export function chosenUris(app: App, clicked: unknown, selected: unknown): reado
   const given = (Array.isArray(selected) && selected.length > 0 ? selected : [clicked]).filter((each) => each instanceof vscode.Uri);
   if (given.length > 0) return given;
   const documents = [vscode.window.activeTextEditor ?? [], vscode.window.visibleTextEditors].flat().map(({ document }) => document);
-  const mayBeManifest = (document: vscode.TextDocument): boolean =>
-    vscode.languages.match(manifestFiles(), document) > 0 && (document.languageId !== 'json' || app.manifests.canApply(document));
-  const open = documents.find((each) => mayBeManifest(each) || app.sources.claims(each));
+  const open = documents.find((each) => app.manifests.mayHaveManifests(each) || app.sources.claims(each));
   if (open === undefined) void showInformation('Open a manifest of the application that you want to rehearse.');
   return open === undefined ? [] : [open.uri];
 }
