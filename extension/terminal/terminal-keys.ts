@@ -15,6 +15,8 @@ export const terminalKeybindings = [
   ...passedOn('alt', '. b c d f l u y', `${inShell} && !isMac`),
   ...MAC_ALT_KEYS.flatMap((key) => sent(`alt+${key}`, `\x1b${key}`, `${inShell} && isMac`)),
   ...['ctrl+/', 'ctrl+shift+-'].flatMap((key) => sent(key, '\x1f', inShell)),
+  // It replaces Ctrl+W in a browser, where VS Code's own binding is disabled.
+  ...sent('ctrl+backspace', '\x17', `${inShell} && !isMac`),
   // Ctrl+V is missing, because it pastes on Windows. There Ctrl+Q selects a block.
   ...passedOn('ctrl', 'j o q 6 \\', inEditor),
   ...passedOn('alt', '3 6', `${inEditor} && !isMac`),
