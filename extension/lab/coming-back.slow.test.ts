@@ -51,6 +51,20 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
     expect(user.transcript.match(/status.*are not kept/g)).toHaveLength(1);
   }));
 
+test('a lesson asks before it replaces a waiting cluster that has objects from the user’s own files', () =>
+  withUser({ files, course: smallCourse, hasCluster: false }, async (user) => {
+    const starts = async (): Promise<void> => {
+      await user.runs('openLesson', 'lessons/paint');
+      await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
+    };
+    await starts();
+    await user.runs('applyFile', user.uri('own.yaml'));
+    await presses(user, { type: 'leave' });
+    await starts();
+    expect(user.transcript).toContain('Replace the cluster of your last lesson?');
+    await switches(user, 'Lesson’s cluster', 'own');
+  }));
+
 test('a link and an exam task wait with their work, and the link stays isolated', () =>
   withUser({ files, course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasSamples: true }, async (user) => {
     await user.has(files['own.yaml'], 1);

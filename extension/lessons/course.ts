@@ -39,9 +39,10 @@ type Place =
 interface NotedLesson {
   readonly id: string;
   readonly drill: SavedDrill | undefined;
-  /** Earlier releases noted neither of these. */
+  /** Earlier releases noted none of these. */
   readonly title?: string;
   readonly task?: number;
+  readonly hasOwnObjects?: boolean;
 }
 
 const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.';
@@ -182,8 +183,10 @@ export class Course implements vscode.Disposable {
   /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a waiting cluster again. */
   async start(id: string, task: number): Promise<void> {
     const waiting = this.#services.keeper.waiting.find((other) => ownerOf(other) === 'lesson')?.lesson as NotedLesson | undefined;
-    if (task === 0 || waiting?.id !== id || waiting.task !== task) await this.#start(id, task, undefined);
-    else await this.resume(waiting);
+    if (task !== 0 && waiting?.id === id && waiting.task === task) return this.resume(waiting);
+    const detail = 'You also used it with your own files. Its objects will be lost. Your files are kept.';
+    const question = { message: 'Replace the cluster of your last lesson?', detail, action: 'Replace Cluster' };
+    if (waiting?.hasOwnObjects !== true || (await this.#services.confirm(question))) await this.#start(id, task, undefined);
   }
 
   /** Continues a lesson or an exam task that the user has left. */
@@ -199,7 +202,10 @@ export class Course implements vscode.Disposable {
     if (this.#isStarting) return;
     if (this.teacher.isRecording) throw new Error(IS_RECORDING);
     if (this.exams.running === 'practice') this.exams.panel.dispose();
-    if (ownerOf(keeper.running) === 'lesson') void starter.stop();
+    if (ownerOf(keeper.running) === 'lesson') {
+      if (this.#running !== undefined) this.#noteLesson(this.#running);
+      void starter.stop();
+    }
     this.#panel.dispose();
     await Promise.all([this.#restoring, starter.continueOwn()]);
   }
@@ -310,6 +316,7 @@ export class Course implements vscode.Disposable {
       onChange: () => this.#runningChanged(),
     });
     this.#attempts += 1;
+    this.#running.hasOwnObjects = isContinued && noted?.hasOwnObjects === true;
     this.#wasOver = isContinued && this.#running.isOver;
     this.#place = { at: 'lesson' };
     // A drill that continues without its page gets no terminal.
@@ -381,8 +388,8 @@ export class Course implements vscode.Disposable {
     this.#update();
   }
 
-  #noteLesson({ entry, drill, record }: RunningLesson): void {
-    const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task };
+  #noteLesson({ entry, drill, record, hasOwnObjects }: RunningLesson): void {
+    const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task, hasOwnObjects };
     this.#services.keeper.running = { shelf: 'lesson-cluster', lesson };
   }
 
