@@ -110,7 +110,7 @@ function warnOfBytes(warnings: string[], here: string, { resources }: Container)
 function warnOfHiddenVariables(warnings: string[], here: string, { env = [] }: Container): void {
   if (env.length < 2) return;
   const names = new Set<string>();
-  for (const [index, { name, value = '', valueFrom }] of env.entries()) {
+  for (const [index, { name = '', value = '', valueFrom }] of env.entries()) {
     const reference = `$(${name})`;
     const hides = valueFrom !== undefined || value === reference || !value.includes(reference);
     if (names.has(name) && hides)
