@@ -1,4 +1,5 @@
 // Applies all objects of a preview as one request, and remembers their files.
+import { type UnderlinedError, underlinedError } from '../editor/refusals.ts';
 import { vscode } from '../vscode.ts';
 import { applyManifests } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { apiForFile } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -24,17 +25,20 @@ export async function applyPreviewed(
   const isAccepted = outcomes.every(({ ok }) => ok);
   const refs = outcomes.flatMap(({ ref }) => ref ?? []);
   const sent = { verb: 'apply', isAccepted } as const;
+  let cause: UnderlinedError | undefined;
   for (const { uri: file, name, text, outlines } of files) {
     const uri = vscode.Uri.parse(file);
     app.clusterView.noteSources({ uri, text }, outlines, refs);
     if (built === undefined) app.sentManifests.fire({ ...sent, text, source: name.slice(name.lastIndexOf('/') + 1), uri });
     const document = vscode.workspace.textDocuments.find((each) => each.uri.toString() === file);
     await app.refusals.show(document, outcomes);
+    // An invalid manifest was not sent, so its error is not the cause.
+    if (leftOut.length === 0) cause ??= underlinedError(document, text);
   }
   const [first] = files;
   if (built !== undefined)
     app.sentManifests.fire({ ...sent, text: built, source: 'kustomized.yaml', uri: first && vscode.Uri.parse(first.uri) });
-  showOutcomes(app, outcomes, { verdicts: await verdictsOf(app) });
+  showOutcomes(app, outcomes, { cause, verdicts: await verdictsOf(app) });
   if (leftOut.length > 0)
     void showWarning(`Invalid manifests were not sent: ${listed(leftOut.map((place) => place.replace(', line ', ':')))}.`);
   return isAccepted;

@@ -8,7 +8,7 @@ import type { ObjectRef } from '../../lab-cluster/clients/kubectl/resources.ts';
 import type { Verdicts } from '../../lab-cluster/index.ts';
 import { refOfManifest } from '../kube/resources.ts';
 import { namesOf } from '../kube/manifest-names.ts';
-import { isUnreadablePatch, ownErrors } from '../editor/refusals.ts';
+import { isUnreadablePatch, type UnderlinedError, underlinedError } from '../editor/refusals.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
@@ -54,6 +54,7 @@ function refsOf(app: App, manifests: readonly unknown[]): readonly ObjectRef[] {
 interface Shown {
   /** The file in which all errors of the server are underlined. */
   readonly underlinedIn?: string;
+  readonly cause?: UnderlinedError | undefined;
   readonly verdicts?: Verdicts | undefined;
 }
 
@@ -64,11 +65,11 @@ interface Sent extends Shown {
 async function send(app: App, { text, source, document }: ManifestText, verb: 'apply' | 'delete'): Promise<Sent | undefined> {
   const { objects, errors } = await app.reader.call('objects', { text, source });
   const unread = errors.map(unreadable);
-  const advice = objects.length === 0 && errors.length > 0 && document !== undefined ? underlinedError(document, text) : undefined;
+  const advice = objects.length === 0 && errors.length > 0 ? underlinedError(document, text) : undefined;
   if (advice !== undefined) {
     app.log('', `$ kubectl ${verb} -f ${source}`, ...errors);
     // A warning disappears by itself, and the error stays underlined.
-    void showWarning(`Nothing was sent. ${source}, ${advice}`);
+    void showWarning(`Nothing was sent. ${source}, line ${advice.line}: ${advice.sentence}`);
     return undefined;
   }
   if (objects.length === 0) {
@@ -90,9 +91,8 @@ async function send(app: App, { text, source, document }: ManifestText, verb: 'a
       app.clusterView.noteSources({ uri: document.uri, text: document.getText() }, app.manifests.of(document)?.documents ?? [], refs);
     }
     const isUnderlined = await app.refusals.show(document, outcomes);
-    const cause = document && outcomes.some(({ status }) => isUnreadablePatch(status)) ? underlinedError(document, text) : undefined;
-    if (cause !== undefined) void showWarning(`Rejected. ${source}, ${cause}`);
-    return { outcomes, ...(isUnderlined && { underlinedIn: source }) };
+    const cause = verb === 'apply' ? underlinedError(document, text) : undefined;
+    return { outcomes, cause, ...(isUnderlined && { underlinedIn: source }) };
   } catch (error) {
     app.log(`error: ${textOf(error)}`);
     showFailure(app, `${verb === 'apply' ? 'Apply' : 'Delete'} ${source}`, error);
@@ -106,15 +106,6 @@ export async function readTarget(app: App, { text, source }: ManifestText): Prom
   if (errors.length === 0 && objects.length > 0) return objects;
   showOutcomes(app, errors.length > 0 ? errors.map(unreadable) : [unreadable('error: no objects passed to apply')]);
   return undefined;
-}
-
-/** The editor's words for the first error in this part of a document. They are plainer than the parser's, and name the right line. */
-function underlinedError(document: vscode.TextDocument, text: string): string | undefined {
-  const start = document.getText().indexOf(text);
-  if (start < 0) return undefined;
-  const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
-  const found = ownErrors(document).find(({ range }) => part.contains(range.start));
-  return found && `line ${found.range.start.line + 1}: ${found.message}`;
 }
 
 function unreadable(line: string): Outcome {
@@ -132,13 +123,21 @@ export async function showRequest(app: App): Promise<void> {
   if (isFirst) await globalState.update(hasReplayedKey, true);
 }
 
-export function showOutcomes(app: App, outcomes: readonly Outcome[], { underlinedIn, verdicts }: Shown = {}): void {
-  const text = outcomeText(outcomes);
+/** The server's words follow only if some errors are not underlined. The output channel always has them. */
+function rejectedText(outcomes: readonly Outcome[], { sentence, line }: UnderlinedError, underlinedIn: string | undefined): string {
+  if (underlinedIn === undefined) return `${sentence} · ${outcomeText(outcomes)}`;
+  const count = outcomes.length === 1 ? '' : ` ${outcomes.filter(({ ok }) => !ok).length} of ${outcomes.length} objects`;
+  return `${sentence} · Rejected${count}: ${underlinedIn}, line ${line}`;
+}
+
+export function showOutcomes(app: App, outcomes: readonly Outcome[], { underlinedIn, cause, verdicts }: Shown = {}): void {
+  const text = cause === undefined ? outcomeText(outcomes) : rejectedText(outcomes, cause, underlinedIn);
   if (outcomes.every((outcome) => outcome.ok)) {
     vscode.window.setStatusBarMessage(acceptedText(outcomes, verdicts), 8000);
     return;
   }
-  if (underlinedIn !== undefined && app.clusterView.isVisible && !app.clusterView.showsPast) {
+  const isInView = app.clusterView.isVisible && !app.clusterView.showsPast && !outcomes.some(({ status }) => isUnreadablePatch(status));
+  if (underlinedIn !== undefined && isInView) {
     // The view explains the error and the file underlines the fields. A message would cover one of them.
     vscode.window.setStatusBarMessage(`$(error) Rejected: the errors are underlined in ${underlinedIn}`, 12_000);
     return;

@@ -1,4 +1,5 @@
 // Runs when the user clicks the CodeLens Diff: sends the manifest as a dry run, and shows the present and the future objects side by side.
+import { underlinedError } from '../editor/refusals.ts';
 import type { App } from '../app.ts';
 import { applyManifests } from '../../lab-cluster/clients/kubectl/apply.ts';
 import { showInformation } from '../notifications.ts';
@@ -34,7 +35,10 @@ async function diffText(app: App, manifest: ManifestText): Promise<void> {
   app.log(...outcomes.flatMap((outcome) => outcome.lines));
   const isUnderlined = await app.refusals.show(manifest.document, outcomes);
   if (outcomes.some((outcome) => !outcome.ok)) {
-    showOutcomes(app, outcomes, isUnderlined ? { underlinedIn: manifest.source } : {});
+    showOutcomes(app, outcomes, {
+      cause: underlinedError(manifest.document, manifest.text),
+      ...(isUnderlined && { underlinedIn: manifest.source }),
+    });
     return;
   }
   await showDifference(app, outcomes, manifest.source);

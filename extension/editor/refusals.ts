@@ -8,6 +8,14 @@ import type { ManifestOutline, Problem } from '../../lab-cluster/clients/manifes
 import type { Manifests } from './manifests.ts';
 import { explainedDiagnostic } from './original-texts.ts';
 
+const SERVER = 'kubelab API server';
+
+export interface UnderlinedError {
+  readonly sentence: string;
+  /** Counted from 1. */
+  readonly line: number;
+}
+
 export class Refusals implements vscode.Disposable {
   readonly #reader: ManifestClient;
   readonly #manifests: Manifests;
@@ -94,10 +102,25 @@ export function isUnreadablePatch(status: Status | undefined): boolean {
 }
 
 /** The errors that the editor has found without the API server. */
-export function ownErrors({ uri }: vscode.TextDocument): readonly vscode.Diagnostic[] {
+function ownErrors(document: vscode.TextDocument): readonly vscode.Diagnostic[] {
+  return errorsFrom('kubelab', document);
+}
+
+/** The first error in this part of a document. Its words are plainer than those of the parser or the server. */
+export function underlinedError(document: vscode.TextDocument | undefined, sent: string): UnderlinedError | undefined {
+  // A single manifest is sent after empty lines, so that its line numbers stay right.
+  const text = sent.trimStart();
+  const start = document?.getText().indexOf(text) ?? -1;
+  if (document === undefined || start < 0) return undefined;
+  const part = new vscode.Range(document.positionAt(start), document.positionAt(start + text.length));
+  const found = [...ownErrors(document), ...errorsFrom(SERVER, document)].find(({ range }) => part.contains(range.start));
+  return found && { sentence: found.message, line: found.range.start.line + 1 };
+}
+
+function errorsFrom(author: string, { uri }: vscode.TextDocument): readonly vscode.Diagnostic[] {
   return vscode.languages
     .getDiagnostics(uri)
-    .filter(({ source, severity }) => source === 'kubelab' && severity === vscode.DiagnosticSeverity.Error);
+    .filter(({ source, severity }) => source === author && severity === vscode.DiagnosticSeverity.Error);
 }
 
 /** Scrolls to the first error, unless it is visible. */
@@ -113,6 +136,6 @@ function diagnosticOf(document: vscode.TextDocument, shift: number, problem: Pro
   const { start, end } = problem;
   const range = new vscode.Range(document.positionAt(start + shift), document.positionAt(end + shift));
   const diagnostic = explainedDiagnostic(range, problem, vscode.DiagnosticSeverity.Error);
-  diagnostic.source = 'kubelab API server';
+  diagnostic.source = SERVER;
   return diagnostic;
 }

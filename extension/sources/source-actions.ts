@@ -21,7 +21,7 @@ import { type Plan, releaseOf } from './plan.ts';
 import type { Releases } from './releases.ts';
 import type { App } from '../app.ts';
 import type { SourceDiagnostics } from './source-diagnostics.ts';
-import type { Failure, Question, SourceCheck, Spot } from './source-protocol.ts';
+import type { Failure, Question, SourceCheck, Spot, SpotProblem } from './source-protocol.ts';
 import type { Verb } from './source-support.ts';
 import { unsavedTexts } from './uris.ts';
 
@@ -145,7 +145,9 @@ export class SourceActions {
     }
     if (!ok) {
       const failed = release === undefined ? outcomes : outcomes.filter((outcome) => !outcome.ok);
-      return showOutcomes(app, failed, refused === undefined ? {} : { underlinedIn: nameIn(target.source, refused.path) });
+      if (refused === undefined) return showOutcomes(app, failed);
+      const cause = { sentence: refused.explanation ?? refused.message, line: refused.start[0] + 1 };
+      return showOutcomes(app, outcomes, { cause, underlinedIn: nameIn(target.source, refused.path) });
     }
     if (verb === 'diff') return showDifference(app, outcomes, titleOf(target));
     const verdicts = verb === 'apply' ? await verdictsOf(app) : undefined;
@@ -160,7 +162,7 @@ export class SourceActions {
   }
 
   /** Returns the first place, if all refusals have one. */
-  async #underline({ target, unsaved, check }: Prepared, outcomes: readonly Outcome[]): Promise<Spot | undefined> {
+  async #underline({ target, unsaved, check }: Prepared, outcomes: readonly Outcome[]): Promise<SpotProblem | undefined> {
     const failed = outcomes.filter(({ ok }) => !ok);
     const textOf = (names: ManifestNames): string | undefined => {
       const ref = refOfManifest(names, target.namespace);

@@ -51,7 +51,7 @@ export const apiServer: readonly Step[] = [
         await card(frame, /refused.*is invalid/).waitFor();
       };
       await takeScreenshots(context, '14-refused', applyRejected);
-      if ((await toast(page, 'is invalid').count()) > 0) throw new Error('a notification repeats the error that the cluster view shows');
+      if ((await toast(page, 'Rejected').count()) > 0) throw new Error('a notification repeats the error that the cluster view shows');
       await runCommand(page, 'Notifications: Clear All Notifications');
       await editorTab(page, 'deployment.yaml').click();
       await typeOver(page, 'web-other', 'app: web');
