@@ -15,7 +15,21 @@ if (folder === undefined || (flag !== undefined && (flag !== '--kubeconfig' || k
 }
 const server = kubeconfig === undefined ? undefined : new DryRuns(readFileSync(kubeconfig, 'utf8'));
 
-const sums = { files: 0, documents: 0, templates: 0, errors: 0, real: 0, 'false alarms': 0, unconfirmed: 0, 'not seen': 0 };
+/** The errors that come before validation: of syntax, kind, type or field name. */
+const STOPS_EARLY =
+  /yaml: |(?:apiVersion|kind) not set|no matches for kind|cannot be handled as|strict decoding error|rules were not checked/;
+
+const sums = {
+  files: 0,
+  documents: 0,
+  templates: 0,
+  errors: 0,
+  real: 0,
+  'false alarms': 0,
+  unconfirmed: 0,
+  'not reached': 0,
+  'not seen': 0,
+};
 
 for (const file of manifestFiles(folder)) {
   const text = readText(file);
@@ -52,11 +66,16 @@ function compareWithServer(file: string, text: string, document: ManifestOutline
     sums['not seen'] += 1;
     console.log(`NOT SEEN ${place}: ${verdict.refusal.replaceAll('\n', ' ')}`);
   }
-  for (const { message } of errors) {
-    // The server stops at the first kind of error, so its message may not contain every error.
-    const confirmed = isConfirmed(verdict.refusal, message);
-    sums[confirmed ? 'real' : 'unconfirmed'] += 1;
-    if (!confirmed) console.log(`UNCONFIRMED ${place}: ${message}\n    server: ${verdict.refusal.replaceAll('\n', ' ')}`);
+  const { refusal } = verdict;
+  const others = errors.filter(
+    ({ message, original = message }) => ![message, ...original.split('\n')].some((each) => isConfirmed(refusal, each)),
+  );
+  sums.real += errors.length - others.length;
+  // The editor goes on after an error at which the server stops, so the server can neither confirm nor refute the others.
+  const hasStopped = others.length < errors.length && STOPS_EARLY.test(refusal);
+  for (const { message } of others) {
+    sums[hasStopped ? 'not reached' : 'unconfirmed'] += 1;
+    if (!hasStopped) console.log(`UNCONFIRMED ${place}: ${message}\n    server: ${refusal.replaceAll('\n', ' ')}`);
   }
 }
 
