@@ -20,7 +20,7 @@ export function showFinding(terminal: Terminal, finding: Finding): void {
     { text: explanation, tone: 'strong' },
     { text: name === undefined ? '' : ` [${name}]`, tone: 'faint' },
   ]);
-  if (excerpt !== undefined && excerpt.end > excerpt.start) {
+  if (excerpt !== undefined && excerpt.end > excerpt.start && !isInSecret(excerpt)) {
     const [text, mark] = markedLine(excerpt, column, Math.max(MIN_WIDTH, terminal.columns - margin.length - 4));
     write(` ${line} | `, text, 'plain');
     write(`${margin} | `, mark, tone);
@@ -29,6 +29,12 @@ export function showFinding(terminal: Terminal, finding: Finding): void {
   for (const original of excerpt?.original?.split('\n') ?? []) write(`${margin} = Kubernetes says: `, original, 'faint');
   for (const title of fixes) write(`${margin} = quick fix: `, title, 'faint');
   terminal.write([]);
+}
+
+/** Some CI jobs have a terminal, and their logs must not show the values of a Secret. */
+function isInSecret({ text, start }: NonNullable<Finding['excerpt']>): boolean {
+  const end = text.indexOf('\n---', start);
+  return /\bkind"?: *["']?Secret\b/i.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end));
 }
 
 /** A long line is cut around the mistake, so that the mark stays under it. */

@@ -185,6 +185,11 @@ test("keeps the server's message in JSON, beside the explanation", () => {
 
 test.each([
   ['a short line', 'data: { a: 12 }', ' 4 | data: { a: 12 }\n   |            ^^\n   = Kubernetes says: json: cannot'],
+  [
+    'a Secret only by its position',
+    '---\napiVersion: v1\nkind: Secret\nmetadata: { name: a }\ndata: { a: b-c }',
+    'as a string.\n   = Kubernetes says',
+  ],
   ['a tab', 'data:\n\ta: b', ' 5 | → a: b\n   | ^^\n'],
   ['a long line', `data: { b: ${'x'.repeat(99)}, a: 12 }`, ' 4 | …xxxxxx, a: 12 }\n   |             ^^\n'],
 ])('marks the mistake in %s on a terminal', (_, fields, expected) => {

@@ -161,7 +161,7 @@ but will fail, may fail or can hang, such as a selector that matches no pod. Not
                      .json files in it and below, at most 10,000 (node_modules and .git are left out). A Helm chart (its
                      folder, one of its files, or a .tgz) and a kustomize overlay are rendered, also inside a folder
   --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
-                     json: a list of {file, line, column, severity, message, fixes}. Those warnings also have name and outcome.
+                     json: a list of {file, line, column, severity, message, explanation, fixes}. Those warnings add name and outcome.
                      A problem of a chart or an overlay can have related, a list of {file, line, column, message}
   --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates outside
                      a chart, bases from the internet, and custom resources whose definition is in none of the files

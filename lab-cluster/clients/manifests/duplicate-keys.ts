@@ -1,4 +1,5 @@
 // Warns about duplicate keys in a map. kubectl accepts them and uses the last one, but they are usually a mistake.
+import { code } from './explain/words.ts';
 import { type Pair, visit } from 'yaml';
 import { keyText, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { offsetOfLine } from '../kubectl/yaml-text.ts';
@@ -23,7 +24,7 @@ export function duplicateProblems(text: string, document: YamlDocument): readonl
         const mayStartItem = typeof position === 'number' && earlier === map.items[0];
         const repair = mayStartItem ? 'Start a new item with `- `, or remove one' : 'Merge the two, or remove one';
         const message = `${JSON.stringify(key)} is already set in this map: only the last one counts.`;
-        const explanation = `\`${key}\` appears twice. ${repair}. Only the last one counts.`;
+        const explanation = `${code(key)} appears twice. ${repair}. Only the last one counts.`;
         problems.push({
           ...range,
           severity: 'warning',

@@ -7,6 +7,7 @@ import { topMap, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { quotedValue, SELECTOR_MISMATCH } from './explain/consequences.ts';
 import { explainMistake } from './explain/explain-mistake.ts';
 import { intentFixes } from './explain/intent-fixes.ts';
+import { allowedValues } from './explain/intents.ts';
 import type { Mistake } from './explain/mistake-types.ts';
 import { unmatchedLabels } from './explain/rule-sentences.ts';
 import { isWrongType } from './explain/shapes.ts';
@@ -74,7 +75,12 @@ export function serverMessage({ reason, field, message }: ManifestProblem): stri
   return reason === 'UnknownField' || field === '' || message.startsWith(field) ? message : `${field}: ${message}`;
 }
 
-function messageOf({ finding }: Mistake): string {
+function messageOf({ finding, kind, object }: Mistake): string {
+  const lacksMetadata = finding.field === 'metadata.name' && valueAt(object, ['metadata']) === undefined;
+  return lacksMetadata ? `metadata.name: Required value: this ${kind.kind} has no metadata, so it has no name.` : messageWithHint(finding);
+}
+
+export function messageWithHint(finding: ManifestProblem): string {
   const message = serverMessage(finding);
   return finding.suggestion === undefined
     ? message
@@ -95,7 +101,7 @@ function markOf(text: string, document: YamlDocument, mistake: Mistake): Range |
       ? ['port']
       : SELECTOR_MISMATCH.test(finding.message)
         ? unmatchedLabels(mistake).map(([label]) => label)
-        : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ?? []);
+        : (/equal to (\S+) limit of/.exec(finding.message)?.slice(1) ?? (allowedValues(finding.message).length > 0 ? ['type'] : []));
   const entry = entries.map((name) => placeOf(document, [...finding.path, name])).find((each) => each.complete);
   return underline(entry ?? place, text);
 }

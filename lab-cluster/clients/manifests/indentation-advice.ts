@@ -27,8 +27,10 @@ export function indentationAdvice(text: string, start: number): SyntaxAdvice | u
   const spaces = distance(nearest, here);
   if (spaces > MAX_SPACES) return undefined;
   const isTooFar = here.column > nearest.column;
+  const count = spaces === 1 ? 'one space' : `${spaces} spaces`;
   return {
-    message: `${isTooFar ? 'Unindent' : 'Indent'} \`${here.name}\` by ${counted(spaces, 'space')}, to line it up with \`${nearest.name}\` above.`,
+    message: `\`${here.name}\` is indented ${count} too ${isTooFar ? 'far' : 'little'}: it belongs in the column of \`${nearest.name}\` above.`,
+    explanation: `${isTooFar ? 'Unindent' : 'Indent'} \`${here.name}\` by ${counted(spaces, 'space')}, to line it up with \`${nearest.name}\` above.`,
     fixes: [
       {
         title: `Move \`${here.name}\` below \`${nearest.name}\``,

@@ -24,15 +24,15 @@ describe('reading manifests', () => {
     const text = sample('broken/my-app.yaml');
     const { problems, documents } = read(text);
     expect(documents.map((document) => document.kind)).toEqual(['Namespace', 'Deployment', 'Service']);
-    expect(problems.map((problem) => `${lineOf(text, problem)} ${problem.explanation?.split(' above')[0] ?? '---'}`)).toEqual([
+    expect(problems.map((problem) => `${lineOf(text, problem)} ${problem.explanation?.split(' above')[0]}`)).toEqual([
       '3 Add `metadata:`',
-      '5 ---',
+      '5 Add a line `---`',
       '7 Add `metadata:`',
       '8 Add `spec:`',
       '13 Add `metadata:`',
       '15 Add `spec:` → `containers:`',
       '17 Add `ports:`',
-      '21 ---',
+      '21 Add a line `---`',
       '23 Add `metadata:`',
       '24 Add `spec:` → `selector:`',
       '25 Add `ports:`',

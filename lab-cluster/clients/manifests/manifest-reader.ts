@@ -208,7 +208,8 @@ function missingSeparator(start: number): Problem {
     end: start + 'apiVersion'.length,
     severity: 'warning',
     code: 'yaml',
-    message: 'Add a line `---` above this one. Without it, kubectl reads both manifests as one.',
+    message: 'Another manifest begins here: a line `---` is missing above it, so kubectl reads both as one.',
+    explanation: 'Add a line `---` above this one. Without it, kubectl reads both manifests as one.',
     fixes: [{ title: 'Insert `---` above', changes: [{ start, end: start, text: '---\n' }] }],
   };
 }

@@ -66,8 +66,7 @@ export interface Reading {
 /** Checks one object with the API server's rules. */
 export type CheckObject = (object: unknown, catalogFor: CatalogFor) => readonly ManifestProblem[];
 
-export interface SyntaxAdvice {
-  readonly message: string;
+export interface SyntaxAdvice extends Pick<Problem, 'message' | 'explanation'> {
   /** The range to underline. Absent: the first word of the line. */
   readonly range?: Range;
   readonly fixes: readonly Fix[];

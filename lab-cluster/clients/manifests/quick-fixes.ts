@@ -32,7 +32,8 @@ export function quickFixes(text: string, document: YamlDocument, value: unknown,
   const object = valueAt(value, root);
   if (!isMap(object) || finding.isOfLaterRelease === true) return [];
   if (finding.reason === 'UnknownField') {
-    const change = intent.type !== 'rename' ? removeField(text, document, finding.path) : undefined;
+    // Without its `sops` field, an encrypted file can never be decrypted.
+    const change = intent.type !== 'rename' && finding.path.at(-1) !== 'sops' ? removeField(text, document, finding.path) : undefined;
     return change === undefined
       ? []
       : [{ title: `Remove \`${finding.path.at(-1)}\``, changes: [change], ...(intent.type !== 'unknown' && { isLastResort: true }) }];

@@ -53,7 +53,7 @@ test.each([
   const text = pod.replace(right, wrong);
   const [problem, ...others] = read(text);
   expect(others).toEqual([]);
-  expect(problem?.message).toMatch(message);
+  expect(problem?.explanation).toMatch(message);
   expect(text.slice(problem?.start, problem?.end)).toBe(underlined);
   expect(readObjects(text).errors, 'kubectl rejects it too').toHaveLength(1);
   expect(read(applyFix(text, problem))).toEqual([]);

@@ -13,6 +13,17 @@ interface Failure {
   readonly line: number | undefined;
 }
 
+/** Names of lists, by a field that their items typically have. */
+const LIST_BY_ITEM_FIELD: readonly (readonly [field: string, list: string])[] = [
+  ['image', 'containers'],
+  ['containerPort', 'ports'],
+  ['targetPort', 'ports'],
+  ['port', 'ports'],
+  ['protocol', 'ports'],
+  ['mountPath', 'volumeMounts'],
+  ['value', 'env'],
+];
+
 /** Finds characters that YAML does not allow. They often cause all other errors in the document. */
 export function characterProblem(text: string, failure: Failure): Problem | undefined {
   const start = startOfLine(text, failure.line ?? 0);
@@ -23,7 +34,9 @@ export function characterProblem(text: string, failure: Failure): Problem | unde
 /** With non-breaking spaces a document may still be valid YAML, but with other keys than it seems to have. */
 export function copiedSpacesProblem(text: string): Problem | undefined {
   const advice = copiedSpacesAdvice(text);
-  return advice?.range && { ...advice.range, severity: 'error', code: 'yaml', message: advice.message, fixes: advice.fixes };
+  if (advice === undefined) return undefined;
+  const { range, ...words } = advice;
+  return range && { ...range, severity: 'error', code: 'yaml', ...words };
 }
 
 export function syntaxProblem(text: string, failure: Failure): Problem {
@@ -35,7 +48,12 @@ export function syntaxProblem(text: string, failure: Failure): Problem {
   }
   const start = startOfLine(text, failure.line ?? 0);
   const words = parserMessage(failure);
-  const advice = quoteAdvice(text, words) ?? spaceAdvice(text, start, words) ?? colonAdvice(text, start) ?? indentationAdvice(text, start);
+  const advice =
+    quoteAdvice(text, words) ??
+    spaceAdvice(text, start, words) ??
+    colonAdvice(text, start) ??
+    listAdvice(text, start, words) ??
+    indentationAdvice(text, start);
   return problemOf(text, start, failure, advice);
 }
 
@@ -47,10 +65,11 @@ function problemOf(text: string, start: number, failure: Failure, advice: Syntax
   const message = parserMessage(failure);
   const range = advice?.range ?? firstWord(text, start);
   const explanation =
+    advice?.explanation ??
     advice?.message ??
     PARSER_ADVICE.find(([pattern]) => pattern.test(message))?.[1] ??
     `This is not valid YAML: ${message.replace(/^yaml: /, '')}.`;
-  const full = advice === undefined ? `This document cannot be read: ${message}` : `${explanation} (${message})`;
+  const full = advice === undefined ? `This document cannot be read: ${message}` : `${advice.message} (${message})`;
   return { ...range, severity: 'error', code: 'yaml', message: full, explanation, original: message, fixes: advice?.fixes ?? [] };
 }
 
@@ -87,7 +106,8 @@ function copiedSpacesAdvice(text: string): SyntaxAdvice | undefined {
     return { start: match.index, end: match.index + match[0].length, text: ' '.repeat(match[0].length) };
   });
   return {
-    message: 'Replace all non-breaking spaces with ordinary ones. They probably come from a web page.',
+    message: 'These are non-breaking spaces, probably copied from a web page. YAML needs ordinary spaces.',
+    explanation: 'Replace all non-breaking spaces with ordinary ones. They probably come from a web page.',
     range: { start: found.index, end: found.index + found[0].length },
     fixes: [{ title: 'Replace the non-breaking spaces of this document', changes }],
   };
@@ -95,7 +115,14 @@ function copiedSpacesAdvice(text: string): SyntaxAdvice | undefined {
 
 function tabAdvice(text: string, start: number): SyntaxAdvice | undefined {
   const [repair] = tabRepairs(text, start);
-  return repair && { message: repair.sentence, range: repair.range, fixes: [{ title: repair.title, changes: repair.changes }] };
+  return (
+    repair && {
+      message: 'YAML does not allow tabs for indentation: use spaces.',
+      explanation: repair.sentence,
+      range: repair.range,
+      fixes: [{ title: repair.title, changes: repair.changes }],
+    }
+  );
 }
 
 /** The ways to replace the tabs in the indentation of the line at `start`. The author's editor may have shown them in any width. */
@@ -145,7 +172,8 @@ function fenceAdvice(text: string, start: number): SyntaxAdvice | undefined {
   const newline = text.indexOf('\n', start);
   const change = { start, end: newline < 0 ? text.length : newline + 1, text: '' };
   return {
-    message: 'Remove this line. It belongs to Markdown, not to the manifest.',
+    message: 'This line belongs to Markdown and not to the manifest.',
+    explanation: 'Remove this line. It belongs to Markdown, not to the manifest.',
     range: { start, end: start + line.length },
     fixes: [{ title: 'Remove the line', changes: [change] }],
   };
@@ -158,7 +186,8 @@ function quoteAdvice(text: string, words: string): SyntaxAdvice | undefined {
   if (open === null) return undefined;
   const start = open.index + open[0].indexOf(open[1] ?? '');
   return {
-    message: 'This quote is never closed. Add the closing quote.',
+    message: 'This quote is never closed.',
+    explanation: 'This quote is never closed. Add the closing quote.',
     range: { start, end: open.index + open[0].trimEnd().length },
     fixes: [],
   };
@@ -173,7 +202,12 @@ function spaceAdvice(text: string, start: number, words: string): SyntaxAdvice |
     const at = lineStart + key.length;
     const name = key.replace(/^[ -]*/, '');
     const fixes = [{ title: `Insert a space after \`${name}\``, changes: [{ start: at, end: at, text: ' ' }] }];
-    return { message: `Add a space after \`${name}\`.`, range: { start: at - name.length, end: at }, fixes };
+    return {
+      message: `A space is missing after \`${name}\`.`,
+      explanation: `Add a space after \`${name}\`.`,
+      range: { start: at - name.length, end: at },
+      fixes,
+    };
   }
   return undefined;
 }
@@ -189,6 +223,20 @@ function colonAdvice(text: string, start: number): SyntaxAdvice | undefined {
     message: 'This value contains a colon followed by a space, so it needs quotes.',
     range,
     fixes: [{ title: 'Put the value in quotes', changes: [{ ...range, text: quoted }] }],
+  };
+}
+
+/** Finds a list item directly in a map, where the line with the name of the list is missing. */
+function listAdvice(text: string, start: number, words: string): SyntaxAdvice | undefined {
+  const isItem = /^[ ]*- /.test(lineAt(text, start));
+  if (!isItem || !/did not find expected key|block sequence entries are not allowed/.test(words)) return undefined;
+  const item = text.slice(start).split(/\n[ \t]*(?:-[ \t]|#|\n)/)[0] ?? '';
+  const list = LIST_BY_ITEM_FIELD.find(([field]) => new RegExp(`(?:^|[\\s-])${field}:`).test(item))?.[1];
+  const example = list === undefined ? '' : `, probably \`${list}:\``;
+  return {
+    message: `This list item is directly in a map. The line with the name of its list is missing above it${example}.`,
+    explanation: 'Line this dash up with the others of its list, or add the name of the list above.',
+    fixes: [],
   };
 }
 

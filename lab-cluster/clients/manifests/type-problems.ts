@@ -10,13 +10,21 @@ import { code } from './explain/words.ts';
 import { placeOf } from './field-ranges.ts';
 import type { Problem } from './manifest-types.ts';
 
+const MEANING = { apiVersion: 'it names the API version of the kind.', kind: 'it names the type of the object.' } as const;
+
 /** Uses the messages of kubectl: `apiVersion not set`, `kind not set`. */
 export function typeProblem(text: string, value: JsonMap, field: 'apiVersion' | 'kind'): Problem {
   const keys = Object.keys(value);
   const others = keys.filter((name) => name !== 'apiVersion' && name !== 'kind');
   const written = keys.includes(field) ? field : (nearestName(field, others) ?? others.find((name) => name.endsWith(field)));
   const range = placeOf(parseYaml(text), [written ?? keys[0] ?? '']).key ?? { start: 0, end: Math.min(1, text.length) };
-  const problem = { ...range, severity: 'error', code: field, message: `${field} not set`, original: `${field} not set` } as const;
+  const problem = {
+    ...range,
+    severity: 'error',
+    code: field,
+    message: `${field} not set: ${MEANING[field]}`,
+    original: `${field} not set`,
+  } as const;
   if (written !== undefined && written !== field) {
     const fixes = [{ title: `Change to \`${field}\``, changes: [{ ...range, text: field }] }];
     const message = `${field} not set. Did you mean ${JSON.stringify(field)} instead of ${JSON.stringify(written)}?`;

@@ -52,8 +52,8 @@ function refusalSentence(message: string): string | undefined {
   return pattern && upperFirst(message.replace(pattern, sentence));
 }
 
-function kindSentence({ kind: { apiVersion, kind }, path, finding: { suggestion, severity, message } }: Mistake): string {
-  if (suggestion === undefined) {
+function kindSentence({ kind: { apiVersion, kind }, path, intent, finding: { suggestion, severity, message } }: Mistake): string {
+  if (intent.type !== 'replace') {
     if (message.includes('does not serve')) return `${code(kind)} is not simulated, so it is not checked.`;
     if (severity === 'warning')
       return `${code(kind)} is not checked. Add its CustomResourceDefinition to your files, or install it in the cluster.`;
@@ -82,6 +82,9 @@ function fieldSentence(mistake: Mistake): string {
   const known = fieldsAt(kind, parent).map((field) => field.name);
   const twin = known.find((other) => name.length > 4 && isTypo(name, other));
   if (twin !== undefined) return faultAndRepair(fault, `Merge it into ${code(twin)}, or remove it.`);
+  const specific = known.filter((other) => name.length > 4 && other.endsWith(upperFirst(name.replace(/s$/, ''))));
+  if (specific.length > 1 && typeof valueAt(mistake.object, path) === 'object')
+    return faultAndRepair(fault, `Use ${choices(specific)} instead.`);
   const hasFew = known.length > 0 && known.length <= MAX_LISTED_FIELDS && parent.length > 0;
   return faultAndRepair(fault, 'Remove this field.') + (hasFew ? ` Only ${choices(known)} can go here.` : '');
 }

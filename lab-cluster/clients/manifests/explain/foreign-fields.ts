@@ -34,6 +34,8 @@ const ROWS: readonly Row[] = [
     'versions',
     () => 'Rename `validation` to `schema`, and move it into each item of `versions`.',
   ],
+  [/^CustomResourceDefinition:spec\.(?:additionalPrinterColumns|subresources)$/, '', () => 'Move this field into each item of `versions`.'],
+  [/[:.]\$patch$/, '', () => '`$patch` works only in a patch. List this file under `patches` in a kustomization.'],
   [
     /^Pod:spec\.(?:replicas|selector|template)$/,
     'containers',
@@ -66,6 +68,18 @@ const RENAMED: readonly (readonly [field: RegExp, name: string])[] = [
 ];
 
 export function foreignIntent({ kind, object, path }: Site): Intent | undefined {
+  const [parent, field] = [path.slice(0, -1), dotted(path)];
+  const has = (name: string): boolean => valueAt(object, [...parent, name]) !== undefined;
+  if (field === 'sops')
+    return { type: 'foreign', sentence: 'This file is encrypted with SOPS. Decrypt it before you check or apply it.', successors: [[]] };
+  if (/ontainers\.value(?:From)?$/.test(field) && !has('image'))
+    return {
+      type: 'foreign',
+      sentence: "Move `name` and this field to a container's `env`. Here they start a new container.",
+      successors: [parent],
+    };
+  if (kind.kind === 'CustomResourceDefinition' && field === 'spec.version' && has('versions'))
+    return { type: 'foreign', sentence: 'Remove `version`. The list `versions` replaces it.', successors: [] };
   if (
     kind.custom === undefined &&
     path.at(-3) === 'env' &&
@@ -76,7 +90,6 @@ export function foreignIntent({ kind, object, path }: Site): Intent | undefined 
   }
   const [, successor, sentence] = ROWS.find(([pattern]) => pattern.test(`${kind.kind}:${dotted(path)}`)) ?? [];
   if (sentence === undefined || kind.custom !== undefined) return undefined;
-  const parent = path.slice(0, -1);
   const sibling = (name: string): string | undefined => {
     const value = valueAt(object, [...parent, name]);
     return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;

@@ -16,7 +16,7 @@ export const UNKNOWN: Intent = { type: 'unknown' };
 export function intentOf(site: Site, finding: ManifestProblem): Intent {
   if (finding.isOfLaterRelease === true) return UNKNOWN;
   if (finding.reason === 'UnknownField') return fieldIntent(site, finding.suggestion);
-  if (finding.reason === 'NoMatch') return replaceBy(finding.suggestion);
+  if (finding.reason === 'NoMatch') return isOtherKind(site, finding) ? UNKNOWN : replaceBy(finding.suggestion);
   const value = valueAt(site.object, site.path);
   if (!isWrongType(finding)) return typeof value === 'string' ? replaceBy(nearestName(value, allowedValues(finding.message))) : UNKNOWN;
   if (typeof value === 'object' && formAt(site.kind, site.path.slice(0, -1)) === 'map') {
@@ -50,6 +50,13 @@ export function isTypo(written: string, name: string): boolean {
   while (head < shorter && left[head] === right[head]) head++;
   while (head + tail < shorter && left.at(-1 - tail) === right.at(-1 - tail)) tail++;
   return Math.max(left.length, right.length) - head - tail <= 2;
+}
+
+/** A similar name is not enough: OpenShift's Template does not have the fields of a PodTemplate. */
+function isOtherKind({ kind, object, path }: Site, { suggestion = '', severity }: ManifestProblem): boolean {
+  if (path[0] !== 'kind' || severity !== 'error' || isTypo(kind.kind, suggestion)) return false;
+  const meant = { apiVersion: kind.apiVersion, kind: suggestion };
+  return formAt(meant, []) !== undefined && entriesAt(object, []).some(([key]) => !hasField(meant, [], key));
 }
 
 function replaceBy(value: unknown): Intent {

@@ -2,16 +2,16 @@
 import { fieldAt, fieldsAt, formAt } from '../../../api/field-lookup.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../kubectl/values.ts';
-import { dotted, entriesAt, nameOf } from '../assist/known-objects.ts';
+import { dotted } from '../assist/known-objects.ts';
 import { usualValues } from '../assist/usual-values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import { knownExample } from '../quick-fixes.ts';
 import { allowedValues } from './intents.ts';
 import type { Mistake } from './mistake-types.ts';
 import { detailOf, plainRule } from './plain-rule.ts';
-import { knownRule, labelsText } from './rule-sentences.ts';
+import { knownRule, missingSelectorSentence } from './rule-sentences.ts';
 import { presentPart } from './shapes.ts';
-import { choices, code, itemNoun, subjectOf, VISIBLE_LENGTH } from './words.ts';
+import { choices, code, itemNoun, subjectOf } from './words.ts';
 
 export function missingSentence(mistake: Mistake): string {
   const { kind, object, path, others, finding } = mistake;
@@ -40,13 +40,7 @@ export function missingSentence(mistake: Mistake): string {
 
 function builtInSentence({ kind, object, path }: Mistake): string | undefined {
   const field = dotted(path);
-  if (field === 'spec.selector' && formAt(kind, path) === 'struct') {
-    const labels = entriesAt(object, ['spec', 'template', 'metadata', 'labels']);
-    if (labels.length === 0)
-      return `Add \`selector.matchLabels\`, and the same labels in \`template.metadata.labels\`, such as ${code(`app: ${nameOf(object)}`)}.`;
-    const exact = `Add \`selector: {matchLabels: {${labelsText(labels)}}}\` to \`spec\`.`;
-    return exact.length <= VISIBLE_LENGTH ? exact : 'Add `selector.matchLabels` to `spec`, with the labels of the pod template.';
-  }
+  if (field === 'spec.selector' && formAt(kind, path) === 'struct') return missingSelectorSentence(object);
   if (field.endsWith('resources.storage')) return 'Add the size of the claim, such as `resources: {requests: {storage: 1Gi}}`.';
   if (field === 'spec.ports.name') return 'Add a `name` to this port. With several ports, each needs its own.';
   if (field.endsWith('template.spec.restartPolicy'))

@@ -3,7 +3,7 @@ import { fieldAt } from '../../../api/field-lookup.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
-import { dotted, entriesAt, itemPaths } from '../assist/known-objects.ts';
+import { dotted, entriesAt, itemPaths, nameOf } from '../assist/known-objects.ts';
 import { usualValues } from '../assist/usual-values.ts';
 import { quotedValue, SELECTOR_MISMATCH } from './consequences.ts';
 import { allowedValues } from './intents.ts';
@@ -11,7 +11,7 @@ import type { Mistake } from './mistake-types.ts';
 import { nameSentence } from './name-sentences.ts';
 import { detailOf, plainRule } from './plain-rule.ts';
 import { placeholderSentence } from './type-sentences.ts';
-import { choices, code, faultAndRepair, itemNoun, lastKey, subjectOf } from './words.ts';
+import { choices, code, faultAndRepair, itemNoun, lastKey, subjectOf, VISIBLE_LENGTH } from './words.ts';
 
 interface Broken extends Mistake {
   readonly subject: string;
@@ -27,10 +27,11 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
   [/`selector` not auto-generated/, 'Remove `selector`. A Job creates its own, unless it has `manualSelector: true`.'],
   [/^pod updates may not change/, 'Most of a Pod cannot be changed. Delete the Pod, and apply it again.'],
   [/^updates to statefulset spec/, 'This change needs a new StatefulSet. Undo it, or delete the StatefulSet first.'],
-  [/^spec is immutable after creation/, 'Only the size of a bound claim can change. Undo this, or delete the claim first.'],
+  [/^spec is immutable after creation/, 'Only the size of a bound claim can change. Undo this, or create a new claim.'],
   [
     /^field is immutable|^may not change once set|^cannot change roleRef|^updates to \w+ are forbidden|is immutable after creation$/,
-    ({ subject, kind }) => `${subject} cannot be changed. Undo the change, or delete the ${kind.kind} first.`,
+    ({ subject, kind }) =>
+      `${subject} cannot be changed. Undo the change, or ${kind.kind.startsWith('PersistentVolume') || kind.kind === 'CustomResourceDefinition' ? `create a new ${kind.kind}. Deleting this one can lose data` : `delete the ${kind.kind} first`}.`,
   ],
   [
     /range of valid ports is (\d+)-(\d+)/,
@@ -194,7 +195,15 @@ export function knownRule(mistake: Mistake): string | undefined {
   return undefined;
 }
 
-export function labelsText(labels: readonly (readonly [string, unknown])[]): string {
+export function missingSelectorSentence(object: unknown): string {
+  const labels = entriesAt(object, ['spec', 'template', 'metadata', 'labels']);
+  if (labels.length === 0)
+    return `Add \`selector.matchLabels\`, and the same labels in \`template.metadata.labels\`, such as ${code(`app: ${nameOf(object)}`)}.`;
+  const exact = `Add \`selector: {matchLabels: {${labelsText(labels)}}}\` to \`spec\`.`;
+  return exact.length <= VISIBLE_LENGTH ? exact : 'Add `selector.matchLabels` to `spec`, with the labels of the pod template.';
+}
+
+function labelsText(labels: readonly (readonly [string, unknown])[]): string {
   return labels
     .map(([key, value]) => `${key}: ${typeof value === 'string' && /^(?!true$|false$)[a-z]/i.test(value) ? value : JSON.stringify(value)}`)
     .join(', ');
@@ -215,6 +224,9 @@ function brokenOf(mistake: Mistake): Broken {
 function choiceSentence({ subject, text, finding, path, object, kind }: Broken, allowed: readonly string[]): string | undefined {
   if (finding.message.endsWith('supported values: ""')) return `Remove ${subject}. It must be empty here.`;
   if (allowed.length === 0) return undefined;
+  // The server reports the `type` of a strategy at the strategy itself.
+  const type = stringAt(valueAt(object, path), 'type');
+  if (type !== undefined) return faultAndRepair(`\`type\` cannot be ${code(type, 32)}.`, `Write ${choices(allowed)}.`);
   if (valueAt(object, path) === undefined) return `Set ${subject} to ${choices(allowed)}.`;
   if (path.at(-1) === 'restartPolicy' && allowed.join() === 'Always' && /^(?:Never|OnFailure)$/.test(text))
     return `A ${kind.kind} always restarts its pods. Write \`Always\`, or use a Job.`;
@@ -226,6 +238,7 @@ function choiceSentence({ subject, text, finding, path, object, kind }: Broken, 
 
 function selectorSentence(broken: Broken): string {
   const { object, path } = broken;
+  if (!valueAt(object, [...path.slice(0, -3), 'selector'])) return missingSelectorSentence(object);
   const lacking = unmatchedLabels(broken);
   if (lacking.length === 0) return "Change these labels or `selector`, so that the selector matches the template's pods.";
   const labels = listed(lacking.map((label) => code(labelsText([label]))));

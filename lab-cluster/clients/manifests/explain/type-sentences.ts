@@ -1,5 +1,6 @@
 // Explains a value of the wrong type: a list for a map, a number for a string, or a text that is not a quantity.
 import { fieldAt, fieldsAt, formAt } from '../../../api/field-lookup.ts';
+import { listed } from '../../../base/text/phrases.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
 import { entriesAt } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
@@ -35,7 +36,7 @@ export function typeSentence(mistake: Mistake, source: string | undefined): stri
   const [value, form, subject] = [valueAt(object, path), formAt(kind, path), subjectOf(path)];
   if (value === null) return `${subject} is empty. Fill it in, or remove it.`;
   if (intent.type === 'rename') return faultAndRepair(`${subject} cannot have these fields.`, `Write ${code(intent.name)}.`);
-  if (form === 'map' && typeof value === 'string' && /[=:]\S+ \S+[=:]/.test(value))
+  if (form === 'map' && typeof value === 'string' && /[=:]\S+ \S+[=:]/.test(value.slice(0, 500)))
     return 'Write each entry as `key: value`, with a colon and a space.';
   if (form === 'list') return listSentence(mistake, value);
   if (form !== 'map' && form !== 'struct') return scalarSentence(mistake, value, source);
@@ -58,6 +59,9 @@ function listSentence(mistake: Mistake, value: unknown): string {
       return faultAndRepair(fault, `Start its item with a dash: ${code(`- ${key}:`)}.`);
     if (hasField(kind, item, 'name') && hasField(kind, item, 'value') && typeof inner !== 'object')
       return faultAndRepair(fault, `Write each entry like ${code(`- {name: ${key}, value: "…"}`)}.`);
+    const required = fieldsAt(kind, item).flatMap((field) => (field.required ? [code(field.name)] : []));
+    if (required.length > 0 && !hasField(kind, item, 'name'))
+      return faultAndRepair(fault, `Write items with ${listed(required)} instead of ${code(key)}.`);
     return faultAndRepair(fault, `Start each item with a dash${hasField(kind, item, 'name') ? `, as in ${code(`- name: ${key}`)}` : ''}.`);
   }
   if (formAt(kind, item) !== 'scalar') return faultAndRepair(fault, `Write ${mapExample(mistake, item, value)} below it.`);

@@ -145,6 +145,20 @@ const CASES: readonly string[] = [
   data('a b: c'),
   data('a: top-secret', 'Secret'),
   data('a: 1234', 'Secret'),
+  data(`a: ${'YWJj'.repeat(19)}\nYQ==\nb: YQ==`, 'Secret'),
+  `${data('a: ENC[AES256_GCM,data:YQ==]', 'Secret')}sops: { version: 3.9.0 }\n`,
+  data('a.conf: |\n  server {\n  }\n}'),
+  container('securityContext:\n  runAsUser: 1\n  fsGroup: 1\nresources:\n  limits:\n    cpu: 1'),
+  container('probes:\n  readiness: { enabled: true }'),
+  pod('    - name: LOG_LEVEL\n      value: debug\n'),
+  pod('  affinity:\n    nodeAffinity:\n      preferredDuringSchedulingIgnoredDuringExecution:\n        nodeSelectorTerms: []\n'),
+  pod('').replace('spec:', 'spec:-'),
+  pod('').replace('name: a', 'name: a:'),
+  web.replace('Deployment', 'DaemonSet').replace(/ {2}selector:\n.*\n.*\n/, ''),
+  `${web.replace('Deployment', 'StatefulSet')}  updateStrategy:\n    type: Recreate\n`,
+  manifest('Template', 'a', 'objects: []'),
+  service('ports:\n- port: 80\n  $patch: delete'),
+  container('tty: "\\e[2J"'),
 ];
 
 const problemsOf = (text: string) => readManifest(text, checkManifest, 'manifest', undefined, 'command').problems;
@@ -160,6 +174,32 @@ test('gives one sentence for each usual mistake, at the line to change', async (
   });
   await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(`${import.meta.dirname}/../testdata/usual-mistakes.txt`);
   expect(rows.filter((row) => /AND|NOTHING/.test(row)).length).toBe(0);
+});
+
+test.each(['data: a: hunter2', 'data: hunter2\n  a: YQ==', 'data:\n  a: YQ==\n  hunter2=\n  b: YQ==', 'data:\n  -a=hunter2'])(
+  'keeps the value out of all texts about a Secret with %j',
+  (fields) => {
+    const texts = problemsOf(manifest('Secret', 'a', fields)).flatMap(({ message, explanation, fixes }) => [
+      message,
+      explanation,
+      ...fixes.map(({ title }) => title),
+    ]);
+    expect(texts).not.toEqual([]);
+    expect(texts.join()).not.toContain('hunter2');
+  },
+);
+
+test.each([
+  [container('workingDir: "a'), 'This quote is never closed. (yaml: found unexpected end of stream)'],
+  [container('workingDir: @a'), 'This document cannot be read: yaml: found character that cannot start any token'],
+  [data('a:b'), 'A space is missing after `a:`.'],
+  [pod('').replace('kind: Pod\n', ''), 'kind not set: it names the type of the object.'],
+])('keeps the message that scripts read (%#)', (text, message) => {
+  expect(problemsOf(text)).toMatchObject([{ message }]);
+});
+
+test('reports each of two variables without a name', () => {
+  expect(problemsOf(container('env:\n- A: b\n- C: d'))).toHaveLength(2);
 });
 
 test('reports mistakes of syntax, version, spelling, type and value together', () => {

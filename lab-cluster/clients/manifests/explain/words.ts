@@ -1,4 +1,5 @@
 // Names values, fields and places in the sentences about mistakes.
+import { printable } from '../../../base/text/printable.ts';
 import { dotted } from '../assist/known-objects.ts';
 import type { FieldPath } from '../field-ranges.ts';
 import type { Site } from './mistake-types.ts';
@@ -7,7 +8,7 @@ import type { Site } from './mistake-types.ts';
 export const VISIBLE_LENGTH = 80;
 
 export function code(value: unknown, maxLength = 64): string {
-  const text = typeof value === 'string' && value !== '' ? value.replaceAll('\n', '\\n') : (JSON.stringify(value) ?? '');
+  const text = typeof value === 'string' && value !== '' ? printable(value).replaceAll('\n', '\\n') : (JSON.stringify(value) ?? '');
   return `\`${text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text}\``;
 }
 

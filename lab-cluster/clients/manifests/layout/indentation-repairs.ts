@@ -98,6 +98,12 @@ function missingLevels({ kind, line }: Suspect, path: FieldPath): readonly (read
 export function textRepairs({ lines, line }: Suspect): readonly Repair[] {
   const opener = lines.slice(0, line.index).findLast(({ isText }) => !isText);
   if (line.isText || opener === undefined || !TEXT_START.test(opener.value)) return [];
+  // A brace that closes nothing would break the text.
+  const above = lines
+    .slice(opener.index + 1, line.index)
+    .map(({ content }) => content)
+    .join('');
+  if (line.content.startsWith('}') && above.split('{').length <= above.split('}').length) return [];
   const first = lines[opener.index + 1] ?? line;
   const column = first === line ? opener.column + 2 : first.indent;
   const runs = [

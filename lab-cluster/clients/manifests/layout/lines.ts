@@ -21,6 +21,8 @@ export interface Line extends Range {
 /** A change that may repair the layout of a document. */
 export interface Repair extends Fix {
   readonly sentence: string;
+  /** The `message` of its problem, in place of the API server's. */
+  readonly message?: string;
   readonly range: Range;
   /** How much better than another repair it must prove, in accepted fields. */
   readonly doubt: number;

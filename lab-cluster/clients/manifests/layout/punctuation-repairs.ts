@@ -15,8 +15,17 @@ export function separatorRepairs(lines: readonly Line[], line: Line): readonly R
   const isLast = head === content;
   const changes = [{ start: start + key.length, end: start + head.length, text: isLast ? ':' : ': ' }];
   const range = { start, end: start + head.trimEnd().length };
+  if (/^:[-:;,.]$/.test(content.slice(key.length))) {
+    const sentence = `Remove the ${code(content.at(-1))} after ${code(`${key}:`)}.`;
+    return [
+      { sentence, title: 'Remove the last character', range, changes: [{ start: range.end, end: range.end + 1, text: '' }], doubt: 0 },
+    ];
+  }
+  const message = `A space is missing after \`${key}:\`.`;
   if (separator.endsWith(':'))
-    return [{ sentence: `Add a space after ${code(`${key}:`)}.`, title: `Insert a space after \`${key}:\``, range, changes, doubt: 0 }];
+    return [
+      { message, sentence: `Add a space after ${code(`${key}:`)}.`, title: `Insert a space after \`${key}:\``, range, changes, doubt: 0 },
+    ];
   const sign = separator.trim();
   const sentence =
     sign === ''
@@ -107,6 +116,7 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
     add(faultAndRepair(reason, `Put the whole value in ${style}quotes.`), 'Put the value in quotes', quoted, 0.025);
   }
   if (key === undefined) return repairs;
+  if (/^[\w.-]+:$/.test(value)) add('Remove the colon at the end of this line.', 'Remove the last character', value.slice(0, -1), 0.035);
   if (key === 'image' && /^\S+: +\S+$/.test(value))
     add('Remove the space between the image and its tag.', 'Remove the space', value.replace(/ +/, ''), 0);
   const below = `\n${' '.repeat(hasChildren ? next.column - (value.startsWith('- ') ? 2 : 0) : line.column + 2)}`;
@@ -127,8 +137,8 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
   return repairs;
 }
 
-/** For prose, a shell prompt, dots that stand for omitted lines, and comments of other languages. */
-export function strayRepairs(line: Line): readonly Repair[] {
+/** For prose, a shell prompt, wrapped base64, dots that stand for omitted lines, and comments of other languages. */
+export function strayRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
   if (line.key !== undefined || hasDash(line) || line.isText) return [];
   const range = headOf(line);
   if (/^(?:--+|[-\u2013\u2014]*[\u2013\u2014]-*)$/.test(line.content)) {
@@ -140,6 +150,24 @@ export function strayRepairs(line: Line): readonly Repair[] {
         range,
         changes,
         doubt: -Infinity,
+      },
+    ];
+  }
+  // `base64` and `openssl` wrap their output after 76 and 64 characters.
+  const isBase64 = ({ content }: Line): boolean => /^[A-Za-z\d+/]+=*$/.test(content);
+  if (isBase64(line) && /^[A-Za-z\d+/]{64,76}$/.test(lines[line.index - 1]?.value ?? '')) {
+    const changes = runFrom(lines, line, isBase64).map(({ index, start, indent }) => ({
+      start: lines[index - 1]?.end ?? start,
+      end: start + indent,
+      text: '',
+    }));
+    return [
+      {
+        sentence: 'Join this line to the one above. Write a base64 value on one line.',
+        title: 'Join the lines',
+        range,
+        changes,
+        doubt: -1,
       },
     ];
   }

@@ -11,12 +11,12 @@ import type { Checker } from '../explain/find-mistakes.ts';
 import { intentOf, isTypo } from '../explain/intents.ts';
 import { couldBeAt, hasField, isAboutShape, presentPart } from '../explain/shapes.ts';
 import { type FieldPath, placeOf } from '../field-ranges.ts';
-import { originalOf, serverMessage } from '../finding-problems.ts';
+import { messageWithHint, originalOf, serverMessage } from '../finding-problems.ts';
 import type { Problem } from '../manifest-types.ts';
 import { characterProblem, copiedSpacesProblem, parserMessage, syntaxProblem, tabRepairs } from '../syntax-advice.ts';
 import { changed } from '../yaml-edits.ts';
 import { indentationRepairs, parentRepairs, textRepairs } from './indentation-repairs.ts';
-import { hasDash, type Line, linesOf, type Repair, slotsAbove } from './lines.ts';
+import { blockOf, hasDash, type Line, linesOf, type Repair, slotsAbove } from './lines.ts';
 import { separatorRepairs, strayRepairs, unclosed, valueRepairs } from './punctuation-repairs.ts';
 import type { RepairedText } from './repaired-text.ts';
 import { doesHarm, type Trial, tryText } from './trial.ts';
@@ -108,9 +108,8 @@ class Search {
     const fits = ({ errors }: Trial, { retypes }: Repair): boolean =>
       !errors.some((error) => isAboutShape(error) && error.path.at(-1) === retypes);
     const best = this.#best(text, repairs, (trial, repair) => getsFurther(trial, repair) && fits(trial, repair));
-    if (best !== undefined)
-      return { ...problemOf(best, 'yaml', `${best.sentence} (${parserMessage(failure)})`), original: parserMessage(failure) };
     const plain = character ?? syntaxProblem(text, failure);
+    if (best !== undefined) return { ...problemOf(best, 'yaml', plain.message), original: parserMessage(failure) };
     const [fix] = plain.fixes;
     return fix !== undefined && (character !== undefined || getsFurther(this.#try(changed(text, fix.changes)), fix)) ? plain : undefined;
   }
@@ -135,7 +134,7 @@ class Search {
     return [...new Set([...near, ...blocks])].flatMap((line, rank) => {
       if (line === undefined) return [];
       const suspect = { kind: this.#kind, lines, line, mayJoinMap: true };
-      const own = near.has(line) ? [...separatorRepairs(lines, line), ...valueRepairs(lines, line), ...strayRepairs(line)] : [];
+      const own = near.has(line) ? [...separatorRepairs(lines, line), ...valueRepairs(lines, line), ...strayRepairs(lines, line)] : [];
       const all = [...indentationRepairs(suspect), ...own, ...textRepairs(suspect), ...(rank === 0 ? parentRepairs(suspect) : [])];
       return all.map((repair) => ({ ...repair, doubt: repair.doubt + rank / 200 }));
     });
@@ -180,7 +179,7 @@ class Search {
   #explaining({ text, errors }: Trial, repair: Repair, error: ManifestProblem): Problem {
     const left = new Set(this.#try(changed(text, repair.changes)).errors.map(serverMessage));
     const removed = errors.filter((each) => !left.has(serverMessage(each)) && isAboutShape(each) === isAboutShape(error));
-    return { ...problemOf(repair, error.field, serverMessage(error)), original: originalOf([error, ...removed]) };
+    return { ...problemOf(repair, error.field, repair.message ?? messageWithHint(error)), original: originalOf([error, ...removed]) };
   }
 
   #placeRepairs(
@@ -205,7 +204,10 @@ class Search {
     if (error.reason === 'UnknownField') {
       const isEntry = intent.type === 'move' && formAt(kind, intent.home) === 'map';
       const texts = textRepairs({ kind, lines, line, mayJoinMap: false });
-      const outer = [path.slice(0, -1), path.slice(0, -2)].flatMap((parent) => (parent.length > 0 ? moves(lineOf(parent)) : []));
+      // The fields after a parent are valid where they are, and would mean something else if they moved with it.
+      const outer = [path.slice(0, -1), path.slice(0, -2)]
+        .flatMap((parent) => (parent.length > 0 ? (lineOf(parent) ?? []) : []))
+        .flatMap((parent) => moves(parent).filter(({ changes }) => hasDash(parent) || changes.length <= blockOf(lines, parent).length));
       const parents = intent.type === 'move' ? parentRepairs({ kind, lines, line, mayJoinMap: false }, intent.home) : [];
       const previous = lines[line.index - 1];
       const emptied = previous?.value === '' ? moves(previous) : [];
@@ -237,6 +239,7 @@ class Search {
     let isConvincing = false;
     for (const repair of repairs) {
       if (this.#budget < text.length || (isConvincing && repair.range.start !== best?.range.start)) break;
+      if (this.#kind.kind === 'Secret' && quotesValue(this.#kind, text, repair)) continue;
       const trial = this.#try(changed(text, repair.changes));
       if (trial.score - repair.doubt <= highest || !helps(trial, repair)) continue;
       [best, highest] = [repair, trial.score - repair.doubt];
@@ -255,6 +258,19 @@ class Search {
   }
 }
 
-function problemOf({ sentence, range, doubt: _, retypes: __, ...fix }: Repair, code: string, message: string): Problem {
-  return { ...range, severity: 'error', code, message, explanation: sentence, fixes: [fix] };
+/** Whether the sentence quotes more than keys and punctuation. The values of a Secret must stay out of the log of a CI job. */
+function quotesValue(kind: Typed, text: string, { sentence }: Repair): boolean {
+  const isKey = (word: string): boolean => text.includes(` ${word}:`) || hasField(kind, [], word) || hasField(kind, ['metadata'], word);
+  return [...sentence.matchAll(/`(.*?):?`/g)].some(([, word = '']) => /\w/.test(word) && word !== 'key: value' && !isKey(word));
+}
+
+function problemOf({ sentence, range, title, changes, isLastResort }: Repair, code: string, message: string): Problem {
+  return {
+    ...range,
+    severity: 'error',
+    code,
+    message,
+    explanation: sentence,
+    fixes: [{ title, changes, ...(isLastResort && { isLastResort }) }],
+  };
 }

@@ -44,8 +44,9 @@ export function doesHarm(before: Trial, after: Trial): boolean {
   if (now.duplicates.length < old.duplicates.length) return false;
   const emptyKeys = (value: unknown): number => JSON.stringify(value).split('":null').length;
   const faulty = JSON.stringify(before.errors.filter(isAboutShape).map(({ path }) => [path.at(-1), valueAt(old.value, path)]));
-  const isNew = ({ reason, path }: ManifestProblem): boolean => reason === 'UnknownField' && !faulty.includes(JSON.stringify(path.at(-1)));
-  return emptyKeys(now.value) > emptyKeys(old.value) || after.errors.some(isNew);
+  const isNew = ({ reason, path }: ManifestProblem): boolean =>
+    (reason === 'UnknownField' || typeof valueAt(now.value, path) === 'object') && !faulty.includes(JSON.stringify(path.at(-1)));
+  return emptyKeys(now.value) > emptyKeys(old.value) || after.errors.filter(isAboutShape).some(isNew);
 }
 
 function scoreOf(kind: Typed, object: unknown, errors: readonly ManifestProblem[]): number {
