@@ -40,14 +40,20 @@ export function runCommand(page: Page, title: string, ...answers: readonly Answe
   const open = async (timeout: number): Promise<void> => {
     await page.keyboard.press('F1');
     await page.locator('.quick-input-widget:visible input').first().fill(`>${entry}`, { timeout });
-    await rows.filter({ hasText: entry }).first().click({ timeout });
+    await clickRow(rows.filter({ hasText: entry }).first(), timeout);
     if (picked === undefined) return;
     const row = rows.filter({ has: page.getByText(picked, { exact: true }) });
-    await row.click({ timeout });
+    await clickRow(row, timeout);
     // The picker stays until the extension closes it, and must not get the next answer.
     await row.waitFor({ state: 'hidden' });
   };
   return answerQuestions(page, open, answers);
+}
+
+/** In a busy window, a click can time out although it has arrived. It gets more time, so that no command runs twice. */
+async function clickRow(row: Locator, timeout: number): Promise<void> {
+  await row.waitFor({ timeout });
+  await row.click({ timeout: Math.max(timeout, FIRST_ANSWER_MS) });
 }
 
 /** A page that had the focus can take it back late, which closes the list or box and cancels the command. Then `open` runs again. */
@@ -120,11 +126,8 @@ export function chooseInLensMenu(page: Page, action: string): Promise<void> {
   const more = page.locator('.codelens-decoration > a').filter({ hasText: 'More…' }).first();
   const open = async (timeout: number): Promise<void> => {
     await more.click();
-    await page
-      .locator('.quick-input-widget:visible .monaco-list-row .label-name:visible')
-      .filter({ hasText: action })
-      .first()
-      .click({ timeout });
+    const labels = page.locator('.quick-input-widget:visible .monaco-list-row .label-name:visible');
+    await clickRow(labels.filter({ hasText: action }).first(), timeout);
   };
   return answerQuestions(page, open, []);
 }
