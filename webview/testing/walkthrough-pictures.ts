@@ -1,4 +1,5 @@
 // Paints the pictures of VS Code's walkthrough from simulated clusters that do what its steps ask for.
+import { readFileSync } from 'node:fs';
 import type { FileTheme } from '../../lab-cluster/clients/drawing/paint/file-styles.ts';
 import { svgFile } from '../../lab-cluster/clients/drawing/svg-file.ts';
 import { completeWalk } from '../../lab-cluster/cluster/observe/observe-request.ts';
@@ -9,19 +10,20 @@ import { applyDelta, emptyPicture } from '../store/picture.ts';
 
 type Painter = (theme: FileTheme) => string;
 
+const files = { 'first-app.yaml': readFileSync('walkthroughs/samples/first-app.yaml', 'utf8') };
 const APPLY = 'kubectl apply -f first-app.yaml';
 /** The narrowest diagram, because a laptop shows a picture about 430 pixels wide. */
 const SIZE = { width: 500, height: 440 };
 
 /** A painter for the id of each step. */
 export function walkthroughPainters(): Readonly<Record<string, Painter>> {
-  const { cluster, root } = playScenario({ action: APPLY });
+  const { cluster, root } = playScenario({ action: APPLY }, files);
   const application = cluster.diagrams.at(undefined, cluster.diagrams.basisAt(undefined, cluster.verdicts()));
   const flow = flowOf(cluster, root);
   const scheduling = flow.steps.find(({ actors }) => actors[0].part === 'scheduler');
-  const request = playScenario({ setup: APPLY, action: 'kubelab packet service/web' });
+  const request = playScenario({ setup: APPLY, action: 'kubelab packet service/web' }, files);
   const packet = request.walk && completeWalk(request.cluster, request.walk).flow;
-  const failure = playScenario({ setup: APPLY, action: 'kubelab fault apply switch-off node-1', seconds: 70 });
+  const failure = playScenario({ setup: APPLY, action: 'kubelab fault apply switch-off node-1', seconds: 70 }, files);
   return {
     sample: (theme) => svgFile(application, { theme, title: 'first-app.yaml', width: 440, height: 520 }),
     replay: architecture(cluster, { flow, step: scheduling?.number, nowUs: scheduling?.atUs }),
