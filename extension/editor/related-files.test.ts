@@ -20,6 +20,11 @@ const object = (type: string, kind: string, spec: string): string =>
 
 test('takes what a workload uses and what acts on it, but neither its callers nor its other versions', () => {
   const related = {
+    admission: object(
+      'admissionregistration.k8s.io/v1',
+      'ValidatingAdmissionPolicyBinding',
+      '{ policyName: a, validationActions: [Deny] }',
+    ),
     api: deploymentText('api', 1),
     'api-service': serviceText('api', 'ClusterIP', undefined, 'api'),
     budget: object('policy/v1', 'PodDisruptionBudget', '{ minAvailable: 1, selector: { matchLabels: { app: web } } }'),

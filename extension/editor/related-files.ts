@@ -61,6 +61,11 @@ function appliesUnnamed(object: KubeObject, own: readonly KubeObject[]): boolean
       return own.some(({ kind }) => kind === valueAt(object, ['spec', 'names', 'kind']));
     case 'PersistentVolume':
       return own.some(({ kind }) => kind === 'PersistentVolumeClaim' || kind === 'StatefulSet');
+    case 'MutatingWebhookConfiguration':
+    case 'ValidatingAdmissionPolicy':
+    case 'ValidatingAdmissionPolicyBinding':
+    case 'ValidatingWebhookConfiguration':
+      return true;
     default:
       return false;
   }
