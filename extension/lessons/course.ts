@@ -76,7 +76,8 @@ export class Course implements vscode.Disposable {
     this.#layout = createLayout?.(services, this.#panel) ?? new LessonLayout(services, this.#panel);
     this.progress = new ProgressStore(extension.globalState);
     this.tree = new LessonsTree(view, refreshView);
-    this.teacher = new Teacher(services, this.#catalog, workerFile, () => this.#mayReplaceCluster('The recording'));
+    const mayRecord = async (): Promise<boolean> => (await this.#mayReplaceWaiting()) && this.#mayReplaceCluster('The recording');
+    this.teacher = new Teacher(services, this.#catalog, workerFile, mayRecord);
     const update = (): void => this.#update();
     this.exams = new MockExams({
       services,
@@ -182,11 +183,19 @@ export class Course implements vscode.Disposable {
 
   /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a waiting cluster again. */
   async start(id: string, task: number): Promise<void> {
-    const waiting = this.#services.keeper.waiting.find((other) => ownerOf(other) === 'lesson')?.lesson as NotedLesson | undefined;
+    const waiting = this.#waitingLesson();
     if (task !== 0 && waiting?.id === id && waiting.task === task) return this.resume(waiting);
+    if (await this.#mayReplaceWaiting()) await this.#start(id, task, undefined);
+  }
+
+  #waitingLesson(): NotedLesson | undefined {
+    return this.#services.keeper.waiting.find((other) => ownerOf(other) === 'lesson')?.lesson as NotedLesson | undefined;
+  }
+
+  async #mayReplaceWaiting(): Promise<boolean> {
     const detail = 'You also used it with your own files. Its objects will be lost. Your files are kept.';
     const question = { message: 'Replace the cluster of your last lesson?', detail, action: 'Replace Cluster' };
-    if (waiting?.hasOwnObjects !== true || (await this.#services.confirm(question))) await this.#start(id, task, undefined);
+    return this.#waitingLesson()?.hasOwnObjects !== true || this.#services.confirm(question);
   }
 
   /** Continues a lesson or an exam task that the user has left. */
@@ -201,6 +210,9 @@ export class Course implements vscode.Disposable {
     const { keeper, starter } = this.#services;
     if (this.#isStarting) return;
     if (this.teacher.isRecording) throw new Error(IS_RECORDING);
+    const detail = 'It could not be saved, so the objects from your own files will be lost. Your files are kept.';
+    const question = { message: 'Stop the cluster of the lesson?', detail, action: 'Stop Cluster' };
+    if (!keeper.isKept && this.#running?.hasOwnObjects === true && !(await this.#services.confirm(question))) return;
     if (this.exams.running === 'practice') this.exams.panel.dispose();
     if (ownerOf(keeper.running) === 'lesson') {
       if (this.#running !== undefined) this.#noteLesson(this.#running);
