@@ -223,14 +223,14 @@ export class TreeModel {
     return withProblemCount(row, refs.filter(isBelow).length);
   }
 
-  /** Pods, ReplicaSets and Services have the assumptions of their workload. Only its row is marked; theirs have the tooltip. */
+  /** Pods and ReplicaSets have the assumptions of their workload. Only its row is marked; theirs have the tooltip. */
   #judged(row: TreeNode | undefined, ref: ObjectRef): TreeNode | undefined {
     const object = this.#source.get(ref.plural, keyText(ref));
     if (row === undefined || object === undefined) return row;
     const owners = ownersOf(object, this.#source);
     const assumptions = [ref, ...owners].flatMap((each) => this.#verdicts.assumptionOf(refText(each)) ?? []);
     const judged = withVerdict(row, this.#verdicts.problemsOf(refText(ref)), assumptions[0]);
-    const isRepeated = ref.plural === 'services' || owners.some((owner) => this.#verdicts.assumptionOf(refText(owner)) !== undefined);
+    const isRepeated = owners.some((owner) => this.#verdicts.assumptionOf(refText(owner)) !== undefined);
     return assumptions.length === 0 || isRepeated ? judged : markedAsAssumed(judged);
   }
 
