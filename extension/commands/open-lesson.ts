@@ -5,7 +5,7 @@ export const openLesson = defineCommand({
   id: 'kubelab.openLesson',
   title: 'Open the Course',
   icon: '$(mortar-board)',
-  keywords: 'Lessons, Drills, Tutorial',
+  keywords: 'Lessons, Drills, Tutorial, Hints, Progress',
   menus: [
     { menu: 'view/title', when: 'view == kubelab.explorer', group: 'navigation@8' },
     { menu: 'view/title', when: 'view == kubelab.lessons', group: 'navigation@1' },

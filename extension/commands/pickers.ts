@@ -65,7 +65,11 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
     keywords: 'Reset, Switch, Presets, Add or Remove Nodes',
     group: '8_manage@2',
   },
-  lessons: { id: 'kubelab.lessonsPicker', title: 'Lessons and Teaching…', keywords: 'Skip Task, Practise, Progress, Write a Lesson' },
+  lessons: {
+    id: 'kubelab.lessonsPicker',
+    title: 'Lessons and Teaching…',
+    keywords: 'Skip Task, Practise, Export Progress, Write a Lesson',
+  },
   samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…', keywords: 'Example App, Supported Features' },
 };
 
