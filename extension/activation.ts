@@ -73,21 +73,15 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
   const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
+  const editor = { reader, manifests, refusals, sources, documents, liveFiles, diffs, columns };
   const app: App = {
     extension,
     commands: [],
     ...cluster,
-    reader,
-    manifests,
-    refusals,
-    sources,
+    ...editor,
     terminals,
     addresses,
     clusterView,
-    documents,
-    liveFiles,
-    diffs,
-    columns,
     debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app, arrangement),
     rehearsals: createRehearsalLoader(() => app),

@@ -111,12 +111,8 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     if (starting === undefined) void showBug({ lab, log }, `The cluster stopped: ${bug}`);
   };
   const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
-  return Object.assign(vscode.Disposable.from(...subscriptions, continueSoon(keeper.running, ensure)), {
-    ensure,
-    startAfresh,
-    continueOwn,
-    stop,
-  });
+  const continuing = continueSoon(keeper.running, ensure);
+  return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { ensure, startAfresh, continueOwn, stop });
 }
 
 /** Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored page first. */

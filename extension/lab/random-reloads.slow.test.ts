@@ -83,7 +83,7 @@ async function look(user: User): Promise<object> {
   await user.waits(2);
   const tree = user.tree('explorer');
   for (let rows = tree.row().children ?? []; rows.length > 0; rows = rows.flatMap(({ children }) => children ?? [])) {
-    const closed = rows.filter(({ item }) => item.collapsibleState !== 0 && !/Events|^kube-/.test(String(item.label)));
+    const closed = rows.filter(({ item }) => item.collapsibleState !== 0 && !/Events|^kube-/.test(item.label as string));
     await user.does('unfolds the tree', () => Promise.all(closed.map(async (row) => tree.setOpen(row, true))));
   }
   await user.waits(1);

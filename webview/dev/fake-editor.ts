@@ -26,9 +26,7 @@ export function createFakeEditor(scene: Scene): EditorApi & { send(message: ToVi
       case 'follow': {
         const cursor = (params['cursor'] as Cursor | undefined) ?? { at: 'live' };
         const picture = params['on'] === true ? pictureAt(scene, cursor) : undefined;
-        if (picture !== undefined) {
-          send({ type: 'picture', delta: { ...picture, reset: true }, cursor });
-        }
+        if (picture !== undefined) send({ type: 'picture', delta: { ...picture, reset: true }, cursor });
         return null;
       }
       case 'episodes':

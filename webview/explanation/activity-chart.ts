@@ -20,7 +20,7 @@ export class ActivityChart extends ViewElement {
   protected override updated(changed: PropertyValues): void {
     if (!this.isOpen) return;
     if (changed.has('isOpen')) void this.#load();
-    else if (changed.has('timeUs')) this.#timer ??= setTimeout(() => void this.#load(), refreshMs);
+    else if (changed.has('timeUs') && this.#timer === undefined) this.#timer = setTimeout(() => void this.#load(), refreshMs);
   }
 
   async #load(): Promise<void> {

@@ -52,28 +52,10 @@ function dashRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
   return [...all, ...repairs].map((repair) => ({ ...repair, title: 'Correct the dash', range: headOf(line), doubt: 0 }));
 }
 
-export function valueRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
-  const { value, key } = line;
-  if (line.isText || TEXT_START.test(value)) return [];
-  const end = line.start + line.column + line.content.length;
-  const range = value === '' ? headOf(line) : { start: end - value.length, end };
-  const repairs: Repair[] = [];
-  const add = (sentence: string, title: string, text: string, doubt = 0.01): void =>
-    void repairs.push({
-      sentence,
-      title,
-      range,
-      changes: [{ start: end - value.length, end, text }],
-      doubt,
-      retypes: doubt > 0.02 ? key : undefined,
-    });
-  const next = lines[line.index + 1];
-  const hasChildren = key !== undefined && next !== undefined && next.column > line.column;
-  if (value === '') {
-    if (hasChildren && !hasDash(next))
-      add(`Add \`|\` after ${code(`${key}:`)}, so that the lines below are one text.`, 'Insert `|`', ' |', 0.3);
-    return repairs;
-  }
+/** `text` replaces the value. */
+type AddRepair = (sentence: string, title: string, text: string, doubt?: number) => void;
+
+function repairQuotesAndBrackets(value: string, next: Line | undefined, add: AddRepair): void {
   if (/[\u201c\u201d\u2018\u2019]/.test(value))
     add(
       'Replace the curly quotes with straight ones: `"`.',
@@ -108,6 +90,31 @@ export function valueRepairs(lines: readonly Line[], line: Line): readonly Repai
     );
   if (/^\[.*\*/.test(value))
     add('Put the star in quotes: `"*"`.', 'Put the star in quotes', value.replace(/(?<=[[,] *)\*[^,\] ]*/g, '"$&"'));
+}
+
+export function valueRepairs(lines: readonly Line[], line: Line): readonly Repair[] {
+  const { value, key } = line;
+  if (line.isText || TEXT_START.test(value)) return [];
+  const end = line.start + line.column + line.content.length;
+  const range = value === '' ? headOf(line) : { start: end - value.length, end };
+  const repairs: Repair[] = [];
+  const add: AddRepair = (sentence, title, text, doubt = 0.01) =>
+    void repairs.push({
+      sentence,
+      title,
+      range,
+      changes: [{ start: end - value.length, end, text }],
+      doubt,
+      retypes: doubt > 0.02 ? key : undefined,
+    });
+  const next = lines[line.index + 1];
+  const hasChildren = key !== undefined && next !== undefined && next.column > line.column;
+  if (value === '') {
+    if (hasChildren && !hasDash(next))
+      add(`Add \`|\` after ${code(`${key}:`)}, so that the lines below are one text.`, 'Insert `|`', ' |', 0.3);
+    return repairs;
+  }
+  repairQuotesAndBrackets(value, next, add);
   const reason = key !== undefined || hasDash(line) ? quoteReason(value) : undefined;
   if (reason !== undefined) {
     const inner = value.replace(/^(["'])(.*)\1$/, '$2');
