@@ -22,6 +22,10 @@ const flatForms = [
   'small no-evidence',
   'small no-evidence clamped',
 ].map((form) => `snug flat no-note one-row ${form}`);
+const lowForms: Partial<Record<CardShape, readonly string[]>> = {
+  short: flatForms,
+  line: flatForms.filter((form) => form.includes('no-evidence')),
+};
 
 @customElement('kl-card')
 export class CardElement extends ViewElement {
@@ -73,7 +77,7 @@ export class CardElement extends ViewElement {
   protected override updated(): void {
     const card = this.querySelector<HTMLElement>('.card');
     if (card === null) return;
-    for (const form of this.shape === 'short' ? flatForms : [...fullForms, ...flatForms]) {
+    for (const form of lowForms[this.shape] ?? [...fullForms, ...flatForms]) {
       card.dataset['fit'] = form;
       if (card.scrollHeight <= card.clientHeight + 1 && card.scrollWidth <= card.clientWidth) break;
     }

@@ -62,6 +62,9 @@ addStyles(`
 .card[data-fit~=excerpt] .cell:not(.spare){display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden}
 .card[data-fit~=clamped] .card-sentence{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:var(--lines,5);overflow:hidden}
 .card.side{--lines:9}
+.card.card.line{--lines:2;flex-direction:row;align-items:center;gap:12px;padding-block:0}
+.card.line .card-head{flex:1;min-width:0;align-items:center}
+.card.line .card-body{flex:none}
 .card.short{--lines:3;justify-content:safe center}
 .card.short:has(.card-links){--lines:2}
 .card.short[data-fit]:not([data-fit~=small]) .cell{line-height:15px}

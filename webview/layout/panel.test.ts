@@ -7,6 +7,7 @@ const usual = { tab: 'cluster', phase: 'running', hasSeveralPlanes: false, isExp
 test.each<[number, number, Partial<PanelInput>, string]>([
   [510, 660, {}, 'usual card, 510×464'],
   [530, 400, {}, 'short card, 530×264'],
+  [666, 346, {}, 'line card, 666×240'],
   [304, 500, {}, 'short card, 304×312'],
   [940, 440, {}, 'side card, 684×374'],
   [1400, 850, {}, 'roomy card, 880×628, sequence'],

@@ -1,7 +1,7 @@
 // The rows and columns of the panel. They depend on its size and on what the user opened, never on a step or on the card's content.
 import type { Tab } from '../protocol.ts';
 
-/** `side`: at the right of a low picture. `column`: above an explanation that is always open. `line`: the one sentence of a drill. */
+/** `side`: at the right of a low picture. `column`: above an explanation that is always open. `line`: only the sentence. */
 export type CardShape = 'usual' | 'roomy' | 'short' | 'side' | 'column' | 'line';
 
 export interface PanelInput {
@@ -31,6 +31,8 @@ export interface PanelLayout {
 /** A narrower panel has the track of the timeline in a row of its own, and a higher card. */
 export const narrowBelow = 480;
 const lowBelow = 560;
+/** In a lower panel, a card with evidence would push the pods out of sight. */
+const crampedBelow = 369;
 const cardHeights: Readonly<Record<CardShape, number>> = { usual: 120, roomy: 146, short: 70, line: 40, side: 0, column: 0 };
 const asideWidths = { sequence: 520, explanation: 380, side: 256, column: 320 };
 const explanationHeight = 260;
@@ -73,6 +75,7 @@ export function layoutPanel(input: PanelInput): PanelLayout {
 function cardShapeOf({ width, height, tab, phase }: PanelInput, pictureWidth: number): CardShape {
   if (phase === 'drill') return tab === 'cluster' && height < 370 && width >= 760 ? 'side' : 'line';
   if (tab === 'application') return width >= 1200 ? 'column' : height >= 780 ? 'usual' : 'short';
+  if (phase === 'running' && height < crampedBelow && width >= 600 && width < 800) return 'line';
   if (height < lowBelow) return width >= 800 ? 'side' : phase === 'bare' ? 'usual' : 'short';
   return height >= 780 && pictureWidth > 800 ? 'roomy' : 'usual';
 }
