@@ -29,6 +29,7 @@ spec:
           # Wait until nginx answers.
           readinessProbe:
             httpGet: { port: http }
+            periodSeconds: 2
           # Serve 15 s more before stopping.
           lifecycle:
             preStop:
