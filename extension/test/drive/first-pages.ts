@@ -1,6 +1,7 @@
 // Opens the two pages that a new user sees first: the extension's details in the Extensions view, and its walkthrough.
 import type { Locator } from 'playwright-core';
 import { walkthrough } from '../../views/walkthrough.ts';
+import { lessonPage } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { runCommand, treeRow, until, webview } from './workbench-actions.ts';
 
@@ -21,7 +22,7 @@ export const firstPages: readonly Step[] = [
     },
   },
   {
-    name: 'each step of the walkthrough shows its picture',
+    name: 'each step of the walkthrough shows its picture, and its button opens the Lessons view',
     async act(context) {
       const { page } = context;
       await runCommand(page, 'Welcome: Open Walkthrough...', walkthrough.title);
@@ -34,6 +35,9 @@ export const firstPages: readonly Step[] = [
         if (id === 'open') await takeScreenshots(context, `walkthrough-${id}`);
         else await context.shoot(`walkthrough-${id}-dark`);
       }
+      await page.locator('.getting-started-step.expanded').getByText('Open the Course').click();
+      await treeRow(page, 'First steps').waitFor();
+      await lessonPage(page);
       await runCommand(page, 'View: Close All Editors');
     },
   },
