@@ -17,7 +17,7 @@ const FLOOD_MS = 10;
 const MAX_WAIT_MS = 60_000;
 /** At full speed an idle cluster stands still. While the computer waits for a time, the cluster then runs in steps of this size. */
 const IDLE_STEP = { us: 5_000_000, everyMs: 20 };
-const AFTER_RESTART = 'Your files and settings are back. Shell variables and running commands are not.\n';
+const AFTER_RESTART = 'Files and settings are back, but not variables or running commands.\n';
 /** The key of the computer that the user's own folders share. */
 const OWN = '';
 
