@@ -53,6 +53,8 @@ export const keptPast: readonly Step[] = [
       await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'Bookmark name', text: 'without extra' });
       writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
       const ready = codeLens(page, '1/1 ready').first();
+      // The lesson has left three editor groups, and the first Apply could be that of kept.yaml.
+      await runCommand(page, 'View: Close All Editors');
       await openFile(page, 'extra.yaml');
       await clickLens(page, 'Apply', (timeout) => ready.waitFor({ timeout }));
       await reload(page);

@@ -16,7 +16,7 @@ export const sharedSession: readonly Step[] = [
       copyFileSync(sample, path.join(folder, 'shared.kubelab'));
       await openSideBar(page, 'Explorer');
       await chooseInMenu(page, treeRow(page, 'shared.kubelab'), 'Open a Session File');
-      await notice(page, 'A bookmark keeps the cluster that ran before').waitFor();
+      await untilListed(page, notice(page, 'A bookmark keeps the cluster that ran before'));
       await runCommand(page, 'Serve the Cluster to kubectl');
       const warning = notice(page, 'The keys of this cluster are in a session file');
       await untilListed(page, warning);
