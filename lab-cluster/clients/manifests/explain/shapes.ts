@@ -1,4 +1,5 @@
 // Compares a value with the type that the schema expects, and converts it if the author's meaning is clear.
+import { parseDurationMs } from '../../../base/text/duration.ts';
 import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { fieldAt, formAt, type Typed } from '../../../api/field-lookup.ts';
 import { spellQuantity } from '../../../api/shared/quantities/quantity.ts';
@@ -70,8 +71,6 @@ export function converted({ kind, object, path }: Site): unknown {
   return convertedScalar(scalarTypeAt(kind, path), typeof value === 'string' ? value : JSON.stringify(value), String(path.at(-1)));
 }
 
-const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
-
 function convertedScalar(type: string, text: string, name: string): unknown {
   if (type === 'string') return text;
   if (type === 'quantity') return meantQuantity(text, name);
@@ -80,8 +79,10 @@ function convertedScalar(type: string, text: string, name: string): unknown {
   if (type !== 'integer') return undefined;
   if (/^0[0-7]{3}$/.test(text)) return Number.parseInt(text, 8);
   const [, digits, unit = ''] = /^(-?\d{1,9}) ?([smh%,;]?)$/.exec(text) ?? [];
-  const factor = SECONDS[unit];
-  return digits === undefined || (factor !== undefined && !name.endsWith('Seconds')) ? undefined : Number(digits) * (factor ?? 1);
+  if (digits === undefined) return undefined;
+  if (!/[smh]/.test(unit)) return Number(digits);
+  const ms = parseDurationMs(digits + unit);
+  return typeof ms === 'number' && name.endsWith('Seconds') ? ms / 1000 : undefined;
 }
 
 function meantQuantity(text: string, name: string): string | undefined {
