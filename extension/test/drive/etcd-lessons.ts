@@ -58,6 +58,7 @@ const timeTravel: readonly Step[] = [
     name: 'the commands for rewind, look and undo finish the tasks of a lesson',
     async act(context) {
       const { page } = context;
+      await page.setViewportSize({ width: 1366, height: 768 });
       await startLesson(page, 'lessons', 33);
       await goToInstant(page, 'Kubelab: Rewind Time', '1:10');
       await nextTask(page);
