@@ -4,6 +4,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
+import { agreeing } from './consequences.ts';
 import { exported, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
@@ -40,7 +41,8 @@ export const keeping: readonly SuiteTest[] = [
   {
     name: 'a lesson leaves the cluster of the workspace as it is',
     async run() {
-      await exported().app.course.load().start('lessons/desired-state', 0);
+      // An earlier test used the last lesson's cluster from another folder, so the course may ask before it replaces that cluster.
+      await agreeing(() => exported().app.course.load().start('lessons/desired-state', 0));
       assert.equal(await has('before-kill'), false);
       await run('kubelab.stop');
       await run('kubelab.start');
