@@ -7,7 +7,17 @@ import { deploymentText } from '../manifests.ts';
 import { untilDrawn } from './drawn.ts';
 import { clusterPage, readyPods } from './cluster-page.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
-import { codeLens, editorTab, openFile, openSideBar, runCommand, statusItem, treeRow, until } from './workbench-actions.ts';
+import {
+  answerQuestions,
+  codeLens,
+  editorTab,
+  openFile,
+  openSideBar,
+  runCommand,
+  statusItem,
+  treeRow,
+  until,
+} from './workbench-actions.ts';
 
 const small = { width: 1280, height: 720 };
 const usual = { width: 1400, height: 900 };
@@ -53,7 +63,7 @@ export async function untilTerminal(page: Page, expected: string): Promise<void>
 
 export const insideContainers: readonly Step[] = [
   {
-    name: 'a Service shows its address on this computer in its file, the tree and the cluster view',
+    name: 'a Service gets a local port when it is opened, and its CodeLens menu, the tree and the cluster view show that address',
     async act(context) {
       const { page } = context;
       await apply(context, 'shop.yaml', `${service}---\n${clock}---\n${deploymentText('shop', 2, 'nginx:1.27')}`);
@@ -61,15 +71,25 @@ export const insideContainers: readonly Step[] = [
       await readyPods(frame, 'shop', 2);
       await codeLens(page, /\d:80/).first().waitFor();
       await openSideBar(page, 'Kubelab');
-      await treeRow(page, /shop.*Service/).waitFor();
+      await treeRow(page, /shop.*Service · 198\./).waitFor();
       await runCommand(page, 'Send a Request to a Service', 'shop');
       await frame.getByRole('button', { name: 'Send again' }).waitFor();
       // A short view has the address only in its explanation.
       const address = frame.getByRole('button', { name: 'Open in browser' });
       if (!(await address.isVisible())) await frame.locator('.why-button').click();
-      await address.waitFor();
+      const [browserTab] = await Promise.all([page.context().waitForEvent('page'), address.click()]);
+      await browserTab.getByRole('heading', { name: 'Welcome to nginx' }).waitFor();
+      await browserTab.close();
+      await frame.getByRole('button', { name: /http:\/\/127\.0\.0\.1/ }).waitFor();
+      await treeRow(page, /shop.*Service · 127\.0\.0\.1:\d+/).waitFor();
       await takeAll(context, 'service-address');
       await editorTab(page, 'shop.yaml').click();
+      const showMenu = async (timeout: number): Promise<void> => {
+        await codeLens(page, 'More…').first().click();
+        await page.locator('.quick-input-widget').getByText('Open http://127.0.0.1:').waitFor({ timeout });
+      };
+      await answerQuestions(page, showMenu, []);
+      await page.keyboard.press('Escape');
       await runCommand(page, 'Explain in the Cluster View');
       await frame.getByText('Open in browser').first().waitFor();
       await takeAll(context, 'service-selected');
