@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { TreeComponent } from './member-rows.ts';
 import { componentId, faultId, groupId, kindId, moreId, namespaceId, nodeId, nodesId, objectId, parseNodeId } from './tree-node.ts';
-import { componentRow, controlPlaneRow, namespaceRow, podRow, withFaults } from './tree-rows.ts';
+import { componentRow, controlPlaneRow, markedAsAssumed, namespaceRow, podRow, withFaults } from './tree-rows.ts';
 
 const role = { plural: 'clusterroles', name: 'system:node' };
 const pod = { plural: 'pods', namespace: 'shop', name: 'web-1-abc' };
@@ -65,4 +65,8 @@ test.each([
 ])('a pod below the %s %s has the label %s', (kind, name, label) => {
   const metadata = { name: pod.name, ownerReferences: [{ kind, name, controller: true }] };
   expect(podRow({ kind: 'Pod', metadata } as never, pod, undefined, '').label).toBe(label);
+});
+
+test('marks an assumed state at its start, where a narrow side bar still shows the sign', () => {
+  expect(markedAsAssumed({ ...controlPlaneRow([]), description: '1/1' }).description).toBe('≈ 1/1, assumed');
 });

@@ -99,8 +99,9 @@ export function withVerdict(row: TreeNode, [problem]: readonly ProblemRow[], ass
   return { ...row, tooltip, health: 'bad', description: problem.state };
 }
 
+/** The sign comes before the state, because a narrow side bar cuts off the end. */
 export function markedAsAssumed(row: TreeNode): TreeNode {
-  return row.health === 'bad' ? row : { ...row, description: `${row.description} ≈ assumed`.trim() };
+  return row.health === 'bad' ? row : { ...row, description: row.description === '' ? '≈ assumed' : `≈ ${row.description}, assumed` };
 }
 
 /** A row that can be closed counts the broken links below it, and unfolds. */
