@@ -78,7 +78,8 @@ export async function pickObject(
     ref,
   }));
   const shown = order === undefined ? items : await (await import('../faults/short-forms.ts')).withForecasts(app, items, order);
-  return (await vscode.window.showQuickPick(shown, { title, matchOnDescription: true, placeHolder: 'Which object?' }))?.ref;
+  const placeHolder = plurals.join() === 'nodes' ? 'Which node?' : 'Which object?';
+  return (await vscode.window.showQuickPick(shown, { title, matchOnDescription: true, placeHolder }))?.ref;
 }
 
 async function listAll(

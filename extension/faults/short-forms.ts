@@ -51,8 +51,14 @@ export async function withForecasts<Item extends vscode.QuickPickItem>(app: App,
     possible.filter((sentences) => sentences.some((other) => other.pattern === pattern)).length > possible.length * commonShare;
   return items.map((item, index) => {
     const sentences = [...(forecasts[index] ?? [])].sort((a, b) => Number(isCommon(a.pattern)) - Number(isCommon(b.pattern)));
-    return sentences.length === 0 ? item : { ...item, detail: sentences.map(({ text }) => text).join(' ') };
+    return sentences.length === 0 ? item : { ...item, detail: inOneLine(sentences.map(({ text }) => text).join(' ')) };
   });
+}
+
+/** Ends after the last sentence that fits, or before its colon. The cluster view has the whole forecast. */
+function inOneLine(text: string): string {
+  const start = /^.{1,88}(?=[.:](?: |$))/.exec(text)?.[0];
+  return start === undefined ? text : `${start}.`;
 }
 
 async function forecastOf(
