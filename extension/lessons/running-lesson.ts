@@ -70,14 +70,14 @@ export class RunningLesson implements vscode.Disposable {
     this.#revealLine();
     this.#subscriptions = vscode.Disposable.from(
       services.terminals.onLine(({ line, exitCode, folder }) => {
-        this.hasOwnObjects ||= String(folder) !== String(host.uriOf(files.folder));
+        if (String(folder) !== String(host.uriOf(files.folder))) this.#noteOwnObjects();
         this.#noteCommand(exitCode === 0 ? line : `${line}  # exit code ${exitCode}`);
         services.clusterView.showLive();
         void this.#noticeReturnedFile();
       }),
       services.sentManifests.event(({ verb, source, uri, isAccepted, command = `kubectl ${verb} -f ${source}` }) => {
-        this.hasOwnObjects ||=
-          verb === 'apply' && (uri !== undefined && hasPath(uri) ? !isInside(files.folder, host.pathOf(uri)) : this.isOver);
+        const isOwn = uri !== undefined && hasPath(uri) ? !isInside(files.folder, host.pathOf(uri)) : this.isOver;
+        if (verb === 'apply' && isOwn) this.#noteOwnObjects();
         this.#noteCommand(`${command}  # from the editor${isAccepted ? '' : ', rejected'}`);
       }),
       // The terminal reads the saved files, and beginners expect it to see what the editor shows.
@@ -262,6 +262,13 @@ export class RunningLesson implements vscode.Disposable {
   #revealLine(): void {
     const { open, reveal } = this.lesson.tasks[this.shown] ?? {};
     if (open !== undefined && reveal !== undefined) revealText(this.files.pathOf(open), reveal);
+  }
+
+  /** It is saved at once, so that the question before a loss outlasts a reload. */
+  #noteOwnObjects(): void {
+    if (this.hasOwnObjects) return;
+    this.hasOwnObjects = true;
+    this.#parts.onChange();
   }
 
   #noteCommand(line: string): void {
