@@ -62,7 +62,8 @@ test.each<[string, (size: number) => string]>([
   ['empty lines', (size) => `kind: Pod\n${many('\n', size)}`],
 ])('stops reading %s of a megabyte, and reports that', async (_, textOf) => {
   const problems = [{ severity: 'information', message: expect.stringContaining('too many parts') }];
-  expect(await growthOf(SIZE, costAt(textOf, { reading: { problems } }))).toBeLessThan(MAX_GROWTH);
+  const manifestOf = (size: number): string => `apiVersion: v1\n${textOf(size)}`;
+  expect(await growthOf(SIZE, costAt(manifestOf, { reading: { problems } }))).toBeLessThan(MAX_GROWTH);
 });
 
 test('reads a megabyte of text in one field completely', async () => {

@@ -112,7 +112,7 @@ describe('kubelab machine', () => {
     ['fill-disk', 'free-disk', 'takes no new pods: DiskPressure'],
   ])('%s breaks a node, and %s brings it back', async (action, opposite, state) => {
     expect(await kubelab(`machine node-3 ${action}`)).toMatch(/^0 node-3 .*\. /);
-    expect(await kubelab(`machine node/node-3 ${action}`)).toMatch(/^0 node-3 .* already\.$/);
+    expect(await kubelab(`machine node/node-3 ${action}`)).toMatch(/^0 node-3 (?:is already|already has) .*\.$/);
     await skip(60);
     expect(await kubelab('why node/node-3')).toContain(state);
     await kubelab(`machine node-3 ${opposite}`);
