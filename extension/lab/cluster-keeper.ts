@@ -14,7 +14,7 @@ type KeepResult = LabMethods['keep']['result'];
 const runningKey = 'kubelab.running';
 const waitingKey = 'kubelab.waiting';
 const saidKey = 'kubelab.saidNotKept';
-const NOT_KEPT = 'The cluster is back. Container logs, memory and temporary files are not kept.';
+const NOT_KEPT = 'The cluster is back. Its containers took a few seconds to restart. Logs, temporary files and replays are not kept.';
 const windowKey = 'kubelab.window';
 /** After a reload, the earlier extension host may hold the folder for a moment. */
 export const waitForLock = { attempts: 10, everyMs: 200 };

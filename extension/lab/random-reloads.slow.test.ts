@@ -62,9 +62,9 @@ async function act(user: User, rng: Rng): Promise<void> {
   await user.call('skip', { ms: 8000 });
 }
 
-/** Ages and the clock go on. The column RESTARTS keeps its count, but not the age of the last restart. */
+/** Ages and the clock go on, even in a pause. The column RESTARTS keeps its count, but not the age of the last restart. */
 function withoutTimes(lines: readonly string[]): readonly string[] {
-  return lines.map((line) => line.replace(/\(\w+ ago\)|(?<= )(?:\d+[hms])+(?= |$)|\d\d:\d\d:\d\d/g, '').replace(/ +/g, ' '));
+  return lines.map((line) => line.replace(/\(\w+ ago\)|(?<= )(?:\d+[hms])+(?= |$)|\d\d:\d\d:[\d.]+/g, '').replace(/ +/g, ' '));
 }
 
 async function ask(user: User): Promise<readonly string[]> {
