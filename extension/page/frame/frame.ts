@@ -50,7 +50,7 @@ export class Frame {
     }
     editors.onDidChangeTabs(() => this.#update());
     editors.onDidShow(({ preserveFocus }) => this.bringToFront(preserveFocus ? this.#front : this.#editor));
-    for (const query of [this.#phone, this.#wide, this.#low]) query.addEventListener('change', () => this.#update());
+    for (const { media } of [this.#phone, this.#wide, this.#low]) matchMedia(media).addEventListener('change', () => this.#update());
     this.#update();
   }
 

@@ -18,7 +18,9 @@ export class Themes {
 
   constructor(memory: api.Memento) {
     this.#memory = memory;
-    for (const query of [this.#dark, this.#forced, this.#contrast, this.#large]) query.addEventListener('change', () => this.#apply());
+    // Chromium can skip the event of a query whose new value was already read. So these copies are never read.
+    for (const { media } of [this.#dark, this.#forced, this.#contrast, this.#large])
+      matchMedia(media).addEventListener('change', () => this.#apply());
     this.#apply();
   }
 
