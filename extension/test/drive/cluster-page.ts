@@ -9,7 +9,8 @@ export function clusterView(page: Page): Promise<Frame> {
 /** Chooses the tab without moving the focus. Like every click, that ends the replay of the first Apply. */
 export async function clusterPage(page: Page, tab: 'Application' | 'Architecture' = 'Architecture'): Promise<Frame> {
   const frame = await clusterView(page);
-  await frame.getByRole('tab', { name: tab }).dispatchEvent('click');
+  // The benchmarks also drive releases in which this tab is named Cluster.
+  await frame.getByRole('tab', { name: tab === 'Architecture' ? /^(?:Architecture|Cluster)/ : tab }).dispatchEvent('click');
   return frame;
 }
 
