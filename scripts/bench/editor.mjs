@@ -171,7 +171,7 @@ async function alarms({ judgedManifests, alarms: ourAlarm, schemaFile, program, 
 function manyDocuments() {
   const documents = Array.from({ length: documentCount }, (_, index) => {
     if (index % 3 === 1)
-      return `apiVersion: v1\nkind: Service\nmetadata:\n  name: web-${index}\nspec:\n  selector:\n    app: web-${index - 1}\n  ports:\n    - port: 80\n      targetPort: 8080\n`;
+      return `apiVersion: v1\nkind: Service\nmetadata:\n  name: web-${index}\nspec:\n  selector:\n    app: web-${index - 1}\n  ports:\n    - port: 80\n      targetPort: 80\n`;
     if (index % 3 === 2) return `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings-${index}\ndata:\n  level: "${index}"\n`;
     return `apiVersion: apps/v1
 kind: Deployment
@@ -192,7 +192,7 @@ spec:
           image: nginx:1.27
           imagePullPolicy: Always
           ports:
-            - containerPort: 8080
+            - containerPort: 80
 `;
   });
   return documents.join('---\n');
