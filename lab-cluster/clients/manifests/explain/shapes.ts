@@ -78,11 +78,10 @@ function convertedScalar(type: string, text: string, name: string): unknown {
   if (type === 'number') return /^-?\d{1,9}(?:\.\d+)?$/.test(text) ? Number(text) : undefined;
   if (type !== 'integer') return undefined;
   if (/^0[0-7]{3}$/.test(text)) return Number.parseInt(text, 8);
-  const [, digits, unit = ''] = /^(-?\d{1,9}) ?([smh%,;]?)$/.exec(text) ?? [];
-  if (digits === undefined) return undefined;
-  if (!/[smh]/.test(unit)) return Number(digits);
-  const ms = parseDurationMs(digits + unit);
-  return typeof ms === 'number' && name.endsWith('Seconds') ? ms / 1000 : undefined;
+  const [, digits] = /^(-?\d{1,9}) ?[%,;]?$/.exec(text) ?? [];
+  if (digits !== undefined) return Number(digits);
+  const ms = name.endsWith('Seconds') ? parseDurationMs(text.replace(' ', '')) : undefined;
+  return typeof ms === 'number' && ms % 1000 === 0 ? ms / 1000 : undefined;
 }
 
 function meantQuantity(text: string, name: string): string | undefined {
