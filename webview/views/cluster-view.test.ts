@@ -85,7 +85,7 @@ describe('a lesson', () => {
     measure(find('.lesson-room'), { offsetHeight: 100 });
     await view.receive({ type: 'lesson', strip });
     await view.resize(600, 400);
-    expect([texts('form'), diagram('height')]).toEqual([[], 164]);
+    expect([texts('form'), diagram('height')]).toEqual([[], 194]);
   });
 
   test('hides faults and causes during a drill', async () => {
