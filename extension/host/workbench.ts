@@ -41,6 +41,7 @@ export const workbenchMembers = {
     'onDidChangeTextEditorSelection',
     'onDidChangeWindowState',
     'onDidCloseTerminal',
+    'onDidOpenTerminal',
     'registerTerminalProfileProvider',
     'registerTreeDataProvider',
     'registerUriHandler',

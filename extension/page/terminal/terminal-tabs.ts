@@ -18,9 +18,11 @@ export class TerminalTabs {
   readonly #memory: api.Memento;
   readonly #screens = new Map<PageTerminal, Screen>();
   readonly #activations = new EventEmitter<PageTerminal | undefined>();
+  readonly #opens = new EventEmitter<PageTerminal>();
   readonly #closes = new EventEmitter<PageTerminal>();
 
   readonly onDidChangeActive = this.#activations.event;
+  readonly onDidOpen = this.#opens.event;
   readonly onDidClose = this.#closes.event;
 
   constructor(pane: Pane, themes: Themes, memory: api.Memento) {
@@ -76,6 +78,7 @@ export class TerminalTabs {
     if (typeof location === 'object' && 'viewColumn' in location) created.show(location.preserveFocus);
     // As in VS Code, the caller has its terminal before the program starts.
     queueMicrotask(() => this.#screens.has(created) && pty.open({ columns: terminal.cols, rows: terminal.rows }));
+    this.#opens.fire(created);
     return created;
   };
 
