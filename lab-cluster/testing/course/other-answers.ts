@@ -20,6 +20,7 @@ export const otherAnswers: Readonly<Record<string, Readonly<Record<number, strin
     2: `cd production; kustomize edit set namespace production; kustomize edit set replicas web=3
       kustomize edit set image nginx:1.28; kubectl apply -k .; cd ..`,
   },
+  'lessons/46-charts': { 1: 'helm upgrade --install greeter greeter/' },
   'drills/01-shop-does-not-start': { 1: "kubectl get deploy shop -o yaml | sed 's/ngnix/nginx/' | kubectl replace -f -" },
   'drills/05-nothing-is-scheduled': { 1: "ssh control-plane 'cd /etc/kubernetes; cp kube-scheduler.yaml manifests/'" },
   'drills/07-worker-dies-silently': { 1: 'kubectl set resources deploy/worker --limits=memory=512Mi' },
