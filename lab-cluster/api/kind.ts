@@ -1,4 +1,5 @@
 // Defines what a kind of object consists of: names, schema, defaults, validation, columns. Each kind is in <group>/<kind>/kind.ts.
+import type { Feature, Release } from './shared/releases/release.ts';
 import type {
   CustomResourceDefinitionSpec,
   CustomResourceDefinitionVersion,
@@ -21,7 +22,9 @@ export interface Column<T extends KubeObject> {
   /**
    * `dateUs` is the current date in microseconds since 1970, for ages. Must also print incomplete objects like upstream.
    */
-  cell(object: T, dateUs: number): string | number | boolean | null;
+  cell(object: T, dateUs: number, release: Release): string | number | boolean | null;
+  /** Absent if all releases have the column. */
+  isIn?(release: Release): boolean;
 }
 
 /** A condition of a whole row, for programs that read tables. */
@@ -67,6 +70,8 @@ export interface KindDefinition<T extends KubeObject> {
    * Absent if nothing differs.
    */
   readonly simplified?: string;
+  /** Only releases with this feature serve the kind. */
+  readonly needs?: Feature;
   /** Set if the kind was made from a CustomResourceDefinition. */
   readonly custom?: CustomKind;
   /** For kinds that a client defines to use a custom resource, whose definition only the server knows. */
@@ -84,7 +89,7 @@ export interface KindDefinition<T extends KubeObject> {
   /** An annotation that must be a number, because upstream's internal type has a field for it. */
   readonly numericAnnotation?: string;
   /** Sets default values for absent fields (pkg/apis/…/defaults.go). Receives a private copy and can change it. */
-  setDefaults?(object: WithoutDefaults<T>): void;
+  setDefaults?(object: WithoutDefaults<T>, release: Release): void;
   /** Only the spec has defaults, so a write that keeps the spec needs none. */
   readonly defaultsOnlySpec?: true;
   /**
@@ -96,24 +101,24 @@ export interface KindDefinition<T extends KubeObject> {
    * Storage BeginCreate and BeginUpdate, as far as they need no allocator. Keeps values that were assigned before, and sets fields that
    * no client owns. If it returns errors, the request ends before all other validation. Can change `next`, its private copy.
    */
-  beginWrite?(next: T, previous: T | undefined): readonly FieldError[];
+  beginWrite?(next: T, previous: T | undefined, release: Release): readonly FieldError[];
   /**
    * Strategy PrepareForCreate: removes fields that a client cannot set at creation, like the status, and sets the generation. Can
    * change its argument. `requester` is the user who sent the request, if there is one.
    */
-  prepareForCreate?(object: Editable<T>, requester?: UserInfo): void;
+  prepareForCreate?(object: Editable<T>, release: Release, requester?: UserInfo): void;
   /** Strategy PrepareForUpdate: restores fields that a client cannot update, and increases the generation. Can change `next`. */
-  prepareForUpdate?(next: Editable<T>, previous: T): void;
+  prepareForUpdate?(next: Editable<T>, previous: T, release: Release): void;
   /**
    * Strategy PrepareForUpdate of the status subresource: keeps only changes of the status, and of the metadata that a status update
    * can set. `now` is the current time as a timestamp.
    */
-  prepareForStatusUpdate?(next: Editable<T>, previous: T, now: string): void;
+  prepareForStatusUpdate?(next: Editable<T>, previous: T, now: string, release: Release): void;
   /** Returns all errors beyond those of the schema and metadata, in upstream's order and words (pkg/apis/…/validation). */
-  validate?(object: T): readonly FieldError[];
-  validateUpdate?(next: T, previous: T): readonly FieldError[];
+  validate?(object: T, release: Release): readonly FieldError[];
+  validateUpdate?(next: T, previous: T, release: Release): readonly FieldError[];
   /** Validates updates of the status subresource. The default is `validateUpdate`. */
-  validateStatusUpdate?(next: T, previous: T): readonly FieldError[];
+  validateStatusUpdate?(next: T, previous: T, release: Release): readonly FieldError[];
   /** Rules for metadata.name; the default is a DNS-1123 subdomain. */
   readonly nameRule?: 'dns1123-subdomain' | 'dns1123-label' | 'dns1035-label' | 'path-segment' | 'ip-address';
   /** The kind's strategy generates a random name for objects without one. */
@@ -125,13 +130,13 @@ export interface KindDefinition<T extends KubeObject> {
   /** How other subresources can change the object, with their validation. */
   readonly subresourceRules?: Readonly<Record<string, SubresourceRules<T>>>;
   /** Warnings about accepted objects (WarningsOnCreate; with `previous`, WarningsOnUpdate). */
-  warnings?(object: T, previous?: T): readonly string[];
+  warnings?(object: T, previous: T | undefined, release: Release): readonly string[];
   /** Warnings about updates of the status subresource. */
-  statusWarnings?(object: T): readonly string[];
+  statusWarnings?(object: T, release: Release): readonly string[];
   /** What the validation of this object has let pass. The client gets it even if another rule rejects the object. */
-  validationWarnings?(object: T): readonly string[];
+  validationWarnings?(object: T, release: Release): readonly string[];
   /** Warnings about a new object as the client sent it, before `prepareForCreate`. */
-  arrivalWarnings?(object: T): readonly string[];
+  arrivalWarnings?(object: T, release: Release): readonly string[];
   /** For deprecated kinds, for example `deprecated in v1.33+; use …`. The server adds it as a warning to every response. */
   readonly deprecated?: string;
   /** A column without a name has cells but no heading. */
@@ -165,8 +170,8 @@ export interface KindDefinition<T extends KubeObject> {
 /** The strategy of a subresource that changes the object itself. */
 export interface SubresourceRules<T extends KubeObject = KubeObject> {
   /** Restores the fields that the subresource cannot change. Can change `next`. `now` is the current time as a timestamp. */
-  prepare(next: Editable<T>, previous: T, now: string): void;
-  validate(next: T, previous: T): readonly FieldError[];
+  prepare(next: Editable<T>, previous: T, now: string, release: Release): void;
+  validate(next: T, previous: T, release: Release): readonly FieldError[];
 }
 
 /** A kind with the values derived from its definition. It is also a typed argument for clients: `client.get(ctx, pods, …)`. */
@@ -205,6 +210,7 @@ function emptyDefinition(): object {
     categories: undefined,
     namespaced: undefined,
     simplified: undefined,
+    needs: undefined,
     custom: undefined,
     isCustom: undefined,
     subresources: undefined,

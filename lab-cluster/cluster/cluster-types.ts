@@ -1,4 +1,5 @@
 // The interface of a simulated cluster: functions that run it, apply inputs and read its state. cluster.ts creates one.
+import type { GateSwitches } from '../api/shared/releases/release.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../api/shared/requests/session.ts';
@@ -33,6 +34,10 @@ import type { AnyVisit } from './inputs/visits.ts';
 import type { WorkerChange } from './wiring/worker-changes.ts';
 
 export interface ClusterOptions extends ClusterKeys {
+  /** The release that is installed, such as `1.36`. Default: 1.34.9. */
+  readonly kubernetes?: string;
+  /** Gates that all components switch, as with their flag --feature-gates. */
+  readonly featureGates?: GateSwitches;
   /** Seed of all random numbers. Default 1. */
   readonly seed?: number;
   /** The date at virtual instant 0, in milliseconds since 1970. Default: 1 January 2026. */

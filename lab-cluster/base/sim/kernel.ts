@@ -409,6 +409,7 @@ class KernelState implements Kernel {
         cutOf: (process) => this.#cuts.of(process, this.#processes.get(process)?.machine.name),
       },
       surroundings: this.surroundings,
+      memory: life.memory,
       child: (childName) => this.#sim(life, childName, `${streamName}/${childName}`),
       onMachine: (partName) => this.onMachine(life.machine, partName),
       spawn: (task) => driveTask(life, task, later),

@@ -24,6 +24,7 @@ export interface Life extends Owner {
   readonly startedUs: Micros;
   readonly name: string;
   readonly machine: Machine;
+  readonly memory: Map<string, unknown>;
   /** The step that started this run. */
   readonly startedBy: Context;
   /** The step that ended this run. */
@@ -39,6 +40,7 @@ export function createLife(name: string, machine: Machine, startedBy: Context, s
     postponed: undefined,
     name,
     machine,
+    memory: new Map(),
     startedBy,
     startedUs,
     endedBy: undefined,

@@ -191,6 +191,8 @@ export interface Sim {
   readonly trace: Trace;
   /** Slots for what inputs have changed in the world of all processes, such as the outage of a registry, and for `deadlines.ts`. */
   readonly surroundings: Map<string, unknown>;
+  /** Slots that the parts of this process share. They end with this run. */
+  readonly memory: Map<string, unknown>;
   /** A part of this process with its own name in the trace and its own random stream. It ends with the process. */
   child(name: string): Sim;
   /**

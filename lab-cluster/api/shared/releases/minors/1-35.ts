@@ -1,0 +1,37 @@
+// What Kubernetes 1.35 changes.
+import { defineMinor } from '../minor.ts';
+
+export const minor35 = defineMinor({
+  minor: '1.35',
+  patch: 6,
+  newestPatch: 8,
+  isCompared: true,
+  images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
+  gates: {
+    'alpha off': `CloudControllerManagerWatchBasedRoutesReconciliation ConstrainedImpersonation DRADeviceTaintRules GangScheduling
+      GenericWorkload InPlacePodLevelResourcesVerticalScaling MutablePodResourcesForSuspendedJobs MutablePVNodeAffinity
+      MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures RestartAllContainersOnContainerExits
+      TaintTolerationComparisonOperators UserNamespacesHostNetworkSupport VolumeLimitScaling`,
+    'beta off': `CRDObservedGenerationTracking MaxUnavailableStatefulSet PodCertificateRequest StorageVersionMigrator`,
+    'beta on': `AuthorizePodWebsocketUpgradeCreatePermission ClearingNominatedNodeNameAfterBinding ContainerRestartRules
+      CSIServiceAccountTokenSecrets DeploymentReplicaSetTerminatingReplicas EnvFiles HostnameOverride HPAConfigurableTolerance ImageVolume
+      KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages MutableCSINodeAllocatableCount NominatedNodeNameForExpectation
+      OpportunisticBatching PodTopologyLabelsAdmission StructuredAuthenticationConfigurationJWKSMetrics`,
+    'deprecated off': `ChangeContainerStatusOnKubeletRestart`,
+    'deprecated off locked': `AllowOverwriteTerminationGracePeriodSeconds`,
+    'deprecated on locked': `AggregatedDiscoveryRemoveBetaType`,
+    removed: `AllowServiceLBStatusOnNonLB ComponentSLIs CronJobsScheduledAnnotation LoadBalancerIPMode PodIndexLabel
+      ProbeHostPodSecurityStandards SizeMemoryBackedVolumes StatefulSetAutoDeletePVC StrictCostEnforcementForVAP
+      StrictCostEnforcementForWebhooks UserNamespacesPodSecurityStandards`,
+    'stable on locked': `DisableAllocatorDualWrite DynamicResourceAllocation ExecProbeTimeout ImageMaximumGCAge InPlacePodVerticalScaling
+      JobManagedBy PodObservedGenerationTracking PreferSameTrafficDistribution SupplementalGroupsPolicy SystemdWatchdog`,
+  },
+  changes: [
+    // API server
+    // pods and nodes
+    // controllers and scheduler
+    // devices
+    // kubeadm and flags
+    // kubectl
+  ],
+});

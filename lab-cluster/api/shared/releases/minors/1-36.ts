@@ -1,0 +1,45 @@
+// What Kubernetes 1.36 changes.
+import { defineMinor } from '../minor.ts';
+
+export const minor36 = defineMinor({
+  minor: '1.36',
+  patch: 3,
+  newestPatch: 4,
+  isCompared: true,
+  images: { etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
+  gates: {
+    'alpha off': `ControllerManagerReleaseLeaderElectionLockOnExit CRIListStreaming DRAListTypeAttributes DRANodeAllocatableResources
+      DRAResourcePoolStatus DRAWorkloadResourceClaims ImageVolumeWithDigest ManifestBasedAdmissionControlConfig NativeHistograms
+      PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI RuntimeClassInImageCriApi ShardedListAndWatch
+      TopologyAwareWorkloadScheduling WorkloadAwarePreemption WorkloadWithJob`,
+    'beta off': `DRADeviceTaintRules`,
+    'beta on': `ComponentFlagz ComponentStatusz ConstrainedImpersonation CRDObservedGenerationTracking DeclarativeValidationBeta
+      DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints DRAExtendedResource DRAPartitionableDevices
+      DRAResourceClaimGranularStatusAuthorization ExtendWebSocketsToKubelet InPlacePodLevelResourcesVerticalScaling
+      InPlacePodVerticalScalingInitContainers MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
+      NodeDeclaredFeatures PLEGOnDemandRelist RelaxedServiceNameValidation ReloadKubeletClientCAFile ResourceHealthStatus
+      ResourceHealthStatusMessage RestartAllContainersOnContainerExits StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob
+      StaleControllerConsistencyReplicaSet StaleControllerConsistencyStatefulSet StrictIPCIDRValidation
+      UnknownVersionInteroperabilityProxy WatchCacheInitializationPostStartHook`,
+    'deprecated off': `DeclarativeValidationTakeover`,
+    'deprecated off locked': `GitRepoVolumeDriver SeparateCacheWatchRPC`,
+    'deprecated on': `DisableCPUQuotaWithExclusiveCPUs ServiceCIDRStatusFieldWiping`,
+    'deprecated on locked': `DisableNodeKubeProxyVersion`,
+    removed: `CPUCFSQuotaPeriod CSIMigrationPortworx HonorPVReclaimPolicy InPlacePodVerticalScalingAllocatedStatus
+      InTreePluginPortworxUnregister MemoryManager RuntimeClassInImageCriAPI ServiceTrafficDistribution
+      StructuredAuthorizationConfiguration TopologyAwareHints WatchFromStorageWithoutResourceVersion`,
+    'stable on': `AllowServiceExternalIPs CustomCPUCFSQuotaPeriod DRAPrioritizedList MutatingAdmissionPolicy`,
+    'stable on locked': `CSIServiceAccountTokenSecrets DeclarativeValidation DRAAdminAccess ExternalServiceAccountTokenSigner ImageVolume
+      KubeletFineGrainedAuthz KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletPSI MutableCSINodeAllocatableCount
+      NodeLogQuery ProcMountType SELinuxChangePolicy SELinuxMountReadWriteOncePod TopologyManagerPolicyOptions UserNamespacesSupport
+      VolumeAttributesClass`,
+  },
+  changes: [
+    // API server
+    // pods and nodes
+    // controllers and scheduler
+    // devices
+    // kubeadm and flags
+    // kubectl
+  ],
+});
