@@ -3,6 +3,7 @@
 // (`namespace/name`) and returns what it saw, decided and wrote, for the trace. Small examples: node-ipam.ts (patches),
 // root-ca.ts (creates and updates); cluster-loops.test.ts shows tests in a whole cluster. Its permissions are those of its service
 // account, in components/apiserver/authz/bootstrap-controller-roles.ts.
+import type { Feature } from '../../api/shared/releases/release.ts';
 import type { Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { Client } from '../client/client.ts';
@@ -45,6 +46,8 @@ export interface Tools<Memory = undefined> {
 export interface ControllerSpec<Memory> {
   /** The name in the trace and of the service account: `replicaset-controller`. */
   readonly name: string;
+  /** It runs only in a kube-controller-manager whose release has this feature. */
+  readonly needs?: Feature;
   /** The service account, if its name differs. */
   readonly serviceAccount?: string;
   /** Uses the identity of kube-controller-manager. The controller that creates tokens cannot wait for its own token. */

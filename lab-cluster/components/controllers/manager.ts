@@ -1,5 +1,6 @@
 // kube-controller-manager: one process that runs all registered controllers with shared informers.
 // Models cmd/kube-controller-manager/app/controllermanager.go.
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import { tokenKey } from '../../api/core/service-account/token.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -85,7 +86,9 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
   const rootCertificate = (): string => options.rootCertificate ?? authority().certificate;
   const custom = new CustomResources(sim, sharedClient, informers);
   const shared: Shared = { transport, informers, custom, keySecret, podRanges, rootCertificate, authority };
-  const started = (options.controllers ?? controllers).map((controller) => prepare(sim, shared, controller));
+  const started = (options.controllers ?? controllers)
+    .filter(({ needs }) => needs === undefined || releaseOf(sim).has(needs))
+    .map((controller) => prepare(sim, shared, controller));
   informers.startAll();
   sim.spawn(startWhenSynced(informers, started));
 }
