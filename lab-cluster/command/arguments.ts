@@ -1,4 +1,6 @@
 // Parses the command line of `kubelab`, or returns a sentence about the error in it.
+import type { ReleaseChoice } from '../api/shared/releases/choice.ts';
+import { RELEASE_FLAGS, releaseArguments } from '../features/cluster-commands/release-arguments.ts';
 import { configFlags } from '../clients/project/config/config-flags.ts';
 import { CONFIG_FILE } from '../clients/project/project-root.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
@@ -46,7 +48,7 @@ export interface TryArguments extends Omit<RunArguments, 'command'> {
   readonly hasOwnSize: boolean;
 }
 
-export interface ServeArguments {
+export interface ServeArguments extends ReleaseChoice {
   readonly command: 'serve';
   readonly port: number;
   /** Undefined: etcd has no port. */
@@ -182,6 +184,7 @@ const VALUE_FLAGS = {
     '--import',
     '--history',
     '--allow-ports',
+    ...RELEASE_FLAGS,
   ]),
 } as const;
 
@@ -201,6 +204,7 @@ const SET_BY_A_SESSION = [
   '--images',
   '--etcd-members',
   '--etcd-quota-bytes',
+  ...RELEASE_FLAGS,
 ];
 
 /** The parsed arguments, or a sentence about the error in them. */
@@ -272,6 +276,8 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const takesPatterns = ['check', 'draw', 'run', 'test', 'try', 'lesson'].includes(command);
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
   const values = withPathsExpanded(command, line.values);
+  const choice = releaseArguments(line);
+  if (typeof choice === 'string') return choice;
   const sources = sourceArguments(files, values, line, expandPath);
   if (typeof sources === 'string') return sources;
   if (command === 'check') return checkArguments(sources, values);
@@ -299,14 +305,14 @@ function parse(command: Command, rest: readonly string[]): Parsed {
     return `--etcd-members takes 1, 3 or 5, not "${values.get('--etcd-members')}"`;
   const runtime = values.get('--runtime') ?? DEFAULT_RUNTIME;
   if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
-  const common = { seed, nodes, runtime };
+  const common = { seed, nodes, runtime, ...choice };
   if (command === 'try') return tryArguments(sources, values, common);
   if (command === 'shell') return shellArguments(files, values, common);
   return command === 'run' ? runArguments(sources, values, common) : serveArguments(files, values, common);
 }
 
 /** What a command needs to create a cluster. */
-interface NewCluster {
+interface NewCluster extends ReleaseChoice {
   readonly seed: number;
   readonly nodes: number;
   readonly runtime: RuntimeName;
@@ -375,7 +381,7 @@ function checkArguments(sources: SourceArguments, values: Values): Parsed {
   };
 }
 
-function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime }: NewCluster): Parsed {
+function serveArguments(files: readonly string[], values: Values, { seed, nodes, runtime, ...choice }: NewCluster): Parsed {
   if (files.length > 0) return `serve takes no files: "${files[0]}"`;
   const port = wholeNumber(values.get('--port') ?? '0');
   if (port === undefined || port > 65_535) return `--port takes 0 to 65535, not "${values.get('--port')}"`;
@@ -398,6 +404,7 @@ function serveArguments(files: readonly string[], values: Values, { seed, nodes,
   if (typeof settled === 'string') return `a session has the settings of its cluster: leave out ${settled}`;
   return {
     command: 'serve',
+    ...choice,
     session: values.get('--session'),
     importFile: values.get('--import'),
     historyMegabytes,

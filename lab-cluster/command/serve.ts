@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { choiceIn } from '../api/shared/releases/choice.ts';
 import { LabCalls } from '../host/lab-calls.ts';
 import type { LabExtras } from '../host/lab-extras.ts';
 import { LabHost } from '../host/lab-host.ts';
@@ -182,6 +183,7 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
     ...(args.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: args.etcdQuotaBytes }),
     ...choices,
+    ...choiceIn(args),
     speed: args.speed,
     timeOfDay: true,
   };

@@ -1,4 +1,5 @@
 // Holds the running cluster with its speed control, and calls the hooks of the features. It knows no feature.
+import { choiceIn } from '../api/shared/releases/choice.ts';
 import {
   type Action,
   bootLimitUs,
@@ -125,6 +126,7 @@ export class Lab {
     const calendarMs = this.#followsDate ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
     const keySecret = resume === undefined ? this.extras.createSecret?.() : undefined;
     this.#options = {
+      ...choiceIn(options),
       ...(options.seed === undefined ? {} : { seed: options.seed }),
       ...(calendarMs === undefined ? {} : { calendarMs }),
       ...(options.workers === undefined ? {} : { workers: options.workers }),

@@ -1,4 +1,5 @@
 // A lesson or drill, as `read-lesson.ts` returns it. docs/teach/teachers.md describes the fields for authors.
+import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import type { Check } from './check.ts';
 import type { Selection } from './selection.ts';
@@ -33,7 +34,7 @@ export interface Lesson {
   readonly images: Readonly<Record<string, string>>;
 }
 
-export interface LessonCluster {
+export interface LessonCluster extends ReleaseChoice {
   readonly preset?: string;
   readonly workers?: number;
   readonly maxWorkers?: number;

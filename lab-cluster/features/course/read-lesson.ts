@@ -1,6 +1,16 @@
 // Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/teach/teachers.md describes the format.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import {
+  choiceIn,
+  chosenRelease,
+  gateMistake,
+  gateWarnings,
+  isGateSwitches,
+  type ReleaseChoice,
+  VERSION_NAMES,
+  versionIn,
+} from '../../api/shared/releases/choice.ts';
 import { encodingProblem, encodingProblemOutsideComments, withReplacementCharacters } from '../../base/text/file-text.ts';
 import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import { DEFAULT_PRESET, presetNamed, presets } from '../../cluster/presets/registry.ts';
@@ -124,7 +134,19 @@ export function clusterOf(cluster: FieldReader): LessonCluster {
   if (etcdMembers === 2 || etcdMembers === 4) cluster.addProblem('etcdMembers', 'must be 1, 3 or 5');
   const etcdQuotaBytes = wholeNumber(cluster, 'etcdQuotaBytes', 1_000_000, 8_000_000_000);
   const fields = { preset, workers, maxWorkers, runtime, etcdMembers, etcdQuotaBytes, standby, compaction: cluster.flag('compaction') };
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+  return { ...releaseChoiceOf(cluster), ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) };
+}
+
+function releaseChoiceOf(cluster: FieldReader): ReleaseChoice {
+  const kubernetes = versionIn(cluster.value('kubernetes')) ?? cluster.choice('kubernetes', VERSION_NAMES);
+  const gates = cluster.value('featureGates');
+  const featureGates = isGateSwitches(gates) ? gates : undefined;
+  if (featureGates !== gates) cluster.addProblem('featureGates', 'must be a map from names to true or false');
+  const choice = choiceIn({ kubernetes, featureGates });
+  // A learner would never see a warning, so a gate without effect is the author's problem.
+  const problem = gateMistake(chosenRelease(choice)) ?? gateWarnings(chosenRelease(choice))[0];
+  if (problem !== undefined) cluster.addProblem('featureGates', problem);
+  return choice;
 }
 
 function viewFieldsOf(reader: FieldReader): ViewFields {

@@ -1,4 +1,6 @@
 // The options with which a cluster starts, and the checks for them.
+import { isGateSwitches, VERSION_WORDS, versionIn } from '../../api/shared/releases/choice.ts';
+import type { GateSwitches } from '../../api/shared/releases/release.ts';
 import { type ImageDefinition, isRuntimeName, MAX_POD_LIMIT, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
 import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, wholeFrom, workers } from './checks.ts';
 
@@ -11,7 +13,13 @@ const preset = check<string>(presets.map(({ name }) => name).join(' or '), (valu
 const runtime = check<RuntimeName>(`one of ${runtimeNames.join(', ')}`, isRuntimeName);
 const etcdMembers = check<number>('1, 3 or 5', (value) => value === 1 || value === 3 || value === 5);
 
+export const releaseParams = {
+  kubernetes: optional(check<string>(`the text ${VERSION_WORDS}`, (value) => isText(value) && versionIn(value) !== undefined)),
+  featureGates: optional(check<GateSwitches>('a map from names of feature gates to true or false', isGateSwitches)),
+};
+
 export const params = {
+  ...releaseParams,
   seed: optional(whole),
   /** The date at virtual instant 0, in milliseconds since 1970. */
   calendarMs: optional(numberFrom(0, 4_102_444_800_000, 'milliseconds since 1970')),
