@@ -9,30 +9,31 @@ export const minor34 = defineMinor({
   images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
   gates: {
     'alpha off': `AllowUnsafeMalformedObjectDeletion APIServingWithRoutine CBORServingAndStorage ClearingNominatedNodeNameAfterBinding
-      CloudControllerManagerWebhook ComponentFlagz ComponentStatusz ContainerRestartRules ContainerStopSignals CPUCFSQuotaPeriod
-      CPUManagerPolicyAlphaOptions CrossNamespaceVolumeDataSource CSIVolumeHealth DeploymentReplicaSetTerminatingReplicas
-      DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints DRAExtendedResource DRAPartitionableDevices EnvFiles EventedPLEG
-      HostnameOverride HPAConfigurableTolerance HPAScaleToZero InPlacePodVerticalScalingExclusiveCPUs
-      InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages
-      KubeletInUserNamespace LoggingAlphaOptions MaxUnavailableStatefulSet MemoryQoS NominatedNodeNameForExpectation
-      PodAndContainerStatsFromCRI PodCertificateRequest PodLogsQuerySplitStreams PodTopologyLabelsAdmission QOSReserved
-      ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ResourceHealthStatus RuntimeClassInImageCriAPI
-      StorageCapacityScoring StorageVersionAPI StorageVersionMigrator StrictIPCIDRValidation TopologyManagerPolicyAlphaOptions
-      UnknownVersionInteroperabilityProxy UserNamespacesPodSecurityStandards WindowsCPUAndMemoryAffinity`,
+      ClientsAllowCBOR ClientsPreferCBOR CloudControllerManagerWebhook ComponentFlagz ComponentStatusz ContainerRestartRules
+      ContainerStopSignals CPUManagerPolicyAlphaOptions CrossNamespaceVolumeDataSource CSIVolumeHealth CustomCPUCFSQuotaPeriod
+      DeploymentReplicaSetTerminatingReplicas DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints DRAExtendedResource
+      DRAPartitionableDevices EnvFiles EventedPLEG HostnameOverride HPAConfigurableTolerance HPAScaleToZero InformerResourceVersion
+      InPlacePodVerticalScalingExclusiveCPUs InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister
+      KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages KubeletInUserNamespace LoggingAlphaOptions MaxUnavailableStatefulSet
+      MemoryQoS NominatedNodeNameForExpectation PodAndContainerStatsFromCRI PodCertificateRequest PodLogsQuerySplitStreams
+      PodTopologyLabelsAdmission QOSReserved ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ResourceHealthStatus
+      RuntimeClassInImageCriApi StorageCapacityScoring StorageVersionAPI StorageVersionMigrator StrictIPCIDRValidation
+      TopologyManagerPolicyAlphaOptions UnknownVersionInteroperabilityProxy UserNamespacesPodSecurityStandards
+      WindowsCPUAndMemoryAffinity`,
     'beta off': `ClusterTrustBundle ClusterTrustBundleProjection ConcurrentWatchObjectDecode CoordinatedLeaderElection
       DeclarativeValidationTakeover ImageVolume LocalStorageCapacityIsolationFSQuotaMonitoring MutableCSINodeAllocatableCount
-      MutatingAdmissionPolicy SchedulerAsyncAPICalls SELinuxMount WatchCacheInitializationPostStartHook`,
+      MutatingAdmissionPolicy NodeLogQuery SchedulerAsyncAPICalls SELinuxMount WatchCacheInitializationPostStartHook WatchListClient`,
     'beta on': `AllowParsingUserUIDFromCertAuth APIResponseCompression APIServerIdentity ContainerCheckpoint ContextualLogging
       CPUManagerPolicyBetaOptions DeclarativeValidation DetectCacheInconsistency DisableCPUQuotaWithExclusiveCPUs DRAAdminAccess
       DRAPrioritizedList DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout ExternalServiceAccountTokenSigner GracefulNodeShutdown
-      GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge InPlacePodVerticalScaling JobManagedBy KubeletFineGrainedAuthz
-      KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletPSI KubeletSeparateDiskGC
+      GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge InOrderInformers InPlacePodVerticalScaling JobManagedBy
+      KubeletFineGrainedAuthz KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletPSI KubeletSeparateDiskGC
       KubeletServiceAccountTokenForCredentialProviders ListFromCacheSnapshot LoggingBetaOptions MatchLabelKeysInPodTopologySpread
-      MatchLabelKeysInPodTopologySpreadSelectorMerge NodeLogQuery OpenAPIEnums PodDeletionCost PodLevelResources
-      PodObservedGenerationTracking PodReadyToStartContainersCondition PortForwardWebsockets PreferSameTrafficDistribution
-      PreventStaticPodAPIReferences ProcMountType ReloadKubeletServerCertificateFile RemoteRequestHeaderUID RotateKubeletServerCertificate
-      SchedulerAsyncPreemption SchedulerPopFromBackoffQ SELinuxChangePolicy SELinuxMountReadWriteOncePod
-      ServiceAccountNodeAudienceRestriction SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageVersionHash
+      MatchLabelKeysInPodTopologySpreadSelectorMerge OpenAPIEnums PodDeletionCost PodLevelResources PodObservedGenerationTracking
+      PodReadyToStartContainersCondition PortForwardWebsockets PreferSameTrafficDistribution PreventStaticPodAPIReferences ProcMountType
+      ReloadKubeletServerCertificateFile RemoteRequestHeaderUID RotateKubeletServerCertificate SchedulerAsyncPreemption
+      SchedulerPopFromBackoffQ SELinuxChangePolicy SELinuxMountReadWriteOncePod ServiceAccountNodeAudienceRestriction
+      SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageVersionHash
       StructuredAuthenticationConfigurationEgressSelector SupplementalGroupsPolicy SystemdWatchdog TokenRequestServiceAccountUIDValidation
       TopologyManagerPolicyBetaOptions TranslateStreamCloseWebsocketRequests UnauthenticatedHTTP2DOSMitigation UserNamespacesSupport
       WatchList WindowsGracefulNodeShutdown`,

@@ -15,14 +15,16 @@ export const minor35 = defineMinor({
     'beta off': `CRDObservedGenerationTracking MaxUnavailableStatefulSet PodCertificateRequest StorageVersionMigrator`,
     'beta on': `AuthorizePodWebsocketUpgradeCreatePermission ClearingNominatedNodeNameAfterBinding ContainerRestartRules
       CSIServiceAccountTokenSecrets DeploymentReplicaSetTerminatingReplicas EnvFiles HostnameOverride HPAConfigurableTolerance ImageVolume
-      KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages MutableCSINodeAllocatableCount NominatedNodeNameForExpectation
-      OpportunisticBatching PodTopologyLabelsAdmission StructuredAuthenticationConfigurationJWKSMetrics`,
+      InOrderInformersBatchProcess KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages MutableCSINodeAllocatableCount
+      NominatedNodeNameForExpectation OpportunisticBatching PodTopologyLabelsAdmission StructuredAuthenticationConfigurationJWKSMetrics
+      WatchListClient`,
     'deprecated off': `ChangeContainerStatusOnKubeletRestart`,
     'deprecated off locked': `AllowOverwriteTerminationGracePeriodSeconds`,
     'deprecated on locked': `AggregatedDiscoveryRemoveBetaType`,
     removed: `AllowServiceLBStatusOnNonLB ComponentSLIs CronJobsScheduledAnnotation LoadBalancerIPMode PodIndexLabel
       ProbeHostPodSecurityStandards SizeMemoryBackedVolumes StatefulSetAutoDeletePVC StrictCostEnforcementForVAP
       StrictCostEnforcementForWebhooks UserNamespacesPodSecurityStandards`,
+    'stable on': `InformerResourceVersion`,
     'stable on locked': `DisableAllocatorDualWrite DynamicResourceAllocation ExecProbeTimeout ImageMaximumGCAge InPlacePodVerticalScaling
       JobManagedBy PodObservedGenerationTracking PreferSameTrafficDistribution SupplementalGroupsPolicy SystemdWatchdog`,
   },

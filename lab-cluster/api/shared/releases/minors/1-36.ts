@@ -10,29 +10,30 @@ export const minor36 = defineMinor({
   gates: {
     'alpha off': `ControllerManagerReleaseLeaderElectionLockOnExit CRIListStreaming DRAListTypeAttributes DRANodeAllocatableResources
       DRAResourcePoolStatus DRAWorkloadResourceClaims ImageVolumeWithDigest ManifestBasedAdmissionControlConfig NativeHistograms
-      PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI RuntimeClassInImageCriApi ShardedListAndWatch
-      TopologyAwareWorkloadScheduling WorkloadAwarePreemption WorkloadWithJob`,
+      PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI ShardedListAndWatch TopologyAwareWorkloadScheduling
+      WorkloadAwarePreemption WorkloadWithJob`,
     'beta off': `DRADeviceTaintRules`,
-    'beta on': `ComponentFlagz ComponentStatusz ConstrainedImpersonation CRDObservedGenerationTracking DeclarativeValidationBeta
-      DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints DRAExtendedResource DRAPartitionableDevices
-      DRAResourceClaimGranularStatusAuthorization ExtendWebSocketsToKubelet InPlacePodLevelResourcesVerticalScaling
-      InPlacePodVerticalScalingInitContainers MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
-      NodeDeclaredFeatures PLEGOnDemandRelist RelaxedServiceNameValidation ReloadKubeletClientCAFile ResourceHealthStatus
-      ResourceHealthStatusMessage RestartAllContainersOnContainerExits StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob
-      StaleControllerConsistencyReplicaSet StaleControllerConsistencyStatefulSet StrictIPCIDRValidation
-      UnknownVersionInteroperabilityProxy WatchCacheInitializationPostStartHook`,
+    'beta on': `AtomicFIFO ClientsAllowCARotation ClientsAllowTLSCacheGC ComponentFlagz ComponentStatusz ConstrainedImpersonation
+      CRDObservedGenerationTracking DeclarativeValidationBeta DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints
+      DRAExtendedResource DRAPartitionableDevices DRAResourceClaimGranularStatusAuthorization ExtendWebSocketsToKubelet
+      InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingInitContainers MutablePodResourcesForSuspendedJobs
+      MutableSchedulingDirectivesForSuspendedJobs NodeDeclaredFeatures PLEGOnDemandRelist RelaxedServiceNameValidation
+      ReloadKubeletClientCAFile ResourceHealthStatus ResourceHealthStatusMessage RestartAllContainersOnContainerExits
+      StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob StaleControllerConsistencyReplicaSet
+      StaleControllerConsistencyStatefulSet StrictIPCIDRValidation UnknownVersionInteroperabilityProxy UnlockWhileProcessingFIFO
+      WatchCacheInitializationPostStartHook`,
     'deprecated off': `DeclarativeValidationTakeover`,
     'deprecated off locked': `GitRepoVolumeDriver SeparateCacheWatchRPC`,
     'deprecated on': `DisableCPUQuotaWithExclusiveCPUs ServiceCIDRStatusFieldWiping`,
     'deprecated on locked': `DisableNodeKubeProxyVersion`,
-    removed: `CPUCFSQuotaPeriod CSIMigrationPortworx HonorPVReclaimPolicy InPlacePodVerticalScalingAllocatedStatus
-      InTreePluginPortworxUnregister MemoryManager RuntimeClassInImageCriAPI ServiceTrafficDistribution
-      StructuredAuthorizationConfiguration TopologyAwareHints WatchFromStorageWithoutResourceVersion`,
+    removed: `CSIMigrationPortworx HonorPVReclaimPolicy InPlacePodVerticalScalingAllocatedStatus InTreePluginPortworxUnregister
+      MemoryManager ServiceTrafficDistribution StructuredAuthorizationConfiguration TopologyAwareHints
+      WatchFromStorageWithoutResourceVersion`,
     'stable on': `AllowServiceExternalIPs CustomCPUCFSQuotaPeriod DRAPrioritizedList MutatingAdmissionPolicy`,
     'stable on locked': `CSIServiceAccountTokenSecrets DeclarativeValidation DRAAdminAccess ExternalServiceAccountTokenSigner ImageVolume
-      KubeletFineGrainedAuthz KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletPSI MutableCSINodeAllocatableCount
-      NodeLogQuery ProcMountType SELinuxChangePolicy SELinuxMountReadWriteOncePod TopologyManagerPolicyOptions UserNamespacesSupport
-      VolumeAttributesClass`,
+      InOrderInformers KubeletFineGrainedAuthz KubeletPodResourcesDynamicResources KubeletPodResourcesGet KubeletPSI
+      MutableCSINodeAllocatableCount NodeLogQuery ProcMountType SELinuxChangePolicy SELinuxMountReadWriteOncePod
+      TopologyManagerPolicyOptions UserNamespacesSupport VolumeAttributesClass`,
   },
   changes: [
     // API server

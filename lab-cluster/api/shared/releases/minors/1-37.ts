@@ -8,7 +8,34 @@ export const minor37 = defineMinor({
   isCompared: false,
   images: { etcd: '3.7.0-0', coredns: 'v1.14.6', pause: '3.10.2' },
   gates: {
-    'beta on': `HPAScaleToZero MaxUnavailableStatefulSet`,
+    'alpha off': `APIServerWebhookAuthenticationToken AtomicWriteVolumeUserFields CompositePodGroup
+      ConsistentListFromCacheSkipTimeoutFallback DefaultPodSysctls DRADerivedAttributes DRADeviceCompatibilityGroups
+      DRAOptionalNodeOperations DRAPartitionableDevicesType EmptyDirVolumeMode EvictionRequestAPI GRPCContainerProbeTLS H2CContainerProbe
+      InPlacePodVerticalScalingMemoryBackedVolumes InPlacePodVerticalScalingSchedulerPreemption InterPodAffinityHostnameFastPath
+      KubeletAllocatedPodsEndpoint KubeProxyNFTablesLocalhostNodePorts NodeLifecycleConditions PodGroupPreemptionPolicy
+      SchedulerPreQueueingHints StatefulSetRecreateStrategy VolumeBindMountOptions`,
+    'beta off': `DRAFractionalCapacityRange DRAWorkloadResourceClaims GenericWorkload PodAndContainerStatsFromCRI
+      PodLevelResourceManagers`,
+    'beta on': `AllowUnsafeMalformedObjectDeletion ConcurrentWatchObjectDecode EtcdRangeStream ExcludeAdmissionWebhookVirtualResources
+      HPAGeneration HPAOptimizedSelectorStore HPAScaleToZero HugepageAwareEviction KubeletInUserNamespace
+      ManifestBasedAdmissionControlConfig MaxUnavailableStatefulSet MemoryQoS NativeHistograms NFTablesNetlink
+      NodeControllerLeaseCircuitBreaker PersistentVolumeClaimUnusedSinceTime PodLevelResourcesFixDefaulting
+      PodLevelResourcesFixKubeletQOSClass PodsAPI StaleControllerConsistencyHPA StorageCapacityScoring VolumeLimitScaling
+      WatchListCompression WebhookRoundTripLoadBalancing`,
+    'deprecated off locked': `DeclarativeValidationTakeover`,
+    'deprecated on': `KubeProxyIPVS`,
+    'deprecated on locked': `DisableCPUQuotaWithExclusiveCPUs`,
+    removed: `AnonymousAuthConfigurableEndpoints AnyVolumeDataSource APIServerTracing AuthorizeWithSelectors BtreeWatchCache
+      ConsistentListFromCache GangScheduling JobBackoffLimitPerIndex JobPodReplacementPolicy JobSuccessPolicy LogarithmicScaleDown
+      OrderedNamespaceDeletion PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PreventStaticPodAPIReferences
+      RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints SidecarContainers
+      StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf StructuredAuthenticationConfiguration
+      WorkloadAwarePreemption`,
+    'stable on': `ClusterTrustBundle ClusterTrustBundleProjection DRADeviceTaintRules DRADeviceTaints PodCertificateRequest SELinuxMount
+      StorageVersionMigrator`,
+    'stable on locked': `DRAExtendedResource DRAPrioritizedList DRAResourceClaimDeviceStatus HostnameOverride HPAConfigurableTolerance
+      InPlacePodVerticalScalingInitContainers NodeDeclaredFeatures PLEGOnDemandRelist PodReadyToStartContainersCondition
+      RelaxedServiceNameValidation WatchCacheInitializationPostStartHook`,
   },
   changes: [
     // API server
