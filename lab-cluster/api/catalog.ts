@@ -1,12 +1,14 @@
-// The kinds of one cluster: the built-in ones, and those of its CustomResourceDefinitions. A catalog never changes. Another definition
+// The kinds of one cluster: those of its release, and those of its CustomResourceDefinitions. A catalog never changes. Another definition
 // makes another catalog, which costs little, because its indexes are built on first use.
 import type { CustomResourceDefinition } from './apiextensions/custom-resource-definition/types.ts';
 import { hasCondition } from './custom/conditions.ts';
 import { kindsOfDefinition } from './custom/kinds.ts';
-import type { Kind } from './kind.ts';
+import { isServedBy, type Kind } from './kind.ts';
+import { BASE_RELEASE, type Release } from './shared/releases/release.ts';
 import * as registry from './registry.ts';
 
 export class Catalog {
+  readonly release: Release;
   readonly #stored: readonly CustomResourceDefinition[];
   readonly #drafts: readonly CustomResourceDefinition[];
   #byName: ReadonlyMap<string, CustomResourceDefinition> | undefined;
@@ -14,32 +16,33 @@ export class Catalog {
   #kinds: readonly Kind[] | undefined;
   #byKindName: ReadonlyMap<string, Kind> | undefined;
 
-  constructor(stored: readonly CustomResourceDefinition[], drafts: readonly CustomResourceDefinition[]) {
+  constructor(stored: readonly CustomResourceDefinition[], drafts: readonly CustomResourceDefinition[], release: Release) {
+    this.release = release;
     this.#stored = stored;
     this.#drafts = drafts;
   }
 
   /** The built-in kinds come first. */
   get kinds(): readonly Kind[] {
-    return (this.#kinds ??= this.customKinds.length === 0 ? registry.kinds : [...registry.kinds, ...this.customKinds]);
+    return (this.#kinds ??= [...registry.kinds.filter((kind) => isServedBy(kind, this.release)), ...this.customKinds]);
   }
 
   /** One for each served version of each definition. The preferred version of a definition comes first. */
   get customKinds(): readonly Kind[] {
-    return (this.#customKinds ??= [...this.#definitions.values()].flatMap(servedKinds));
+    return (this.#customKinds ??= [...this.#definitions.values()].flatMap((definition) => servedKinds(definition, this.release)));
   }
 
   /** Finds a kind by the names in a URL. */
   kindOfResource(group: string, version: string, plural: string): Kind | undefined {
     return (
-      registry.kindOfResource(group, version, plural) ??
+      this.#served(registry.kindOfResource(group, version, plural)) ??
       this.versionsOf(`${plural}.${group}`).find((kind) => kind.version === version && kind.group === group)
     );
   }
 
   /** Finds a kind by the names in a manifest. */
   kindOf(apiVersion: string, name: string): Kind | undefined {
-    const builtIn = registry.kindOf(apiVersion, name);
+    const builtIn = this.#served(registry.kindOf(apiVersion, name));
     if (builtIn !== undefined) return builtIn;
     this.#byKindName ??= new Map(this.customKinds.map((kind) => [`${kind.apiVersion}/${kind.kind}`, kind]));
     return this.#byKindName.get(`${apiVersion}/${name}`);
@@ -56,11 +59,11 @@ export class Catalog {
   }
 
   isServed(apiVersion: string): boolean {
-    return registry.isServed(apiVersion) || this.customKinds.some((kind) => kind.apiVersion === apiVersion);
+    return this.kinds.some((kind) => kind.apiVersion === apiVersion);
   }
 
   isServedGroup(group: string): boolean {
-    return registry.isServedGroup(group) || this.customKinds.some((kind) => kind.group === group);
+    return this.kinds.some((kind) => kind.group === group);
   }
 
   /** Undefined for built-in kinds. */
@@ -71,6 +74,10 @@ export class Catalog {
   /** Whether the catalog was made of exactly these stored definitions. */
   isOf(stored: readonly CustomResourceDefinition[]): boolean {
     return stored.length === this.#stored.length && stored.every((definition, at) => definition === this.#stored[at]);
+  }
+
+  #served(kind: Kind | undefined): Kind | undefined {
+    return kind !== undefined && isServedBy(kind, this.release) ? kind : undefined;
   }
 
   get #definitions(): ReadonlyMap<string, CustomResourceDefinition> {
@@ -84,25 +91,38 @@ export class Catalog {
   /** The served versions of a custom resource, such as `boats.harbor.example`. */
   versionsOf(resource: string): readonly Kind[] {
     const definition = this.#definitions.get(resource);
-    return definition === undefined ? [] : servedKinds(definition);
+    return definition === undefined ? [] : servedKinds(definition, this.release);
   }
 }
 
 /** A definition cannot add kinds to a built-in version of a group, because the server of that version answers first. */
-function servedKinds(definition: CustomResourceDefinition): readonly Kind[] {
+function servedKinds(definition: CustomResourceDefinition, release: Release): readonly Kind[] {
   const kinds = kindsOfDefinition(definition);
   if (!registry.isServedGroup(definition.spec.group)) return kinds;
-  return overlapsBuiltIn(definition) ? [] : kinds.filter((kind) => !registry.isServed(kind.apiVersion));
+  return overlapsBuiltIn(definition) ? [] : kinds.filter((kind) => !builtInCatalogOf(release).isServed(kind.apiVersion));
 }
 
 export function overlapsBuiltIn({ metadata }: CustomResourceDefinition): boolean {
   return registry.kinds.some(({ resource }) => resource === metadata.name);
 }
 
+const builtInCatalogs = new WeakMap<Release, Catalog>();
+
 /** The catalog of a cluster without custom resources. */
-export const builtInCatalog = new Catalog([], []);
+export function builtInCatalogOf(release: Release): Catalog {
+  let catalog = builtInCatalogs.get(release);
+  if (catalog === undefined) builtInCatalogs.set(release, (catalog = new Catalog([], [], release)));
+  return catalog;
+}
+
+/** For callers that name no release. */
+export const builtInCatalog = builtInCatalogOf(BASE_RELEASE);
 
 /** Stored definitions count once they are established. Drafts, such as files in the editor, count at once and replace stored ones. */
-export function catalogOf(stored: readonly CustomResourceDefinition[], drafts: readonly CustomResourceDefinition[] = []): Catalog {
-  return stored.length + drafts.length === 0 ? builtInCatalog : new Catalog(stored, drafts);
+export function catalogOf(
+  stored: readonly CustomResourceDefinition[],
+  drafts: readonly CustomResourceDefinition[] = [],
+  release = BASE_RELEASE,
+): Catalog {
+  return stored.length + drafts.length === 0 ? builtInCatalogOf(release) : new Catalog(stored, drafts, release);
 }

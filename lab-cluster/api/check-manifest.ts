@@ -14,6 +14,7 @@ import type { StatusCause } from './shared/errors/status.ts';
 import { nearestName } from './shared/names/nearest-name.ts';
 import { cloneValue } from './shared/object/equal-and-clone.ts';
 import type { KubeObject } from './shared/object/object.ts';
+import type { Release } from './shared/releases/release.ts';
 import { type Path, parsePath, printPath, valueAt } from './shared/schema/field-path.ts';
 import { type ShapeProblem, checkShape, conformShape } from './shared/schema/schema.ts';
 import { checkCreate } from './validate-object.ts';
@@ -47,7 +48,9 @@ export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuil
     return headerProblems(apiVersion, name);
   const catalog = catalogAbout({ apiVersion, kind: name }, catalogFor);
   const kind = catalog.kindOf(apiVersion, name);
-  return kind === undefined ? [noBundledMatch(catalog, apiVersion, name) ?? noMatch(catalog, apiVersion, name)] : checkObject(kind, object);
+  return kind === undefined
+    ? [noBundledMatch(catalog, apiVersion, name) ?? noMatch(catalog, apiVersion, name)]
+    : checkObject(kind, object, catalog.release);
 }
 
 /** How the lab's implementation of this kind differs from Kubernetes. */
@@ -117,8 +120,8 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
 const NO_DEFINITION =
   'no valid CustomResourceDefinition for it was found, so its fields are not checked. Add the definition to your files, or install it in the cluster';
 
-function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>): readonly ManifestProblem[] {
-  const shape = kind.custom === undefined ? checkShape(kind, object) : checkCustomShape(kind.custom.schema, object);
+function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, release: Release): readonly ManifestProblem[] {
+  const shape = kind.custom === undefined ? checkShape(kind, object, release) : checkCustomShape(kind.custom.schema, object);
   const project = bundledProject(kind);
   const problems = shape.map((one) => {
     if (project !== undefined && one.what === 'unknown' && mayBeFieldElsewhere(kind, one))
@@ -128,9 +131,9 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>): rea
   });
   if (shape.some((one) => one.what !== 'unknown')) return problems;
   const misspelt = shape.filter((_, index) => problems[index]?.isOfLaterRelease !== true && problems[index]?.otherReleaseOf === undefined);
-  const draft = draftOf(kind, object, misspelt);
+  const draft = draftOf(kind, object, misspelt, release);
   kind.assignForCheck?.(draft);
-  const { errors: all, warnings } = checkCreate(kind, draft);
+  const { errors: all, warnings } = checkCreate(kind, draft, release);
   // The server does not check the metadata of objects that it never stores.
   const errors = kind.computed === true ? all.filter(({ field }) => !field.startsWith('metadata.')) : all;
   const mended = misspelt.flatMap(({ path, suggestion }) => (suggestion === undefined ? [] : [[...path.slice(0, -1), suggestion]]));
@@ -153,7 +156,7 @@ function followsFromNewField({ path }: ManifestProblem, problems: readonly Manif
 }
 
 /** The object with corrected field names and the server's assignments. So one misspelt field causes only one problem. */
-function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: readonly ShapeProblem[]): KubeObject {
+function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: readonly ShapeProblem[], release: Release): KubeObject {
   const copy: Record<string, unknown> = cloneValue(object);
   for (const { path, suggestion } of shape) {
     const owner = valueAt(copy, path.slice(0, -1));
@@ -163,7 +166,7 @@ function draftOf(kind: Kind, object: Readonly<Record<string, unknown>>, shape: r
     delete owner[written];
   }
   // A renamed field can hold a value of the wrong type. It is then removed.
-  const problems = kind.custom === undefined ? conformShape(kind, copy) : coerceObject(kind.custom.schema, copy);
+  const problems = kind.custom === undefined ? conformShape(kind, copy, release) : coerceObject(kind.custom.schema, copy);
   for (const { what, path } of problems) if (what !== 'unknown') remove(copy, path);
   copy['metadata'] = { ...(copy['metadata'] as object | undefined) };
   const metadata = copy['metadata'] as Record<string, unknown>;

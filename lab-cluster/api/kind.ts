@@ -254,6 +254,14 @@ function emptyDefinition(): object {
   } satisfies Record<keyof KindDefinition<KubeObject>, undefined>;
 }
 
+export function isServedBy({ needs }: Pick<Kind, 'needs'>, release: Release): boolean {
+  return needs === undefined || release.has(needs);
+}
+
+export function columnsOf<T extends KubeObject>({ columns }: Kind<T>, release: Release): readonly Column<T>[] {
+  return columns.filter((column) => column.isIn?.(release) ?? true);
+}
+
 /** The URL path of a collection, an object or a subresource. */
 export function pathOf(kind: Kind, namespace: string | undefined, name?: string, subresource?: string): string {
   const scope = kind.namespaced && namespace !== undefined ? `/namespaces/${namespace}` : '';

@@ -1,6 +1,7 @@
 // Collects the warnings about an object that the API server accepts.
 import type { Kind } from './kind.ts';
 import type { KubeObject } from './shared/object/object.ts';
+import type { Release } from './shared/releases/release.ts';
 
 /** The texts for the Warning header. Needs the prepared object. `previous` is the object that it replaces. */
 export function warningsOf(
@@ -8,11 +9,12 @@ export function warningsOf(
   object: KubeObject,
   previous: KubeObject | undefined,
   subresource: string | undefined,
+  release: Release,
 ): readonly string[] {
-  if (subresource === 'status') return kind.statusWarnings?.(object) ?? [];
+  if (subresource === 'status') return kind.statusWarnings?.(object, release) ?? [];
   // An update through `scale` gives the warnings of the whole object.
   if (subresource !== undefined && subresource !== 'scale') return [];
-  return kind.warnings?.(object, previous) ?? [];
+  return kind.warnings?.(object, previous, release) ?? [];
 }
 
 /** The warning in every response about a deprecated kind, for example `v1 Endpoints is deprecated in v1.33+; use …`. */

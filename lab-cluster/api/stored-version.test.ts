@@ -4,6 +4,7 @@ import { fromYaml } from '../testing/fixtures/from-yaml.ts';
 import type { Kind } from './kind.ts';
 import { kindOf } from './registry.ts';
 import type { KubeObject } from './shared/object/object.ts';
+import { BASE_RELEASE } from './shared/releases/release.ts';
 import { asServed, asStored, internalTypeName, isStored, storedKindOf } from './stored-version.ts';
 
 const kind = (apiVersion: string, name: string): Kind => kindOf(apiVersion, name) as Kind;
@@ -42,7 +43,7 @@ describe('an autoscaler in version 1', () => {
       `metadata: {}, spec: {${SPEC}, metrics: [${cpu(50)}]},
       status: {${counts}, currentMetrics: [{type: Resource, resource: {name: cpu, current: {averageUtilization: 70}}}]}`,
     );
-    expect(asStored(v1, object('v1', served))).toStrictEqual(stored);
+    expect(asStored(v1, object('v1', served), BASE_RELEASE)).toStrictEqual(stored);
     const shown = asServed(v1, stored);
     expect({ ...shown, metadata: {} }).toStrictEqual(object('v1', served));
     expect(notesOf(shown)).toEqual(
@@ -77,11 +78,11 @@ describe('an autoscaler in version 1', () => {
       fromYaml(`own: 1, metrics: ${noted('target')}, current-metrics: ${noted('current')}, ${conditions}, behavior: {ScaleDown: null,
       ScaleUp: {StabilizationWindowSeconds: null, SelectPolicy: Max, Policies: [{Type: Pods, Value: 4, PeriodSeconds: 15}], Tolerance: null}}`),
     );
-    expect(asStored(v1, structuredClone(shown))).toEqual(stored);
+    expect(asStored(v1, structuredClone(shown), BASE_RELEASE)).toEqual(stored);
   });
 
   test.each(['{', '[1]', '[{"type": 1}]'])('ignores the annotation %s, and aims at 80 per cent of CPU', (text) => {
-    expect(asStored(v1, object('v1', `metadata: {annotations: {${NOTE}metrics: '${text}'}}, spec: {${SPEC}}`))).toStrictEqual(
+    expect(asStored(v1, object('v1', `metadata: {annotations: {${NOTE}metrics: '${text}'}}, spec: {${SPEC}}`), BASE_RELEASE)).toStrictEqual(
       object('v2', `metadata: {}, spec: {${SPEC}, metrics: [${cpu(80)}]}, status: {desiredReplicas: 0, currentMetrics: null}`),
     );
   });
@@ -93,14 +94,14 @@ describe('an event of events.k8s.io', () => {
   const stored = fromYaml<KubeObject>(`apiVersion: v1, ${SAME}, involvedObject: {name: p}, message: m, reportingComponent: c`);
   const problems = (fields: string, previous?: KubeObject): readonly string[] => {
     const next = { ...stored, ...fromYaml<object>(fields) };
-    const errors = previous === undefined ? events.validate?.(next) : events.validateUpdate?.(next, previous);
+    const errors = previous === undefined ? events.validate?.(next, BASE_RELEASE) : events.validateUpdate?.(next, previous, BASE_RELEASE);
     return (errors ?? []).map(({ field, detail }) => `${field}: ${detail}`);
   };
 
   test('has other names for the fields of the stored event, also in selectors', () => {
     const served = fromYaml<KubeObject>(`apiVersion: events.k8s.io/v1, ${SAME}, regarding: {name: p}, note: m, reportingController: c`);
     expect(asServed(events, { ...stored, reportingInstance: '' } as KubeObject)).toStrictEqual(served);
-    expect(asStored(events, served)).toStrictEqual(stored);
+    expect(asStored(events, served, BASE_RELEASE)).toStrictEqual(stored);
     const fields = Object.entries(events.selectableFields?.(stored) ?? {}).filter(([, value]) => value !== '');
     expect(Object.fromEntries(fields)).toEqual({ 'regarding.name': 'p', reason: 'R', reportingController: 'c', type: 'Normal' });
   });

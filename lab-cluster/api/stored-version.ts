@@ -2,6 +2,7 @@
 // Models the round trip of apimachinery's codecs: decode, default, convert, store, convert back.
 import type { Kind } from './kind.ts';
 import type { KubeObject } from './shared/object/object.ts';
+import type { Release } from './shared/releases/release.ts';
 
 /** The kind in which the server stores objects of this kind. For nearly all kinds it is the kind itself. */
 export function storedKindOf(kind: Kind): Kind {
@@ -28,9 +29,9 @@ export function asServed(kind: Kind, stored: KubeObject): KubeObject {
 }
 
 /** Converts a decoded object to the stored version, after setting the defaults of its own version. Callers must pass their own copy. */
-export function asStored(kind: Kind, object: KubeObject): KubeObject {
+export function asStored(kind: Kind, object: KubeObject, release: Release): KubeObject {
   if (kind.storedAs === undefined) return object;
-  kind.setDefaults?.(object);
+  kind.setDefaults?.(object, release);
   return kind.storedAs.toStored(object);
 }
 

@@ -22,6 +22,7 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from './shared/object/validate-metadata.ts';
+import type { Release } from './shared/releases/release.ts';
 import { conformShape, decodeProblem, type ShapeReader } from './shared/schema/schema.ts';
 import { withZeroValues } from './shared/schema/zero-values.ts';
 
@@ -34,9 +35,9 @@ export interface ConformedObject {
 export type ConformResult = { readonly ok: true; readonly value: ConformedObject } | { readonly ok: false; readonly problem: string };
 
 /** Converts a decoded value to an object of this kind, or returns the decoder's error. Changes `value`, so callers must pass their own copy. */
-export function conformToKind(kind: Kind, value: Readonly<Record<string, unknown>>, reader?: ShapeReader): ConformResult {
+export function conformToKind(kind: Kind, value: Readonly<Record<string, unknown>>, release: Release, reader?: ShapeReader): ConformResult {
   const problems =
-    kind.custom === undefined ? conformShape(kind, value, reader) : coerceObject(claimedSchema(kind, kind.custom, value), value);
+    kind.custom === undefined ? conformShape(kind, value, release, reader) : coerceObject(claimedSchema(kind, kind.custom, value), value);
   const broken = decodeProblem(problems);
   if (broken !== undefined) return { ok: false, problem: broken.message };
   return { ok: true, value: { object: value as unknown as KubeObject, unknown: problems.map((problem) => problem.message) } };
@@ -49,20 +50,20 @@ export interface CheckResult {
 }
 
 /** Changes `object`, so callers must pass their own copy. */
-export function checkCreate(kind: Kind, object: KubeObject): CheckResult {
-  kind.setDefaults?.(object);
-  const errors = kind.beginWrite?.(object, undefined) ?? [];
-  const arrival = kind.arrivalWarnings?.(object) ?? [];
-  prepareForCreate(kind, object);
+export function checkCreate(kind: Kind, object: KubeObject, release: Release): CheckResult {
+  kind.setDefaults?.(object, release);
+  const errors = kind.beginWrite?.(object, undefined, release) ?? [];
+  const arrival = kind.arrivalWarnings?.(object, release) ?? [];
+  prepareForCreate(kind, object, release);
   return {
-    errors: withZeroValues(kind, errors.length > 0 ? errors : validateCreate(kind, object)),
-    warnings: [...deprecationOf(kind), ...arrival, ...warningsOf(kind, object, undefined, undefined)],
+    errors: withZeroValues(kind, errors.length > 0 ? errors : validateCreate(kind, object, release)),
+    warnings: [...deprecationOf(kind), ...arrival, ...warningsOf(kind, object, undefined, undefined, release)],
   };
 }
 
 /** All errors of a new object with defaults. Errors in metadata come first. */
-export function validateCreate(kind: Kind, object: KubeObject): readonly FieldError[] {
-  const own = kind.validate?.(object) ?? [];
+export function validateCreate(kind: Kind, object: KubeObject, release: Release): readonly FieldError[] {
+  const own = kind.validate?.(object, release) ?? [];
   // If the kind's own validation skips metadata, the generic part checks it, and only if there are no other errors.
   if (kind.custom !== undefined || (kind.checksMetadata === false && own.length > 0)) return own;
   const errors = validateObjectMeta(kind, object.metadata);
@@ -70,8 +71,8 @@ export function validateCreate(kind: Kind, object: KubeObject): readonly FieldEr
 }
 
 /** All errors of an object with defaults that replaces `previous`. */
-export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObject): readonly FieldError[] {
-  const all = kind.validateUpdate?.(next, previous) ?? kind.validate?.(next) ?? [];
+export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObject, release: Release): readonly FieldError[] {
+  const all = kind.validateUpdate?.(next, previous, release) ?? kind.validate?.(next, release) ?? [];
   const common = validateCommonMeta(next.metadata, previous.metadata);
   if (kind.custom !== undefined) return [...common, ...all];
   const checks = updateChecksOf(kind);
@@ -82,7 +83,7 @@ export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObjec
   const errors = [...common];
   const isCreate = (check: MetadataCheck): boolean => check.endsWith('create');
   // Upstream validates an update partly with the rules for new objects. Their errors are reported at that step, the others with the update.
-  const ofCreate = checks.some(isCreate) && all.length > 0 ? split(kind.validate?.(next) ?? [], all).shared : [];
+  const ofCreate = checks.some(isCreate) && all.length > 0 ? split(kind.validate?.(next, release) ?? [], all).shared : [];
   const ofCreates = checks.filter(isCreate).flatMap(() => ofCreate);
   const ofUpdate = repeatsRules(kind) ? all : split(all, ofCreates).rest;
   const isLast = changesLast(kind) || !checks.some((check) => !isCreate(check));
@@ -122,17 +123,25 @@ function metadataErrors(kind: Kind, check: MetadataCheck, next: KubeObject, prev
 }
 
 /** All errors of an update of the status. */
-export function validateStatusUpdate(kind: Kind, next: KubeObject, previous: KubeObject): readonly FieldError[] {
-  if (kind.validateStatusUpdate === undefined) return validateUpdate(kind, next, previous);
+export function validateStatusUpdate(kind: Kind, next: KubeObject, previous: KubeObject, release: Release): readonly FieldError[] {
+  if (kind.validateStatusUpdate === undefined) return validateUpdate(kind, next, previous, release);
   if (kind.custom !== undefined || !repeatsChecksForStatus(kind))
-    return [...validateCommonMeta(next.metadata, previous.metadata), ...kind.validateStatusUpdate(next, previous)];
-  return afterMetadata(kind, next, previous, kind.validateStatusUpdate(next, previous));
+    return [...validateCommonMeta(next.metadata, previous.metadata), ...kind.validateStatusUpdate(next, previous, release)];
+  return afterMetadata(kind, next, previous, kind.validateStatusUpdate(next, previous, release));
 }
 
 /** All errors of an update through another subresource. */
-export function validateSubresource(kind: Kind, subresource: string, next: KubeObject, previous: KubeObject): readonly FieldError[] {
+export function validateSubresource(
+  kind: Kind,
+  subresource: string,
+  next: KubeObject,
+  previous: KubeObject,
+  release: Release,
+): readonly FieldError[] {
   const rules = kind.subresourceRules?.[subresource];
-  return rules === undefined ? validateUpdate(kind, next, previous) : afterMetadata(kind, next, previous, rules.validate(next, previous));
+  return rules === undefined
+    ? validateUpdate(kind, next, previous, release)
+    : afterMetadata(kind, next, previous, rules.validate(next, previous, release));
 }
 
 function afterMetadata(kind: Kind, next: KubeObject, previous: KubeObject, own: readonly FieldError[]): readonly FieldError[] {

@@ -1,4 +1,5 @@
 // Implements `Cluster`: runs the simulation, logs and applies the inputs, and answers observers without changing the history.
+import { installedRelease } from '../api/shared/releases/process-release.ts';
 import { createAuthority } from '../base/x509/authority.ts';
 import type { KubeObject } from '../api/shared/object/object.ts';
 import { splitFileMark } from '../api/shared/requests/file-mark.ts';
@@ -125,7 +126,11 @@ export class RunningCluster implements Cluster {
     this.#etcdCalls = new EtcdCalls(kernel, kubectl, (root) => this.#roots.push(root));
     const store = (): ReturnType<typeof storeOf> => storeOf(machines.etcd);
     this.#archive = archiveBytes === undefined ? undefined : new Archive(kernel, store, archiveBytes);
-    this.#store = new StoreObserver(store, this.#archive);
+    let release = installedRelease(kernel);
+    this.#store = new StoreObserver(store, this.#archive, () => {
+      const server = apiServer();
+      return (release = typeof server === 'object' ? server.release : release);
+    });
     const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue);
     this.parts = { kernel, machines, kubectl, store: this.#store, application, images: assembly.catalogue, packets, answers: {} };
     this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers, hidesCauses: () => this.faults.hidesCauses });

@@ -2,7 +2,8 @@
 // from a real server. `npm run unit -- api/tests/cases -u` writes them anew: read the difference before you commit it.
 //
 //   given v1 Pod EDITS     the object for the following cases. An unknown kind is a custom one
-//   # Title                begins a group, and undoes `at`, `with` and `define`
+//   # Title                begins a group, and undoes `release`, `at`, `with` and `define`
+//   release 1.36 GATES     the release, with switches such as `ImageVolume=false`. The default is 1.34
 //   at PATH                edits begin at this path, and answers print it as ~
 //   with EDITS             changes the object
 //   define EDITS           changes the version in the definition of a custom kind

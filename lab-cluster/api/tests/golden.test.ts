@@ -9,6 +9,7 @@ import { cannotDecode, invalidStatus } from '../shared/errors/status-errors.ts';
 import type { Status } from '../shared/errors/status.ts';
 import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../shared/object/object.ts';
+import { BASE_RELEASE } from '../shared/releases/release.ts';
 import { conformToKind, checkCreate } from '../validate-object.ts';
 import { oracleFolder } from '../../testing/oracle/recordings.ts';
 
@@ -71,7 +72,7 @@ function create(one: Case): Status | KubeObject {
   const [document] = parseAllDocuments(text, { version: '1.1', merge: true });
   const value = (document === undefined ? {} : (document.toJS() ?? {})) as Record<string, unknown>;
   const namespace = /\/namespaces\/([^/]+)\//.exec(one.path)?.[1];
-  const shaped = conformToKind(kind, { ...value, apiVersion: kind.apiVersion, kind: kind.kind });
+  const shaped = conformToKind(kind, { ...value, apiVersion: kind.apiVersion, kind: kind.kind }, BASE_RELEASE);
   if (!shaped.ok) return cannotDecode(kind, shaped.problem);
   if (shaped.value.unknown.length > 0) return cannotDecode(kind, `strict decoding error: ${shaped.value.unknown.join(', ')}`);
   const { object } = shaped.value;
@@ -79,7 +80,7 @@ function create(one: Case): Status | KubeObject {
   draft.metadata ??= {};
   if (kind.namespaced) draft.metadata['namespace'] = namespace;
   else delete draft.metadata['namespace'];
-  const { errors } = checkCreate(kind, object);
+  const { errors } = checkCreate(kind, object, BASE_RELEASE);
   return errors.length > 0 ? invalidStatus(kind, object.metadata.name ?? '', errors) : object;
 }
 

@@ -3,10 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { dateOf } from '../../base/sim/calendar.ts';
-import type { Kind } from '../kind.ts';
+import { columnsOf, type Kind } from '../kind.ts';
 import { kinds } from '../registry.ts';
 import type { KubeObject } from '../shared/object/object.ts';
 import { oracleFolder } from '../../testing/oracle/recordings.ts';
+import { BASE_RELEASE } from '../shared/releases/release.ts';
 
 const tables = join(oracleFolder(), 'tables');
 
@@ -36,7 +37,7 @@ describe('tables, compared with a real API server', () => {
       format,
       priority,
     });
-    expect(kind.columns.map(shape)).toEqual(table.columnDefinitions.map(shape));
+    expect(columnsOf(kind, BASE_RELEASE).map(shape)).toEqual(table.columnDefinitions.map(shape));
     expect(kind.columns.every((column) => column.description.endsWith('.'))).toBe(true);
   });
 
@@ -47,7 +48,9 @@ describe('tables, compared with a real API server', () => {
     expect(items.length).toBe(rows.length);
     for (const [index, item] of items.entries()) {
       const cells = rows[index]?.cells ?? [];
-      expect(kind.columns.map((column, place) => (column.name === 'Age' ? cells[place] : column.cell(item, 0)))).toEqual(cells);
+      expect(
+        columnsOf(kind, BASE_RELEASE).map((column, place) => (column.name === 'Age' ? cells[place] : column.cell(item, 0, BASE_RELEASE))),
+      ).toEqual(cells);
     }
   });
 
@@ -57,7 +60,8 @@ describe('tables, compared with a real API server', () => {
     const youngest = rows.map((row) => dateOf(row.object.metadata.creationTimestamp)).sort((left, right) => right - left)[0] ?? 0;
     // The time of the recording is unknown. Within 100 seconds there must be one at which all cells agree.
     const nows = Array.from({ length: 200 }, (_, half) => youngest + half * 500_000);
-    const print = (dateUs: number) => rows.map((row) => kind.columns.map((column) => column.cell(row.object, dateUs)));
+    const print = (dateUs: number) =>
+      rows.map((row) => columnsOf(kind, BASE_RELEASE).map((column) => column.cell(row.object, dateUs, BASE_RELEASE)));
     const recorded = rows.map((row) => row.cells);
     const best = nows.find((dateUs) => JSON.stringify(print(dateUs)) === JSON.stringify(recorded)) ?? youngest;
     expect(print(best)).toEqual(recorded);

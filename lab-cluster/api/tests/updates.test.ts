@@ -9,6 +9,7 @@ import type { Service } from '../core/service/types.ts';
 import { printFieldErrors } from '../shared/errors/field-errors.ts';
 import { cloneValue } from '../shared/object/equal-and-clone.ts';
 import { type Writable, writable } from '../shared/object/writable.ts';
+import { BASE_RELEASE } from '../shared/releases/release.ts';
 
 const METADATA = {
   name: 'x',
@@ -30,7 +31,7 @@ function deployment(): Deployment {
     },
     status: { replicas: 3 },
   } as unknown as Deployment;
-  deployments.setDefaults?.(object);
+  deployments.setDefaults?.(object, BASE_RELEASE);
   return object;
 }
 
@@ -48,11 +49,11 @@ describe('a Deployment', () => {
       draft.spec.replicas = 7;
       draft.status = {};
     });
-    deployments.prepareForUpdate?.(scaled, previous);
+    deployments.prepareForUpdate?.(scaled, previous, BASE_RELEASE);
     expect(scaled.metadata.generation).toBe(2);
     expect(scaled.status).toEqual({ replicas: 3 });
     const labelled = changed(previous, (draft) => (draft.metadata.labels = { team: 'x' }));
-    deployments.prepareForUpdate?.(labelled, previous);
+    deployments.prepareForUpdate?.(labelled, previous, BASE_RELEASE);
     expect(labelled.metadata.generation).toBe(1);
   });
 
@@ -62,7 +63,7 @@ describe('a Deployment', () => {
       draft.metadata.labels = { sneaky: 'yes' };
       draft.status = { replicas: 4 };
     });
-    deployments.prepareForStatusUpdate?.(next, previous, '2026-01-01T00:00:00Z');
+    deployments.prepareForStatusUpdate?.(next, previous, '2026-01-01T00:00:00Z', BASE_RELEASE);
     expect(next.spec).toBe(previous.spec);
     expect(next.metadata.labels).toBeUndefined();
     expect(next.status).toEqual({ replicas: 4 });
@@ -73,14 +74,14 @@ describe('a Deployment', () => {
       draft.spec.selector = { matchLabels: { a: 'c' } };
       draft.spec.template.metadata = { labels: { a: 'c' } };
     });
-    expect(printFieldErrors(deployments.validateUpdate?.(next, previous) ?? [])).toBe(
+    expect(printFieldErrors(deployments.validateUpdate?.(next, previous, BASE_RELEASE) ?? [])).toBe(
       'spec.selector: Invalid value: {"matchLabels":{"a":"c"}}: field is immutable',
     );
   });
 
   it('does not change when its defaults are set again', () => {
     const again = cloneValue(previous);
-    deployments.setDefaults?.(again);
+    deployments.setDefaults?.(again, BASE_RELEASE);
     expect(again).toEqual(previous);
   });
 });
@@ -93,21 +94,21 @@ describe('a Pod', () => {
     spec: { containers: [{ name: 'c', image: 'i' }] },
     status: {},
   } as unknown as Pod;
-  pods.setDefaults?.(created);
+  pods.setDefaults?.(created, BASE_RELEASE);
 
   it('can change its image but not its command', () => {
     const image = changed(created, (draft) => ((draft.spec.containers[0] as { image: string }).image = 'i:2'));
     const command = changed(created, (draft) => ((draft.spec.containers[0] as { command?: string[] }).command = ['x']));
-    expect(pods.validateUpdate?.(image, created)).toEqual([]);
-    expect(printFieldErrors(pods.validateUpdate?.(command, created) ?? [])).toMatch(
+    expect(pods.validateUpdate?.(image, created, BASE_RELEASE)).toEqual([]);
+    expect(printFieldErrors(pods.validateUpdate?.(command, created, BASE_RELEASE) ?? [])).toMatch(
       /^spec: Forbidden: pod updates may not change fields other than/,
     );
   });
 
   it('can get more tolerations but not lose any', () => {
     const tolerant = changed(created, (draft) => (draft.spec.tolerations = [{ key: 'a', operator: 'Exists' }]));
-    expect(pods.validateUpdate?.(tolerant, created)).toEqual([]);
-    expect(pods.validateUpdate?.(created, tolerant)?.length).toBeGreaterThan(0);
+    expect(pods.validateUpdate?.(tolerant, created, BASE_RELEASE)).toEqual([]);
+    expect(pods.validateUpdate?.(created, tolerant, BASE_RELEASE)?.length).toBeGreaterThan(0);
   });
 });
 
@@ -118,22 +119,22 @@ describe('a Service', () => {
     metadata: METADATA,
     spec: { type: 'LoadBalancer', clusterIP: '10.96.0.9', clusterIPs: ['10.96.0.9'], ports: [{ port: 80 }] },
   } as unknown as Service;
-  services.setDefaults?.(balanced);
+  services.setDefaults?.(balanced, BASE_RELEASE);
 
   it('loses the fields of its old type when the type changes', () => {
     const plain = changed(balanced, (draft) => (draft.spec.type = 'ClusterIP'));
-    services.prepareForUpdate?.(plain, balanced);
+    services.prepareForUpdate?.(plain, balanced, BASE_RELEASE);
     expect(plain.spec.externalTrafficPolicy).toBeUndefined();
     expect(plain.spec.allocateLoadBalancerNodePorts).toBeUndefined();
     expect(plain.spec.clusterIP).toBe('10.96.0.9');
-    expect(services.validateUpdate?.(plain, balanced)).toEqual([]);
+    expect(services.validateUpdate?.(plain, balanced, BASE_RELEASE)).toEqual([]);
     const named = changed(balanced, (draft) => {
       draft.spec.type = 'ExternalName';
       draft.spec.externalName = 'example.com';
     });
-    services.prepareForUpdate?.(named, balanced);
+    services.prepareForUpdate?.(named, balanced, BASE_RELEASE);
     expect(named.spec.clusterIP).toBeUndefined();
-    expect(services.validateUpdate?.(named, balanced)).toEqual([]);
+    expect(services.validateUpdate?.(named, balanced, BASE_RELEASE)).toEqual([]);
   });
 
   it('cannot change its cluster IP', () => {
@@ -141,7 +142,7 @@ describe('a Service', () => {
       draft.spec.clusterIP = '10.96.0.10';
       draft.spec.clusterIPs = ['10.96.0.10'];
     });
-    expect(printFieldErrors(services.validateUpdate?.(moved, balanced) ?? [])).toBe(
+    expect(printFieldErrors(services.validateUpdate?.(moved, balanced, BASE_RELEASE) ?? [])).toBe(
       'spec.clusterIPs[0]: Invalid value: ["10.96.0.10"]: may not change once set',
     );
   });

@@ -1,11 +1,13 @@
 // Turns a manifest into the object that the API server would store, so that the rules can trust its types and defaults.
+import { builtInCatalogOf } from '../../api/catalog.ts';
 import { groupOf } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
 import { isClusterScoped, projectOf } from '../../api/known/projects.ts';
 import { prepareForCreate } from '../../api/prepare-object.ts';
-import { isServedGroup, kindOf } from '../../api/registry.ts';
+import { isServedGroup } from '../../api/registry.ts';
 import { cloneValue } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { conformShape } from '../../api/shared/schema/schema.ts';
 import { validateCreate } from '../../api/validate-object.ts';
@@ -18,13 +20,13 @@ import { isSops, sopsStandIn } from './sops.ts';
  * A Secret has its `stringData`, and the same values in `data`. Of a custom resource, rules can trust only the metadata, and the
  * fields of the Gateway API that `api/gateway/types.ts` has.
  */
-export function objectOfManifest(manifest: unknown, namespace?: string): KubeObject | undefined {
-  return converted(manifest, namespace, (kind, object) => validateCreate(kind, object).length === 0);
+export function objectOfManifest(manifest: unknown, namespace?: string, release = BASE_RELEASE): KubeObject | undefined {
+  return converted(manifest, namespace, release, (kind, object) => validateCreate(kind, object, release).length === 0);
 }
 
 /** The same for a manifest that has passed `checkManifest`. It is not validated again. */
-export function objectOfValidManifest(manifest: unknown): KubeObject | undefined {
-  return converted(manifest, undefined, () => true);
+export function objectOfValidManifest(manifest: unknown, release = BASE_RELEASE): KubeObject | undefined {
+  return converted(manifest, undefined, release, () => true);
 }
 
 /** The specs whose manifests set `replicas`. The object cannot show that, because 1 is also the default. */
@@ -37,17 +39,19 @@ export function hasWrittenReplicas(object: KubeObject): boolean {
 function converted(
   manifest: unknown,
   namespace: string | undefined,
+  release: Release,
   isValid: (kind: Kind, object: KubeObject) => boolean,
 ): KubeObject | undefined {
-  if (isSops(manifest)) return converted(sopsStandIn(manifest), namespace, isValid);
+  if (isSops(manifest)) return converted(sopsStandIn(manifest), namespace, release, isValid);
   const [apiVersion, kindName] = [stringAt(manifest, 'apiVersion'), stringAt(manifest, 'kind')];
   if (!isMap(manifest) || !apiVersion || !kindName || !isMap(manifest['metadata'])) return undefined;
-  const kind = kindOf(apiVersion, kindName);
+  const kind = builtInCatalogOf(release).kindOf(apiVersion, kindName);
   const group = groupOf(apiVersion);
   // A version that Kubernetes has removed has other fields than the kind that the rules know.
   if (kind === undefined && (isServedGroup(group) || !group.includes('.'))) return undefined;
   const copy: Record<string, unknown> = cloneValue(manifest);
-  if (kind === undefined ? !conformCustom(copy) : conformShape(kind, copy).some(({ what }) => what !== 'unknown')) return undefined;
+  if (kind === undefined ? !conformCustom(copy) : conformShape(kind, copy, release).some(({ what }) => what !== 'unknown'))
+    return undefined;
   const metadata = (copy['metadata'] ??= {}) as Record<string, unknown>;
   const name = stringAt(metadata, 'name') || stringAt(metadata, 'generateName');
   if (!name) return undefined;
@@ -59,9 +63,9 @@ function converted(
     metadata['name'] = stringAt(metadata, 'name') || `${name}xxxxx`;
     metadata['namespace'] = kind.namespaced ? (written ?? 'default') : undefined;
     kind.assignForCheck?.(object);
-    kind.setDefaults?.(object);
-    if ((kind.beginWrite?.(object, undefined) ?? []).length > 0) return undefined;
-    prepareForCreate(kind, object);
+    kind.setDefaults?.(object, release);
+    if ((kind.beginWrite?.(object, undefined, release) ?? []).length > 0) return undefined;
+    prepareForCreate(kind, object, release);
     if (!isValid(kind, object)) return undefined;
     if (stringData !== undefined) copy['stringData'] = stringData;
   }

@@ -7,6 +7,7 @@ import { type Catalog, catalogOf } from '../../api/catalog.ts';
 import { type CatalogFor, groupOf, type TypeName } from '../../api/custom/catalog-for.ts';
 import { loadKnownKinds } from '../../api/known/load-known-kinds.ts';
 import { projectOf } from '../../api/known/projects.ts';
+import { NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import { conformToKind } from '../../api/validate-object.ts';
 import { isMap, valueAt } from '../kubectl/values.ts';
 import { readDocument } from '../kubectl/yaml-documents.ts';
@@ -75,10 +76,10 @@ function concerns({ spec }: CustomResourceDefinition, type: TypeName | undefined
 /** A definition counts if it has its names and structural schemas, even while it has other errors. Changes `value`. */
 function usable(value: unknown): readonly CustomResourceDefinition[] {
   if (!isMap(value) || value['kind'] !== KIND || value['apiVersion'] !== customResourceDefinitions.apiVersion) return [];
-  const conformed = conformToKind(customResourceDefinitions, value);
+  const conformed = conformToKind(customResourceDefinitions, value, NEWEST_RELEASE);
   if (!conformed.ok) return [];
   const definition = conformed.value.object as CustomResourceDefinition;
-  customResourceDefinitions.setDefaults?.(definition);
+  customResourceDefinitions.setDefaults?.(definition, NEWEST_RELEASE);
   const { group, names, versions = [] } = definition.spec;
   const isStructural = versions.every(
     ({ schema: { openAPIV3Schema: schema } = {} }) =>

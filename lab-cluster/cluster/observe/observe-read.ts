@@ -1,6 +1,6 @@
 // Answers a GET from the stored objects at once, without running the simulation. It uses the rules and messages of the API server.
 // The explorer, the editor and clients of a paused cluster read this way. Requests of kubectl travel over the simulated network.
-import { builtInCatalog, type Catalog } from '../../api/catalog.ts';
+import { builtInCatalogOf, type Catalog } from '../../api/catalog.ts';
 import { hasConversionWebhook, readAs } from '../../api/custom/versions.ts';
 import { badRequest, expired, notFoundStatus } from '../../api/shared/errors/status-errors.ts';
 import type { ApiRequest, ApiResponse, ObjectList } from '../../api/shared/requests/request.ts';
@@ -53,19 +53,21 @@ export function answerRead(store: StoreObserver, request: ApiRequest, now: Now):
   if (target.type === 'nonResource') return discover(target.path, request, catalog) ?? refused(plainNotFound());
   const form = negotiate(request);
   if (!form.ok) return refused(form.status);
-  if (target.name === undefined) return list(store, request, target, (items) => representList(target.kind, items, form.value, now));
+  if (target.name === undefined)
+    return list(store, request, target, (items) => representList(target.kind, items, form.value, now, catalog.release));
   const object = store.objectAt(
     target.namespace === undefined
       ? `${target.kind.collection}/${target.name}`
       : `${target.kind.collection}/${target.namespace}/${target.name}`,
   );
   if (object === undefined) return refused(notFoundStatus(target.kind, target.name));
-  return { code: 200, body: representObject(target.kind, readAs(target.kind, object), form.value, now) };
+  return { code: 200, body: representObject(target.kind, readAs(target.kind, object), form.value, now, catalog.release) };
 }
 
 /** Most reads are of built-in kinds, and need not list the definitions. */
 function catalogFor(store: StoreObserver, request: ApiRequest): Catalog {
-  return route(request).type === 'resource' ? builtInCatalog : store.catalog;
+  const builtIn = builtInCatalogOf(store.release);
+  return route(request, builtIn).type === 'resource' ? builtIn : store.catalog;
 }
 
 function list(

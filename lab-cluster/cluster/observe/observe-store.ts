@@ -4,6 +4,7 @@ import type { CustomResourceDefinition } from '../../api/apiextensions/custom-re
 import { builtInCatalog, type Catalog, catalogOf } from '../../api/catalog.ts';
 import { kinds } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import {
   customPrefix,
   customResourceOfKey,
@@ -71,12 +72,19 @@ function keyOfObject(object: string): string | undefined {
 export class StoreObserver {
   readonly #store: () => StoreReader | undefined;
   readonly #archive: Archive | undefined;
+  readonly #release: () => Release;
   #catalog = builtInCatalog;
   #present: (Pick<StoreReader, 'revision' | 'generation'> & { readonly store: unknown; readonly catalog: Catalog }) | undefined;
 
-  constructor(store: () => StoreReader | undefined, archive?: Archive) {
+  constructor(store: () => StoreReader | undefined, archive?: Archive, release = () => BASE_RELEASE) {
+    this.#release = release;
     this.#store = store;
     this.#archive = archive;
+  }
+
+  /** That of the API server, or of the last one that was seen running. */
+  get release(): Release {
+    return this.#release();
   }
 
   get revision(): number {
@@ -98,14 +106,15 @@ export class StoreObserver {
     const store = this.#store();
     const { revision, generation } = this;
     const known = this.#present;
-    if (known !== undefined && known.store === store && known.revision === revision && known.generation === generation)
+    if (known?.catalog.release === this.release && known.store === store && known.revision === revision && known.generation === generation)
       return known.catalog;
     return (this.#present = { store, revision, generation, catalog: this.catalogAt(undefined) }).catalog;
   }
 
   catalogAt(timeUs: Micros | undefined): Catalog {
     const definitions = this.listAt<CustomResourceDefinition>(customResourceDefinitions.plural, timeUs);
-    if (!this.#catalog.isOf(definitions)) this.#catalog = catalogOf(definitions);
+    const { release } = this;
+    if (this.#catalog.release !== release || !this.#catalog.isOf(definitions)) this.#catalog = catalogOf(definitions, [], release);
     return this.#catalog;
   }
 

@@ -79,14 +79,16 @@ function catalogWith(items: readonly unknown[], store: StoreObserver): Catalog {
     const conformed = conformToKind(
       customResourceDefinitions,
       cloneValue({ ...item, spec: item['spec'] ?? {}, metadata: item['metadata'] ?? {} }),
+      store.release,
     );
     if (!conformed.ok) return [];
     const { object } = conformed.value;
     const isNew =
-      checkCreate(customResourceDefinitions, object).errors.length === 0 && !store.objectAt(`${plural}/${object.metadata.name}`);
+      checkCreate(customResourceDefinitions, object, store.release).errors.length === 0 &&
+      !store.objectAt(`${plural}/${object.metadata.name}`);
     return isNew ? [object as CustomResourceDefinition] : [];
   });
-  return catalogOf(store.listAt(plural), added);
+  return catalogOf(store.listAt(plural), added, store.release);
 }
 
 function remember(file: Map<string, Source>, source: Source): Source {

@@ -1,4 +1,5 @@
 // The data of one request that all stages of the API server share.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, UserInfo } from '../../api/shared/requests/request.ts';
 import type { Context } from '../../base/sim/sim.ts';
 import type { Arrival, AuditRecord } from './audit/audit-record.ts';
@@ -12,6 +13,8 @@ export interface Call {
   /** The serve span: cause of everything done for this request. */
   readonly ctx: Context;
   readonly route: Route;
+  /** That of the server. */
+  readonly release: Release;
   user: UserInfo;
   /** The authorisation decision. Undefined before authorisation. */
   opinion: Opinion | undefined;

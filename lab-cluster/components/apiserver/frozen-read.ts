@@ -11,7 +11,7 @@ import type { Server } from './server-state.ts';
 /** `read` reads the store. It runs only if the API server would let the caller read. */
 export function answerFrozen(server: Server, request: ApiRequest, address: string, read: () => ApiResponse): ApiResponse {
   const record = server.frozenAuditor.begin({ timeUs: server.sim.clock.nowUs, address }, request);
-  const call = createCall(request, { span: 0, background: true }, route(request, server.cache.catalog), record);
+  const call = createCall(request, { span: 0, background: true }, route(request, server.cache.catalog), server.release, record);
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
   const refused = passRequestStages(call, server);

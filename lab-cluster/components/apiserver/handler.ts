@@ -68,7 +68,7 @@ export function* handle(
 ): Task<Answer> {
   const target = mayBeUnseen(server, routed) ? yield* routeAgain(server, request, ctx, routed) : routed;
   const record = server.auditor.begin(arrival, request);
-  const call = createCall(request, ctx, target, record, arrival);
+  const call = createCall(request, ctx, target, server.release, record, arrival);
   const userAgent: unknown = request.headers?.['user-agent'];
   if (typeof userAgent === 'string') call.detail.userAgent = userAgent;
   const rejected = arrival.from !== undefined && isHindered(server.sim) ? yield* passHindrances(call, server, arrival.from) : undefined;
@@ -276,6 +276,6 @@ function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdH
     };
   const response = discoverAll(server, path, call.request);
   if (response === undefined) return refusal(call, plainNotFound());
-  if (call.request.method !== 'GET' && isRouted(path)) return refusal(call, methodNotAllowed(undefined));
+  if (call.request.method !== 'GET' && isRouted(path, call.release)) return refusal(call, methodNotAllowed(undefined));
   return { response, end: { code: response.code, detail: call.detail } };
 }

@@ -1,6 +1,7 @@
 // The stages that every request passes before its operation: route, authenticate, authorise. The steps of a write are in
 // `write/steps.ts`.
 import type { Result, Status } from '../../api/shared/errors/status.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, UserInfo } from '../../api/shared/requests/request.ts';
 import type { Context } from '../../base/sim/sim.ts';
 import type { Arrival, AuditRecord } from './audit/audit-record.ts';
@@ -74,8 +75,15 @@ export function warn(call: Call, text: string): void {
 }
 
 /** Creates the call for a request, before its first stage. */
-export function createCall(request: ApiRequest, ctx: Context, route: Route, audit?: AuditRecord, arrival?: Arrival): Call {
-  return { request, ctx, route, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit, arrival };
+export function createCall(
+  request: ApiRequest,
+  ctx: Context,
+  route: Route,
+  release: Release,
+  audit?: AuditRecord,
+  arrival?: Arrival,
+): Call {
+  return { request, ctx, route, release, user: ANONYMOUS, opinion: undefined, detail: new ServeDetail(), warnings: [], audit, arrival };
 }
 
 /** Runs the stages. Returns the error of the stage that rejected the request, if any. */

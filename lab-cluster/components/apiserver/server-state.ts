@@ -1,4 +1,5 @@
 // The parts that one API server consists of. They are created at every start; only etcd and the disk keep data.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 import type { Remotes } from './aggregation/remotes.ts';
 import type { Authorizers } from './authz/authorize.ts';
@@ -39,8 +40,9 @@ export interface Server {
   readonly keySecret: string | undefined;
   readonly services: ServiceAllocator;
   readonly settings: ServerSettings;
-  /** The tag of its image, if it runs in a pod. */
-  readonly release: string | undefined;
+  readonly release: Release;
+  /** The tag of its image, if it runs in a pod. It may name a release that the lab does not simulate. */
+  readonly imageTag: string | undefined;
   readonly plugins: PluginChain;
   readonly podLimit: number;
   readonly encryption: Encryption;

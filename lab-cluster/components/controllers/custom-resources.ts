@@ -4,11 +4,12 @@ import { customResourceDefinitions } from '../../api/apiextensions/custom-resour
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import { type Catalog, catalogOf } from '../../api/catalog.ts';
 import type { Kind } from '../../api/kind.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import type { Client } from '../client/client.ts';
 import type { InformerFactory } from '../client/informer-factory.ts';
 import type { Informer } from '../client/informer-types.ts';
 import { createInformer, type StartableInformer } from '../client/informer.ts';
-import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import type { Context, Sim } from '../../base/sim/sim.ts';
 
 /** `ctx` is the change of the definition. */
 type Follower = (informer: Informer, ctx: Context) => void;
@@ -37,7 +38,7 @@ export class CustomResources {
   }
 
   get catalog(): Catalog {
-    return (this.#catalog ??= catalogOf([...this.#definitions.list()]));
+    return (this.#catalog ??= catalogOf([...this.#definitions.list()], [], releaseOf(this.#sim)));
   }
 
   /** One kind for each definition that serves a version. */
@@ -59,7 +60,7 @@ export class CustomResources {
   #see(definition: CustomResourceDefinition, ctx: Context): void {
     this.#catalog = undefined;
     const { name } = definition.metadata;
-    const served = catalogOf([definition]).customKinds;
+    const served = catalogOf([definition], [], releaseOf(this.#sim)).customKinds;
     // Most objects are in the storage version, so reading that one needs no conversion webhook.
     const kind = served.find(({ custom }) => custom?.version.storage) ?? served[0];
     if (kind === undefined) return this.#stop(name);

@@ -8,6 +8,7 @@ import { kindOf, kinds } from '../../api/registry.ts';
 import { objectText } from '../../api/shared/go/json-text.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from '../../api/shared/releases/release.ts';
 import { fillStatus } from '../../api/shared/schema/fill-status.ts';
 import { storedKindOf } from '../../api/stored-version.ts';
 import { validateCreate } from '../../api/validate-object.ts';
@@ -89,11 +90,11 @@ export function storedValue(key: string, bytes: Bytes, identity: Identity): unkn
   // Controllers rely on what the API server gives to every new object.
   const isBare =
     kind.custom === undefined ? status === undefined || (kind.kind === 'Pod' && status.phase === undefined) : !object.metadata.generation;
-  if (isBare) prepareForCreate(kind, object);
+  if (isBare) prepareForCreate(kind, object, NEWEST_RELEASE);
   metadata.uid ??= identity.rng.uuid();
   metadata.creationTimestamp ??= identity.clock.timestamp;
   // Some fields are forbidden only in new objects.
-  if (validateCreate(kind, object).some(({ type }) => type !== 'FieldValueForbidden')) return bytes;
+  if (RELEASES.every((release) => validateCreate(kind, object, release).some(({ type }) => type !== 'FieldValueForbidden'))) return bytes;
   originals.set(object, bytes);
   return object;
 }
@@ -117,16 +118,17 @@ function decodePlain(key: string, bytes: Bytes): ReturnType<typeof decodeStored>
   if (!key.startsWith(REGISTRY) || !(isProtobuf || bytes.trimStart().startsWith('{'))) return undefined;
   for (const served of kinds.filter((kind) => kind.computed !== true && key.startsWith(registryPrefix(storedKindOf(kind))))) {
     const headers = { 'content-type': isProtobuf ? PROTOBUF : 'application/json' };
-    const decoded = decodeObject(served, { method: 'PUT', path: '', headers, body: toByteArray(bytes) }, 'Ignore');
+    const decoded = decodeObject(served, { method: 'PUT', path: '', headers, body: toByteArray(bytes) }, 'Ignore', NEWEST_RELEASE);
     if (!decoded.ok) continue;
     const kind = storedKindOf(served);
     const { object } = decoded.value;
     const { namespace, name = '' }: Partial<KubeObject['metadata']> = object.metadata ?? {};
     if (name === '' || kind.namespaced !== (namespace !== undefined) || registryKey(kind, namespace, name) !== key) return undefined;
-    kind.setDefaults?.(object);
+    // etcd does not know the release of the API server. So it reads the newest fields, and adds only the oldest defaults.
+    kind.setDefaults?.(object, BASE_RELEASE);
     fillStatus(kind, object);
     // Protobuf has lost the empty serviceName, which is no default.
-    if (kind.kind === 'StatefulSet' && isProtobuf) kind.prepareForUpdate?.(object, { ...object });
+    if (kind.kind === 'StatefulSet' && isProtobuf) kind.prepareForUpdate?.(object, { ...object }, NEWEST_RELEASE);
     return { kind, object };
   }
   return isProtobuf ? undefined : decodeCustom(key, bytes);
@@ -139,7 +141,7 @@ function decodeCustom(key: string, bytes: Bytes): { readonly kind: Kind; readonl
   const parsed = parseText(toText(bytes), 'json', { kind: '' });
   const value = parsed.ok ? parsed.value.value : undefined;
   const kind = isPlainObject(value) ? schemalessKind(resource, value) : undefined;
-  const shaped = kind && conformObject(kind, value as Readonly<Record<string, unknown>>);
+  const shaped = kind && conformObject(kind, value as Readonly<Record<string, unknown>>, NEWEST_RELEASE);
   if (kind === undefined || shaped?.ok !== true) return undefined;
   const { object } = shaped.value;
   return registryKey(kind, object.metadata.namespace, object.metadata.name) === key ? { kind, object } : undefined;

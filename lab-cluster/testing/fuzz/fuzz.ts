@@ -4,6 +4,7 @@ import type { Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/registry.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse } from '../../api/shared/requests/request.ts';
 import { isStored } from '../../api/stored-version.ts';
 import { validateUpdate } from '../../api/validate-object.ts';
@@ -208,7 +209,7 @@ function objectProblems(lab: ApiLab, observer: Observer, key: string, object: Ku
       !observer.removedNamespaces.has(namespace) &&
       lab.get(`/api/v1/namespaces/${namespace}`).code !== 200 &&
       'is in a namespace that does not exist',
-    ...validateUpdate(kind, object, object).map(({ field, detail }) => `is invalid: ${field}: ${detail}`),
+    ...validateUpdate(kind, object, object, BASE_RELEASE).map(({ field, detail }) => `is invalid: ${field}: ${detail}`),
   ];
   return problems.filter((problem) => problem !== false).map((problem) => `${key} ${problem}: ${JSON.stringify(object)}`);
 }

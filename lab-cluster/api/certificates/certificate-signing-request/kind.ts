@@ -25,7 +25,7 @@ export const certificateSigningRequests: Kind<CertificateSigningRequest> = defin
     request.spec ??= {};
     request.status ??= {};
   },
-  prepareForCreate: (request, requester) => {
+  prepareForCreate: (request, _, requester) => {
     const { username: _name, uid: _uid, groups: _groups, extra: _extra, ...asked } = request.spec;
     const { name, uid = '', groups = [], extra = {} } = requester ?? { name: '' };
     request.spec = {

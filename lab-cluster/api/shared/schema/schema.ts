@@ -6,6 +6,7 @@ import { ManagedFieldsList } from '../object/managed-fields.ts';
 import { sortedValue } from '../object/sorted-value.ts';
 import { QUANTITY_SHAPE_PROBLEM, parseQuantity, roundedUp, spellQuantity } from '../quantities/quantity.ts';
 import { base64Of, firstIllegalByte, isBase64 } from '../../../base/text/base64.ts';
+import type { Release } from '../releases/release.ts';
 import { type GoTimeType, readGoTime } from '../time/go-time.ts';
 import { converterMessage } from './converter-message.ts';
 import { type Path, printPath } from './field-path.ts';
@@ -43,8 +44,8 @@ export interface ShapeProblem {
 export type ShapeReader = 'decoder' | 'converter';
 
 /** All errors in `object`, in document order. Does not change it. */
-export function checkShape(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: unknown): readonly ShapeProblem[] {
-  return walk(structOfKind(kind), object, false, 'decoder');
+export function checkShape(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: unknown, release?: Release): readonly ShapeProblem[] {
+  return walk(structOfKind(kind, release), object, false, 'decoder');
 }
 
 /**
@@ -54,9 +55,10 @@ export function checkShape(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: unkn
 export function conformShape(
   kind: Pick<Kind, 'apiVersion' | 'kind'>,
   object: unknown,
+  release?: Release,
   reader: ShapeReader = 'decoder',
 ): readonly ShapeProblem[] {
-  return walk(structOfKind(kind), object, true, reader);
+  return walk(structOfKind(kind, release), object, true, reader);
 }
 
 /** Like `checkShape`, or with `prune` like `conformShape`, for a value that is no kind. */

@@ -2,6 +2,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { isMap, type JsonMap, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 
@@ -18,7 +19,7 @@ export function defaultsIn(
   if (without !== undefined) Reflect.deleteProperty(before, without);
   const written = new Set(Object.keys(before));
   try {
-    kind.setDefaults(copy as unknown as KubeObject);
+    kind.setDefaults(copy as unknown as KubeObject, BASE_RELEASE);
   } catch (error) {
     // Defaulting expects fields of the right types, and a half-typed manifest may have others.
     if (!(error instanceof TypeError)) throw error;

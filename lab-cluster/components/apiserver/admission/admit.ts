@@ -55,9 +55,20 @@ export function writeOptions(operation: AdmissionRequest['operation'], query: Ap
 }
 
 export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
-  const { cache, authorizers, sim, ask, plugins } = server;
+  const { cache, release, authorizers, sim, ask, plugins } = server;
   const { podSecurity } = server.settings;
-  return { cache, authorizers, rng: sim.rng, nowUs: sim.clock.nowUs, calendar: sim.clock.calendar, ctx, ask, podSecurity, plugins };
+  return {
+    cache,
+    release,
+    authorizers,
+    rng: sim.rng,
+    nowUs: sim.clock.nowUs,
+    calendar: sim.clock.calendar,
+    ctx,
+    ask,
+    podSecurity,
+    plugins,
+  };
 }
 
 /** Waits a limited time for objects that plugins need and controllers create. Returns undefined if none is missing, which is usual. */

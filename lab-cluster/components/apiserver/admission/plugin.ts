@@ -2,6 +2,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Context, Now, Rng, Task } from '../../../base/sim/sim.ts';
 import type { Authorizers } from '../authz/authorize.ts';
@@ -36,6 +37,7 @@ export interface AdmissionRequest<T extends KubeObject = KubeObject> {
 
 export interface AdmissionEnv extends Now {
   readonly cache: WatchCache;
+  readonly release: Release;
   /** For plugins that check whether the user has further permissions. */
   readonly authorizers: Authorizers;
   readonly rng: Rng;

@@ -30,8 +30,8 @@ const CUSTOM_PRIORITIES = { groupPriorityMinimum: 1000, versionPriority: 100 };
 
 /** Like `discover`. */
 export function discoverAll(server: Server, path: string, request: Asked): ApiResponse | undefined {
-  const { remotes, tokens, release } = server;
-  if (path === 'version' && release !== undefined) return versionAnswer(release);
+  const { remotes, tokens, release, imageTag } = server;
+  if (path === 'version') return versionAnswer(release, imageTag);
   const { catalog } = server.cache;
   const metrics = remotes.get(podMetrics.apiVersion);
   const hasMetrics = metrics !== undefined && isAnsweredHere(server, metrics);

@@ -72,10 +72,10 @@ export function givenAuditId(request: ApiRequest): string | undefined {
 }
 
 /** Stores the decoded object with the defaults of its kind, before the request changes it. */
-export function noteRequestObject({ audit }: Call, kind: Kind, object: KubeObject): void {
+export function noteRequestObject({ audit, release }: Call, kind: Kind, object: KubeObject): void {
   if (audit === undefined) return;
   const copy = cloneValue(object);
-  storedKindOf(kind).setDefaults?.(copy);
+  storedKindOf(kind).setDefaults?.(copy, release);
   audit.requestObject = asServed(kind, copy);
 }
 

@@ -27,7 +27,7 @@ function* get(call: ResourceCall, server: Server): Task<Answer> {
   if (!form.ok) return refusal(call, form.status);
   const found = (yield* allOf(server, call.ctx)).find(({ metadata }) => metadata.name === name);
   if (found === undefined) return refusal(call, notFoundStatus(kind, name));
-  const body = representObject(kind, found, form.value, server.sim.clock);
+  const body = representObject(kind, found, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -40,7 +40,7 @@ function* list(call: ResourceCall, server: Server): Task<Answer> {
   const matches = createMatcher(kind, { namespace: undefined, labels: query.value.labels, fields: query.value.fields });
   const items = (yield* allOf(server, call.ctx)).filter((object) => matches(object));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
-  const body = representList(kind, plain, form.value, server.sim.clock);
+  const body = representList(kind, plain, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, code: 200, detail: call.detail } };
 }
 

@@ -66,7 +66,7 @@ function* readOne(call: ResourceCall, server: Server, measure: Measure): Task<An
       notFoundStatus({ ...kind, plural: kind.kind.toLowerCase(), resource: `${kind.kind.toLowerCase()}.${kind.group}` }, fullName),
     );
   }
-  const body = representObject(kind, found, form.value, server.sim.clock);
+  const body = representObject(kind, found, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -81,7 +81,7 @@ function* readAll(call: ResourceCall, server: Server, measure: Measure): Task<An
   if (measured === undefined) return refusal(call, UNAVAILABLE);
   const items = measured.filter((object) => matches(object));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
-  const body = representList(kind, plain, form.value, server.sim.clock);
+  const body = representList(kind, plain, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural} measured.`, code: 200, detail: call.detail } };
 }
 

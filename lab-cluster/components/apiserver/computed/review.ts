@@ -31,7 +31,7 @@ function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, 
   if (!form.ok) return refusal(call, form.status);
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
-  const decoded = decodeObject(kind, call.request, query.value.fieldValidation);
+  const decoded = decodeObject(kind, call.request, query.value.fieldValidation, call.release);
   if (!decoded.ok) return refusal(call, decoded.status);
   for (const text of decoded.value.warnings) warn(call, text);
   const { object } = decoded.value;
@@ -50,7 +50,7 @@ function* answerReview<T extends KubeObject>(kind: Kind<T>, call: ResourceCall, 
   const completed = answer(call, server, owned);
   if (!completed.ok) return refusal(call, completed.status);
   return {
-    response: { code: 201, body: representObject(kind, completed.value, form.value, server.sim.clock) },
+    response: { code: 201, body: representObject(kind, completed.value, form.value, server.sim.clock, server.release) },
     end: { decided: 'Answered the question. Such a request stores nothing.', code: 201, detail: call.detail },
   };
 }

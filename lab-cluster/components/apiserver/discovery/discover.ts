@@ -1,12 +1,12 @@
 // Answers requests for discovery and other documents, whose paths name no resource.
-import { builtInCatalog, type Catalog } from '../../../api/catalog.ts';
-import { isServed } from '../../../api/registry.ts';
+import { builtInCatalog, builtInCatalogOf, type Catalog } from '../../../api/catalog.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { aggregatedDocument, isAggregated } from './aggregated.ts';
 import { type Issuer, openIdDocument } from './openid.ts';
 import { plainDocument } from './plain.ts';
 import { rootPaths } from './root-paths.ts';
-import { VERSION } from './version.ts';
+import { versionInfo } from './version.ts';
 import { chooseForm, chooseServedForm, headerOf, notAcceptable, unroutable } from '../encoding/negotiation.ts';
 import { indentedText, objectText } from '../../../api/shared/go/json-text.ts';
 import { openApiAnswer } from '../openapi/openapi.ts';
@@ -19,7 +19,7 @@ export function discover(
   tokens?: Issuer,
 ): ApiResponse | undefined {
   if (path === '') return indented({ paths: rootPaths(catalog) });
-  if (path === 'version') return indented(VERSION);
+  if (path === 'version') return versionAnswer(catalog.release);
   if (path.startsWith('openapi/')) return openApiAnswer(path, request, catalog);
   if (path === 'api' || path === 'apis') {
     const form = chooseForm(headerOf(request, 'accept'), (_, convert) => isAggregated(convert));
@@ -33,19 +33,19 @@ export function discover(
   const document = plainDocument(path, catalog);
   if (document === undefined) return undefined;
   const accept = headerOf(request, 'accept');
-  const refused = isRouted(path) ? unroutable(accept, false) : undefined;
+  const refused = isRouted(path, catalog.release) ? unroutable(accept, false) : undefined;
   if (refused !== undefined) return { code: 406, body: refused };
   const form = chooseServedForm(accept, (convert) => convert === undefined);
   return form === undefined ? { code: 406, body: notAcceptable() } : answer(document);
 }
 
 /** Whether upstream's router of resources serves the document. The others accept every method, and choose the format themselves. */
-export function isRouted(path: string): boolean {
+export function isRouted(path: string, release: Release): boolean {
   return (
     path === 'version' ||
     path === 'api' ||
     path.startsWith('api/') ||
-    (/^apis\/[^/]+\/[^/]+$/.test(path) && isServed(path.slice('apis/'.length)))
+    (/^apis\/[^/]+\/[^/]+$/.test(path) && builtInCatalogOf(release).isServed(path.slice('apis/'.length)))
   );
 }
 
@@ -65,7 +65,6 @@ function aggregated(root: 'api' | 'apis', version: string, request: Pick<ApiRequ
   return { ...answer(body), headers: { ...headers, 'content-type': `application/json;${parameters}` } };
 }
 
-/** For a server whose image has another patch release. */
-export function versionAnswer(release: string): ApiResponse {
-  return indented({ ...VERSION, gitVersion: VERSION.gitVersion.replace(/^[^+]+/, () => release) });
+export function versionAnswer(release: Release, imageTag?: string): ApiResponse {
+  return indented(versionInfo(release, imageTag));
 }

@@ -4,6 +4,7 @@ import { badRequest, cannotDecode } from '../../../api/shared/errors/status-erro
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { parseIntProblem } from '../../../api/shared/go/parse-int.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ShapeReader } from '../../../api/shared/schema/schema.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { kindOf } from '../../../api/registry.ts';
@@ -71,7 +72,7 @@ export function contentTypeOf(request: ApiRequest): string {
 type DecodeResult = { readonly ok: true; readonly value: Decoded } | (FailedDecode & { readonly warnings?: readonly string[] });
 
 /** Returns the object in the version in which its kind is stored. */
-export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation): DecodeResult {
+export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): DecodeResult {
   const body = readBody(request, kind);
   if (!body.ok) return body;
   if (isMissing(request)) {
@@ -92,11 +93,11 @@ export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValida
     const text = typeof request.body === 'string' ? request.body : JSON.stringify(value);
     return { ok: false, status: unrecognised(kind, `Object 'Kind' is missing in '${text}'`, shownValue(request.body)) };
   }
-  const decoded = conform(kind, value ?? {}, level, body.value);
+  const decoded = conform(kind, value ?? {}, release, level, body.value);
   if (decoded.ok && kind.custom !== undefined && decoded.value.object.apiVersion !== kind.apiVersion)
     return { ok: false, status: otherVersion(kind, decoded.value.object.apiVersion ?? ''), warnings: decoded.value.warnings };
   if (!decoded.ok || kind.storedAs === undefined) return decoded;
-  return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object) } };
+  return { ok: true, value: { ...decoded.value, object: asStored(kind, decoded.value.object, release) } };
 }
 
 /** An empty body is not valid JSON, but valid YAML. */
@@ -112,6 +113,7 @@ function isMissing(request: ApiRequest): boolean {
 export function conform(
   kind: Kind,
   value: Readonly<Record<string, unknown>>,
+  release: Release,
   level: FieldValidation,
   body: Pick<ParsedText, 'duplicates' | 'isYaml' | 'repeating'> & { readonly reader?: ShapeReader },
   known?: KubeObject,
@@ -121,13 +123,14 @@ export function conform(
   const shape = conformObject(
     kind,
     kind.custom !== undefined || isTyped(kind, value) ? value : typedDraft(kind, value),
+    release,
     known,
     body.reader,
   );
   if (!shape.ok) return failed(kind, 'types', shape.problem);
   const unconvertible = conversionProblem(kind, shape.value.object);
   if (unconvertible !== undefined) return failed(kind, 'conversion', unconvertible);
-  const problems = strictErrors(kind, shape.value.unknown, body);
+  const problems = strictErrors(kind, shape.value.unknown, body, release);
   if (level === 'Strict' && problems.length > 0) return failed(kind, 'strict', `strict decoding error: ${problems.join(', ')}`);
   return {
     ok: true,
@@ -148,9 +151,10 @@ function strictErrors(
   kind: Kind,
   unknown: readonly string[],
   { duplicates, isYaml, repeating }: Pick<ParsedText, 'duplicates' | 'isYaml' | 'repeating'>,
+  release: Release,
 ): readonly string[] {
   if (duplicates.length + unknown.length === 0) return unknown;
-  if (repeating !== undefined && kind.custom === undefined) return strictProblems(kind, repeating).slice(0, MAX_PROBLEMS);
+  if (repeating !== undefined && kind.custom === undefined) return strictProblems(kind, repeating, release).slice(0, MAX_PROBLEMS);
   return [...new Set([...duplicates, ...(isYaml && kind.custom === undefined ? unknown.toSorted() : unknown)])].slice(0, MAX_PROBLEMS);
 }
 

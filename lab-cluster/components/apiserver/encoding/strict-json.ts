@@ -1,12 +1,13 @@
 // Finds unknown and repeated fields in a JSON text, in the order of the text. `JSON.parse` cannot help: it drops all but the last
 // value of a repeated key, and the unknown fields inside. Models sigs.k8s.io/json UnmarshalStrict.
 import type { Kind } from '../../../api/kind.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { structOfKind, type ValueSchema } from '../../../api/shared/schema/schema-types.ts';
 import { endOfString } from './json-keys.ts';
 
 /** `text` must be valid JSON of limited depth. Fields inside an unknown field are not reported. */
-export function strictProblems(kind: Pick<Kind, 'apiVersion' | 'kind'>, text: string): readonly string[] {
-  const struct = structOfKind(kind);
+export function strictProblems(kind: Pick<Kind, 'apiVersion' | 'kind'>, text: string, release: Release): readonly string[] {
+  const struct = structOfKind(kind, release);
   const reader: Reader = { text, at: 0, problems: new Set() };
   readValue(reader, struct === undefined ? undefined : { form: 'struct', struct, goType: '' }, '');
   return [...reader.problems];

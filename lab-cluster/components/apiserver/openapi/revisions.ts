@@ -2,6 +2,7 @@
 // the documents themselves.
 import type { Catalog } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { goTypesText } from '../../../api/shared/schema/go-types.ts';
 import { fingerprint } from '../discovery/aggregated.ts';
 import { servedVersions } from '../discovery/groups.ts';
@@ -60,7 +61,7 @@ function revisionOf(catalog: Catalog, kinds: readonly Kind[]): Revision {
 }
 
 function hashOfBuiltIn(): string {
-  builtInHash ??= fingerprint([VERSION.gitVersion, ...servedVersions().map(({ apiVersion }) => apiVersion), goTypesText()].join('\n'));
+  builtInHash ??= fingerprint([BASE_RELEASE.version, ...servedVersions().map(({ apiVersion }) => apiVersion), goTypesText()].join('\n'));
   return builtInHash;
 }
 

@@ -5,6 +5,7 @@ import { invalid } from '../../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { asServed, asStored } from '../../../api/stored-version.ts';
@@ -38,11 +39,11 @@ export function unknownPatchType(request: ApiRequest): Status | undefined {
 }
 
 /** Parses the patch once. The returned function can be called for every attempt, and also returns the errors of the patch. */
-export function readPatch(kind: Kind, request: ApiRequest, level: FieldValidation): ApplyPatch {
+export function readPatch(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): ApplyPatch {
   const patch = parsePatch(kind, request, patchTypeOf(request), level);
   // Errors of the patch are returned later, because the server first checks whether the object exists.
   if (!patch.ok) return () => patch;
-  return inVersion(kind, (existing) => applyTo(kind, existing, patch.value));
+  return inVersion(kind, release, (existing) => applyTo(kind, existing, patch.value, release));
 }
 
 export function patchTypeOf(request: ApiRequest): string {
@@ -77,18 +78,18 @@ function typeProblem(type: string, value: unknown, level: FieldValidation): stri
 }
 
 /** Applies a patch in the version of the request, for which it was written. */
-function inVersion(kind: Kind, apply: ApplyPatch): ApplyPatch {
+function inVersion(kind: Kind, release: Release, apply: ApplyPatch): ApplyPatch {
   if (kind.storedAs === undefined) return apply;
   return (existing) => {
     const shown = asServed(kind, existing);
     const patched = apply(shown);
     if (!patched.ok) return patched;
     const { object, warnings } = patched.value;
-    return { ok: true, value: { object: object === shown ? existing : asStored(kind, cloneValue(object)), warnings } };
+    return { ok: true, value: { object: object === shown ? existing : asStored(kind, cloneValue(object), release), warnings } };
   };
 }
 
-function applyTo(kind: Kind, existing: KubeObject, patch: SentPatch): Result<Decoded> {
+function applyTo(kind: Kind, existing: KubeObject, patch: SentPatch, release: Release): Result<Decoded> {
   const patched = patchedState(kind, existing, patch);
   if (!patched.ok) return patched;
   const { value } = patched;
@@ -98,7 +99,7 @@ function applyTo(kind: Kind, existing: KubeObject, patch: SentPatch): Result<Dec
   if (value === (existing as unknown) && problems.length === 0) return { ok: true, value: { object: existing, warnings: [] } };
   const isStrategic = patch.type === STRATEGIC_PATCH;
   const body = { duplicates: problems, isYaml: isStrategic, reader: isStrategic ? 'converter' : 'decoder' } as const;
-  const decoded = conform(kind, value, level, body, existing);
+  const decoded = conform(kind, value, release, level, body, existing);
   if (decoded.ok || decoded.failure === undefined) return decoded;
   const { step, why } = decoded.failure;
   // Upstream converts a merged object to its internal type after the step that blames the patch for errors.

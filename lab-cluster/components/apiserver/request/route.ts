@@ -1,8 +1,7 @@
 // Converts the path and method of a request to a verb on a resource. Pure; does not read objects.
 // Models apiserver/pkg/endpoints/request/requestinfo.go.
-import { builtInCatalog, type Catalog } from '../../../api/catalog.ts';
+import { builtInCatalog, builtInCatalogOf, type Catalog } from '../../../api/catalog.ts';
 import type { Kind, ResourceVerb } from '../../../api/kind.ts';
-import { isServedGroup } from '../../../api/registry.ts';
 import { badRequest, methodNotAllowed, noSuchResource, notFoundStatus } from '../../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
@@ -202,7 +201,8 @@ function placeOf(catalog: Catalog, group: string, version: string, parts: readon
   const subresource = parts[at + 2];
   const kind = catalog.kindOfResource(group, version, plural);
   // Upstream's router answers for unknown groups. A built-in group answers for the versions that it does not have.
-  if (kind === undefined || (scoped && !kind.namespaced)) return isServedGroup(group) ? noSuchResource() : plainNotFound();
+  if (kind === undefined || (scoped && !kind.namespaced))
+    return builtInCatalogOf(catalog.release).isServedGroup(group) ? noSuchResource() : plainNotFound();
   const isUnknown = parts.length > at + 3 || (subresource !== undefined && !kind.subresources.includes(subresource));
   if (kind.custom === undefined && (isUnknown || (!scoped && kind.namespaced && name !== undefined))) return noSuchResource();
   let object = kind.collection;

@@ -5,6 +5,7 @@ import { badRequest, conflict, plainFailure } from '../../../api/shared/errors/s
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { checkShape } from '../../../api/shared/schema/schema.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
@@ -51,13 +52,13 @@ export function* apply(call: ResourceCall, server: Server): Task<Answer> {
   if (!form.ok) return refusal(call, form.status);
   const query = parseWriteQuery(call.request.query, 'PatchOptions', true);
   if (!query.ok) return refusal(call, query.status);
-  const config = readConfiguration(kind, call.request, query.value);
+  const config = readConfiguration(kind, call.request, query.value, server.release);
   if (!config.ok) return refusal(call, config.status);
   const written = yield* applyAny(call, server, query.value, config.value);
   if (!written.ok) return refusal(call, written.status);
   const { object, revision, changed, created } = written.value;
   const code = created ? 201 : 200;
-  const body = representObject(kind, object, form.value, server.sim.clock);
+  const body = representObject(kind, object, form.value, server.sim.clock, server.release);
   const wrote = query.value.dryRun
     ? 'Nothing: this was a dry run.'
     : created
@@ -113,7 +114,7 @@ function* createApplied(call: ResourceCall, server: Server, query: WriteQuery, c
 }
 
 /** Parses the configuration. Repeated keys are reported after all other problems, like upstream. */
-export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQuery): Result<Configuration> {
+export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQuery, release: Release): Result<Configuration> {
   const body = readPatchBody(request, 'yaml', kind);
   if (!body.ok) {
     const { problem, status } = body;
@@ -128,7 +129,7 @@ export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQ
     return { ok: false, status: badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${why}`) };
   }
   const config = value ?? {};
-  const problem = checkConfiguration(kind, config) ?? checkTypes(kind, config) ?? strictProblem(duplicates, query);
+  const problem = checkConfiguration(kind, config) ?? checkTypes(kind, config, release) ?? strictProblem(duplicates, query);
   if (problem !== undefined) return { ok: false, status: problem };
   return { ok: true, value: { value: config, warnings: query.fieldValidation === 'Warn' ? duplicates.flatMap(asWarnings) : [] } };
 }
@@ -153,8 +154,8 @@ function areReadable(kind: Kind, managedFields: readonly unknown[]): boolean {
   return checkShape(kind, { metadata: { managedFields } }).every(({ what }) => what === 'unknown');
 }
 
-function checkTypes(kind: Kind, config: Json): Status | undefined {
-  const problem = typedProblem(mergeTypeOf(kind), config);
+function checkTypes(kind: Kind, config: Json, release: Release): Status | undefined {
+  const problem = typedProblem(mergeTypeOf(kind, release), config);
   if (problem === undefined) return undefined;
   return plainFailure(`failed to create typed patch object (${subjectOf(kind, config)}): ${problem}`);
 }
@@ -201,24 +202,27 @@ function* appliedState(
   if (typeof outcome === 'string') return { ok: false, status: plainFailure(outcome) };
   if (outcome.type === 'conflicts') return { ok: false, status: applyConflict(outcome.conflicts) };
   const merged = withLastApplied(outcome.object, config.value, writer.manager);
-  const decoded = decodeApplied(kind, merged, live, config.value);
+  const decoded = decodeApplied(kind, merged, live, config.value, server.release);
   if (!decoded.ok) return decoded;
   for (const text of config.warnings) warn(call, text);
   const { object } = decoded.value;
   return {
     ok: true,
     value: {
-      object: object === live ? (existing as KubeObject) : asStored(kind, kind.storedAs === undefined ? object : cloneValue(object)),
+      object:
+        object === live
+          ? (existing as KubeObject)
+          : asStored(kind, kind.storedAs === undefined ? object : cloneValue(object), server.release),
       owners: outcome.owners ?? [],
     },
   };
 }
 
-export function decodeApplied(kind: Kind, merged: Json, live: KubeObject | undefined, config: Json): Result<Decoded> {
+export function decodeApplied(kind: Kind, merged: Json, live: KubeObject | undefined, config: Json, release: Release): Result<Decoded> {
   if (merged === (live as unknown)) return { ok: true, value: { object: live as KubeObject, warnings: [] } };
   // A new object must be a private copy, because later steps write into it. Decoding changes a custom one, whose nulls are still needed.
   const value = live === undefined || kind.custom !== undefined ? (cloneValue(merged) as Json) : merged;
-  const decoded = conform(kind, value, 'Ignore', { duplicates: [], isYaml: false, reader: 'converter' }, live);
+  const decoded = conform(kind, value, release, 'Ignore', { duplicates: [], isYaml: false, reader: 'converter' }, live);
   if (decoded.ok && kind.custom !== undefined)
     return { ok: true, value: { ...decoded.value, object: withNulls(decoded.value.object, merged) } };
   if (decoded.ok || decoded.failure === undefined) return decoded;

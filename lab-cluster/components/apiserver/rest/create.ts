@@ -19,7 +19,7 @@ export function* create(call: ResourceCall, server: Server): Task<Answer> {
   if (!form.ok) return refusal(call, form.status);
   const query = parseWriteQuery(call.request.query, 'CreateOptions');
   if (!query.ok) return refusal(call, query.status);
-  const decoded = decodeObject(kind, call.request, query.value.fieldValidation);
+  const decoded = decodeObject(kind, call.request, query.value.fieldValidation, call.release);
   for (const text of (decoded.ok ? decoded.value : decoded).warnings ?? []) warn(call, text);
   if (!decoded.ok) return refusal(call, decoded.status);
   const { object } = decoded.value;
@@ -34,7 +34,7 @@ export function* create(call: ResourceCall, server: Server): Task<Answer> {
 export function created(call: ResourceCall, server: Server, written: Written, query: WriteQuery, form: Representation): Answer {
   const { object, revision } = written;
   const { detail } = call;
-  const body = representObject(call.route.kind, object, form, server.sim.clock);
+  const body = representObject(call.route.kind, object, form, server.sim.clock, server.release);
   const end = query.dryRun
     ? { decided: 'It would be accepted; this was a dry run.', code: 201, detail }
     : { decided: 'Complete and valid.', wrote: 'A new object.', code: 201, revision, detail };

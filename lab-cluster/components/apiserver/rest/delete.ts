@@ -40,7 +40,7 @@ export function* remove(call: ResourceCall, server: Server): Task<Answer> {
     : deleted
       ? 'The deletion.'
       : 'A deletion time. The object stays until its finalizers and its grace period have ended.';
-  const shown = (): KubeObject => representObject(kind, object, form.value, server.sim.clock);
+  const shown = (): KubeObject => representObject(kind, object, form.value, server.sim.clock, server.release);
   const body = deleted && kind.showsDeleted !== true ? deletedStatus(storedKindOf(kind), object) : shown();
   // With the deprecated option `orphanDependents: false`, the code tells that the deletion is not complete.
   const code = !deleted && options.value.deletesDependants ? 202 : 200;

@@ -25,7 +25,7 @@ export function patch(call: ResourceCall, server: Server): Task<Answer> {
 function patchByInstructions(call: ResourceCall, server: Server): Task<Answer> {
   const query = parseWriteQuery(call.request.query, 'PatchOptions');
   if (!query.ok) return finished(refusal(call, query.status));
-  const applyPatch = readPatch(call.route.kind, call.request, query.value.fieldValidation);
+  const applyPatch = readPatch(call.route.kind, call.request, query.value.fieldValidation, call.release);
   const want = (existing: KubeObject): Result<Wanted> => {
     const patched = applyPatch(existing);
     if (!patched.ok) return patched;

@@ -99,7 +99,7 @@ export function* get(call: ResourceCall, server: Server): Task<Answer> {
     return refusal(call, badRequest('the export parameter, deprecated since v1.14, is no longer supported'));
   const found = yield* find(call, server);
   if (!found.ok) return refusal(call, found.status);
-  const body = representObject(call.route.kind, found.value, form.value, server.sim.clock);
+  const body = representObject(call.route.kind, found.value, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -236,7 +236,7 @@ export function listAnswer(call: ResourceCall, server: Server, page: PageOfObjec
     ...(next === undefined ? {} : { continue: next.token }),
     ...(next === undefined || next.remaining === 0 ? {} : { remainingItemCount: next.remaining }),
   };
-  const body = representList(kind, { metadata, items }, form, server.sim.clock);
+  const body = representList(kind, { metadata, items }, form, server.sim.clock, server.release);
   const { detail } = call;
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural}.`, ...end, code: 200, revision, detail } };
 }

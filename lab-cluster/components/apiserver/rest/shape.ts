@@ -2,6 +2,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ShapeReader } from '../../../api/shared/schema/schema.ts';
 import { structOfKind } from '../../../api/shared/schema/schema-types.ts';
 import { conformToKind, type ConformResult } from '../../../api/validate-object.ts';
@@ -13,14 +14,15 @@ import { conformToKind, type ConformResult } from '../../../api/validate-object.
 export function conformObject(
   kind: Kind,
   value: Readonly<Record<string, unknown>>,
+  release: Release,
   known?: KubeObject,
   reader?: ShapeReader,
 ): ConformResult {
-  if (known === undefined) return withParts(kind, conformToKind(kind, value, reader));
+  if (known === undefined) return withParts(kind, conformToKind(kind, value, release, reader));
   const before = known as unknown as Readonly<Record<string, unknown>>;
   const changed: Record<string, unknown> = { apiVersion: value['apiVersion'], kind: value['kind'] };
   for (const key of Object.keys(value)) if (value[key] !== before[key]) changed[key] = cloneValue(value[key]);
-  const shaped = conformToKind(kind, changed, reader);
+  const shaped = conformToKind(kind, changed, release, reader);
   if (!shaped.ok) return shaped;
   const object: Record<string, unknown> = {};
   const fresh = shaped.value.object as unknown as Readonly<Record<string, unknown>>;

@@ -1,8 +1,9 @@
 // Tests the columns of every table: names, order, types, formats, and which ones only `-o wide` shows. Models AddHandlers of
 // pkg/printers/internalversion, and the table convertors of kinds that have no printer there.
 import { describe, expect, it } from 'vitest';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { scaleKind } from '../subresources/scale-object.ts';
-import type { Kind } from '../../../api/kind.ts';
+import { columnsOf, type Kind } from '../../../api/kind.ts';
 import { kinds } from '../../../api/registry.ts';
 
 // The notation is `heading:type`, without the type if it is string. Columns after `|` are only shown with `-o wide`. `_` stands
@@ -86,7 +87,9 @@ function declared(text: string): readonly object[] {
 }
 
 const headingsOf = (kind: Kind): readonly object[] =>
-  kind.columns.filter(({ name }) => name !== '').map(({ name, type, format = '', priority }) => ({ name, type, format, priority }));
+  columnsOf(kind, BASE_RELEASE)
+    .filter(({ name }) => name !== '')
+    .map(({ name, type, format = '', priority }) => ({ name, type, format, priority }));
 
 describe('the headings of', () => {
   const listed = kinds.filter(({ verbs }) => verbs === undefined || verbs.includes('get') || verbs.includes('list'));

@@ -1,6 +1,8 @@
 // Tests of tables as clients get them: rows with their objects, pages, scales, bookmarks and empty objects.
 import { describe, expect, it } from 'vitest';
+import { columnsOf } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { kinds } from '../../../api/registry.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -113,9 +115,9 @@ describe('an empty object', () => {
 
   it.each(watched.map((kind) => [`${kind.resource} ${kind.version}`, kind] as const))('can be printed in the table of %s', (_, kind) => {
     const bookmark = { apiVersion: kind.apiVersion, kind: kind.kind, metadata: { resourceVersion: '7' } } as unknown as KubeObject;
-    const { metadata, rows } = representBookmark(kind, bookmark, form, lab.kernel) as unknown as Table;
+    const { metadata, rows } = representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table;
     expect(metadata).toEqual({ resourceVersion: '7' });
-    expect(rows[0]?.cells.length).toBe(kind.columns.length);
+    expect(rows[0]?.cells.length).toBe(columnsOf(kind, BASE_RELEASE).length);
     const holes = rows[0]?.cells.filter((cell) => cell === undefined || JSON.stringify(cell).includes('undefined'));
     expect(holes).toEqual([]);
     expect(rows[0]?.object?.metadata).toEqual({ resourceVersion: '7' });
@@ -125,7 +127,9 @@ describe('an empty object', () => {
     const row = (resource: string): readonly unknown[] => {
       const kind = watched.find((one) => one.resource === resource);
       const bookmark = { metadata: { resourceVersion: '7' } } as unknown as KubeObject;
-      return kind === undefined ? [] : ((representBookmark(kind, bookmark, form, lab.kernel) as unknown as Table).rows[0]?.cells ?? []);
+      return kind === undefined
+        ? []
+        : ((representBookmark(kind, bookmark, form, lab.kernel, BASE_RELEASE) as unknown as Table).rows[0]?.cells ?? []);
     };
     expect(row('pods')).toEqual(['', '0/0', '', '0', '<unknown>', '<none>', '<none>', '<none>', '<none>']);
     expect(row('services')).toEqual(['', '', '<none>', '<unknown>', '<none>', '<unknown>', '<none>']);

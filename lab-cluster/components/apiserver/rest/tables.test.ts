@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { descriptions } from '../../../api/generated/descriptions.ts';
 import { kinds } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { fieldOfColumn } from '../../../api/shared/schema/column-fields.ts';
 import { Calendar } from '../../../base/sim/calendar.ts';
 import { representList } from './tables.ts';
@@ -34,7 +35,7 @@ describe('tables, compared with a real API server', () => {
   it.each(recorded.map((kind) => [kind.resource, kind] as const))('%s have the same column definitions', (resource, kind) => {
     const form = { as: 'table', version: 'v1', includeObject: '' } as const;
     const empty = { apiVersion: kind.apiVersion, kind: `${kind.kind}List`, metadata: { resourceVersion: '1' }, items: [] };
-    const ours = representList(kind, empty, form, { nowUs: 0, calendar }) as unknown as Table;
+    const ours = representList(kind, empty, form, { nowUs: 0, calendar }, BASE_RELEASE) as unknown as Table;
     const theirs = read(kind.plural);
     const hasFieldDescription = ({ name }: { name: string }) => fieldOfColumn(resource, name) !== undefined;
     // The package does not preserve whitespace.
@@ -53,7 +54,7 @@ describe('tables, compared with a real API server', () => {
     const list = { apiVersion: 'v1', kind: 'PodList', metadata: theirs.metadata, items };
     const form = { as: 'table', version: 'v1', includeObject: 'Object' } as const;
     const nowUs = Math.max(...items.map(({ metadata }) => calendar.instantOf(metadata.creationTimestamp)));
-    const ours = kind === undefined ? undefined : (representList(kind, list, form, { nowUs, calendar }) as unknown as Table);
+    const ours = kind === undefined ? undefined : (representList(kind, list, form, { nowUs, calendar }, BASE_RELEASE) as unknown as Table);
     const aged = theirs.columnDefinitions.flatMap(({ name }, place) => (['Age', 'Restarts'].includes(name) ? [place] : []));
     const cells = (table: Table | undefined) => table?.rows.map((row) => row.cells.filter((_, place) => !aged.includes(place)));
     expect({ kind: ours?.kind, apiVersion: ours?.apiVersion, metadata: ours?.metadata }).toEqual({

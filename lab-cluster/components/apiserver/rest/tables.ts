@@ -1,7 +1,8 @@
 // Converts objects and lists to other representations: the Table that `kubectl get` prints, or only the metadata.
 // Models apiserver/pkg/endpoints/handlers/response.go and pkg/printers.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { fieldOfColumn } from '../../../api/shared/schema/column-fields.ts';
-import type { Kind, RowCondition } from '../../../api/kind.ts';
+import { columnsOf, type Kind, type RowCondition } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiRequest, ObjectList } from '../../../api/shared/requests/request.ts';
 import { badRequest } from '../../../api/shared/errors/status-errors.ts';
@@ -99,15 +100,15 @@ function representationOf({ kind, version }: Conversion, request: ApiRequest, ex
 }
 
 /** Converts one object to a representation. */
-export function representObject(kind: Kind, object: KubeObject, form: Representation, now: Now): KubeObject {
+export function representObject(kind: Kind, object: KubeObject, form: Representation, now: Now, release: Release): KubeObject {
   if (form.as === 'object') return asServed(kind, object);
   if (form.as === 'metadata') return metadataOf(object, form.version);
   const metadata = { resourceVersion: object.metadata.resourceVersion };
-  return tableOf(kind, [object], metadata, form, now) as unknown as KubeObject;
+  return tableOf(kind, [object], metadata, form, now, release) as unknown as KubeObject;
 }
 
 /** Converts a bookmark, which is an object with only a version. A table prints it like any other object. */
-export function representBookmark(kind: Kind, bookmark: KubeObject, form: Representation, now: Now): KubeObject {
+export function representBookmark(kind: Kind, bookmark: KubeObject, form: Representation, now: Now, release: Release): KubeObject {
   const served = { ...bookmark, apiVersion: kind.apiVersion };
   if (form.as !== 'table') return form.as === 'object' ? served : metadataOf(served, form.version);
   const { cells } = rowOf(
@@ -115,9 +116,16 @@ export function representBookmark(kind: Kind, bookmark: KubeObject, form: Repres
     { ...(kind.custom === undefined ? NOTHING : {}), ...bookmark, metadata: { ...bookmark.metadata, name: '' } },
     form,
     now.calendar.dateUs(now.nowUs),
+    release,
   );
   const { resourceVersion } = bookmark.metadata;
-  return tableWith(kind, [{ cells, object: includedObject(kind, served, form) }], { resourceVersion }, form) as unknown as KubeObject;
+  return tableWith(
+    kind,
+    [{ cells, object: includedObject(kind, served, form) }],
+    { resourceVersion },
+    form,
+    release,
+  ) as unknown as KubeObject;
 }
 
 /** The empty values that Go has in every object, as far as columns read them. */
@@ -135,9 +143,15 @@ const NOTHING = {
   ...{ template: POD_TEMPLATE, roleRef: NAMED, involvedObject: {}, revision: 0, addressType: '' },
 };
 
-export function representList(kind: Kind, list: Pick<ObjectList, 'metadata' | 'items'>, form: Representation, now: Now): ObjectList {
+export function representList(
+  kind: Kind,
+  list: Pick<ObjectList, 'metadata' | 'items'>,
+  form: Representation,
+  now: Now,
+  release: Release,
+): ObjectList {
   if (form.as === 'object') return listOf(kind, list);
-  if (form.as === 'table') return tableOf(kind, list.items, list.metadata, form, now) as unknown as ObjectList;
+  if (form.as === 'table') return tableOf(kind, list.items, list.metadata, form, now, release) as unknown as ObjectList;
   const items = list.items.map((object) => metadataOf(object, form.version));
   return { kind: 'PartialObjectMetadataList', apiVersion: `meta.k8s.io/${form.version}`, metadata: list.metadata, items };
 }
@@ -154,19 +168,20 @@ function metadataOf(object: KubeObject, version: string): KubeObject {
   return { kind: 'PartialObjectMetadata', apiVersion: `meta.k8s.io/${version}`, metadata: object.metadata };
 }
 
-function tableOf(kind: Kind, objects: readonly KubeObject[], metadata: object, form: AsTable, now: Now): object {
+function tableOf(kind: Kind, objects: readonly KubeObject[], metadata: object, form: AsTable, now: Now, release: Release): object {
   const dateUs = now.calendar.dateUs(now.nowUs);
   const inOrder = kind.rowOrder === undefined ? objects : [...objects].sort(kind.rowOrder);
   return tableWith(
     kind,
-    inOrder.map((object) => rowOf(kind, object, form, dateUs)),
+    inOrder.map((object) => rowOf(kind, object, form, dateUs, release)),
     metadata,
     form,
+    release,
   );
 }
 
-function tableWith(kind: Kind, rows: readonly Row[], metadata: object, form: AsTable): object {
-  return { kind: 'Table', apiVersion: `meta.k8s.io/${form.version}`, metadata, columnDefinitions: definitionsOf(kind), rows };
+function tableWith(kind: Kind, rows: readonly Row[], metadata: object, form: AsTable, release: Release): object {
+  return { kind: 'Table', apiVersion: `meta.k8s.io/${form.version}`, metadata, columnDefinitions: definitionsOf(kind, release), rows };
 }
 
 interface Row {
@@ -175,8 +190,8 @@ interface Row {
   readonly object: KubeObject | null;
 }
 
-function rowOf(kind: Kind, object: KubeObject, form: AsTable, dateUs: number): Row {
-  const cells = kind.columns.map((column) => column.cell(object, dateUs));
+function rowOf(kind: Kind, object: KubeObject, form: AsTable, dateUs: number, release: Release): Row {
+  const cells = columnsOf(kind, release).map((column) => column.cell(object, dateUs, release));
   const conditions = kind.rowConditions?.(object) ?? [];
   return { cells, ...(conditions.length === 0 ? {} : { conditions }), object: includedObject(kind, object, form) };
 }
@@ -186,19 +201,21 @@ function includedObject(kind: Kind, object: KubeObject, form: AsTable): KubeObje
   return form.includeObject === 'Object' ? asServed(kind, object) : metadataOf(object, form.version);
 }
 
-const definitions = new WeakMap<Kind, readonly object[]>();
+const definitions = new WeakMap<Release, WeakMap<Kind, readonly object[]>>();
 
 /** Uses upstream's description if the column shows a field. The definitions are cached, because they never change. */
-function definitionsOf(kind: Kind): readonly object[] {
-  let known = definitions.get(kind);
+function definitionsOf(kind: Kind, release: Release): readonly object[] {
+  let ofRelease = definitions.get(release);
+  if (ofRelease === undefined) definitions.set(release, (ofRelease = new WeakMap()));
+  let known = ofRelease.get(kind);
   if (known === undefined) {
-    const headed = kind.columns.filter(({ name }) => name !== '');
+    const headed = columnsOf(kind, release).filter(({ name }) => name !== '');
     known = headed.map(({ name, type, format, description, priority }) => {
       const field = kind.custom === undefined || description === '' ? fieldOfColumn(kind.resource, name) : undefined;
       const words = field === undefined ? '' : prose(field);
       return { name, type, format: format ?? '', description: words === '' ? description : words, priority };
     });
-    definitions.set(kind, known);
+    ofRelease.set(kind, known);
   }
   return known;
 }

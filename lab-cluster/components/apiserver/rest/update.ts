@@ -38,7 +38,7 @@ export function update(call: ResourceCall, server: Server): Task<Answer> {
     const renew = (existing: KubeObject): Wanted => (existing === present ? renewal : { object: cloneValue(renewal.object) });
     return change(call, server, query.value, (existing) => ({ ok: true, value: renew(existing) }));
   }
-  const decoded = decodeObject(kind, request, query.value.fieldValidation);
+  const decoded = decodeObject(kind, request, query.value.fieldValidation, call.release);
   for (const text of (decoded.ok ? decoded.value : decoded).warnings ?? []) warn(call, text);
   if (!decoded.ok) return finished(refusal(call, decoded.status));
   const { object } = decoded.value;
@@ -94,7 +94,7 @@ export function* change(
   const written = yield* changeObject(call, server, query, want);
   if (!written.ok) return refusal(call, written.status);
   const { object, revision, changed, deleted } = written.value;
-  const body = representObject(call.route.kind, object, form.value, server.sim.clock);
+  const body = representObject(call.route.kind, object, form.value, server.sim.clock, server.release);
   const wrote = query.dryRun
     ? 'Nothing: this was a dry run.'
     : !changed

@@ -154,7 +154,7 @@ function converted(kind: Kind, sink: FrameSink, form: Representation, server: Se
   let first = true;
   const shapeOf = (event: Exclude<WatchEvent, { type: 'ERROR' }>): KubeObject => {
     const represent = event.type === 'BOOKMARK' ? representBookmark : representObject;
-    const shown = represent(kind, event.object, form, server.sim.clock);
+    const shown = represent(kind, event.object, form, server.sim.clock, server.release);
     // Only the first event of a table contains the column definitions.
     const omitsColumns = form.as === 'table' && !first;
     first = false;

@@ -2,11 +2,12 @@
 import { customResourceDefinitions } from '../../../api/apiextensions/custom-resource-definition/kind.ts';
 import { type Catalog, catalogOf } from '../../../api/catalog.ts';
 import { defineKind, type Kind } from '../../../api/kind.ts';
-import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type KeyValue, prefixEnd } from '../../etcd/api.ts';
 import { sealOf } from '../../etcd/seals.ts';
-import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import type { Sim } from '../../../base/sim/sim.ts';
 import { Signal, sleep } from '../../../base/sim/task.ts';
 import { type EtcdClient, etcdFailure } from './etcd-client.ts';
 import { customPrefix, customResourceOfKey, REGISTRY, registryPrefix } from './registry-key.ts';
@@ -31,6 +32,7 @@ const BOOKMARK_PERIOD_US = 60_000_000;
 export class WatchCache {
   /** Whether it has seen an encrypted value. */
   hasSeals = false;
+  readonly release: Release;
   readonly #sim: Sim;
   readonly #etcd: EtcdClient;
   readonly #byPrefix = new Map<string, ResourceCache>();
@@ -48,6 +50,7 @@ export class WatchCache {
   #isAhead = false;
 
   constructor(sim: Sim, etcd: EtcdClient, kinds: readonly Kind[]) {
+    this.release = releaseOf(sim);
     this.#sim = sim;
     this.#etcd = etcd;
     for (const kind of kinds) this.#byPrefix.set(registryPrefix(kind), new ResourceCache(kind, 0));
@@ -60,7 +63,11 @@ export class WatchCache {
 
   /** The kinds that the server serves now. */
   get catalog(): Catalog {
-    return (this.#catalog ??= catalogOf(this.of(customResourceDefinitions).list(undefined, () => true)));
+    return (this.#catalog ??= catalogOf(
+      this.of(customResourceDefinitions).list(undefined, () => true),
+      [],
+      this.release,
+    ));
   }
 
   /** The newest revision the cache has seen. */

@@ -37,7 +37,7 @@ export const evictionKind: Kind<Eviction> = unlistedKind('policy', 'Eviction');
 export function readPosted<T extends KubeObject>(call: ResourceCall, kind: Kind<T>, { fieldValidation }: WriteQuery): Result<T> {
   const form = negotiateWithoutTable(call.request);
   if (!form.ok) return form;
-  const decoded = decodeObject(kind, call.request, fieldValidation);
+  const decoded = decodeObject(kind, call.request, fieldValidation, call.release);
   if (!decoded.ok) return decoded;
   const { object, warnings } = decoded.value;
   for (const text of warnings) warn(call, text);

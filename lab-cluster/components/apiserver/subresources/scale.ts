@@ -12,6 +12,7 @@ import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { validateCreate } from '../../../api/validate-object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { noteRequestObject } from '../audit/audit.ts';
@@ -81,6 +82,7 @@ function shownScale({ route }: ResourceCall, server: Server, object: KubeObject,
     scaleFor(route.kind, object),
     form,
     server.sim.clock,
+    server.release,
   );
 }
 
@@ -117,13 +119,13 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
     const problem =
       matchNamespace(kind, changed.value.scale, namespace) ??
       matchName(changed.value.scale, name) ??
-      (kind.custom === undefined ? checkScale(kind, changed.value.scale, existing) : undefined);
+      (kind.custom === undefined ? checkScale(kind, changed.value.scale, existing, call.release) : undefined);
     if (problem !== undefined) return { ok: false, status: problem };
     for (const text of changed.value.warnings) warn(call, text);
     const owners = ownersOfScaled(managedFields, changed.value.owners, kind) ?? [];
     const whole = (one: KubeObject): KubeObject => scaled(kind, existing, one as Scalable, replicasPath);
     const toWhole = (one: KubeObject): Result<KubeObject> => {
-      const status = kind.custom === undefined ? checkScale(kind, one, existing) : undefined;
+      const status = kind.custom === undefined ? checkScale(kind, one, existing, call.release) : undefined;
       return status === undefined ? { ok: true, value: whole(one) } : { ok: false, status };
     };
     const part = { kind: scaleKind, sent: changed.value.scale, owners: changed.value.owners, present, toWhole };
@@ -141,7 +143,7 @@ function* writeScale(call: ResourceCall, server: Server): Task<Answer> {
 
 function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
   const { kind, namespace, name = '' } = call.route;
-  const decoded = decodeObject(scaleKind, call.request, query.fieldValidation);
+  const decoded = decodeObject(scaleKind, call.request, query.fieldValidation, call.release);
   if (!decoded.ok) return decoded;
   const { object, warnings } = decoded.value;
   noteRequestObject(call, scaleKind, object);
@@ -161,7 +163,7 @@ function replacing(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
 function patching(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
   const unknown = unknownPatchType(call.request);
   if (unknown !== undefined) return { ok: false, status: unknown };
-  const patch = readPatch(scaleKind, call.request, query.fieldValidation);
+  const patch = readPatch(scaleKind, call.request, query.fieldValidation, call.release);
   return {
     ok: true,
     value: (present, writer) => {
@@ -177,7 +179,7 @@ function updated(present: KubeObject, next: KubeObject, writer: Writer, warnings
 }
 
 function applying(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
-  const config = readConfiguration(scaleKind, call.request, query);
+  const config = readConfiguration(scaleKind, call.request, query, call.release);
   if (!config.ok) return config;
   const type = mergeTypeOf(scaleKind);
   return {
@@ -186,15 +188,15 @@ function applying(call: ResourceCall, query: WriteQuery): Result<ChangeScale> {
       const writer = { ...client, operation: 'Apply' as const };
       const outcome = applyConfiguration({ type, live, config: config.value.value, writer, reset: undefined, force: query.force });
       if (outcome.type === 'conflicts') return { ok: false, status: applyConflict(outcome.conflicts) };
-      const merged = decodeApplied(scaleKind, outcome.object, live, config.value.value);
+      const merged = decodeApplied(scaleKind, outcome.object, live, config.value.value, call.release);
       if (!merged.ok) return merged;
       return { ok: true, value: { scale: merged.value.object, owners: outcome.owners, warnings: config.value.warnings } };
     },
   };
 }
 
-function checkScale(kind: Kind, changed: KubeObject, { metadata }: KubeObject): Status | undefined {
-  const errors = validateCreate(scaleKind, changed);
+function checkScale(kind: Kind, changed: KubeObject, { metadata }: KubeObject, release: Release): Status | undefined {
+  const errors = validateCreate(scaleKind, changed, release);
   if (errors.length > 0) return invalidStatus(scaleKind, metadata.name, errors);
   const { uid = '' }: { uid?: string } = changed.metadata;
   if (uid === '' || uid === metadata.uid) return undefined;

@@ -41,8 +41,8 @@ export function* show(subject: Subject, seenAs: Kind): Task<Result<Shown>> {
 /** The opposite of `show`, for a private object. It also sets defaults. */
 export function fromVersion(subject: Subject, seenAs: Kind, object: KubeObject): Task<Result<KubeObject>> {
   const kind = subject.bodyKind ?? seenAs;
-  const stored = asStored(kind, object);
-  storedKindOf(kind).setDefaults?.(stored);
+  const stored = asStored(kind, object, subject.server.release);
+  storedKindOf(kind).setDefaults?.(stored, subject.server.release);
   return kind.custom === undefined ? finished({ ok: true, value: stored }) : inVersion(subject, subject.request.kind, stored);
 }
 

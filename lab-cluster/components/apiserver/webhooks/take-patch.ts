@@ -80,11 +80,14 @@ function patchedObject({ hook, subject, shown }: Allowed, operations: Operations
   const kind = subject.bodyKind ?? hook.seenAs;
   // Upstream decodes the object as the kind that it names, and then fails to convert it.
   const named = kind.custom === undefined ? kindOf(String(value['apiVersion']), String(value['kind'])) : undefined;
-  const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value));
+  const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value), subject.server.release);
   if (other?.ok === false) return other.problem;
   // As upstream, a custom object silently loses a field of its metadata that has the wrong type.
   if (kind.custom !== undefined) dropMalformed({ fields: value, path: [], at: '' });
-  const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), 'Ignore', { duplicates: [], isYaml: false });
+  const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), subject.server.release, 'Ignore', {
+    duplicates: [],
+    isYaml: false,
+  });
   if (!decoded.ok) return decoded.failure?.why ?? decoded.status.message ?? '';
   const { object } = decoded.value;
   if (kind.custom === undefined) return objectText(object) === shown.object ? undefined : object;

@@ -21,7 +21,7 @@ export function allocate(write: Write): Status | undefined {
   const { call, server, storedKind: kind, subresource, object, oldObject, dryRun } = write;
   if (kind.beginWrite === undefined || subresource !== undefined) return undefined;
   if (oldObject !== undefined) write.unassigned = cloneValue(object);
-  const errors = kind.beginWrite(object, oldObject);
+  const errors = kind.beginWrite(object, oldObject, server.release);
   if (errors.length > 0) return noteStep(call, 'schema and validation', invalidStatus(kind, object.metadata.name, errors));
   const begun = hooksOf(kind)?.begin(server, object, oldObject, dryRun);
   if (begun?.ok === false) return noteStep(call, 'schema and validation', begun.status);

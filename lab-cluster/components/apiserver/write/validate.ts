@@ -17,9 +17,9 @@ const PASSED = 'no rule is broken';
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
   const broken = escalation(write, env.authorizers) ?? checkRules(write) ?? paramAccess(write, env);
-  if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object)) warn(call, text);
+  if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object, call.release)) warn(call, text);
   if (broken === undefined && call.request.ignoresWarnings !== true)
-    for (const text of warningsOf(storedKind, object, oldObject, subresource)) warn(call, text);
+    for (const text of warningsOf(storedKind, object, oldObject, subresource, call.release)) warn(call, text);
   return noteStep(call, STEP, broken ?? PASSED);
 }
 
@@ -42,16 +42,16 @@ function checkRules(write: Write): Status | undefined {
   );
 }
 
-function brokenRules({ storedKind: kind, object, oldObject, subresource }: Write): readonly FieldError[] {
-  if (oldObject === undefined) return validateCreate(kind, object);
-  if (subresource === undefined) return validateUpdate(kind, object, oldObject);
+function brokenRules({ server: { release }, storedKind: kind, object, oldObject, subresource }: Write): readonly FieldError[] {
+  if (oldObject === undefined) return validateCreate(kind, object, release);
+  if (subresource === undefined) return validateUpdate(kind, object, oldObject, release);
   return subresource === 'status'
-    ? validateStatusUpdate(kind, object, oldObject)
-    : validateSubresource(kind, subresource, object, oldObject);
+    ? validateStatusUpdate(kind, object, oldObject, release)
+    : validateSubresource(kind, subresource, object, oldObject, release);
 }
 
-function versionRules({ kind, object, oldObject }: Write): readonly FieldError[] {
-  return (oldObject === undefined ? kind.validate?.(object) : kind.validateUpdate?.(object, oldObject)) ?? [];
+function versionRules({ server: { release }, kind, object, oldObject }: Write): readonly FieldError[] {
+  return (oldObject === undefined ? kind.validate?.(object, release) : kind.validateUpdate?.(object, oldObject, release)) ?? [];
 }
 
 /** The largest request that etcd accepts. */

@@ -6,15 +6,16 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { MIRROR } from '../../../api/core/pod/validate/annotations.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { checkCreate, conformToKind } from '../../../api/validate-object.ts';
-import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import type { Context, Sim } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { decodeText } from '../../../base/text/file-text.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
-import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
+import { type Kubelet, newWorker } from './kubelet-state.ts';
 import { recordWatched } from './status-manager.ts';
 
 const HASH = 'kubernetes.io/config.hash';
@@ -191,7 +192,7 @@ interface Place {
 function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | string {
   const value = manifest as { readonly kind?: unknown; readonly spec?: object | null; readonly metadata?: object | null } | null;
   if (value?.kind !== 'Pod' || !value.spec || !value.metadata) return 'it is no Pod';
-  const conformed = conformToKind(pods, cloneValue(value));
+  const conformed = conformToKind(pods, cloneValue(value), releaseOf(sim));
   if (!conformed.ok) return conformed.problem;
   const { metadata, spec } = conformed.value.object as Pod;
   const annotations = {
@@ -204,6 +205,6 @@ function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | stri
   // Only pods from files stay on a node that is not ready.
   const tolerations = source === 'file' ? [...(spec.tolerations ?? []), NO_EXECUTE] : spec.tolerations;
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: named, spec: { ...spec, nodeName: node, tolerations } } as unknown as Pod;
-  const [error] = checkCreate(pods, pod).errors;
+  const [error] = checkCreate(pods, pod, releaseOf(sim)).errors;
   return error === undefined ? pod : `${error.field}: ${fieldErrorBody(error)}`;
 }
