@@ -65,6 +65,8 @@ export { knownImages } from './components/node/images/known-images.ts';
 export { readImageText } from './components/node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
 export { canContinue, replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
+export { INSTALLED_RELEASE, releaseToInstall, savedRelease, withExactRelease } from './cluster/saved/saved-release.ts';
+export { presentRelease } from './cluster/observe/versions.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
 export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';

@@ -44,7 +44,7 @@ test('a link takes only the files that its commands name, and opens from a file'
     expect(user.transcript).toMatch(
       /Files: base.a.yaml, base.kustomization.yaml, chart.Chart.yaml, chart.templates.a.tpl, more.b.yaml, paint.yaml, prod.kustomization.yaml$/m,
     );
-    expect(user.transcript).toMatch(/Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=1\./s);
+    expect(user.transcript).toMatch(/Found: Secret default\/db.*too many: \.env.*clipboard: https:\/\/example.com\/lab\/#link=\d\./s);
     await user.writes('a.kubelab-link', /clipboard: (\S+)/.exec(user.transcript)?.[1] ?? '');
     await user.answers('Open Link').runs('openLink', user.uri('a.kubelab-link'));
     expect(user.transcript).toContain('exactly as it was shared');

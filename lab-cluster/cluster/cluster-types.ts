@@ -34,7 +34,7 @@ import type { AnyVisit } from './inputs/visits.ts';
 import type { WorkerChange } from './wiring/worker-changes.ts';
 
 export interface ClusterOptions extends ClusterKeys {
-  /** The release that is installed, such as `1.36`. Default: 1.34.9. */
+  /** The release that is installed, such as `1.36`. Default: 1.34.9. A saved cluster keeps its own, and its gates. */
   readonly kubernetes?: string;
   /** Gates that all components switch, as with their flag --feature-gates. */
   readonly featureGates?: GateSwitches;

@@ -1,6 +1,5 @@
 // Composition root: decides which processes a cluster has and on which machine each runs.
 import { setInstalledRelease } from '../api/shared/releases/process-release.ts';
-import { BASE_RELEASE, type Release, releaseNamed } from '../api/shared/releases/release.ts';
 import type { AuditLog } from '../components/apiserver/audit/audit-record.ts';
 import { createNetTransport } from '../components/client/net-transport.ts';
 import { startAutoscaler } from '../components/autoscaler/autoscaler.ts';
@@ -44,6 +43,7 @@ import { createSharedFiles } from './presets/shared-files.ts';
 import { withCurrentCertificates } from './saved/saved-certificates.ts';
 import { savedMemberCount } from './saved/saved-etcd.ts';
 import { loadState, seedOfStart } from './saved/saved-state.ts';
+import { releaseToInstall } from './saved/saved-release.ts';
 import { resumeRegistry } from './saved/saved-registry.ts';
 import { resumeTraffic } from './saved/saved-traffic.ts';
 import { schedulerConfiguration } from './wiring/scheduler-configuration.ts';
@@ -70,7 +70,7 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf(options, starts);
   setTiming(kernel, options.timing);
-  setInstalledRelease(kernel, releaseIn(options));
+  setInstalledRelease(kernel, releaseToInstall(options));
   const preset = presetOf(options);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   const signing = signingOf(options);
@@ -136,12 +136,6 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   });
   resumeTraffic(cluster.parts, options.resume);
   return cluster;
-}
-
-function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: ClusterOptions): Release {
-  const release = releaseNamed(kubernetes);
-  invariant(release !== undefined, () => `Kubernetes ${kubernetes} is not simulated`);
-  return release.withGates(featureGates);
 }
 
 function storageLimits(

@@ -2,7 +2,7 @@
 // It is one of the state's texts. Reading takes it out of the state, so that it reaches no session file and no link.
 import type { Look } from '../clients/drawing/diagram-types.ts';
 import type { Cluster, ClusterOptions, LastingFault, Progress, SavedAttempts, SavedState } from '../index.ts';
-import { lastingFaults } from '../index.ts';
+import { lastingFaults, savedRelease, withExactRelease } from '../index.ts';
 import type { SavedDisk } from '../features/computer/saved-disk.ts';
 import type { Speed } from './lab-messages.ts';
 import { lookList } from './methods/checks.ts';
@@ -51,7 +51,7 @@ export function withNotes(
 ): SavedState {
   const notes: Notes = {
     version: VERSION,
-    options: ownOptions(options),
+    options: ownOptions(options, state),
     calendarMs: Math.round(cluster.dateMs - cluster.nowUs / 1000),
     faults: lastingFaults(cluster),
     looks: [...cluster.diagrams.looks.all].slice(-MAX_LOOKS),
@@ -63,7 +63,7 @@ export function withNotes(
 
 /** For the stored state of a bookmark, which starts without faults. */
 export function withOptions(state: SavedState, options: ClusterOptions | LabOptions): SavedState {
-  const notes: Notes = { version: VERSION, options: ownOptions(options), calendarMs: 0, faults: [] };
+  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [] };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
 
@@ -73,8 +73,9 @@ export function withOptionsOf(kept: NotedState, running: ClusterOptions): Cluste
   return Object.fromEntries([...others, ...Object.entries(kept.options)]);
 }
 
-function ownOptions(options: ClusterOptions | LabOptions): LabOptions {
-  return Object.fromEntries(Object.entries(options).filter(([name]) => isOwn(name)));
+/** They repeat the state's release. An older kubelab does not know that option, and so leaves the cluster alone. */
+function ownOptions(options: ClusterOptions | LabOptions, resume: SavedState): LabOptions {
+  return Object.fromEntries(Object.entries(withExactRelease({ ...(options as ClusterOptions), resume })).filter(([name]) => isOwn(name)));
 }
 
 function isOwn(option: string): boolean {
@@ -86,10 +87,12 @@ export function readNotes(state: SavedState, options: LabOptions): NotedState | 
   const { [NOTES]: text, ...files } = state.files;
   const { version, ...notes } = text === undefined ? { version: VERSION, options, calendarMs: 0, faults: [] } : (JSON.parse(text) as Notes);
   if (version !== VERSION) return `notes of version ${version}`;
+  const release = savedRelease(state);
+  if (typeof release === 'string') return release;
   const checks = new Map(Object.entries(params));
   const unknown = Object.entries(notes.options).find(([name, value]) => checks.get(name)?.holds(value) !== true);
   if (unknown !== undefined) return `option ${unknown[0]}: ${JSON.stringify(unknown[1])}`;
-  return { ...notes, state: { ...state, files } };
+  return { ...notes, options: ownOptions(notes.options, state), state: { ...state, files } };
 }
 
 /** Looks that this release cannot read are chosen again. */

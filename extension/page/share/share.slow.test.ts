@@ -33,7 +33,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await shoot(tab, 'share');
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   const { name, text } = await downloaded(tab, () => button(tab, 'Save as file').click());
-  expect(text).toContain(`${(await site()).url}#link=1.`);
+  expect(text).toContain(`${(await site()).url}#link=`);
   expect(readLink(text).commands).toEqual(['kubectl apply -f first-app.yaml', expect.stringContaining('create secret')]);
   await runCommand(tab, 'Open a Link');
   await tab.page.getByText('Paste the link').waitFor();

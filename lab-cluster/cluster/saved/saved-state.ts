@@ -1,5 +1,6 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
+import { installedRelease } from '../../api/shared/releases/process-release.ts';
 import { saveData, type SavedData, saveHistory } from '../../components/etcd/saved-data.ts';
 import { BACKUPS, loadBackups, saveBackups } from '../faults/backups.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -11,6 +12,7 @@ import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { IMAGES, loadImages, saveImages } from './saved-images.ts';
 import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
 import { loadPods, SAME_PODS } from './saved-pods.ts';
+import { INSTALLED_RELEASE, saveRelease } from './saved-release.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
@@ -50,6 +52,7 @@ export function saveState(
     etcd: history === undefined ? etcd : { ...etcd, history },
     files: {
       ...files,
+      ...saveRelease(installedRelease(kernel)),
       ...saveMachines(machines),
       ...saveControlPlane(machines),
       ...saveRoles(machines),
@@ -73,6 +76,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   for (const [name, content] of Object.entries(saved.files)) {
     if (
       ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(name) &&
+      name !== INSTALLED_RELEASE &&
       !loadVolume(machines, name, content)
     )
       controlPlane.disk.set(name, content);

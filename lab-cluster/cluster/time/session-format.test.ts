@@ -84,8 +84,8 @@ test.each([
   ['text', 'it is not a kubelab session file'],
   ['{"kubelab":"other"}', 'it is not a kubelab session file'],
   [
-    '{"kubelab":"session","release":"9.0.0","format":2}',
-    'kubelab 9.0.0 wrote it in format 2, and this release reads format 1: install a newer one',
+    '{"kubelab":"session","release":"9.0.0","format":3}',
+    'kubelab 9.0.0 wrote it in format 3, and this release reads formats 1 and 2: install a newer one',
   ],
 ])('%s is rejected', (text, message) => expect(() => readSession(text)).toThrow(new Error(message)));
 

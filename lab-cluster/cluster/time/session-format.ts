@@ -9,12 +9,14 @@ import { packetAction } from '../inputs/packet-action.ts';
 import { trafficAction } from '../traffic/traffic-action.ts';
 import type { TrafficOrder } from '../traffic/traffic-types.ts';
 import type { Place } from './replay.ts';
+import { namesRelease, savedRelease, withExactRelease } from '../saved/saved-release.ts';
 import type { SavedState } from '../saved/saved-state.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
 import { MAX_SESSION_BYTES } from './session-limits.ts';
 import { RELEASE } from '../../base/release.ts';
 
-const FORMAT = 1;
+/** Format 2 is format 1 with a release of Kubernetes in the options. */
+const FORMATS = [1, 2];
 /** About 270 years. Later instants would not be exact numbers for long. */
 const LATEST_US = 2 ** 53 - 2 ** 49;
 /** The year 9000. */
@@ -67,7 +69,8 @@ export function hostOptionsOf({ inputLimit, archiveBytes, traceLimit, processes 
 }
 
 /** The options that a replay needs besides the state from which the cluster began. */
-export function historyOptionsOf({ resume: _, ...all }: ClusterOptions): ClusterOptions {
+export function historyOptionsOf(options: ClusterOptions): ClusterOptions {
+  const { resume: _, ...all } = withExactRelease(options);
   const own = hostOptionsOf(all);
   return Object.fromEntries(Object.entries(all).filter(([name]) => !(name in own)));
 }
@@ -76,8 +79,9 @@ export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: r
   const state = cluster.save();
   if (state === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
   const options = historyOptionsOf(all);
+  const format = namesRelease(options) ? 2 : 1;
   const textWith = (recording: unknown): string =>
-    taggedJson({ kubelab: 'session', format: FORMAT, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
+    taggedJson({ kubelab: 'session', format, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
   const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };
   const inputs = cluster.inputs.map(inputEntry);
   let whyNoInputs = 'the inputs take too much room';
@@ -115,8 +119,10 @@ export function readSession(text: string): SessionFile {
   const { format, release, dateMs, options, state, recording } = file;
   need(typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release), 'release', 'a version');
   need(isWhole(format), 'format', 'a whole number');
-  if (format !== FORMAT)
-    throw new Error(`kubelab ${release} wrote it in format ${format}, and this release reads format ${FORMAT}: install a newer one`);
+  if (!FORMATS.includes(format))
+    throw new Error(
+      `kubelab ${release} wrote it in format ${format}, and this release reads formats ${FORMATS.join(' and ')}: install a newer one`,
+    );
   need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, 'dateMs', 'a date');
   need(isPlainObject(options), 'options', 'a map');
   const head = { release, dateMs, options, state: stateIn(state, 'state') };
@@ -191,7 +197,10 @@ export function stateIn(state: unknown, path: string): SavedState {
   const wrong = keys.findIndex((key) => !isKey(key, revision));
   need(wrong < 0, `${path}.etcd.keys[${wrong}]`, 'a key with its value and revisions');
   need(history === undefined || isHistory(history, revision), `${path}.etcd.history`, 'a compaction with the versions since then');
-  return state as unknown as SavedState;
+  const saved = state as unknown as SavedState;
+  const release = savedRelease(saved);
+  if (typeof release === 'string') throw new Error(`this version of kubelab does not simulate ${release}: install a newer one`);
+  return saved;
 }
 
 function isHistory(history: unknown, newest: number): boolean {

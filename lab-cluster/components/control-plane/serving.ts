@@ -1,4 +1,5 @@
 // The HTTPS port and the common flags of API server, controller manager and scheduler. Models apiserver/pkg/server/options/serving.go.
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
 import { featureGatesProblem } from '../client/settings/feature-gates.ts';
 import { isTrue, valueProblem } from '../client/settings/flag-values.ts';
@@ -20,7 +21,7 @@ export function checkCommonFlags({ flags }: Start): void {
     const problem = valueProblem('bool', value);
     return problem === undefined ? ([name, isTrue(value)] as const) : fail(`invalid value of ${name}=${value}, err: ${problem}`);
   });
-  failWithAll([featureGatesProblem(Object.fromEntries(gates))]);
+  failWithAll([featureGatesProblem(Object.fromEntries(gates), BASE_RELEASE)]);
   const format = flags.text('logging-format') ?? 'text';
   if (format !== 'text' && format !== 'json') fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
 }

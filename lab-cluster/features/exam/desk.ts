@@ -3,6 +3,7 @@ import { RELEASE } from '../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { applyLasting, type LastingFault, lastingFaults } from '../../cluster/faults/lasting-faults.ts';
+import { withExactRelease } from '../../cluster/saved/saved-release.ts';
 import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import { historyLimits } from '../../cluster/time/history-limits.ts';
 import { type Place, replay } from '../../cluster/time/replay.ts';
@@ -56,7 +57,7 @@ export function saveDesk({ cluster, options, files, history, statuses }: Desk): 
   const isComplete = cluster.inputsEndUs === undefined && !inputs.includes(undefined);
   return taggedJson({
     release: RELEASE,
-    options,
+    options: withExactRelease(options),
     dateMs,
     ...(isComplete && { recording: { inputs, end: { eventCount, atUs: nowUs }, hash: traceHash } }),
     state: cluster.save(),

@@ -1,12 +1,14 @@
 // Turns the content of a link into the fragment of an address, and back: `link=1.` and then JSON, in gzip, in base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
 import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
+import { namesRelease } from '../../cluster/saved/saved-release.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 
-const FORMAT = '1';
+/** Format 2 is format 1 with a release of Kubernetes in the options. */
+const FORMATS = ['1', '2'];
 const TOO_LARGE = `it holds more than ${LINK_LIMITS.unpackedBytes >> 20} MiB`;
 const DAMAGED = 'it is damaged or incomplete. Chat and email apps can truncate a long link, so ask for it as a file';
 /** The longest address or file that is read. */
@@ -21,16 +23,17 @@ export function fragmentOf(link: Link): string {
   const packed = base64OfLatin([...compress(bytes, [tightBlocks(bytes), LAST_BLOCK])].join(''));
   // An address comes before it.
   if (packed.length > MAX_LINK_CHARACTERS - 4096) throw new Error(TOO_LONG);
-  return `link=${FORMAT}.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `link=${namesRelease(link.options) ? 2 : 1}.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
 /** `text` is an address, or only its fragment. The address itself is never used. */
 export function readLink(text: string): Link {
   if (text.length > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
   // Mail programs break long lines.
-  const [, format, packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
+  const [, format = '', packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
   if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link=1."');
-  if (format !== FORMAT) throw new Error(`it has format ${format}, and this release reads format ${FORMAT}: use a newer one`);
+  if (!FORMATS.includes(format))
+    throw new Error(`it has format ${format}, and this release reads formats ${FORMATS.join(' and ')}: use a newer one`);
   let bytes = '';
   let content: unknown;
   try {

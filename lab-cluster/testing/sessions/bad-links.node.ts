@@ -19,7 +19,7 @@ export const unreadableLinks: readonly BadLink[] = [
   ['a cut end', good.slice(0, -5), 'damaged or incomplete'],
   ['a changed letter', `${good.slice(0, 40)}${good[40] === 'A' ? 'B' : 'A'}${good.slice(41)}`, 'damaged or incomplete'],
   ['markup as its content', 'link=<img/src/onerror=alert(1)>', 'not a kubelab link'],
-  ['a later format', good.replace('1.', '2.'), 'format 2'],
+  ['a later format', good.replace('1.', '3.'), 'format 3'],
   ['no JSON', linkWith('{'), 'damaged'],
   ['deeply nested lists', linkWith(`${'['.repeat(1e5)}${']'.repeat(1e5)}`), 'content must be a map'],
   ['64 MB of spaces', linkWith(' '.repeat(64e6)), 'more than 16 MiB'],

@@ -11,6 +11,8 @@ export interface MinorTable<Change extends string = string> {
   readonly newestPatch: number;
   /** Whether our answers were compared with those of a real API server. */
   readonly isCompared: boolean;
+  /** Words such as `A:B,C`: a component does not start with A on, and B or C off. Gates that are locked on are left out. */
+  readonly gateDependencies?: string;
   /** The tags that kubeadm installs. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
   /** Names of feature gates, separated by spaces. The feature of a removed gate stays as it last was. */

@@ -1,8 +1,13 @@
 // Which release a simulated process runs. Processes of one cluster differ while it is upgraded.
-import type { Sim } from '../../../base/sim/sim.ts';
+import { slot } from '../../../base/sim/machine.ts';
+import type { Micros, Sim } from '../../../base/sim/sim.ts';
 import { BASE_RELEASE, type Release } from './release.ts';
 
 const SLOT = 'release';
+const RUNS = 'releases of processes';
+
+/** By process, oldest first. Of several runs with the same version, it has the first instant and the last gates. */
+type Runs = Map<string, { readonly fromUs: Micros; release: Release }[]>;
 
 export function setInstalledRelease({ surroundings }: Pick<Sim, 'surroundings'>, release: Release): void {
   surroundings.set(SLOT, release);
@@ -14,8 +19,19 @@ export function installedRelease({ surroundings }: Pick<Sim, 'surroundings'>): R
 }
 
 /** A process calls it first, with the release of its image or program file and with its feature gates. */
-export function runAs({ memory }: Pick<Sim, 'memory'>, release: Release): void {
+export function runAs({ memory, surroundings, name, clock }: Sim, release: Release): void {
   memory.set(SLOT, release);
+  const all = slot<Runs>(surroundings, RUNS, () => new Map());
+  const runs = all.get(name) ?? [];
+  const last = runs.at(-1);
+  if (last?.release.version === release.version) last.release = release;
+  else all.set(name, [...runs, { fromUs: clock.nowUs, release }]);
+}
+
+/** For observers. Undefined if the process has never called `runAs`. */
+export function releaseOfProcess({ surroundings }: Pick<Sim, 'surroundings'>, name: string, timeUs = Infinity): Release | undefined {
+  const runs = (surroundings.get(RUNS) as Runs | undefined)?.get(name);
+  return runs?.findLast(({ fromUs }, index) => index === 0 || fromUs <= timeUs)?.release;
 }
 
 export function releaseOf(sim: Pick<Sim, 'memory' | 'surroundings'>): Release {

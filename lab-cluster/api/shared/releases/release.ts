@@ -92,3 +92,8 @@ export function releaseNamed(name: string): Release | undefined {
   if (usual === undefined || patch === undefined || Number(patch) === usual.table.patch) return usual;
   return new Release(usual.table, `v${usual.minor}.${patch}`);
 }
+
+/** Such as `3.6.8`. */
+export function etcdVersionOf({ table }: Release): string {
+  return table.images.etcd.replace(/-\d+$/, '');
+}

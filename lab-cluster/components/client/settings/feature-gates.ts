@@ -1,62 +1,27 @@
-// The feature gates that the components of Kubernetes 1.34 know. Simplified: switching one has no effect.
+// Checks the feature gates that a component is told to switch. Models component-base/featuregate.
+import { aggregate } from '../../../api/shared/errors/aggregate.ts';
+import type { GateSwitches, Release } from '../../../api/shared/releases/release.ts';
+import { SIMULATED_GATES } from '../../../api/shared/releases/simulated-gates.ts';
 
-const OPEN = `APIResponseCompression APIServerIdentity APIServingWithRoutine AggregatedDiscoveryRemoveBetaType AllAlpha AllBeta
-  AllowDNSOnlyNodeCSR AllowInsecureKubeletCertificateSigningRequests AllowOverwriteTerminationGracePeriodSeconds
-  AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion CBORServingAndStorage CPUManagerPolicyAlphaOptions
-  CPUManagerPolicyBetaOptions CSIVolumeHealth ClearingNominatedNodeNameAfterBinding ClientsAllowCBOR ClientsPreferCBOR
-  CloudControllerManagerWebhook ClusterTrustBundle ClusterTrustBundleProjection ComponentFlagz ComponentStatusz
-  ConcurrentWatchObjectDecode ContainerCheckpoint ContainerRestartRules ContainerStopSignals ContextualLogging
-  CoordinatedLeaderElection CrossNamespaceVolumeDataSource CustomCPUCFSQuotaPeriod DRAAdminAccess DRAConsumableCapacity
-  DRADeviceBindingConditions DRADeviceTaints DRAExtendedResource DRAPartitionableDevices DRAPrioritizedList
-  DRAResourceClaimDeviceStatus DRASchedulerFilterTimeout DeclarativeValidation DeclarativeValidationTakeover
-  DeploymentReplicaSetTerminatingReplicas DetectCacheInconsistency DisableAllocatorDualWrite
-  DisableCPUQuotaWithExclusiveCPUs DisableNodeKubeProxyVersion DynamicResourceAllocation EnvFiles EventedPLEG
-  ExecProbeTimeout ExternalServiceAccountTokenSigner GitRepoVolumeDriver GracefulNodeShutdown
-  GracefulNodeShutdownBasedOnPodPriority HPAConfigurableTolerance HPAScaleToZero HostnameOverride ImageMaximumGCAge
-  ImageVolume InOrderInformers InPlacePodVerticalScaling InPlacePodVerticalScalingAllocatedStatus
-  InPlacePodVerticalScalingExclusiveCPUs InPlacePodVerticalScalingExclusiveMemory InTreePluginPortworxUnregister
-  InformerResourceVersion JobManagedBy KMSv1 KubeletCrashLoopBackOffMax KubeletEnsureSecretPulledImages
-  KubeletFineGrainedAuthz KubeletInUserNamespace KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
-  KubeletPodResourcesListUseActivePods KubeletRegistrationGetOnExistsOnly KubeletSeparateDiskGC
-  KubeletServiceAccountTokenForCredentialProviders ListFromCacheSnapshot LocalStorageCapacityIsolationFSQuotaMonitoring
-  LoggingAlphaOptions LoggingBetaOptions MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge
-  MaxUnavailableStatefulSet MemoryQoS MutableCSINodeAllocatableCount MutatingAdmissionPolicy NodeLogQuery
-  NominatedNodeNameForExpectation OpenAPIEnums PodAndContainerStatsFromCRI PodCertificateRequest PodDeletionCost
-  PodLevelResources PodLogsQuerySplitStreams PodObservedGenerationTracking PodReadyToStartContainersCondition
-  PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution PreventStaticPodAPIReferences ProcMountType
-  QOSReserved ReduceDefaultCrashLoopBackOffDecay RelaxedServiceNameValidation ReloadKubeletServerCertificateFile
-  RemoteRequestHeaderUID ResourceHealthStatus RotateKubeletServerCertificate RuntimeClassInImageCriApi SELinuxChangePolicy
-  SELinuxMount SELinuxMountReadWriteOncePod SchedulerAsyncAPICalls SchedulerAsyncPreemption SchedulerPopFromBackoffQ
-  SeparateCacheWatchRPC ServiceAccountNodeAudienceRestriction SizeBasedListCostEstimate
-  StatefulSetSemanticRevisionComparison StorageCapacityScoring StorageNamespaceIndex StorageVersionAPI StorageVersionHash
-  StorageVersionMigrator StrictIPCIDRValidation StructuredAuthenticationConfigurationEgressSelector SupplementalGroupsPolicy
-  SystemdWatchdog TokenRequestServiceAccountUIDValidation TopologyManagerPolicyAlphaOptions TopologyManagerPolicyBetaOptions
-  TopologyManagerPolicyOptions TranslateStreamCloseWebsocketRequests UnauthenticatedHTTP2DOSMitigation
-  UnknownVersionInteroperabilityProxy UserNamespacesPodSecurityStandards UserNamespacesSupport VolumeAttributesClass
-  WatchCacheInitializationPostStartHook WatchList WatchListClient WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown
-  WindowsHostNetwork`;
-const LOCKED_ON = `APIServerTracing AnonymousAuthConfigurableEndpoints AnyVolumeDataSource AuthorizeNodeWithSelectors AuthorizeWithSelectors
-  BtreeWatchCache CPUManagerPolicyOptions CRDValidationRatcheting CSIMigrationPortworx ComponentSLIs ConsistentListFromCache
-  CronJobsScheduledAnnotation CustomResourceFieldSelectors HonorPVReclaimPolicy JobBackoffLimitPerIndex
-  JobPodReplacementPolicy JobSuccessPolicy KubeletCgroupDriverFromCRI KubeletTracing LoadBalancerIPMode LogarithmicScaleDown
-  MatchLabelKeysInPodAffinity MemoryManager MultiCIDRServiceAllocator NFTablesProxyMode
-  NodeInclusionPolicyInPodTopologySpread NodeSwap OrderedNamespaceDeletion PodIndexLabel PodLifecycleSleepAction
-  PodLifecycleSleepActionAllowZero PodSchedulingReadiness ProbeHostPodSecurityStandards RecoverVolumeExpansionFailure
-  RecursiveReadOnlyMounts RelaxedDNSSearchValidation RelaxedEnvironmentVariableValidation ResilientWatchCacheInitialization
-  RetryGenerateName SchedulerQueueingHints SeparateTaintEvictionController ServiceAccountTokenJTI
-  ServiceAccountTokenNodeBinding ServiceAccountTokenNodeBindingValidation ServiceAccountTokenPodNodeInfo
-  ServiceTrafficDistribution SidecarContainers SizeMemoryBackedVolumes StatefulSetAutoDeletePVC
-  StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf StrictCostEnforcementForVAP
-  StrictCostEnforcementForWebhooks StructuredAuthenticationConfiguration StructuredAuthorizationConfiguration
-  TopologyAwareHints WinDSR WinOverlay`;
-const LOCKED_OFF = `AllowServiceLBStatusOnNonLB WatchFromStorageWithoutResourceVersion`;
-
-/** Go's error for the first gate that is unknown, or locked to the other value. */
-export function featureGatesProblem(gates: Readonly<Record<string, boolean>>): string | undefined {
+/** Go's error for the first gate that is unknown or locked to the other value, or else for all that lack a gate they depend on. */
+export function featureGatesProblem(gates: GateSwitches, release: Release): string | undefined {
+  if (Object.keys(gates).length === 0) return undefined;
   for (const [name, isOn] of Object.entries(gates)) {
-    const isIn = (list: string): boolean => list.split(/\s+/).includes(name);
-    if (isIn(isOn ? LOCKED_OFF : LOCKED_ON)) return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
-    if (![OPEN, LOCKED_ON, LOCKED_OFF].some(isIn)) return `unrecognized feature gate: ${name}`;
+    const gate = release.gates.get(name);
+    if (gate === undefined && name !== 'AllAlpha' && name !== 'AllBeta') return `unrecognized feature gate: ${name}`;
+    if (gate?.isLocked === true && gate.isOn !== isOn) return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
   }
-  return undefined;
+  const switched = release.withGates(gates).gates;
+  const words = release.tables.flatMap(({ gateDependencies }) => gateDependencies?.split(/\s+/) ?? []);
+  const problems = [...new Map(words.map((word) => word.split(':') as [string, string]))].flatMap(([name, needed]) => {
+    const missing = switched.get(name)?.isOn === true ? needed.split(',').filter((each) => switched.get(each)?.isOn === false) : [];
+    return missing.length === 0 ? [] : [`${name} is enabled, but depends on features that are disabled: [${missing.join(' ')}]`];
+  });
+  return problems.length === 0 ? undefined : aggregate(problems);
+}
+
+/** The names of the gates that would change something in a real component, but not here. `release` has its default gates. */
+export function gatesWithoutEffect(gates: GateSwitches, release: Release): readonly string[] {
+  const simulated: readonly string[] = SIMULATED_GATES;
+  return Object.keys(gates).filter((name) => !simulated.includes(name) && release.gates.get(name)?.isOn !== gates[name]);
 }

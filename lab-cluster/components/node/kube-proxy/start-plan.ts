@@ -1,5 +1,6 @@
 // Decides from kube-proxy's command line and files whether it starts, and with what. Pure: the program logs the result.
 // Models cmd/kube-proxy/app/options.go and pkg/proxy/apis/config/validation.
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
@@ -40,7 +41,7 @@ export function planProxy(argv: readonly string[], readFile: ReadFile): ProxyPla
   const read = path === '' ? fieldsOfFlags(flags) : readConfiguration(readFile, path);
   if (typeof read === 'string') return `failed complete: ${read}`;
   const { fields, warning } = read;
-  const gates = featureGatesProblem((fields['featureGates'] ?? {}) as Readonly<Record<string, boolean>>);
+  const gates = featureGatesProblem((fields['featureGates'] ?? {}) as Readonly<Record<string, boolean>>, BASE_RELEASE);
   if (gates !== undefined) return `failed complete: ${gates}`;
   const problems = [...problemsOf(fields)];
   if (problems.length > 0) return `failed validate: ${aggregate(problems)}`;

@@ -1,10 +1,12 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync, readFileSync } from 'node:fs';
-import { isRuntimeName } from '../../../index.ts';
+import { isRuntimeName, savedRelease } from '../../../index.ts';
 import { historyOf, StateSum } from '../../state-sum.ts';
 import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts';
 import { readHead1, readState1 } from './state-format-1.ts';
 import { damaged, incomplete, type SavedCluster, type Line, linesOf } from './state-lines.ts';
+
+const FORMATS = [2, 3];
 
 export class NewerFile extends Error {
   /** `what`: the part of the file that this version does not know. */
@@ -29,7 +31,7 @@ export function readIntactPart(file: string, content: Buffer): { readonly saved?
   const records = new Map<number, unknown>();
   for (const { number, offset, bytes } of linesOf(content)) {
     const record = decodeLine(bytes) as (Partial<StateRecord> & Partial<HeadRecord>) | undefined;
-    if (number === 1 && record?.kubelab !== undefined && record.kubelab !== 2)
+    if (number === 1 && record?.kubelab !== undefined && !FORMATS.includes(record.kubelab))
       throw new NewerFile(file, `format ${String(record.kubelab)}`);
     if (record?.type !== undefined && record.type !== 'state')
       throw new NewerFile(file, `a record "${String(record.type)}" in line ${number}`);
@@ -58,7 +60,7 @@ function readContent(file: string, content: Buffer, decode: Decode = ({ bytes })
   }
   const head = decodeLine(first.bytes) as Partial<HeadRecord> | undefined;
   if (head?.kubelab === undefined) throw new Error(`${file} does not hold the state of a kubelab cluster, or its first line is damaged`);
-  if (head.kubelab !== 2 || head.seed === undefined || head.nodes === undefined)
+  if (!FORMATS.includes(head.kubelab) || head.seed === undefined || head.nodes === undefined)
     throw new NewerFile(file, `format ${String(head.kubelab)}`);
   const { seed, nodes, preset, runtime } = head;
   if (runtime !== undefined && !isRuntimeName(runtime)) throw new NewerFile(file, `container runtime ${String(runtime)}`);
@@ -97,6 +99,8 @@ function readState(file: string, length: number, head: Line, lines: Iterable<Lin
   }
   // The first batch was on disk before the file got its final name, so it cannot be missing.
   if (last === undefined || leases === undefined || files === undefined) throw incomplete(file, torn ?? head);
+  const release = savedRelease({ files });
+  if (typeof release === 'string') throw new NewerFile(file, release);
   const { term, index, revision, timeUs, starts } = last;
   const history = historyOf(records);
   return {

@@ -2,7 +2,7 @@
 // both.
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { RuntimeName, SavedState } from '../../../index.ts';
+import { INSTALLED_RELEASE, type RuntimeName, type SavedState } from '../../../index.ts';
 import type { SavedHistory, SavedKey } from '../../state-sum.ts';
 
 /** What a state file stores about its cluster. */
@@ -17,7 +17,8 @@ export interface StateHead {
 
 /** The record of the first line. */
 export interface HeadRecord extends StateHead {
-  readonly kubelab: 2;
+  /** Format 3 is format 2 with a release of Kubernetes among the texts, which an older kubelab would ignore. */
+  readonly kubelab: 2 | 3;
 }
 
 /**
@@ -49,9 +50,9 @@ const LINE_CHARACTERS = 1024 * 1024;
 const SUM_LENGTH = 16;
 const CONTENT_START = `["${' '.repeat(SUM_LENGTH)}",`.length;
 
-export function encodeHead({ seed, nodes, preset, runtime }: StateHead): Buffer {
+export function encodeHead({ seed, nodes, preset, runtime }: StateHead, files: SavedState['files'] = {}): Buffer {
   const choices = { ...(preset === undefined ? {} : { preset }), ...(runtime === undefined ? {} : { runtime }) };
-  return encodeLine(JSON.stringify({ kubelab: 2, seed, nodes, ...choices } satisfies HeadRecord));
+  return encodeLine(JSON.stringify({ kubelab: INSTALLED_RELEASE in files ? 3 : 2, seed, nodes, ...choices } satisfies HeadRecord));
 }
 
 /** Encodes the lines of one batch. */

@@ -30,7 +30,7 @@ export class StateLog {
     rmSync(file, { force: true });
     const log = new StateLog(file, 'wx');
     try {
-      log.#write(encodeHead(head));
+      log.#write(encodeHead(head, state.files));
       for (const line of log.#encode(state)) {
         log.#write(line);
         await nextTurn();

@@ -6,6 +6,13 @@ export const minor35 = defineMinor({
   patch: 6,
   newestPatch: 8,
   isCompared: true,
+  gateDependencies: `ClusterTrustBundleProjection:ClusterTrustBundle DRADeviceBindingConditions:DRAResourceClaimDeviceStatus
+    DRADeviceTaintRules:DRADeviceTaints GangScheduling:GenericWorkload GracefulNodeShutdownBasedOnPodPriority:GracefulNodeShutdown
+    InPlacePodLevelResourcesVerticalScaling:PodLevelResources,NodeDeclaredFeatures
+    MatchLabelKeysInPodTopologySpreadSelectorMerge:MatchLabelKeysInPodTopologySpread ProcMountType:UserNamespacesSupport
+    RestartAllContainersOnContainerExits:ContainerRestartRules,NodeDeclaredFeatures UserNamespacesHostNetworkSupport:UserNamespacesSupport
+    WindowsGracefulNodeShutdown:GracefulNodeShutdown DeclarativeValidationTakeover:DeclarativeValidation
+    StorageVersionAPI:APIServerIdentity UnknownVersionInteroperabilityProxy:APIServerIdentity`,
   images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
   gates: {
     'alpha off': `CloudControllerManagerWatchBasedRoutesReconciliation ConstrainedImpersonation DRADeviceTaintRules GangScheduling

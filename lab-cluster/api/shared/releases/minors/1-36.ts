@@ -6,6 +6,14 @@ export const minor36 = defineMinor({
   patch: 3,
   newestPatch: 4,
   isCompared: true,
+  gateDependencies: `DRAResourceClaimGranularStatusAuthorization:DRAResourceClaimDeviceStatus DRAWorkloadResourceClaims:GenericWorkload
+    ExtendWebSocketsToKubelet:NodeDeclaredFeatures ImageVolumeWithDigest:ImageVolume
+    InPlacePodVerticalScalingInitContainers:NodeDeclaredFeatures PodLevelResourceManagers:PodLevelResources
+    ResourceHealthStatusMessage:ResourceHealthStatus StaleControllerConsistencyDaemonSet:AtomicFIFO
+    StaleControllerConsistencyJob:AtomicFIFO StaleControllerConsistencyReplicaSet:AtomicFIFO
+    StaleControllerConsistencyStatefulSet:AtomicFIFO TopologyAwareWorkloadScheduling:GenericWorkload
+    UserNamespacesHostNetworkSupport:UserNamespacesSupport,NodeDeclaredFeatures WorkloadAwarePreemption:GangScheduling
+    WorkloadWithJob:GenericWorkload DeclarativeValidationBeta:DeclarativeValidation`,
   images: { etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
   gates: {
     'alpha off': `ControllerManagerReleaseLeaderElectionLockOnExit CRIListStreaming DRAListTypeAttributes DRANodeAllocatableResources

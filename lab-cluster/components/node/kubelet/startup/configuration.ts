@@ -1,5 +1,6 @@
 // The settings of a kubelet: the defaults, then its configuration file, its drop-in files and its flags.
 // Models staging/src/k8s.io/kubelet/config/v1beta1/types.go and NewKubeletCommand of cmd/kubelet/app/server.go.
+import { BASE_RELEASE } from '../../../../api/shared/releases/release.ts';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
 import { featureGatesProblem } from '../../../client/settings/feature-gates.ts';
 import { decodeConfiguration, type Decoded, fieldAt, type Fields } from '../../component-configuration.ts';
@@ -58,7 +59,7 @@ export function readConfiguration({ flags, overrides }: CommandLine, files: Kube
 }
 
 function gatesProblem({ featureGates = {} }: Fields): string | undefined {
-  return featureGatesProblem(featureGates as Readonly<Record<string, boolean>>);
+  return featureGatesProblem(featureGates as Readonly<Record<string, boolean>>, BASE_RELEASE);
 }
 
 function readFile(files: KubeletFiles, path: string): Decoded | string {

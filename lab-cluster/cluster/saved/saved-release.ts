@@ -1,0 +1,73 @@
+// The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are differences from
+// the installed files, so a cluster must continue with the same release. The default one is left out, as kubelab did before it had others.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { BASE_RELEASE, type GateSwitches, type Release, releaseNamed } from '../../api/shared/releases/release.ts';
+
+/** Its name among the saved files. */
+export const INSTALLED_RELEASE = 'installed release';
+
+interface Saved {
+  readonly files: Readonly<Record<string, string>>;
+}
+
+interface ReleaseOptions {
+  readonly kubernetes?: string;
+  readonly featureGates?: GateSwitches;
+  readonly resume?: Saved;
+}
+
+/** A saved cluster keeps its own release, whatever the options say. */
+export function releaseToInstall(options: ReleaseOptions): Release {
+  const release = options.resume === undefined ? releaseIn(options) : savedRelease(options.resume);
+  if (typeof release === 'string') throw new Error(`this version of kubelab does not simulate ${release}`);
+  return release;
+}
+
+/** The options as they are saved: with the exact version, because `latest` means another one in a later kubelab. */
+export function withExactRelease<Options extends ReleaseOptions>(options: Options): Options {
+  const { kubernetes: _, featureGates: _gates, ...others } = options;
+  return { ...others, ...optionsFor(releaseToInstall(options)) } as Options;
+}
+
+/** An older kubelab would ignore these options, so the data gets a format that it rejects. */
+export function namesRelease({ kubernetes, featureGates }: { readonly kubernetes?: unknown; readonly featureGates?: unknown }): boolean {
+  return kubernetes !== undefined || featureGates !== undefined;
+}
+
+export function saveRelease(release: Release): Saved['files'] {
+  const options = optionsFor(release);
+  return namesRelease(options) ? { [INSTALLED_RELEASE]: JSON.stringify(options) } : {};
+}
+
+/** A text names what this version of kubelab does not know, such as `Kubernetes 1.99.0`. */
+export function savedRelease({ files }: Saved): Release | string {
+  let options: unknown;
+  try {
+    options = JSON.parse(files[INSTALLED_RELEASE] ?? '{}');
+  } catch {
+    // The next line reports it.
+  }
+  return isPlainObject(options) && options['kubernetes'] !== 'latest' ? releaseIn(options) : 'the saved version of Kubernetes';
+}
+
+function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: Parameters<typeof namesRelease>[0]): Release | string {
+  const printable = (text: unknown): string =>
+    String(JSON.stringify(text))
+      .replace(/[^\w.+-]/g, '')
+      .slice(0, 80);
+  const release = typeof kubernetes === 'string' ? releaseNamed(kubernetes) : undefined;
+  if (release === undefined) return `Kubernetes ${printable(kubernetes)}`;
+  if (!isPlainObject(featureGates)) return 'these feature gates';
+  const isKnown = (name: string): boolean => release.gates.has(name) || name === 'AllAlpha' || name === 'AllBeta';
+  const [wrong] = Object.entries(featureGates).find(([name, isOn]) => typeof isOn !== 'boolean' || !isKnown(name)) ?? [];
+  return wrong === undefined
+    ? release.withGates(featureGates as GateSwitches)
+    : `the feature gate ${printable(wrong)} of Kubernetes ${release.minor}`;
+}
+
+function optionsFor({ version, switches }: Release): ReleaseOptions {
+  return {
+    ...(version !== BASE_RELEASE.version && { kubernetes: version.slice(1) }),
+    ...(Object.keys(switches).length > 0 && { featureGates: switches }),
+  };
+}
