@@ -45,7 +45,7 @@ function write() {
       '/** By type, and by type.field. Parsed on first use. */\nexport function descriptions(): Readonly<Record<string, string>> {\n' +
       `  read ??= JSON.parse(${JSON.stringify(text)}) as Readonly<Record<string, string>>;\n  return read;\n}\n`,
   );
-  console.log(`descriptions: ${found.length} types and fields of Kubernetes 1.34`);
+  console.log(`descriptions: ${found.length} types and fields`);
 }
 
 /** By type, and by type.field. */
@@ -92,7 +92,7 @@ function readTypes() {
       const [, embedded, own, type] = /^(?:\+(\S+)|(\w+)[?!]*) ?\S* ?\*?(\S*)/.exec(field) ?? [];
       return embedded === undefined ? { name: own, type } : fieldsOf(embedded);
     });
-  const types = [...texts].map(([name, text]) => ({ name, fields: fieldsOf(name), isKind: text.startsWith('+TypeMeta; metadata') }));
+  const types = [...texts].map(([name, text]) => ({ name, fields: fieldsOf(name), isKind: /^\+TypeMeta[^;]*; metadata/.test(text) }));
   return types.sort((left, right) => (left.name < right.name ? -1 : 1));
 }
 

@@ -1,9 +1,10 @@
 // Writes lab-cluster/api/shared/schema/go-types.json: the fields of Kubernetes' Go types. Needed only for a new Kubernetes version.
-// Usage: node scripts/generate-go-types.mjs VERSION FOLDER, where FOLDER contains checkouts of the repositories below at VERSION (v0.34.9).
-import { writeFileSync } from 'node:fs';
+// Usage: node scripts/generate-go-types.mjs FOLDER. For each minor, such as 1.36, FOLDER has a folder with checkouts of the repositories below.
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readGoPackage } from './lib/go-source.mjs';
+import { mergeMinors } from './lib/merge-minors.mjs';
 
 const outFile = join(dirname(fileURLToPath(import.meta.url)), '../lab-cluster/api/shared/schema/go-types.json');
 
@@ -17,7 +18,11 @@ const PACKAGES = [
   'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1',
   'k8s.io/kube-aggregator/pkg/apis/apiregistration/v1',
   'k8s.io/metrics/pkg/apis/metrics/v1beta1',
+  'k8s.io/metrics/pkg/apis/metrics/v1',
+  v1('storagemigration'),
 ];
+/** Stable kinds have fields with types of these packages. Their own kinds are left out. */
+const REFERENCED = ['k8s.io/api/scheduling/v1alpha3'];
 
 /** Types with a special JSON format. */
 const SCALARS = {
@@ -39,12 +44,27 @@ const SCALARS = {
 };
 const PLAIN = new Set(['string', 'bool', 'int32', 'int64', 'float64', 'byte']);
 
-const [version, folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error('usage: node scripts/generate-go-types.mjs VERSION FOLDER');
-const packages = new Map(PACKAGES.map((path) => [path, readGoPackage(join(folder, path.replace('k8s.io/', '')))]));
-const reached = new Set();
-for (const [path, { structs }] of packages) for (const name of structs.keys()) if (isRoot(path, name)) reach(path, name);
-write();
+const [folder] = process.argv.slice(2);
+if (folder === undefined) throw new Error('usage: node scripts/generate-go-types.mjs FOLDER');
+/** The packages of the minor that is being read, and the types that its kinds use. */
+let packages;
+let reached;
+/** A type keeps the name that it had in its first minor. */
+const names = new Map();
+const minors = readdirSync(folder).sort();
+const repositories = [...new Set(PACKAGES.map((path) => path.split('/').slice(0, 2).join('/')))];
+const source = `types.go of ${repositories.join(', ')} (Apache-2.0, the Kubernetes authors)`;
+writeFileSync(outFile, `${JSON.stringify({ source, minors, packages: mergeMinors(minors, minors.map(readMinor)) }, null, 1)}\n`);
+console.log(`${outFile}: ${names.size} types`);
+
+function readMinor(minor) {
+  const folderOf = (path) => join(folder, minor, path.replace('k8s.io/', ''));
+  const paths = [...PACKAGES, ...REFERENCED].filter((path) => existsSync(folderOf(path)));
+  packages = new Map(paths.map((path) => [path, readGoPackage(folderOf(path))]));
+  reached = new Set();
+  for (const path of PACKAGES) for (const name of packages.get(path)?.structs.keys() ?? []) if (isRoot(path, name)) reach(path, name);
+  return describePackages();
+}
 
 function v1(group) {
   return `k8s.io/api/${group}/v1`;
@@ -82,8 +102,13 @@ function resolve(path, named) {
 function nameOf(path, name) {
   const key = `${path}.${name}`;
   if (SCALARS[key] !== undefined) return SCALARS[key];
-  const [group, version_] = path.split('/').slice(-2);
-  if (version_ !== 'v1') return `${version_}.${name}`;
+  if (!names.has(key)) names.set(key, newName(path, name, key));
+  return names.get(key);
+}
+
+function newName(path, name, key) {
+  const [group, version] = path.split('/').slice(-2);
+  if (version !== 'v1') return `${version}.${name}`;
   const others = [...reached].filter((other) => other.endsWith(`/v1.${name}`) && other !== key);
   return others.length === 0 || path === PACKAGES[0] || path === PACKAGES[1] ? name : `${group}.${name}`;
 }
@@ -131,17 +156,14 @@ function textOf(path, named) {
   return text ?? (same === undefined ? undefined : textOf(inner, same));
 }
 
-function write() {
-  const output = {
-    source: `types.go of ${[...new Set(PACKAGES.map((path) => path.split('/').slice(0, 2).join('/')))].join(', ')} ${version} (Apache-2.0, the Kubernetes authors)`,
-    packages: {},
-  };
+function describePackages() {
+  const described = {};
   for (const [path, { structs, named, constants }] of packages) {
     const entry = { structs: {}, named: {}, atomic: [], unions: [] };
     for (const [name, { fields, markers }] of [...structs].sort()) {
       if (!reached.has(`${path}.${name}`)) continue;
       const typeName = nameOf(path, name);
-      entry.structs[typeName] = fields.map((field) => fieldOf(path, field)).join('; ');
+      entry.structs[typeName] = fields.map((field) => fieldOf(path, field));
       if (markers.some((marker) => marker.name === 'structType' && marker.value === 'atomic')) entry.atomic.push(typeName);
       if (markers.some((marker) => marker.name === 'union')) entry.unions.push(typeName);
     }
@@ -151,8 +173,7 @@ function write() {
       const texts = [...constants].filter(([, { type }]) => type === name).map(([constant]) => textOf(path, constant));
       entry.named[nameOf(path, name)] = `${isEnum ? 'enum' : 'type'} ${typeOf(path, underlying)} ${texts.join('|')}`.trimEnd();
     }
-    output.packages[path] = entry;
+    described[path] = entry;
   }
-  writeFileSync(outFile, `${JSON.stringify(output, null, 1)}\n`);
-  console.log(`${outFile}: ${reached.size} types`);
+  return described;
 }

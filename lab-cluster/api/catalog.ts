@@ -3,8 +3,10 @@
 import type { CustomResourceDefinition } from './apiextensions/custom-resource-definition/types.ts';
 import { hasCondition } from './custom/conditions.ts';
 import { kindsOfDefinition } from './custom/kinds.ts';
-import { isServedBy, type Kind } from './kind.ts';
+import type { Kind } from './kind.ts';
+import { perRelease } from './shared/releases/per-release.ts';
 import { BASE_RELEASE, type Release } from './shared/releases/release.ts';
+import { hasGoType } from './shared/schema/go-types.ts';
 import * as registry from './registry.ts';
 
 export class Catalog {
@@ -95,6 +97,10 @@ export class Catalog {
   }
 }
 
+export function isServedBy(kind: Kind, release: Release): boolean {
+  return kind.needs === undefined || (release.has(kind.needs) && hasGoType(kind, release));
+}
+
 /** A definition cannot add kinds to a built-in version of a group, because the server of that version answers first. */
 function servedKinds(definition: CustomResourceDefinition, release: Release): readonly Kind[] {
   const kinds = kindsOfDefinition(definition);
@@ -106,14 +112,8 @@ export function overlapsBuiltIn({ metadata }: CustomResourceDefinition): boolean
   return registry.kinds.some(({ resource }) => resource === metadata.name);
 }
 
-const builtInCatalogs = new WeakMap<Release, Catalog>();
-
 /** The catalog of a cluster without custom resources. */
-export function builtInCatalogOf(release: Release): Catalog {
-  let catalog = builtInCatalogs.get(release);
-  if (catalog === undefined) builtInCatalogs.set(release, (catalog = new Catalog([], [], release)));
-  return catalog;
-}
+export const builtInCatalogOf = perRelease((release) => new Catalog([], [], release));
 
 /** For callers that name no release. */
 export const builtInCatalog = builtInCatalogOf(BASE_RELEASE);

@@ -254,10 +254,6 @@ function emptyDefinition(): object {
   } satisfies Record<keyof KindDefinition<KubeObject>, undefined>;
 }
 
-export function isServedBy({ needs }: Pick<Kind, 'needs'>, release: Release): boolean {
-  return needs === undefined || release.has(needs);
-}
-
 export function columnsOf<T extends KubeObject>({ columns }: Kind<T>, release: Release): readonly Column<T>[] {
   return columns.filter((column) => column.isIn?.(release) ?? true);
 }

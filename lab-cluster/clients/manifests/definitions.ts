@@ -7,7 +7,7 @@ import { type Catalog, catalogOf } from '../../api/catalog.ts';
 import { type CatalogFor, groupOf, type TypeName } from '../../api/custom/catalog-for.ts';
 import { loadKnownKinds } from '../../api/known/load-known-kinds.ts';
 import { projectOf } from '../../api/known/projects.ts';
-import { NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
+import { BASE_RELEASE, NEWEST_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import { conformToKind } from '../../api/validate-object.ts';
 import { isMap, valueAt } from '../kubectl/values.ts';
 import { readDocument } from '../kubectl/yaml-documents.ts';
@@ -91,11 +91,14 @@ function usable(value: unknown): readonly CustomResourceDefinition[] {
 }
 
 export class Definitions {
+  /** The release that manifests are checked for. After a change, readers check their documents again. */
+  release: Release;
   readonly #files = new Map<string, FileDefinitions>();
   #cluster: ReadonlyMap<string, CustomResourceDefinition> = new Map();
   readonly #schemas: SchemaFolders | undefined;
 
-  constructor(schemas?: SchemaFolders) {
+  constructor(schemas?: SchemaFolders, release = BASE_RELEASE) {
+    this.release = release;
     this.#schemas = schemas;
   }
 
@@ -120,22 +123,24 @@ export class Definitions {
    * file, then that of the cluster, of a schema folder, and of kubelab. For an object that is open from the cluster, only the cluster counts.
    */
   catalogFor(file: string, own: () => FileDefinitions): CatalogFor {
+    const { release } = this;
     const catalogs = new Map<string, Catalog>();
     const compute = (type: TypeName | undefined): Catalog => {
       const stored = [...this.#cluster.values()].filter((definition) => concerns(definition, type));
-      if (file.startsWith(`${liveScheme}:`)) return catalogOf(stored);
+      if (file.startsWith(`${liveScheme}:`)) return catalogOf(stored, [], release);
       const others = [...this.#files].filter(([other]) => other !== file);
       others.sort(([left], [right]) => sharedFolders(left, file) - sharedFolders(right, file) || (left < right ? 1 : -1));
       const written = [...others.flatMap(([, definitions]) => definitions.about(type)), ...own().about(type)];
       const defined = new Set([...stored, ...written].map(groupAndKind));
-      const fallbacks = [...bundledFor(type), ...[(type && this.#schemas?.definitionOf(type)) ?? []].flat()];
-      return catalogOf(stored, [...fallbacks.filter((definition) => !defined.has(groupAndKind(definition))), ...written]);
+      const fallbacks = [...bundledFor(type), ...[(type && this.#schemas?.definitionOf(type, release)) ?? []].flat()];
+      return catalogOf(stored, [...fallbacks.filter((definition) => !defined.has(groupAndKind(definition))), ...written], release);
     };
-    return (type) => {
+    const catalogFor: CatalogFor = (type) => {
       const catalog = catalogs.get(keyOf(type)) ?? compute(type);
       catalogs.set(keyOf(type), catalog);
       return catalog;
     };
+    return Object.assign(catalogFor, { release });
   }
 }
 

@@ -2,6 +2,7 @@
 import { stringify } from 'yaml';
 import type { CatalogFor, TypeName } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
+import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import { Definitions, FileDefinitions } from './definitions.ts';
 import { withoutFixesIfEncrypted } from './encrypted-files.ts';
 import type { FileRole } from './file-role.ts';
@@ -18,6 +19,7 @@ const maxFiles = 50;
 
 interface KnownFile {
   readonly role: FileRole;
+  readonly release: Release;
   readonly documents: DocumentCache<KnownDocument>;
   /** Those of the last text that needed them. */
   definitions: FileDefinitions | undefined;
@@ -102,7 +104,11 @@ export class ManifestReader {
   #fileOf(file: string, role: FileRole): KnownFile {
     const before = this.#files.get(file);
     const unread = (): KnownDocument => ({ reading: undefined, used: [] });
-    const known = before?.role === role ? before : { role, documents: new DocumentCache(unread), definitions: undefined, written: [] };
+    const { release } = this.#definitions;
+    const known =
+      before?.role === role && before.release === release
+        ? before
+        : { role, release, documents: new DocumentCache(unread), definitions: undefined, written: [] };
     this.#files.delete(file);
     this.#files.set(file, known);
     const [oldest] = this.#files.keys();
@@ -117,9 +123,10 @@ export class ManifestReader {
       if (type !== undefined) used.set(`${type.apiVersion} ${type.kind}`, [type, catalog.customKinds]);
       return catalog;
     };
-    const reading = readManifest(text, this.#check, role, recording, this.#purpose);
+    const { release = BASE_RELEASE } = catalogFor;
+    const reading = readManifest(text, this.#check, role, Object.assign(recording, { release }), this.#purpose);
     const { outline, problems } = reading;
-    known.written = new WrittenDocument(text, reading);
+    known.written = new WrittenDocument(text, reading, release);
     known.used = [...used.values()];
     const customTypes = known.used.map(([type]) => type);
     return (known.reading = { outline: outline !== undefined && used.size > 0 ? { ...outline, customTypes } : outline, problems });

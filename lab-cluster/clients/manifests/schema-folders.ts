@@ -3,9 +3,10 @@ import type { CustomResourceDefinition } from '../../api/apiextensions/custom-re
 import type { TypeName } from '../../api/custom/catalog-for.ts';
 import { schemaOfJson } from '../../api/known/json-schema.ts';
 import { definitionOfKind } from '../../api/known/projects.ts';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { isMap } from '../kubectl/values.ts';
 
-const RELEASE_FOLDERS = ['v1.34.0', 'master'].flatMap((release) => [`${release}-standalone-strict`, `${release}-standalone`]);
+const RELEASE_FOLDERS = ['v{{.Minor}}.0', 'master'].flatMap((release) => [`${release}-standalone-strict`, `${release}-standalone`]);
 /** The most exact name comes first, because several groups can have a kind with one name. */
 const LAYOUTS = [
   '{{.Group}}/{{.ResourceKind}}_{{.ResourceAPIVersion}}.json',
@@ -30,15 +31,16 @@ export class SchemaFolders {
     this.#read = read;
   }
 
-  definitionOf({ apiVersion, kind }: TypeName): CustomResourceDefinition | undefined {
-    const key = `${apiVersion} ${kind}`;
-    const [, group, version = ''] = TYPE.exec(key) ?? [];
-    if (group !== undefined && !this.#found.has(key)) this.#found.set(key, this.#find(group, version, kind));
+  definitionOf({ apiVersion, kind }: TypeName, { minor } = BASE_RELEASE): CustomResourceDefinition | undefined {
+    const key = `${apiVersion} ${kind} ${minor}`;
+    const [, group, version = ''] = TYPE.exec(`${apiVersion} ${kind}`) ?? [];
+    if (group !== undefined && !this.#found.has(key)) this.#found.set(key, this.#find(group, version, kind, minor));
     return this.#found.get(key);
   }
 
-  #find(group: string, version: string, kind: string): CustomResourceDefinition | undefined {
+  #find(group: string, version: string, kind: string, minor: string): CustomResourceDefinition | undefined {
     const variables = new Map([
+      ['Minor', minor],
       ['Group', group],
       ['ResourceKind', kind.toLowerCase()],
       ['ResourceAPIVersion', version],

@@ -1,5 +1,6 @@
 // The API server as a process. Every component reaches the stored state through it. It keeps no state of its own, but reads
 // everything from etcd.
+import { builtInCatalogOf } from '../../api/catalog.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
 import { kinds } from '../../api/registry.ts';
@@ -11,6 +12,7 @@ import { serviceCidrs } from '../../api/networking/service-cidr/kind.ts';
 import { isStored } from '../../api/stored-version.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Context, Exchange, Micros, Sim, Task } from '../../base/sim/sim.ts';
+import { noteUse } from '../client/unused-kinds.ts';
 import { PluginChain } from './admission/plugin-chain.ts';
 import { Auditor } from './audit/audit.ts';
 import type { AuditLog } from './audit/audit-record.ts';
@@ -20,6 +22,7 @@ import { Remotes } from './aggregation/remotes.ts';
 import { keepAuthenticationMap } from './bootstrap/authentication-map.ts';
 import { bootstrap, SELF } from './bootstrap/bootstrap.ts';
 import { keepIdentityLease } from './bootstrap/identity-lease.ts';
+import { registerOnFirstUse } from './bootstrap/initial-objects.ts';
 import { keepOwnEndpoint } from './bootstrap/own-endpoint.ts';
 import { installAddons, type InstalledAddon } from './bootstrap/install-addons.ts';
 import { runCompactor } from './storage/compactor.ts';
@@ -126,6 +129,9 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
   cache.of(services).observe((change) => server.services.observe(change.object, change.previous));
   cache.of(ipAddresses).observe((change) => server.services.observeRecord(change.object, change.previous));
   cache.of(serviceCidrs).observe((change) => server.services.ranges.observe(change.object, change.previous));
+  for (const kind of builtInCatalogOf(server.release).kinds) {
+    if (kind.needs !== undefined && isStored(kind)) cache.of(kind).observe(({ ctx }) => noteUse(sim, kind, ctx));
+  }
   const life = sim.trace.start('life', sim.startedBy, { verb: 'start', object: sim.name });
   sim.spawn(cache.run(life));
   sim.spawn(cache.runBookmarks(life));
@@ -141,6 +147,7 @@ function* open(server: Server, addons: readonly InstalledAddon[], life: Context)
   yield* bootstrap(server, life);
   keepDefinitions(server, life);
   keepAvailability(server);
+  registerOnFirstUse(server);
   keepAuthenticationMap(server, life);
   if (server.hasPeers) {
     keepOwnEndpoint(server, life);

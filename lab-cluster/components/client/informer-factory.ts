@@ -43,4 +43,6 @@ export function createInformerFactory(sim: Sim, client: Client): InformerFactory
 
 function* waitForAll(informers: ReadonlyMap<string, StartableInformer>): Task<void> {
   for (const informer of informers.values()) yield* informer.waitForSync();
+  // The API server may have found the first objects of an unused kind in the meantime.
+  for (const informer of informers.values()) if (!informer.synced) yield* informer.waitForSync();
 }

@@ -4,11 +4,12 @@ import { pathOf, type Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { WatchEvent } from '../../api/shared/requests/request.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
-import { Promised, sleep } from '../../base/sim/task.ts';
+import { finished, Promised, sleep } from '../../base/sim/task.ts';
 import type { Client } from './client.ts';
 import { InformerStore } from './informer-store.ts';
 import type { Informer, InformerHandlers } from './informer-types.ts';
 import { listQuery, nameOf } from './rest-client.ts';
+import { isUnused, onFirstUse } from './unused-kinds.ts';
 
 export interface InformerOptions {
   readonly namespace?: string;
@@ -90,7 +91,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   }
 
   get synced(): boolean {
-    return this.#firstSync.settled;
+    return this.#firstSync.settled || isUnused(this.#sim, this.kind);
   }
 
   get size(): number {
@@ -121,8 +122,12 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   start(cause?: Context): void {
     if (this.#started) return;
     this.#started = true;
-    this.#why = cause ?? this.#why;
-    this.#sim.spawn(this.#run());
+    const begin = (why = this.#why): void => {
+      this.#why = why;
+      this.#sim.spawn(this.#run());
+    };
+    if (isUnused(this.#sim, this.kind)) onFirstUse(this.#sim, this.kind, begin);
+    else begin(cause);
   }
 
   stop(): void {
@@ -139,7 +144,7 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
   }
 
   waitForSync(): Task<void> {
-    return this.#firstSync.wait();
+    return isUnused(this.#sim, this.kind) ? finished(undefined) : this.#firstSync.wait();
   }
 
   *#run(): Task<void> {
@@ -177,6 +182,8 @@ class ListingInformer<T extends KubeObject> implements StartableInformer<T> {
     if (!listed.ok) {
       const { message, reason = 'no reason given', code } = listed.status;
       trace.end(span, { saw: `the list failed: ${message ?? reason}`, code });
+      // An older API server, or one with the gate off, lacks the kind. That must not block the whole process.
+      if (code === 404 && kind.needs !== undefined) this.#firstSync.settle();
       return false;
     }
     this.#revision = listed.value.metadata.resourceVersion;

@@ -1,6 +1,7 @@
 // Prints a value of a versioned Go type as `spew` does with %#v: all fields with their types, including zero values.
 // Kubernetes hashes this text to name ReplicaSets and revisions. Models apimachinery/pkg/util/dump ForHash.
 import { scaleOf } from '../quantities/quantity.ts';
+import { BASE_RELEASE, type Release } from '../releases/release.ts';
 import { type GoEmbedded, type GoField, goFieldsOf, goNamed } from '../schema/go-types.ts';
 import { goFieldName } from './internal-form.ts';
 
@@ -12,8 +13,8 @@ const BASIC = new Set(['string', 'bool', 'int32', 'int64']);
 const PACKAGES: Readonly<Record<string, string>> = { Quantity: 'resource.Quantity', IntOrString: 'intstr.IntOrString' };
 
 /** `struct` is a name in `schema/go-types.json`, and `value` its JSON. */
-export function spewed(struct: string, value: object): string {
-  return `(${typeName(struct)})${printed(struct, value)}`;
+export function spewed(struct: string, value: object, release = BASE_RELEASE): string {
+  return `(${typeName(struct)})${printed(struct, value, release)}`;
 }
 
 /** Go's name of a type with its package: `[]v1.Container`. */
@@ -25,9 +26,9 @@ function typeName(type: string): string {
   return PACKAGES[type] ?? `v1.${type}`;
 }
 
-function printed(type: string, value: unknown): string {
-  if (type.startsWith('[]')) return printedList(type.slice(2), (value ?? []) as readonly unknown[]);
-  if (type.startsWith('map[')) return printedMap(type.slice(type.indexOf(']') + 1), (value ?? {}) as Fields);
+function printed(type: string, value: unknown, release: Release): string {
+  if (type.startsWith('[]')) return printedList(type.slice(2), (value ?? []) as readonly unknown[], release);
+  if (type.startsWith('map[')) return printedMap(type.slice(type.indexOf(']') + 1), (value ?? {}) as Fields, release);
   switch (type) {
     case 'string':
       return plain(value, '');
@@ -47,9 +48,9 @@ function printed(type: string, value: unknown): string {
     default:
       break;
   }
-  const fields = goFieldsOf(type);
-  if (fields !== undefined) return `{${fields.map((field) => printedField(type, field, (value ?? {}) as Fields)).join(' ')}}`;
-  return printed(goNamed(type)?.type ?? 'string', value);
+  const fields = goFieldsOf(type, release);
+  if (fields !== undefined) return `{${fields.map((field) => printedField(type, field, (value ?? {}) as Fields, release)).join(' ')}}`;
+  return printed(goNamed(type)?.type ?? 'string', value, release);
 }
 
 /** `zero` is Go's value for an absent field. */
@@ -57,21 +58,21 @@ function plain(value: unknown, zero: string): string {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : zero;
 }
 
-function printedField(struct: string, field: GoField | GoEmbedded, value: Fields): string {
-  if ('embedded' in field) return `${field.embedded}:(${typeName(field.embedded)})${printed(field.embedded, value)}`;
+function printedField(struct: string, field: GoField | GoEmbedded, value: Fields, release: Release): string {
+  if ('embedded' in field) return `${field.embedded}:(${typeName(field.embedded)})${printed(field.embedded, value, release)}`;
   const { name, type, isPointer } = field;
-  const inner = isPointer && value[name] === undefined ? NIL : printed(type, value[name]);
+  const inner = isPointer && value[name] === undefined ? NIL : printed(type, value[name], release);
   return `${goFieldName(struct, name)}:(${isPointer ? '*' : ''}${typeName(type)})${inner}`;
 }
 
 /** Protobuf, in which controllers get their objects, does not distinguish an empty list from an absent one. */
-function printedList(type: string, items: readonly unknown[]): string {
-  return items.length === 0 ? NIL : `[${items.map((item) => printed(type, item)).join(' ')}]`;
+function printedList(type: string, items: readonly unknown[], release: Release): string {
+  return items.length === 0 ? NIL : `[${items.map((item) => printed(type, item, release)).join(' ')}]`;
 }
 
-function printedMap(type: string, map: Fields): string {
+function printedMap(type: string, map: Fields, release: Release): string {
   const keys = Object.keys(map).sort();
-  return keys.length === 0 ? NIL : `map[${keys.map((key) => `${key}:${printed(type, map[key])}`).join(' ')}]`;
+  return keys.length === 0 ? NIL : `map[${keys.map((key) => `${key}:${printed(type, map[key], release)}`).join(' ')}]`;
 }
 
 /**

@@ -1,4 +1,6 @@
 // Reads the facts about each field of Kubernetes' Go types from go-types.json, which scripts/generate-go-types.mjs writes.
+// A function without a release sees the fields of all releases. That suits code that prints or merges objects, which are decoded already.
+import { NEWEST_RELEASE, type Release } from '../releases/release.ts';
 import data from './go-types.json' with { type: 'json' };
 
 export interface GoField {
@@ -65,6 +67,24 @@ const structs = new Map(packages.flatMap(([, one]) => Object.entries(one.structs
 const named = new Map(packages.flatMap(([, one]) => Object.entries(one.named)));
 const fieldsOfStructs = new Map<string, readonly (GoField | GoEmbedded)[]>();
 
+/** The first and the last minor that have a field or a definition. */
+const LIFETIME = / (since|until)=(\S+)/g;
+
+function hasLifetime(text: string): boolean {
+  return text.includes(' since=') || text.includes(' until=');
+}
+
+function isIn(part: string, { tables }: Release): boolean {
+  return [...part.matchAll(LIFETIME)].every(([, bound, named]) => {
+    const place = tables.findIndex(({ minor }) => minor === named);
+    return bound === 'since' ? place >= 0 : place < 0 || place === tables.length - 1;
+  });
+}
+
+function partsIn(text: string, release: Release): readonly string[] {
+  return text.split('; ').flatMap((part) => (!hasLifetime(part) ? part : isIn(part, release) ? part.replace(LIFETIME, '') : []));
+}
+
 /** All facts as one text, to detect changes. */
 export function goTypesText(): string {
   return [...structs, ...named].join('\n');
@@ -75,13 +95,28 @@ export function goStructNames(): readonly string[] {
 }
 
 /** The fields in the order of their definition. Undefined for an unknown struct. */
-export function goFieldsOf(struct: string): readonly (GoField | GoEmbedded)[] | undefined {
-  let fields = fieldsOfStructs.get(struct);
+export function goFieldsOf(struct: string, release?: Release): readonly (GoField | GoEmbedded)[] | undefined {
   const text = structs.get(struct);
-  if (fields !== undefined || text === undefined) return fields;
-  fields = text === '' ? [] : text.split('; ').map(readField);
-  fieldsOfStructs.set(struct, fields);
+  if (text === undefined) return undefined;
+  const isOwn = release !== undefined && hasLifetime(text);
+  const key = isOwn ? `${struct} ${release.minor}` : struct;
+  let fields = fieldsOfStructs.get(key);
+  if (fields === undefined) fieldsOfStructs.set(key, (fields = isOwn ? partsIn(text, release).map(readField) : fieldsOfAll(text)));
   return fields;
+}
+
+/** Each field in its oldest form. One that some releases lack counts as a pointer, so that it is printed only if it is set. */
+function fieldsOfAll(text: string): readonly (GoField | GoEmbedded)[] {
+  const parts = text === '' ? [] : text.split('; ');
+  return parts.flatMap((part) => {
+    if (!hasLifetime(part)) return readField(part);
+    const field = readField(part.replace(LIFETIME, ''));
+    if ('embedded' in field) return field;
+    const forms = parts.filter((other) => other.split(/[?! ]/, 1)[0] === field.name);
+    if (forms[0] !== part) return [];
+    const isPartial = part.includes(' since=') || forms.at(-1)?.includes(' until=') === true;
+    return isPartial ? { ...field, isPointer: true, omitEmpty: true } : field;
+  });
 }
 
 /** Parses a field like `ports? 6 []ContainerPort merge=containerPort`, or an embedded struct like `+LocalObjectReference 1`. */
@@ -101,8 +136,10 @@ function readField(text: string): GoField | GoEmbedded {
 }
 
 /** Parses a named type like `enum string Always|Never`. */
-export function goNamed(name: string): GoNamed | undefined {
-  const [, sort, type, constants = ''] = /^(\w+) (\S+)(?: (.*))?$/.exec(named.get(name) ?? '') ?? [];
+export function goNamed(name: string, release?: Release): GoNamed | undefined {
+  const text = named.get(name) ?? '';
+  const [own = ''] = hasLifetime(text) ? partsIn(text, release ?? NEWEST_RELEASE) : [text];
+  const [, sort, type, constants = ''] = /^(\w+) (\S+)(?: (.*))?$/.exec(own) ?? [];
   return type === undefined ? undefined : { type, isEnum: sort === 'enum', constants: constants === '' ? [] : constants.split('|') };
 }
 
@@ -120,6 +157,12 @@ export function structNameOfKind({ apiVersion, kind }: { readonly apiVersion: st
   const [, group = 'core', version = ''] = /^(?:([^./]+)[^/]*\/)?(\w+)$/.exec(apiVersion) ?? [];
   const own = group === 'meta' ? {} : (packages.find(([path]) => path.endsWith(`/${group}/${version}`))?.[1].structs ?? {});
   return [kind, `${group}.${kind}`, `${version}.${kind}`].find((name) => own[name] !== undefined);
+}
+
+/** Whether the release has the kind in this version. A feature gate can be older than the version that the lab serves. */
+export function hasGoType(kind: { readonly apiVersion: string; readonly kind: string }, release: Release): boolean {
+  const [header = ''] = structs.get(structNameOfKind(kind) ?? '')?.split('; ', 1) ?? [];
+  return isIn(header, release);
 }
 
 /** The struct's name in OpenAPI: `io.k8s.api.apps.v1.Deployment`. */

@@ -1,5 +1,7 @@
 // Builds a graph of the types of all kinds, from the Go types and some facts that only the server's behaviour shows.
+// Each minor release has its own graph. Without a release, a type has the fields of all releases.
 import type { Kind } from '../../kind.ts';
+import type { Release } from '../releases/release.ts';
 import { type GoField, goFieldsOf, goNamed, structNameOfKind } from './go-types.ts';
 
 export type Scalar = 'string' | 'bool' | 'int32' | 'int64' | 'double' | 'Quantity' | 'IntOrString' | 'Time' | 'MicroTime' | 'bytes' | 'any';
@@ -74,21 +76,33 @@ const NOT_REALLY_REQUIRED: ReadonlySet<string> = new Set([
 /** An empty list asks the server to forget who owns what. A StatefulSet's status always has its number of available pods. */
 const KEPT_WHEN_EMPTY: ReadonlySet<string> = new Set(['ObjectMeta.managedFields', 'StatefulSetStatus.availableReplicas']);
 
-const structs = new Map<string, StructSchema>();
-const structsOfKinds = new WeakMap<Pick<Kind, 'apiVersion' | 'kind'>, StructSchema>();
+interface Graph {
+  readonly structs: Map<string, StructSchema>;
+  readonly structsOfKinds: WeakMap<Pick<Kind, 'apiVersion' | 'kind'>, StructSchema>;
+}
 
-export function structOfKind(kind: Pick<Kind, 'apiVersion' | 'kind'>): StructSchema | undefined {
+const graphs = new Map<string | undefined, Graph>();
+
+function graphOf(release: Release | undefined): Graph {
+  let graph = graphs.get(release?.minor);
+  if (graph === undefined) graphs.set(release?.minor, (graph = { structs: new Map(), structsOfKinds: new WeakMap() }));
+  return graph;
+}
+
+export function structOfKind(kind: Pick<Kind, 'apiVersion' | 'kind'>, release?: Release): StructSchema | undefined {
+  const { structsOfKinds } = graphOf(release);
   let struct = structsOfKinds.get(kind);
   if (struct === undefined) {
     const name = structNameOfKind(kind);
-    struct = name === undefined ? undefined : structOf(name);
+    struct = name === undefined ? undefined : structOf(name, release);
     if (struct !== undefined) structsOfKinds.set(kind, struct);
   }
   return struct;
 }
 
-/** Finds a type by upstream's name, also for bodies that are not a kind: `structOf('Binding')`. */
-export function structOf(name: string): StructSchema | undefined {
+/** Finds a type by upstream's name, also for bodies that are not a kind: `structOf('Binding', release)`. */
+export function structOf(name: string, release?: Release): StructSchema | undefined {
+  const { structs } = graphOf(release);
   const known = structs.get(name);
   if (known !== undefined) return known;
   if (goFieldsOf(name) === undefined) return undefined;
@@ -97,8 +111,9 @@ export function structOf(name: string): StructSchema | undefined {
   const struct: StructSchema = { name, goName: plainName(name), fields, printedTimes };
   // Registered before its fields are read, because types can contain themselves.
   structs.set(name, struct);
-  for (const go of allFieldsOf(name)) {
-    const field = readField(name, go);
+  const oldest = new Map(allFieldsOf(name).map((go) => [go.name, go]));
+  for (const go of allFieldsOf(name, release)) {
+    const field = readField(name, go, oldest.get(go.name) ?? go, release);
     fields[field.name] = field;
     if (isPrintedTime(field)) printedTimes.push(field.name);
   }
@@ -106,8 +121,8 @@ export function structOf(name: string): StructSchema | undefined {
 }
 
 /** The fields of a struct, including those of embedded structs. */
-function allFieldsOf(struct: string): readonly GoField[] {
-  return (goFieldsOf(struct) ?? []).flatMap((field) => ('embedded' in field ? allFieldsOf(field.embedded) : field));
+function allFieldsOf(struct: string, release?: Release): readonly GoField[] {
+  return (goFieldsOf(struct, release) ?? []).flatMap((field) => ('embedded' in field ? allFieldsOf(field.embedded, release) : field));
 }
 
 /** Go prints unset times as null, even with omitempty, because they are structs. Times in metadata are omitted instead. */
@@ -141,10 +156,11 @@ export function emptyOf(scalar: Scalar): string | number | boolean | undefined {
   return scalar === 'int32' || scalar === 'int64' ? 0 : undefined;
 }
 
-function readField(owner: string, go: GoField): FieldSchema {
-  const { name, isRequired, isPointer } = go;
+/** Releases correct the mark `required` for OpenAPI, but the server behaves as before. So the oldest mark counts. */
+function readField(owner: string, go: GoField, { isRequired }: GoField, release?: Release): FieldSchema {
+  const { name, isPointer } = go;
   const key = `${owner}.${name}`;
-  const value = readValue(go.type);
+  const value = readValue(go.type, release);
   return {
     name,
     owner,
@@ -157,10 +173,10 @@ function readField(owner: string, go: GoField): FieldSchema {
 }
 
 /** `shownAs`: the name in messages, for a type that only gives another one a new name. */
-export function readValue(type: string, shownAs?: string): ValueSchema {
+export function readValue(type: string, release?: Release, shownAs?: string): ValueSchema {
   const [, key, rest = ''] = /^(?:map\[(\S+?)\]|\[\])(.+)$/.exec(type) ?? [];
   if (rest !== '') {
-    const item = readValue(rest.replace(/^\*/, ''));
+    const item = readValue(rest.replace(/^\*/, ''), release);
     return key === undefined
       ? { form: 'list', item, goType: shownAs ?? `[]${item.goType}` }
       : { form: 'map', item, goType: shownAs ?? `map[${readValue(key).goType}]${item.goType}` };
@@ -169,7 +185,7 @@ export function readValue(type: string, shownAs?: string): ValueSchema {
   if (scalar !== undefined) return { form: 'scalar', scalar: scalar.scalar, goType: shownAs ?? scalar.goType };
   const named = goNamed(type);
   const goType = shownAs ?? goTypeOf(type);
-  return named === undefined ? new StructValue(type, goType) : readValue(named.type, goType);
+  return named === undefined ? new StructValue(type, goType, release) : readValue(named.type, release, goType);
 }
 
 /** Reads its struct at the first use, because most types are never needed. */
@@ -177,15 +193,17 @@ class StructValue {
   readonly form = 'struct';
   readonly goType: string;
   readonly #name: string;
+  readonly #release: Release | undefined;
   #struct: StructSchema | undefined;
 
-  constructor(name: string, goType: string) {
+  constructor(name: string, goType: string, release: Release | undefined) {
+    this.#release = release;
     this.#name = name;
     this.goType = goType;
   }
 
   get struct(): StructSchema {
-    return (this.#struct ??= requireStruct(this.#name));
+    return (this.#struct ??= requireStruct(this.#name, this.#release));
   }
 }
 
@@ -198,8 +216,8 @@ function plainName(name: string): string {
   return name.slice(name.lastIndexOf('.') + 1);
 }
 
-function requireStruct(name: string): StructSchema {
-  const struct = structOf(name);
+function requireStruct(name: string, release?: Release): StructSchema {
+  const struct = structOf(name, release);
   if (struct === undefined) throw new Error(`go-types.json lacks ${name}`);
   return struct;
 }

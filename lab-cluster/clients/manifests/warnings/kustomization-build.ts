@@ -106,7 +106,7 @@ function objectOf(manifest: JsonMap, written: WrittenObject | undefined): KubeOb
   const earlier = converted.get(written) ?? [];
   const known = earlier.find((one) => isEqual(one.manifest, manifest));
   if (known !== undefined) return known.object;
-  const object = objectOfManifest(manifest);
+  const object = objectOfManifest(manifest, undefined, written.release);
   converted.set(written, [{ manifest, object }, ...earlier].slice(0, MAX_REMEMBERED));
   return object;
 }

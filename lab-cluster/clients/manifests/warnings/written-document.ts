@@ -1,5 +1,6 @@
 // One document of a file as the model of the application sees it: its valid objects, and the names of those that it cannot read.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { objectOfValidManifest } from '../../application/manifest-object.ts';
 import type { ObjectName } from '../../application/model-types.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../../kubectl/values.ts';
@@ -14,6 +15,7 @@ export interface WrittenObject {
   readonly object: KubeObject;
   /** The path of the object in its document. Only the items of a List have one. */
   readonly root: FieldPath;
+  readonly release: Release;
 }
 
 /** A document, and the offset of its text in the file. */
@@ -52,16 +54,18 @@ export interface Content {
 export class WrittenDocument {
   readonly text: string;
   readonly #reading: ManifestReading;
+  readonly #release: Release;
   #content: Content | undefined;
   #parsed: { readonly tree: YamlDocument | undefined } | undefined;
 
-  constructor(text: string, reading: ManifestReading) {
+  constructor(text: string, reading: ManifestReading, release: Release) {
+    this.#release = release;
     this.text = text;
     this.#reading = reading;
   }
 
   get content(): Content {
-    return (this.#content ??= contentOf(this.text, this.#reading));
+    return (this.#content ??= contentOf(this.text, this.#reading, this.#release));
   }
 
   /** The offset of its first error. */
@@ -75,7 +79,7 @@ export class WrittenDocument {
   }
 }
 
-function contentOf(text: string, { outline, problems, value }: ManifestReading): Content {
+function contentOf(text: string, { outline, problems, value }: ManifestReading, release: Release): Content {
   if (outline === undefined) return { objects: [], unreadable: [] };
   if (value === undefined) {
     // Of `web-{{ .Release.Name }}`, the outline has only the beginning.
@@ -96,9 +100,9 @@ function contentOf(text: string, { outline, problems, value }: ManifestReading):
       for (const [index, item] of items.entries()) collect(item, [...root, 'items', index], `${prefix}items[${index}]`);
       return;
     }
-    const object = rejected.has(field) ? undefined : objectOfValidManifest(manifest);
+    const object = rejected.has(field) ? undefined : objectOfValidManifest(manifest, release);
     if (object === undefined) unreadable.push(nameIn(manifest));
-    else objects.push({ manifest, object, root });
+    else objects.push({ manifest, object, root, release });
   };
   collect(value, [], '');
   return { objects, unreadable };

@@ -4,9 +4,12 @@
 // Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
 // later. The address range has its finalizer from the start, while upstream's controller adds it.
 import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
+import { builtInCatalogOf } from '../../../api/catalog.ts';
+import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { kindOf, kinds } from '../../../api/registry.ts';
+import { kindOf } from '../../../api/registry.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { isUnused, onFirstUse } from '../../client/unused-kinds.ts';
 import { newAuthenticationMap, storedAuthenticationMap } from './authentication-map.ts';
 import { fairnessObjects, type InitialObject } from './initial-fairness.ts';
 import { withIdentity } from './with-identity.ts';
@@ -35,6 +38,8 @@ const PRIORITIES: Readonly<Record<string, readonly [group: number, version: numb
   'node.k8s.io/v1': [16_300, 15],
   'discovery.k8s.io/v1': [16_200, 15],
   'flowcontrol.apiserver.k8s.io/v1': [16_100, 21],
+  'resource.k8s.io/v1': [16_200, 21],
+  'storagemigration.k8s.io/v1': [15_800, 15],
 };
 
 /** Creates all missing objects in one write. Those of the provider are created only in a new cluster, because users may delete them. Returns false if it failed. Needs a complete watch cache. */
@@ -45,7 +50,12 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   const rangeKind = kindOf(range.apiVersion, range.kind);
   const isNew =
     rangeKind !== undefined && server.cache.get(rangeKind, registryKey(rangeKind, undefined, range.metadata.name)) === undefined;
-  for (const object of [...apiServiceObjects(now), ...fairnessObjects(now), range, ...(isNew ? server.providerObjects : [])]) {
+  for (const object of [
+    ...apiServiceObjects(registeredKinds(server), now),
+    ...fairnessObjects(now),
+    range,
+    ...(isNew ? server.providerObjects : []),
+  ]) {
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined) continue;
     missing.push(withIdentity(server.sim, object));
@@ -54,7 +64,24 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;
 }
 
-function apiServiceObjects(now: string): readonly InitialObject[] {
+/** Simplified: in 1.34 the APIService of resource.k8s.io comes with the group's first object, so that saved histories stay valid. */
+function registeredKinds({ sim, release }: Server): readonly Kind[] {
+  return builtInCatalogOf(release).kinds.filter((kind) => release.has('AllApiServicesAtStart') || !isUnused(sim, kind));
+}
+
+export function registerOnFirstUse(server: Server): void {
+  const registered = new Set(registeredKinds(server).map(({ apiVersion }) => apiVersion));
+  function* register(kind: Kind, ctx: Context): Task<void> {
+    if (registered.has(kind.apiVersion)) return;
+    registered.add(kind.apiVersion);
+    yield* ensureInitialObjects(server, { span: ctx.span, background: true });
+  }
+  for (const kind of builtInCatalogOf(server.release).kinds) {
+    if (!registered.has(kind.apiVersion)) onFirstUse(server.sim, kind, (ctx) => server.sim.spawn(register(kind, ctx)));
+  }
+}
+
+function apiServiceObjects(kinds: readonly Kind[], now: string): readonly InitialObject[] {
   return [...new Set(kinds.map(({ apiVersion }) => apiVersion))].flatMap((apiVersion) => {
     const priorities = PRIORITIES[apiVersion];
     if (priorities === undefined) return [];

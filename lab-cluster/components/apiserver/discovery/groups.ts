@@ -26,6 +26,7 @@ const GROUP_ORDER = [
   'discovery.k8s.io',
   'resource.k8s.io',
   'flowcontrol.apiserver.k8s.io',
+  'storagemigration.k8s.io',
 ];
 
 export interface Group {

@@ -3,6 +3,7 @@ import type { Kind } from '../../../api/kind.ts';
 import { badRequest, requestTooLarge, unsupportedMediaType } from '../../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { jsonProblem } from '../../../api/shared/go/json-problem.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { duplicateKeys, keyCount, nestsDeeperThan } from './json-keys.ts';
 import { copyJson, inspectJson } from './json-value.ts';
 import { decodeProtobuf } from '../protobuf/decode-protobuf.ts';
@@ -37,10 +38,10 @@ export function mediaTypeOf(contentType: string): string {
 }
 
 /** Parses bytes: either protobuf, which typed clients send, or text. */
-export function parseBytes(bytes: Uint8Array, contentType: string, kind: Pick<Kind, 'kind'>): ReadBody {
+export function parseBytes(bytes: Uint8Array, contentType: string, kind: Pick<Kind, 'kind'>, release?: Release): ReadBody {
   if (mediaTypeOf(contentType) !== PROTOBUF) return parseBody(decodeUtf8(bytes), contentType, kind);
   if (bytes.length > MAX_BYTES) return { ok: false, status: requestTooLarge(MAX_BYTES) };
-  const decoded = decodeProtobuf(bytes);
+  const decoded = decodeProtobuf(bytes, release);
   if (decoded.ok) return { ok: true, value: { value: decoded.value, duplicates: [], isYaml: false } };
   return { ok: false, status: unrecognised(kind, decoded.problem, shownBytes(decodeUtf8(bytes))), problem: decoded.problem };
 }

@@ -42,10 +42,10 @@ const MAX_PROBLEMS = 100;
 export const TYPE_META = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 
 /** Returns the body as a private plain value, whatever its format is. */
-export function readBody(request: ApiRequest, kind: Pick<Kind, 'kind'>): ReadBody {
+export function readBody(request: ApiRequest, kind: Pick<Kind, 'kind'>, release?: Release): ReadBody {
   const { body } = request;
   if (typeof body === 'string') return parseBody(body, contentTypeOf(request), kind);
-  if (body instanceof Uint8Array) return parseBytes(body, contentTypeOf(request), kind);
+  if (body instanceof Uint8Array) return parseBytes(body, contentTypeOf(request), kind, release);
   return readValue(body, kind);
 }
 
@@ -73,7 +73,7 @@ type DecodeResult = { readonly ok: true; readonly value: Decoded } | (FailedDeco
 
 /** Returns the object in the version in which its kind is stored. */
 export function decodeObject(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): DecodeResult {
-  const body = readBody(request, kind);
+  const body = readBody(request, kind, release);
   if (!body.ok) return body;
   if (isMissing(request)) {
     const why = "couldn't get version/kind; json parse error: unexpected end of JSON input";

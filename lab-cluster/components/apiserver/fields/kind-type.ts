@@ -2,6 +2,7 @@
 // apiextensions-apiserver/pkg/controller/openapi/builder adds to resources.
 import type { JSONSchemaProps } from '../../../api/apiextensions/custom-resource-definition/types.ts';
 import type { Kind } from '../../../api/kind.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Scalar } from '../../../api/shared/schema/schema-types.ts';
 import {
   builtInType,
@@ -16,8 +17,9 @@ import {
 
 const roots = new WeakMap<JSONSchemaProps, ObjectType>();
 
-export function mergeTypeOf(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>): RootType {
-  return kind.custom === undefined ? builtInType(kind) : resourceType(kind.custom.schema);
+/** Only the check of a configuration needs a release. A stored object may have fields of another one. */
+export function mergeTypeOf(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>, release?: Release): RootType {
+  return kind.custom === undefined ? builtInType(kind, release) : resourceType(kind.custom.schema);
 }
 
 export function resourceType(schema: JSONSchemaProps): ObjectType {

@@ -1,6 +1,7 @@
 // Describes how the values of a kind are owned and merged: as structs, maps, lists with keys, sets, or as a whole. The
 // description is computed once from the schema. Models the typed schema of structured-merge-diff.
 import type { Kind } from '../../../api/kind.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type GoMarks, isAtomic } from '../../../api/shared/schema/go-types.ts';
 import {
   defaultOf,
@@ -74,8 +75,8 @@ export function typeOfField({ fields, rest }: ObjectType, name: string): MergeTy
 }
 
 /** The type of a built-in kind's objects. A kind without a schema has no known fields. */
-export function builtInType(kind: Pick<Kind, 'apiVersion' | 'kind'>): StructType {
-  const schema = structOfKind(kind);
+export function builtInType(kind: Pick<Kind, 'apiVersion' | 'kind'>, release?: Release): StructType {
+  const schema = structOfKind(kind, release);
   return schema === undefined ? UNKNOWN : structType(schema);
 }
 

@@ -1,6 +1,8 @@
 // The OpenAPI version 2 document of the whole API, for helm and for kubectl up to 1.28. Its parts are built at the first request.
-import { builtInCatalog } from '../../../api/catalog.ts';
+import { builtInCatalog, builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
+import { perRelease } from '../../../api/shared/releases/per-release.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { servedVersions } from '../discovery/groups.ts';
 import { customPart, merged, type Part } from './custom-parts.ts';
 import { pathOf } from './document-v3.ts';
@@ -11,7 +13,7 @@ import {
   CUSTOM_MEDIA_TYPES,
   describeAnswer,
   describeBody,
-  INFO,
+  infoOf,
   MEDIA_TYPES,
   SECURITY_SCHEMES,
   TEXT_TYPE,
@@ -29,30 +31,37 @@ export interface DocumentV2 {
   readonly security: readonly Schema[];
 }
 
-let document: DocumentV2 | undefined;
+const builtInDocument = perRelease(describe);
 const customParts = new WeakMap<Kind, Part>();
 
-export function documentV2({ customKinds } = builtInCatalog): DocumentV2 {
-  document ??= describe();
+export function documentV2({ customKinds, release } = builtInCatalog): DocumentV2 {
+  const document = builtInDocument(release);
   if (customKinds.length === 0) return document;
   const parts = customKinds.map((kind) => customPart(customParts, kind, 'v2', describePath));
   const { paths, schemas } = merged([...parts, { paths: document.paths, schemas: document.definitions }]);
   return { ...document, paths, definitions: schemas };
 }
 
-function describe(): DocumentV2 {
-  const collector = new SchemaCollector('v2');
+function describe(release: Release): DocumentV2 {
+  const collector = new SchemaCollector('v2', release);
   const paths: Record<string, Schema> = {};
-  for (const served of servedVersions()) {
+  for (const served of servedVersions(builtInCatalogOf(release))) {
     const tag = `${tagOf(served.group)}_${served.version}`;
     const resources = resourcesOperation(served, pathOf(served));
     paths[`/${resources.document}/`] = describeRoot(resources, collector);
     for (const item of served.kinds.flatMap(pathsOf)) paths[item.path] = describePath(item, tag, collector);
   }
-  for (const operation of rootOperations()) paths[`/${operation.document}/`] = describeRoot(operation, collector);
+  for (const operation of rootOperations(builtInCatalogOf(release))) paths[`/${operation.document}/`] = describeRoot(operation, collector);
   const ordered = Object.fromEntries(Object.entries(paths).sort(([left], [right]) => (left < right ? -1 : 1)));
   const security = [{ BearerToken: [] }];
-  return { swagger: '2.0', info: INFO, paths: ordered, definitions: collector.schemas, securityDefinitions: SECURITY_SCHEMES, security };
+  return {
+    swagger: '2.0',
+    info: infoOf(release),
+    paths: ordered,
+    definitions: collector.schemas,
+    securityDefinitions: SECURITY_SCHEMES,
+    security,
+  };
 }
 
 function describeRoot({ tag, description, operationId, types, schema }: RootOperation, collector: SchemaCollector): Schema {

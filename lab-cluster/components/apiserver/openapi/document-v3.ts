@@ -1,5 +1,8 @@
 // The OpenAPI version 3 document of one group version. Clients use it to explain, validate and merge objects.
+import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
+import { perRelease } from '../../../api/shared/releases/per-release.ts';
+import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import { type GroupVersion, servedVersions } from '../discovery/groups.ts';
 import { customPart, merged, type Part } from './custom-parts.ts';
 import { type Operation, type Parameter, type PathItem, pathsOf, tagOf } from './operations.ts';
@@ -9,7 +12,7 @@ import {
   CUSTOM_MEDIA_TYPES,
   describeAnswer,
   describeBody,
-  INFO,
+  infoOf,
   MEDIA_TYPES,
   SECURITY_SCHEMES,
   TEXT_TYPE,
@@ -18,20 +21,20 @@ import { resourcesOperation, type RootOperation, rootOperations } from './root-o
 import type { Schema } from './schema-description.ts';
 import { SchemaCollector } from './schemas.ts';
 
-const documents = new Map<string, object>();
+const documents = perRelease(() => new Map<string, object>());
 
 /**
  * `path` is, for example, `api/v1`, `apis/apps/v1`, `apis/apps` or `version`. A document is built at its first request and then
  * reused, because the registries do not change.
  */
-export function documentV3(path: string): object | undefined {
-  const known = documents.get(path);
+export function documentV3(path: string, release = BASE_RELEASE): object | undefined {
+  const known = documents(release).get(path);
   if (known !== undefined) return known;
-  const served = servedVersions().find((one) => pathOf(one) === path);
-  const root = served === undefined ? rootOperations().find((one) => one.document === path) : undefined;
+  const served = servedVersions(builtInCatalogOf(release)).find((one) => pathOf(one) === path);
+  const root = served === undefined ? rootOperations(builtInCatalogOf(release)).find((one) => one.document === path) : undefined;
   if (served === undefined && root === undefined) return undefined;
-  const document = served === undefined ? describeRoot(root as RootOperation) : describe(served);
-  documents.set(path, document);
+  const document = served === undefined ? describeRoot(root as RootOperation, release) : describe(served, release);
+  documents(release).set(path, document);
   return document;
 }
 
@@ -49,8 +52,8 @@ export function pathOf({ group, apiVersion }: Pick<GroupVersion, 'group' | 'apiV
   return group === '' ? `api/${apiVersion}` : `apis/${apiVersion}`;
 }
 
-function describe(served: GroupVersion): object {
-  const collector = new SchemaCollector('v3');
+function describe(served: GroupVersion, release: Release): object {
+  const collector = new SchemaCollector('v3', release);
   const items = served.kinds.flatMap(pathsOf).sort((left, right) => (left.path < right.path ? -1 : 1));
   const tag = `${tagOf(served.group)}_${served.version}`;
   const resources = resourcesOperation(served, pathOf(served));
@@ -58,14 +61,14 @@ function describe(served: GroupVersion): object {
     [`/${resources.document}/`]: describeRootPath(resources, collector),
     ...Object.fromEntries(items.map((item) => [item.path, describePath(item, tag, collector)])),
   };
-  return { openapi: '3.0.0', info: INFO, paths, components: { schemas: collector.schemas, securitySchemes: SECURITY_SCHEMES } };
+  return { openapi: '3.0.0', info: infoOf(release), paths, components: { schemas: collector.schemas, securitySchemes: SECURITY_SCHEMES } };
 }
 
-function describeRoot(operation: RootOperation): object {
-  const collector = new SchemaCollector('v3');
+function describeRoot(operation: RootOperation, release: Release): object {
+  const collector = new SchemaCollector('v3', release);
   const paths = { [`/${operation.document}/`]: describeRootPath(operation, collector) };
   const schemas = operation.schema === undefined ? {} : { schemas: collector.schemas };
-  return { openapi: '3.0.0', info: INFO, paths, components: { ...schemas, securitySchemes: SECURITY_SCHEMES } };
+  return { openapi: '3.0.0', info: infoOf(release), paths, components: { ...schemas, securitySchemes: SECURITY_SCHEMES } };
 }
 
 function describeRootPath({ tag, description, operationId, types, schema }: RootOperation, collector: SchemaCollector): Schema {

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { builtInCatalog } from '../../../api/catalog.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { servedVersions } from '../discovery/groups.ts';
@@ -34,7 +35,7 @@ const EXCEPT = /^DeleteOptions\/x-kubernetes-group-version-kind$|\/proxy\/(?:hea
 
 /** Upstream a separate server provides metrics, and the recorded cluster had none. */
 const builtIn = servedVersions().filter((served) => !pathOf(served).includes('metrics.k8s.io'));
-const roots = rootOperations()
+const roots = rootOperations(builtInCatalog)
   .map(({ document }) => document)
   .filter((document) => !document.includes('metrics.k8s.io'));
 const compared = builtIn.filter((served) => existsSync(join(folder, 'v3', fileOf(pathOf(served)))));
@@ -64,7 +65,7 @@ describe('OpenAPI version 2, compared with a real API server', () => {
     const names = Object.keys(ours).filter((name) => !name.includes('.metrics.'));
     expect(names.length).toBeGreaterThan(200);
     for (const name of names) compare(real.definitions[name], ours[name], name.split('.').at(-1) ?? '', found);
-    for (const { document } of rootOperations().filter((one) => roots.includes(one.document))) {
+    for (const { document } of rootOperations(builtInCatalog).filter((one) => roots.includes(one.document))) {
       compare(real.paths[`/${document}/`], paths[`/${document}/`], document, found);
     }
     expect(found).toEqual([]);

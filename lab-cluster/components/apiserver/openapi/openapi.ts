@@ -42,7 +42,10 @@ function answerV3(path: string, request: Asked, catalog: Catalog): ApiResponse {
   if (hash !== '' && hash !== revision.hash) return { ...NO_DOCUMENT, code: 301, headers: { location: addressOf(path, revision) } };
   const caching = hash === '' ? {} : { 'cache-control': 'public, immutable' };
   return answerUnlessCached(request, revision, 'Accept', (headers) =>
-    json(revision.kinds.length > 0 ? customDocumentV3(revision.kinds) : (documentV3(path) ?? {}), { ...headers, ...caching }),
+    json(revision.kinds.length > 0 ? customDocumentV3(revision.kinds) : (documentV3(path, catalog.release) ?? {}), {
+      ...headers,
+      ...caching,
+    }),
   );
 }
 

@@ -1,12 +1,13 @@
 // What both OpenAPI versions have in common: titles, media types, and the schema of each body.
+import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { servedVersions } from '../discovery/groups.ts';
 import { versionsKnownToBuilder } from './custom-operations.ts';
 import { CUSTOM_TYPE, type Operation } from './operations.ts';
 import type { Schema } from './schema-description.ts';
 import type { GroupVersionKind, SchemaCollector } from './schemas.ts';
 
-export const INFO = { title: 'Kubernetes', version: '1.34' };
 export const MEDIA_TYPES = ['application/json', 'application/vnd.kubernetes.protobuf', 'application/yaml'];
 export const TEXT_TYPE = 'text/plain';
 /** The type of sessions, and of bodies that can have any type. */
@@ -27,6 +28,10 @@ export const SECURITY_SCHEMES = { BearerToken: BEARER };
 const SCALE = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 
+export function infoOf({ minor }: Release): Schema {
+  return { title: 'Kubernetes', version: minor };
+}
+
 export function bodyTypes({ body, custom }: Operation): readonly string[] {
   if (custom === undefined) return body === 'Patch' ? PATCH_TYPES : [ANY_TYPE];
   return body === 'Patch' ? PATCH_TYPES.filter((type) => !type.includes('strategic')) : CUSTOM_MEDIA_TYPES;
@@ -36,7 +41,7 @@ export function bodyTypes({ body, custom }: Operation): readonly string[] {
 export function describeBody({ body = '', gvk, custom }: Operation, collector: SchemaCollector): string {
   if (body === 'Patch') return collector.refTo(collector.addStandard(`${META}.Patch`));
   if (body !== 'DeleteOptions') return collector.refTo(addObject(collector, body, gvk, custom));
-  const versions = custom === undefined ? servedVersions() : versionsKnownToBuilder();
+  const versions = custom === undefined ? servedVersions(builtInCatalogOf(collector.release)) : versionsKnownToBuilder();
   const kinds = versions.map(({ group, version }) => ({ group, version, kind: body }));
   return collector.refTo(collector.addType(body, kinds));
 }

@@ -1,5 +1,6 @@
 // Describes requests that concern no object: versions, groups, resources, the server's version, and the documents of the token
 // issuer. Both OpenAPI versions are written from these descriptions. Models apiserver/pkg/endpoints/discovery and pkg/routes.
+import type { Catalog } from '../../../api/catalog.ts';
 import { groups, type GroupVersion } from '../discovery/groups.ts';
 import { tagOf } from './operations.ts';
 import { MEDIA_TYPES } from './parts.ts';
@@ -20,8 +21,8 @@ export interface RootOperation {
 const DISCOVERY = { description: 'get available API versions', types: MEDIA_TYPES };
 
 /** In version 3, each of these has its own document. */
-export function rootOperations(): readonly RootOperation[] {
-  const named = groups().filter(({ name }) => name !== '');
+export function rootOperations(catalog: Catalog): readonly RootOperation[] {
+  const named = groups(catalog).filter(({ name }) => name !== '');
   return [
     {
       document: '.well-known/openid-configuration',

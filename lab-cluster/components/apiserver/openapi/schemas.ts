@@ -2,6 +2,7 @@
 // Models kube-openapi's generator and the extensions that client-go reads.
 // Simplified: the values of enumerations have no descriptions.
 import type { Kind } from '../../../api/kind.ts';
+import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import { definitionName, type GoMarks, goNamed, isAtomic, isUnion } from '../../../api/shared/schema/go-types.ts';
 import {
   defaultOf,
@@ -42,10 +43,12 @@ export interface GroupVersionKind {
 
 /** Collects the schemas that a document needs, with all schemas that they refer to. */
 export class SchemaCollector {
+  readonly release: Release;
   readonly #dialect: Dialect;
   readonly #schemas = new Map<string, Schema>();
 
-  constructor(dialect: Dialect) {
+  constructor(dialect: Dialect, release = BASE_RELEASE) {
+    this.release = release;
     this.#dialect = dialect;
   }
 
@@ -125,9 +128,9 @@ export class SchemaCollector {
   }
 
   #describe(type: string): Schema {
-    const struct = structOf(type);
+    const struct = structOf(type, this.release);
     const fields = Object.values(struct?.fields ?? {}).sort((left, right) => (left.name < right.name ? -1 : 1));
-    const required = requiredOf(type);
+    const required = requiredOf(type, this.release);
     return {
       ...described(type),
       type: 'object',
@@ -142,12 +145,15 @@ export class SchemaCollector {
   #property(field: FieldSchema): Schema {
     const { owner, name, value, go } = field;
     const { atomic, granular, replace, retainKeys } = go.marks;
-    const words = enumOf(go.type);
+    const words = enumOf(go.type, this.release);
     const description = prose(`${owner}.${name}`) + (words === undefined ? '' : listed(words));
     const schema =
       name === 'fieldsV1'
         ? this.#reference(this.addStandard(`${META}.FieldsV1`), description, false)
-        : withItemWords(this.#value(value, description, isAlwaysThere(field)), enumOf(go.type.replace(/^(\[\]|map\[\w+\])/, '')));
+        : withItemWords(
+            this.#value(value, description, isAlwaysThere(field)),
+            enumOf(go.type.replace(/^(\[\]|map\[\w+\])/, ''), this.release),
+          );
     const zero = this.#dialect === 'v3' && value.form === 'scalar' ? defaultOf(field) : undefined;
     const isList = value.form === 'list';
     return {
@@ -199,8 +205,8 @@ export class SchemaCollector {
 }
 
 /** The values in alphabetical order. Undefined if the type also accepts others. */
-function enumOf(type: string): readonly string[] | undefined {
-  const named = UNLISTED_ENUMS.has(type) ? undefined : goNamed(type);
+function enumOf(type: string, release: Release): readonly string[] | undefined {
+  const named = UNLISTED_ENUMS.has(type) ? undefined : goNamed(type, release);
   return named?.isEnum === true ? named.constants.toSorted() : undefined;
 }
 
@@ -278,6 +284,6 @@ function listExtensions({ keys, merge, retainKeys, set }: GoMarks): Schema {
 }
 
 /** The fields that the schema marks as required, in the order of the Go struct. */
-function requiredOf(type: string): readonly string[] {
-  return Object.values(structOf(type)?.fields ?? {}).flatMap(({ name, go }) => (go.isRequired ? name : []));
+function requiredOf(type: string, release: Release): readonly string[] {
+  return Object.values(structOf(type, release)?.fields ?? {}).flatMap(({ name, go }) => (go.isRequired ? name : []));
 }

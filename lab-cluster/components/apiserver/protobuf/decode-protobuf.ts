@@ -1,6 +1,7 @@
 // Decodes a protobuf body to the value that the same object has in JSON. After that it is handled like any other body.
 // Models apimachinery/pkg/runtime/serializer/protobuf and the generated Unmarshal methods.
 import { append } from '../../../api/shared/append.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import {
   type FieldSchema,
   type Scalar,
@@ -30,21 +31,22 @@ const LATEST_SECOND = 253_402_300_799;
 const MAX_DEPTH = 100;
 let depth = 0;
 
-export function decodeProtobuf(body: Uint8Array): Decoded {
+/** As in Go, fields that the release lacks are skipped without a word. */
+export function decodeProtobuf(body: Uint8Array, release?: Release): Decoded {
   depth = 0;
   if (MAGIC.some((byte, index) => body[index] !== byte)) {
     const problem = `provided data does not appear to be a protobuf message, expected prefix [${MAGIC.join(' ')}]`;
     return { ok: false, problem };
   }
   try {
-    return { ok: true, value: readEnvelope(body.subarray(MAGIC.length)) };
+    return { ok: true, value: readEnvelope(body.subarray(MAGIC.length), release) };
   } catch (stop) {
     if (stop instanceof Malformed) return { ok: false, problem: stop.message };
     throw stop;
   }
 }
 
-function readEnvelope(bytes: Uint8Array): Record<string, unknown> {
+function readEnvelope(bytes: Uint8Array, release?: Release): Record<string, unknown> {
   let apiVersion = '';
   let kind = '';
   let raw: Uint8Array = new Uint8Array();
@@ -57,15 +59,15 @@ function readEnvelope(bytes: Uint8Array): Record<string, unknown> {
     });
   });
   const object: Record<string, unknown> = { apiVersion, kind };
-  const struct = structNamed(apiVersion, kind);
+  const struct = structNamed(apiVersion, kind, release);
   if (struct !== undefined) readMessage(raw, struct, struct.name, object);
   return object;
 }
 
 /** Options and bodies of subresources are not kinds of the registry. Their structs are found by name, with or without the group. */
-function structNamed(apiVersion: string, kind: string): StructSchema | undefined {
+function structNamed(apiVersion: string, kind: string, release?: Release): StructSchema | undefined {
   const group = /^([a-z]+)[^/]*\//.exec(apiVersion)?.[1] ?? '';
-  return structOfKind({ apiVersion, kind }) ?? structOf(`${group}.${kind}`) ?? structOf(kind);
+  return structOfKind({ apiVersion, kind }, release) ?? structOf(`${group}.${kind}`, release) ?? structOf(kind, release);
 }
 
 /** Reads the fields of the message `type` into `target`, a value of `struct`. */

@@ -18,7 +18,7 @@ export function conformObject(
   known?: KubeObject,
   reader?: ShapeReader,
 ): ConformResult {
-  if (known === undefined) return withParts(kind, conformToKind(kind, value, release, reader));
+  if (known === undefined) return withParts(kind, conformToKind(kind, value, release, reader), release);
   const before = known as unknown as Readonly<Record<string, unknown>>;
   const changed: Record<string, unknown> = { apiVersion: value['apiVersion'], kind: value['kind'] };
   for (const key of Object.keys(value)) if (value[key] !== before[key]) changed[key] = cloneValue(value[key]);
@@ -30,14 +30,14 @@ export function conformObject(
     if (value[key] === before[key]) object[key] = value[key];
     else if (Object.hasOwn(fresh, key)) object[key] = fresh[key];
   }
-  return withParts(kind, { ok: true, value: { object: object as unknown as KubeObject, unknown: shaped.value.unknown } });
+  return withParts(kind, { ok: true, value: { object: object as unknown as KubeObject, unknown: shaped.value.unknown } }, release);
 }
 
 /** In Go a spec and a status always exist, even if they are empty. Later code relies on this. */
-function withParts(kind: Kind, shaped: ConformResult): ConformResult {
+function withParts(kind: Kind, shaped: ConformResult, release: Release): ConformResult {
   if (!shaped.ok) return shaped;
   const draft = shaped.value.object as unknown as Record<string, unknown>;
-  const fields = structOfKind(kind)?.fields;
+  const fields = structOfKind(kind, release)?.fields;
   if (fields?.['spec'] !== undefined) draft['spec'] ??= {};
   if (fields?.['status'] !== undefined) draft['status'] ??= {};
   draft['metadata'] ??= {};

@@ -1,5 +1,6 @@
 // Converts objects and lists to other representations: the Table that `kubectl get` prints, or only the metadata.
 // Models apiserver/pkg/endpoints/handlers/response.go and pkg/printers.
+import { perRelease } from '../../../api/shared/releases/per-release.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
 import { fieldOfColumn } from '../../../api/shared/schema/column-fields.ts';
 import { columnsOf, type Kind, type RowCondition } from '../../../api/kind.ts';
@@ -201,13 +202,11 @@ function includedObject(kind: Kind, object: KubeObject, form: AsTable): KubeObje
   return form.includeObject === 'Object' ? asServed(kind, object) : metadataOf(object, form.version);
 }
 
-const definitions = new WeakMap<Release, WeakMap<Kind, readonly object[]>>();
+const definitions = perRelease(() => new WeakMap<Kind, readonly object[]>());
 
 /** Uses upstream's description if the column shows a field. The definitions are cached, because they never change. */
 function definitionsOf(kind: Kind, release: Release): readonly object[] {
-  let ofRelease = definitions.get(release);
-  if (ofRelease === undefined) definitions.set(release, (ofRelease = new WeakMap()));
-  let known = ofRelease.get(kind);
+  let known = definitions(release).get(kind);
   if (known === undefined) {
     const headed = columnsOf(kind, release).filter(({ name }) => name !== '');
     known = headed.map(({ name, type, format, description, priority }) => {
@@ -215,7 +214,7 @@ function definitionsOf(kind: Kind, release: Release): readonly object[] {
       const words = field === undefined ? '' : prose(field);
       return { name, type, format: format ?? '', description: words === '' ? description : words, priority };
     });
-    ofRelease.set(kind, known);
+    definitions(release).set(kind, known);
   }
   return known;
 }

@@ -9,6 +9,7 @@ import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { isStored } from '../../../api/stored-version.ts';
 import { done, requeueAfter, retry, type Outcome } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
+import { isUnused } from '../../client/unused-kinds.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { deleteAggregated } from './namespace-aggregated.ts';
 import { discoveryProblem, namespaceConditions, type Content } from './namespace-conditions.ts';
@@ -82,6 +83,7 @@ function* deleteContent(tools: Tools, ctx: Context, namespace: string, resources
   const failures: Status[] = [];
   const finalizers = new Map<string, number>();
   for (const kind of resources) {
+    if (isUnused(tools.sim, kind)) continue;
     const deleted = yield* tools.client.deleteCollection(ctx, kind, namespace, { propagationPolicy: 'Background' });
     if (!deleted.ok) {
       // A definition may have been deleted in the meantime.

@@ -37,6 +37,7 @@ export const minor35 = defineMinor({
   },
   changes: [
     // API server
+    'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     // pods and nodes
     // controllers and scheduler
     // devices

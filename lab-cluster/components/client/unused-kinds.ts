@@ -1,0 +1,43 @@
+// Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and so save the
+// requests about it. Saved histories from before the lab had the kind stay valid, too.
+// Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a message.
+import type { Kind } from '../../api/kind.ts';
+import type { Context, Sim } from '../../base/sim/sim.ts';
+
+interface Sleeper {
+  readonly resource: string;
+  readonly wake: (cause: Context) => void;
+}
+
+interface Usage {
+  readonly used: Set<string>;
+  /** By process, so that a restart releases those of the run before. `run` is its memory. */
+  readonly waiting: Map<string, { readonly run: unknown; readonly sleepers: Sleeper[] }>;
+}
+
+const SLOT = 'used kinds';
+
+export function isUnused(sim: Pick<Sim, 'surroundings'>, { needs, resource }: Kind): boolean {
+  return needs !== undefined && !usageIn(sim).used.has(resource);
+}
+
+/** `wake` runs in the API server's turn, even after its own process has ended. So it should only spawn a task. */
+export function onFirstUse(sim: Sim, { resource }: Kind, wake: Sleeper['wake']): void {
+  const { waiting } = usageIn(sim);
+  const key = `${sim.machine.name} ${sim.name}`;
+  const known = waiting.get(key);
+  if (known?.run === sim.memory) known.sleepers.push({ resource, wake });
+  else waiting.set(key, { run: sim.memory, sleepers: [{ resource, wake }] });
+}
+
+export function noteUse(sim: Sim, kind: Kind, cause: Context): void {
+  if (!isUnused(sim, kind)) return;
+  const { used, waiting } = usageIn(sim);
+  used.add(kind.resource);
+  for (const { sleepers } of waiting.values()) for (const { resource, wake } of sleepers) if (resource === kind.resource) wake(cause);
+}
+
+function usageIn({ surroundings }: Pick<Sim, 'surroundings'>): Usage {
+  if (!surroundings.has(SLOT)) surroundings.set(SLOT, { used: new Set(), waiting: new Map() } satisfies Usage);
+  return surroundings.get(SLOT) as Usage;
+}
