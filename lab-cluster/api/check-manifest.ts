@@ -7,8 +7,11 @@ import { fieldAt } from './field-lookup.ts';
 import type { Kind } from './kind.ts';
 import { bundledProject, isSetLater, isSureTypo, mayBeFieldElsewhere } from './known/other-releases.ts';
 import { projectOf } from './known/projects.ts';
-import { laterField, laterKind, laterValue } from './later-releases.ts';
+import { type ManifestProblem, ofOtherVersion, problem } from './manifest-problem.ts';
 import { isServedGroup, kindOf } from './registry.ts';
+import { lostFields } from './release-notes/lost-fields.ts';
+import { withReleaseNotes } from './release-notes/release-notes.ts';
+import { absentKindNote, isNewValue } from './release-notes/schema-notes.ts';
 import { fieldErrorBody, type FieldError } from './shared/errors/field-errors.ts';
 import type { StatusCause } from './shared/errors/status.ts';
 import { nearestName } from './shared/names/nearest-name.ts';
@@ -18,24 +21,6 @@ import type { Release } from './shared/releases/release.ts';
 import { type Path, parsePath, printPath, valueAt } from './shared/schema/field-path.ts';
 import { type ShapeProblem, checkShape, conformShape } from './shared/schema/schema.ts';
 import { checkCreate } from './validate-object.ts';
-
-export interface ManifestProblem {
-  /** The position, as steps into the document. The last steps may be missing in the document. */
-  readonly path: (string | number)[];
-  /** The same position, as the server prints it. */
-  readonly field: string;
-  /** The server's message, without the field. */
-  readonly message: string;
-  readonly severity: 'error' | 'warning';
-  /** The replacement: a field's name, a kind, an apiVersion or a value, depending on `reason`. */
-  readonly suggestion?: string;
-  /** NoMatch, NotAnObject, UnknownField, TypeMismatch, Malformed, Warning, or the type of the server's error, like FieldValueRequired. */
-  readonly reason: string;
-  /** A later release of Kubernetes accepts this. So it is no typo, and has no quick fix. */
-  readonly isOfLaterRelease?: true;
-  /** Another release of this project may accept what our schema lacks. So it is a warning, and has no quick fix. */
-  readonly otherReleaseOf?: string;
-}
 
 /** Finds all problems in one document. Those that prevent decoding come first. Never throws, for any input. */
 export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuiltIn): readonly ManifestProblem[] {
@@ -50,7 +35,7 @@ export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuil
   const kind = catalog.kindOf(apiVersion, name);
   return kind === undefined
     ? [noBundledMatch(catalog, apiVersion, name) ?? noMatch(catalog, apiVersion, name)]
-    : checkObject(kind, object, catalog.release);
+    : withReleaseNotes(kind, catalog.release, (release) => checkObject(kind, object, release));
 }
 
 /** How the lab's implementation of this kind differs from Kubernetes. */
@@ -91,8 +76,8 @@ function noMatchMessage(apiVersion: string, name: string): string {
 /** kubectl's message for an unknown kind, with the most similar kind or version. */
 function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestProblem {
   const message = noMatchMessage(apiVersion, name);
-  const later = laterKind({ apiVersion, kind: name });
-  if (later !== undefined) return ofLaterRelease(problem(['apiVersion'], message, 'NoMatch'), later);
+  const later = absentKindNote({ apiVersion, kind: name }, catalog.release);
+  if (later !== undefined) return ofOtherVersion(problem(['apiVersion'], message, 'NoMatch'), later);
   const named = catalog.kinds.filter((kind) => kind.kind === name);
   const versions = named.map((kind) => kind.apiVersion);
   // Groups of custom resources contain a dot. So a group without a dot is either built in or misspelt.
@@ -112,9 +97,8 @@ function noMatch(catalog: Catalog, apiVersion: string, name: string): ManifestPr
   if (similar !== undefined) return suggested('kind', similar, !isBuiltIn);
   const at = siblings.length > 0 ? 'kind' : 'apiVersion';
   if (isBuiltIn) return problem([at], message, 'NoMatch');
-  // This is a custom resource or a kind that the lab does not implement, so it is not the author's error.
-  const why = group === 'resource.k8s.io' ? 'this lab does not serve it' : NO_DEFINITION;
-  return { ...problem([at], `${message}: ${why}`, 'NoMatch'), severity: 'warning' };
+  // This is a custom resource, so it is not the author's error.
+  return { ...problem([at], `${message}: ${NO_DEFINITION}`, 'NoMatch'), severity: 'warning' };
 }
 
 const NO_DEFINITION =
@@ -123,14 +107,14 @@ const NO_DEFINITION =
 function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, release: Release): readonly ManifestProblem[] {
   const shape = kind.custom === undefined ? checkShape(kind, object, release) : checkCustomShape(kind.custom.schema, object);
   const project = bundledProject(kind);
-  const problems = shape.map((one) => {
+  const problems = shape.map((one): ManifestProblem => {
     if (project !== undefined && one.what === 'unknown' && mayBeFieldElsewhere(kind, one))
       return ofOtherRelease(shapeProblem(one), project);
-    const later = one.what === 'unknown' ? laterField(kind, one.path) : undefined;
-    return later === undefined ? shapeProblem(one) : ofLaterRelease(shapeProblem(one), later);
+    const isElsewhere = one.what === 'unknown' && kind.custom === undefined && fieldAt(kind, one.path) !== undefined;
+    return isElsewhere ? { ...shapeProblem(one), isOfOtherVersion: true } : shapeProblem(one);
   });
   if (shape.some((one) => one.what !== 'unknown')) return problems;
-  const misspelt = shape.filter((_, index) => problems[index]?.isOfLaterRelease !== true && problems[index]?.otherReleaseOf === undefined);
+  const misspelt = shape.filter((_, index) => problems[index]?.isOfOtherVersion !== true && problems[index]?.otherReleaseOf === undefined);
   const draft = draftOf(kind, object, misspelt, release);
   kind.assignForCheck?.(draft);
   const { errors: all, warnings } = checkCreate(kind, draft, release);
@@ -147,7 +131,16 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, rele
   }
   // The only warnings are about the names of finalizers, which these projects prescribe.
   for (const warning of project === undefined ? warnings : []) problems.push(warningProblem(warning));
-  return problems;
+  const lost = kind.custom === undefined ? lostFields(object, draft) : [];
+  return lost.length === 0 ? problems : [...problems, ...dropProblems(kind, draftOf(kind, object, misspelt, release), lost, release)];
+}
+
+/** Decoding and defaults also remove fields, such as a Secret's `stringData`. Only those that the server removes later count as dropped. */
+function dropProblems(kind: Kind, draft: KubeObject, lost: readonly Path[], release: Release): readonly ManifestProblem[] {
+  kind.setDefaults?.(draft, release);
+  return lost
+    .filter((path) => valueAt(draft, path) !== undefined)
+    .map((path) => ({ ...problem(path, '', 'Dropped'), severity: 'warning' }));
 }
 
 /** A rule such as "set one provider" does not see a field that our schema lacks. */
@@ -200,8 +193,8 @@ function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestPr
   const near = typeof error.value === 'string' ? nearestName(error.value, supported) : undefined;
   const suggestion = near ?? (supported.length > 0 ? fieldAt(kind, path)?.values[0] : undefined);
   const found: ManifestProblem = { ...problem(path, fieldErrorBody(error), error.type), field };
-  const later = typeof error.value === 'string' ? laterValue(kind, path, error.value) : undefined;
-  if (later !== undefined) return ofLaterRelease(found, later);
+  const isNew = error.type === 'FieldValueNotSupported' && isNewValue(kind, path, valueAt(object, path));
+  if (isNew) return { ...found, isOfOtherVersion: true };
   // The simulated cluster has only IPv4, but the user's may have IPv6, too.
   if (kind.custom === undefined && NEEDS_IPV6.test(error.detail)) return { ...found, severity: 'warning' };
   const project = bundledProject(kind);
@@ -214,10 +207,6 @@ function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestPr
 
 function ofOtherRelease(found: ManifestProblem, project: string): ManifestProblem {
   return { ...found, severity: 'warning', otherReleaseOf: project };
-}
-
-function ofLaterRelease({ suggestion: _, ...found }: ManifestProblem, sentence: string): ManifestProblem {
-  return { ...found, message: `${found.message}. ${sentence}`, isOfLaterRelease: true };
 }
 
 /** Finds the position in the document `object` that a cause in the server's Status is about. */
@@ -236,10 +225,6 @@ function warningProblem(text: string): ManifestProblem {
   const match = /^([\w.[\]/-]+): (.*)$/s.exec(text);
   const path = match === null ? [] : parsePath(match[1] ?? '');
   return { ...problem(path, match?.[2] ?? text, 'Warning'), severity: 'warning' };
-}
-
-function problem(path: Path, message: string, reason: string): ManifestProblem {
-  return { path: [...path], field: printPath(path), message, severity: 'error', reason };
 }
 
 function below(prefix: Path, one: ManifestProblem): ManifestProblem {

@@ -1,16 +1,30 @@
 // Finds the facts about a position in a document of any kind: built-in kinds have them in their Go types, custom ones in their schema.
+import { type CatalogFor, kindOfType, type TypeName } from './custom/catalog-for.ts';
 import { type CustomPlace, innermostNode, limitsOf, placeInSchema, typeName } from './custom/schema/lookup.ts';
 import type { Kind } from './kind.ts';
+import { perRelease } from './shared/releases/per-release.ts';
+import { BASE_RELEASE } from './shared/releases/release.ts';
 import type { Path } from './shared/schema/field-path.ts';
 import * as builtIn from './shared/schema/schema-lookup.ts';
-import type { FieldFacts } from './shared/schema/schema-lookup.ts';
+import type { FieldFacts, KindInRelease } from './shared/schema/schema-lookup.ts';
 import type { ValueSchema } from './shared/schema/schema-types.ts';
 
 /** A kind, or only its names if it is built in. */
-export type Typed = Pick<Kind, 'apiVersion' | 'kind' | 'custom'>;
+export type Typed = KindInRelease & Pick<Kind, 'custom' | 'setDefaults'>;
 
 /** Has the fields that all resources share. */
 const ANY_RESOURCE = { apiVersion: 'v1', kind: 'ConfigMap' };
+
+const inRelease = perRelease(() => new WeakMap<TypeName, Typed>());
+
+/** The kind with the fields that it has in the release of the catalogs. */
+export function typedOf(names: TypeName, catalogFor: CatalogFor): Typed {
+  const { release = BASE_RELEASE } = catalogFor;
+  const kind = kindOfType(names, catalogFor) ?? names;
+  const typed = inRelease(release).get(kind) ?? { ...kind, release };
+  inRelease(release).set(kind, typed);
+  return typed;
+}
 
 /** The field at `path`. For an index or a key of a map, it is the field that holds the list or map. */
 export function fieldAt(kind: Typed, path: Path): FieldFacts | undefined {

@@ -10,7 +10,7 @@ const MATERIAL = [
     'Kubernetes, copyright The Kubernetes Authors. Taken from the npm packages `@kubernetes/client-node` and `kubernetes-types`',
   ],
   [
-    'The names, types, order and protobuf numbers of fields (`go-types.json` and `later-releases.json`, in the bundles)',
+    'The names, types, order and protobuf numbers of fields (`go-types.json`, in the bundles)',
     'Kubernetes, copyright The Kubernetes Authors. Generated from its Go types',
   ],
   [

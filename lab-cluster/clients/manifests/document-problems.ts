@@ -1,6 +1,6 @@
 // Finds all problems of one manifest: first those of its layout, then those of the object that the repaired text describes.
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { upperFirst } from '../../base/text/phrases.ts';
-import type { ManifestProblem } from '../../api/check-manifest.ts';
 import { formAt, type Typed } from '../../api/field-lookup.ts';
 import { isMap, stringAt } from '../kubectl/values.ts';
 import { parseYaml, type ReadDocument, readDocument } from '../kubectl/yaml-documents.ts';

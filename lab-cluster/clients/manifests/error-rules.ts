@@ -1,5 +1,5 @@
 // Names the problems that are not warnings about an application, for the output of `kubelab check`. The names never change.
-import type { ManifestProblem } from '../../api/check-manifest.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 
 export const ERROR_RULES = {
   'yaml-syntax': 'The YAML cannot be read as it was meant.',
@@ -9,6 +9,8 @@ export const ERROR_RULES = {
   'wrong-type': 'A value has the wrong type.',
   'invalid-value': 'The API server rejects a value.',
   'api-warning': 'The API server accepts the object with a warning.',
+  'dropped-field': 'The API server accepts the object, but silently drops a field.',
+  'other-version': 'Another version of Kubernetes rejects or drops this, or warns about it.',
   'other-release': 'The bundled schema lacks a field or a value that another release of its project may have.',
   'invalid-file': 'A file or a document cannot be used.',
   'render-error': 'A chart or an overlay cannot be rendered.',
@@ -27,6 +29,8 @@ const BY_REASON: Readonly<Record<string, ErrorRule>> = {
   TypeMismatch: 'wrong-type',
   FieldValueTypeInvalid: 'wrong-type',
   Warning: 'api-warning',
+  Dropped: 'dropped-field',
+  OtherVersion: 'other-version',
 };
 
 export function ruleOfFinding({ reason, severity, suggestion, otherReleaseOf }: ManifestProblem): ErrorRule {

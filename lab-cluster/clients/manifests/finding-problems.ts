@@ -1,7 +1,7 @@
 // Converts the mistakes of an object to problems in its text, each with a sentence, a mark and quick fixes. Pure functions.
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { ManifestProblem } from '../../api/check-manifest.ts';
 import { formAt } from '../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { valueAt } from '../kubectl/values.ts';
 import { topMap, type YamlDocument } from '../kubectl/yaml-documents.ts';
 import { ruleOfFinding } from './error-rules.ts';
@@ -31,8 +31,9 @@ export function findingProblems(text: string, document: YamlDocument, value: unk
         : [];
     const fixes = all.filter(({ title }, at) => all.findIndex((other) => other.title === title) === at);
     const range = markOf(text, document, mistake) ?? wholeStart(text, document);
-    // The notes about kinds that cannot be checked are our own.
-    const isOwn = verdictOf(finding).isUnchecked === true || finding.otherReleaseOf !== undefined;
+    // The notes about kinds that cannot be checked, and about other versions, are our own.
+    const isOwn =
+      verdictOf(finding).isUnchecked === true || finding.otherReleaseOf !== undefined || finding.message === finding.releaseNote;
     const original = explanation && !isOwn && originalOf([mistake, ...mistake.others].map((each) => each.finding));
     return {
       ...range,
@@ -77,7 +78,7 @@ const MAX_ORIGINAL_LENGTH = 600;
 export function originalOf(findings: readonly ManifestProblem[]): string {
   const lines = findings.slice(0, MAX_ORIGINALS).map((finding) => {
     const message = finding.reason.startsWith('FieldValue') || finding.reason === 'Warning' ? serverMessage(finding) : finding.message;
-    const line = message.replace(/(?:[\r\n]|\. Kubernetes has this |: the API server drops it).*/s, '');
+    const line = message.replace(`. ${finding.releaseNote}`, '').replace(/(?:[\r\n]|: the API server drops it).*/s, '');
     return line.length > MAX_ORIGINAL_LENGTH ? `${line.slice(0, MAX_ORIGINAL_LENGTH)}…` : line;
   });
   return [...new Set(lines)].join('\n');
@@ -105,6 +106,7 @@ function markOf(text: string, document: YamlDocument, mistake: Mistake): Range |
   const place = placeOf(document, finding.path);
   const { node, key, value, complete } = place;
   if (!complete) return (node === document.contents ? placeOf(document, ['kind']).value : undefined) ?? underline(place, text);
+  if (finding.reason === 'Dropped' && typeof path.at(-1) === 'string') return key;
   const isKey = quotedValue(mistake) === path.at(-1) && valueAt(object, path) !== path.at(-1);
   if (finding.reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap' || isKey) return key;
   if (isWrongType(finding) && formAt(kind, path) !== 'scalar' && (isMap(node) || isSeq(node))) return value && firstLine(text, value);

@@ -1,6 +1,6 @@
 // The result of reading a YAML file: its documents and problems, as plain data with offsets into the text.
 import type { CatalogFor, TypeName } from '../../api/custom/catalog-for.ts';
-import type { ManifestProblem } from '../../api/check-manifest.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import type { Outcome } from '../application/model-types.ts';
 import type { ErrorRule } from './error-rules.ts';
 import type { Range } from './field-ranges.ts';

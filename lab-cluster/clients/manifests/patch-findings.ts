@@ -1,5 +1,5 @@
 // Filters findings for a kustomize patch. A patch is only part of an object, so missing fields are not errors.
-import type { ManifestProblem } from '../../api/check-manifest.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { isMap, valueAt } from '../kubectl/values.ts';
 
 /** Rules about a single value. Other rules compare several fields, and the patched object may contain those. */
@@ -10,6 +10,7 @@ const ABOUT_ONE_VALUE: ReadonlySet<string> = new Set([
   'FieldValueNotSupported',
   'FieldValueTypeInvalid',
   'NoMatch',
+  'Dropped',
 ]);
 
 export function findingsInPatch(findings: readonly ManifestProblem[], patch: unknown): readonly ManifestProblem[] {

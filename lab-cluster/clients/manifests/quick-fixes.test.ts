@@ -50,5 +50,5 @@ test.each([
   manifest('MutatingAdmissionPolicy', 'a', '', 'admissionregistration.k8s.io/v1'),
 ])('offers no fix for what a later release accepts: %#', (text) => {
   const found = readManifest(text, checkManifest).problems.map(({ message, fixes }) => [message.split('; ').at(-1), fixes]);
-  expect(found).toEqual([['this cluster is 1.34.', []]]);
+  expect(found).toEqual([[expect.stringMatching(/is rejected in (Kubernetes )?1\.34/), []]]);
 });

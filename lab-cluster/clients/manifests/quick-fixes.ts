@@ -2,9 +2,9 @@
 import { isScalar } from 'yaml';
 import { placeInSchema } from '../../api/custom/schema/lookup.ts';
 import { fieldAt, type Typed, fieldsAt } from '../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { encodeBase64 } from '../../base/text/base64.ts';
 import type { FieldFacts } from '../../api/shared/schema/schema-lookup.ts';
-import type { ManifestProblem } from '../../api/check-manifest.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import type { YamlDocument } from '../kubectl/yaml-documents.ts';
 import { exampleValue } from './assist/custom-examples.ts';
@@ -30,7 +30,7 @@ interface Correction {
 export function quickFixes(text: string, document: YamlDocument, value: unknown, { finding, intent, kind: type }: Mistake): readonly Fix[] {
   const root = finding.path[0] === 'items' ? finding.path.slice(0, 2) : [];
   const object = valueAt(value, root);
-  if (!isMap(object) || finding.isOfLaterRelease === true) return [];
+  if (!isMap(object) || finding.isOfOtherVersion === true) return [];
   if (finding.reason === 'UnknownField') {
     // Without its `sops` field, an encrypted file can never be decrypted.
     const change = intent.type !== 'rename' && finding.path.at(-1) !== 'sops' ? removeField(text, document, finding.path) : undefined;

@@ -1,7 +1,8 @@
 // Reads one YAML document as a manifest, and returns its outline and problems. Offsets start at the beginning of the document.
 import { type CatalogFor, kindOfType, onlyBuiltIn } from '../../api/custom/catalog-for.ts';
-import { type ManifestProblem, simplificationOf } from '../../api/check-manifest.ts';
+import { simplificationOf } from '../../api/check-manifest.ts';
 import { bundledProject } from '../../api/known/other-releases.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import { hasEncrypted, isSops } from '../application/sops.ts';
 import { isMap, type JsonMap, stringAt, valueAt } from '../kubectl/values.ts';
 import { isTemplate, isTooDense, readDocument } from '../kubectl/yaml-documents.ts';

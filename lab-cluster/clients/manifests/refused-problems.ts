@@ -1,6 +1,7 @@
 // Finds the text to underline for the error of a write: the field of each cause, or without causes the name or the namespace of the object. Pure.
-import { isAboutOtherErrors, type ManifestProblem, problemOfCause } from '../../api/check-manifest.ts';
+import { isAboutOtherErrors, problemOfCause } from '../../api/check-manifest.ts';
 import { onlyBuiltIn } from '../../api/custom/catalog-for.ts';
+import type { ManifestProblem } from '../../api/manifest-problem.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import { isSops } from '../application/sops.ts';
 import { parseYaml, readDocument } from '../kubectl/yaml-documents.ts';

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { BASE_RELEASE, releaseNamed } from '../releases/release.ts';
 import { definitionName, goStructNames } from './go-types.ts';
 import { type FieldSchema, isAlwaysThere, structOf, type ValueSchema } from './schema-types.ts';
 import { validValuesOf } from './schema-lookup.ts';
@@ -34,7 +35,7 @@ describe('the Go types, compared with the OpenAPI documents', () => {
     Object.entries(definition.properties ?? {}).map(([field, property]) => ({
       key: `${name}.${field}`,
       property,
-      field: structOf(name)?.fields[field],
+      field: structOf(name, BASE_RELEASE)?.fields[field],
       isListed: definition.required?.includes(field) === true,
     })),
   );
@@ -48,7 +49,7 @@ describe('the Go types, compared with the OpenAPI documents', () => {
   });
 
   it('has the same fields', () => {
-    const own = shared.flatMap(({ name }) => Object.keys(structOf(name)?.fields ?? {}).map((field) => `${name}.${field}`));
+    const own = shared.flatMap(({ name }) => Object.keys(structOf(name, BASE_RELEASE)?.fields ?? {}).map((field) => `${name}.${field}`));
     expect(own.sort()).toEqual(fields.map(({ key }) => key).sort());
   });
 
@@ -73,15 +74,13 @@ describe('the Go types, compared with the OpenAPI documents', () => {
   });
 
   it('has the same values for every enumeration', () => {
-    // These enumerations are newer than 1.34, or 1.34 does not list their values.
-    const newer = /^(Toleration\.operator|Device(Taint|Toleration)\.effect|\w+\.allocationMode|DeviceAllocationConfiguration\.source)$/;
     const newest = readJson<Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>>('enums-from-1.36.json');
     const found = shared.flatMap(({ name }) =>
       Object.entries(newest[definitionName(name)] ?? {}).map(([field, words]) => ({ name, field, words })),
     );
     const wrong = found.filter(({ name, field, words }) => {
-      const own = structOf(name)?.fields[field];
-      return !newer.test(`${name}.${field}`) && own !== undefined && [...validValuesOf(own)].sort().join() !== [...words].sort().join();
+      const own = structOf(name, BASE_RELEASE)?.fields[field];
+      return own !== undefined && [...validValuesOf(own, releaseNamed('1.36'))].sort().join() !== [...words].sort().join();
     });
     expect(found.length).toBeGreaterThan(50);
     expect(wrong).toEqual([]);

@@ -1,9 +1,15 @@
 // Finds the schema's facts about a position in a document, for hover, completion and quick fixes. Only for built-in kinds.
 import type { Kind } from '../../kind.ts';
+import { BASE_RELEASE, type Release } from '../releases/release.ts';
 import type { Path } from './field-path.ts';
 import { goNamed } from './go-types.ts';
 import { type FieldSchema, type StructSchema, type ValueSchema, structOfKind } from './schema-types.ts';
 import { isSchemaUnion, unionFormOf } from './schema-unions.ts';
+
+export interface KindInRelease extends Pick<Kind, 'apiVersion' | 'kind'> {
+  /** Without it, the kind has the fields of all releases. */
+  readonly release?: Release;
+}
 
 export interface FieldFacts {
   readonly name: string;
@@ -23,26 +29,26 @@ export interface FieldFacts {
 }
 
 /** The field at `path`. For an index or a key of a map, it is the field that holds the list or map. */
-export function fieldAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): FieldFacts | undefined {
-  const found = find(structOfKind(kind), path);
-  return found?.field === undefined ? undefined : factsOf(found.field);
+export function fieldAt(kind: KindInRelease, path: Path): FieldFacts | undefined {
+  const found = find(structOfKind(kind, kind.release), path);
+  return found?.field === undefined ? undefined : factsOf(found.field, kind.release);
 }
 
 /** The form of the value at `path` itself. */
-export function formAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): ValueSchema['form'] | undefined {
-  const value = find(structOfKind(kind), path)?.value;
+export function formAt(kind: KindInRelease, path: Path): ValueSchema['form'] | undefined {
+  const value = find(structOfKind(kind, kind.release), path)?.value;
   return value && (unionFormOf(value, {})?.schema ?? value).form;
 }
 
-export function fieldSchemaAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): FieldSchema | undefined {
-  return find(structOfKind(kind), path)?.field;
+export function fieldSchemaAt(kind: KindInRelease, path: Path): FieldSchema | undefined {
+  return find(structOfKind(kind, kind.release), path)?.field;
 }
 
 /** The fields that an object at `path` can have: required ones first, then by name. */
-export function fieldsAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): readonly FieldFacts[] {
+export function fieldsAt(kind: KindInRelease, path: Path): readonly FieldFacts[] {
   const struct = structAt(kind, path);
   if (struct === undefined) return [];
-  const fields = Object.values(struct.fields).map(factsOf);
+  const fields = Object.values(struct.fields).map((field) => factsOf(field, kind.release));
   return fields.sort(requiredFirst);
 }
 
@@ -51,8 +57,8 @@ export function requiredFirst(left: FieldFacts, right: FieldFacts): number {
 }
 
 /** The type of the object at `path`. For a list or map it is the type of its items. */
-export function structAt(kind: Pick<Kind, 'apiVersion' | 'kind'>, path: Path): StructSchema | undefined {
-  const found = find(structOfKind(kind), path);
+function structAt(kind: KindInRelease, path: Path): StructSchema | undefined {
+  const found = find(structOfKind(kind, kind.release), path);
   return found === undefined ? undefined : innermostStruct(found.value);
 }
 
@@ -88,14 +94,14 @@ function innermostStruct(value: ValueSchema): StructSchema | undefined {
   return inner === undefined ? undefined : innermostStruct(inner);
 }
 
-function factsOf(field: FieldSchema): FieldFacts {
+function factsOf(field: FieldSchema, release: Release | undefined): FieldFacts {
   const { name, owner, value, required } = field;
   return {
     name,
     owner,
     type: printType(value),
     required,
-    values: validValuesOf(field),
+    values: validValuesOf(field, release),
     isList: value.form === 'list',
     hasFields: innermostStruct(value) !== undefined,
   };
@@ -110,11 +116,11 @@ const CLOSED_TYPES: ReadonlySet<string> = new Set([
 ]);
 
 /** The valid values of a field or of the items of its list. Empty if other values are valid too. */
-export function validValuesOf({ owner, name, go }: Pick<FieldSchema, 'owner' | 'name' | 'go'>): readonly string[] {
+export function validValuesOf({ owner, name, go }: Pick<FieldSchema, 'owner' | 'name' | 'go'>, release = BASE_RELEASE): readonly string[] {
   // Go has no named type for these two values.
   if (name === 'type' && owner === 'Event') return ['Normal', 'Warning'];
   const type = go.type.replace(/^\[\]/, '');
-  const named = goNamed(type);
+  const named = goNamed(type, release);
   return named !== undefined && (named.isEnum || CLOSED_TYPES.has(type)) ? named.constants : [];
 }
 

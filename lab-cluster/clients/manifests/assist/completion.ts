@@ -1,6 +1,5 @@
 // Computes the completions at a position of a YAML file, best first: whole objects, fields, or values. Pure.
-import { kindOfType } from '../../../api/custom/catalog-for.ts';
-import { formAt, fieldsAt } from '../../../api/field-lookup.ts';
+import { fieldsAt, formAt, typedOf } from '../../../api/field-lookup.ts';
 import { describeField } from '../../../api/describe-field.ts';
 import type { FieldFacts } from '../../../api/shared/schema/schema-lookup.ts';
 import { usualApiVersion } from '../../kubectl/resources.ts';
@@ -66,7 +65,7 @@ function offersAt(text: string, cursor: Cursor, around: Surroundings): readonly 
   if (kind === undefined || apiVersion === undefined) {
     return at === 'key' && path.length === 0 && (apiVersion !== undefined || 'metadata' in object) ? headerOffers(cursor) : [];
   }
-  const question = { text, cursor, type: kindOfType({ apiVersion, kind }, around.catalogFor) ?? { apiVersion, kind }, around };
+  const question = { text, cursor, type: typedOf({ apiVersion, kind }, around.catalogFor), around };
   if (at === 'key') return keyOffers(question);
   const isBareList = typeof path.at(-1) === 'string' && describeField(question.type, path)?.isList === true;
   return isBareList

@@ -1,5 +1,5 @@
 // Finds the value that the API server gives to an absent field, by running the server's own defaulting on the manifest. Pure.
-import type { Kind } from '../../../api/kind.ts';
+import type { Typed } from '../../../api/field-lookup.ts';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
@@ -7,19 +7,14 @@ import { isMap, type JsonMap, valueAt } from '../../kubectl/values.ts';
 import type { FieldPath } from '../field-ranges.ts';
 
 /** The fields that the server adds to the map at `path`. `without`: a field that counts as absent. */
-export function defaultsIn(
-  kind: Pick<Kind, 'kind' | 'setDefaults'>,
-  object: JsonMap,
-  path: FieldPath,
-  without?: string,
-): ReadonlyMap<string, unknown> {
+export function defaultsIn(kind: Typed, object: JsonMap, path: FieldPath, without?: string): ReadonlyMap<string, unknown> {
   const copy = cloneValue({ metadata: {}, ...object });
   const before = valueAt(copy, path);
   if (kind.setDefaults === undefined || !isMap(before)) return new Map();
   if (without !== undefined) Reflect.deleteProperty(before, without);
   const written = new Set(Object.keys(before));
   try {
-    kind.setDefaults(copy as unknown as KubeObject, BASE_RELEASE);
+    kind.setDefaults(copy as unknown as KubeObject, kind.release ?? BASE_RELEASE);
   } catch (error) {
     // Defaulting expects fields of the right types, and a half-typed manifest may have others.
     if (!(error instanceof TypeError)) throw error;

@@ -16,9 +16,14 @@ import { choices, code, faultAndRepair, lastKey, ownerOf, placeName, subjectOf, 
 
 /** `source`: the value as it is written, such as `1.10` or `yes`. Undefined if the server's message is all that is known. */
 export function explainMistake(mistake: Mistake, source?: string): string | undefined {
+  const { releaseNote, isOfOtherVersion, message } = mistake.finding;
+  if (releaseNote === undefined) return sentenceOf(mistake, source);
+  return isOfOtherVersion === true ? releaseNote : `${sentenceOf(mistake, source) ?? `${message}.`} ${releaseNote}`;
+}
+
+function sentenceOf(mistake: Mistake, source: string | undefined): string | undefined {
   const { finding, intent, path } = mistake;
   const { reason, message } = finding;
-  if (finding.isOfLaterRelease === true) return message.slice(message.lastIndexOf('Kubernetes has '));
   if (finding.otherReleaseOf !== undefined) return otherReleaseSentence(mistake, finding.otherReleaseOf);
   if (reason === 'NoMatch') return kindSentence(mistake);
   if (reason === 'UnknownField' || intent.type === 'move' || intent.type === 'unwrap') return fieldSentence(mistake);
@@ -70,9 +75,8 @@ function refusalSentence(message: string): string | undefined {
   return pattern && upperFirst(message.replace(pattern, sentence));
 }
 
-function kindSentence({ kind: { apiVersion, kind }, path, intent, finding: { suggestion, severity, message } }: Mistake): string {
+function kindSentence({ kind: { apiVersion, kind }, path, intent, finding: { suggestion, severity } }: Mistake): string {
   if (intent.type !== 'replace') {
-    if (message.includes('does not serve')) return `${code(kind)} is not simulated, so it is not checked.`;
     if (severity === 'warning')
       return `${code(kind)} is not checked. Add its CustomResourceDefinition to your files, or install it in the cluster.`;
     if (kind === 'PodSecurityPolicy') return 'PodSecurityPolicy was removed in 1.25. Delete it, and use Pod Security Admission.';

@@ -1,7 +1,7 @@
 // Finds all mistakes of an object at once. The API server stops at an unknown kind or a wrong type, so a copy is corrected and checked again.
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
-import { type CatalogFor, kindOfType } from '../../../api/custom/catalog-for.ts';
-import type { Typed } from '../../../api/field-lookup.ts';
+import type { CatalogFor } from '../../../api/custom/catalog-for.ts';
+import { type Typed, typedOf } from '../../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { printPath } from '../../../api/shared/schema/field-path.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
@@ -65,7 +65,7 @@ export function mistakesOf(object: unknown, findings: readonly ManifestProblem[]
 
 export function typeOf(object: unknown, catalogFor: CatalogFor): Typed {
   const type = { apiVersion: stringAt(object, 'apiVersion') ?? '', kind: kindOf(object) };
-  return kindOfType(type, catalogFor) ?? type;
+  return typedOf(type, catalogFor);
 }
 
 function itemMistakes(list: unknown, findings: readonly ManifestProblem[], checker: Checker): readonly Mistake[] {

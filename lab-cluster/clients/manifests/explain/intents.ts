@@ -1,6 +1,6 @@
 // Guesses what the author meant by an unknown field, an unknown kind or a wrong value.
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
 import { entriesAt } from '../assist/known-objects.ts';
@@ -14,7 +14,7 @@ import { code, lastKey } from './words.ts';
 export const UNKNOWN: Intent = { type: 'unknown' };
 
 export function intentOf(site: Site, finding: ManifestProblem): Intent {
-  if (finding.isOfLaterRelease === true || finding.otherReleaseOf !== undefined) return UNKNOWN;
+  if (finding.isOfOtherVersion === true || finding.otherReleaseOf !== undefined) return UNKNOWN;
   if (finding.reason === 'UnknownField') return fieldIntent(site, finding.suggestion);
   if (finding.reason === 'NoMatch') return isOtherKind(site, finding) ? UNKNOWN : replaceBy(finding.suggestion);
   const value = valueAt(site.object, site.path);

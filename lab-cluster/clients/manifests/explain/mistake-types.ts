@@ -1,6 +1,6 @@
 // One mistake in an object: the API server's finding, and what the author probably meant.
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import type { Typed } from '../../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import type { FieldPath } from '../field-ranges.ts';
 
 /** A position in an object in which the mistakes that were found earlier are already corrected. */

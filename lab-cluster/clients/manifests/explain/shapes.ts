@@ -1,6 +1,6 @@
 // Compares a value with the type that the schema expects, and converts it if the author's meaning is clear.
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { fieldAt, formAt, type Typed } from '../../../api/field-lookup.ts';
 import { spellQuantity } from '../../../api/shared/quantities/quantity.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';

@@ -1,7 +1,7 @@
 // Finds mistakes of indentation and punctuation. It tries small repairs near each error, keeps the one that the schema likes best,
 // and goes on with the repaired text. So it marks the line to change, which is often not the line at which the parser stops.
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { formAt, type Typed } from '../../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
 import { parseYaml } from '../../kubectl/yaml-documents.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
@@ -29,8 +29,8 @@ const MAX_CONVINCING_DOUBT = 0.02;
 
 /** Whether a line in a wrong column, or wrong punctuation, could cause this finding. */
 export function mayBeLayout(kind: Typed, object: unknown, finding: ManifestProblem): boolean {
-  const { path, reason, suggestion, severity, isOfLaterRelease } = finding;
-  if (severity !== 'error' || isOfLaterRelease === true) return false;
+  const { path, reason, suggestion, severity, isOfOtherVersion } = finding;
+  if (severity !== 'error' || isOfOtherVersion === true) return false;
   const [name, value] = [String(path.at(-1)), valueAt(object, path)];
   if (reason === 'UnknownField')
     return (

@@ -1,6 +1,6 @@
 // Rates a text by how much of it the schema accepts, so that the possible repairs of a document can be compared.
-import type { ManifestProblem } from '../../../api/check-manifest.ts';
 import { formAt, type Typed } from '../../../api/field-lookup.ts';
+import type { ManifestProblem } from '../../../api/manifest-problem.ts';
 import { isMap, valueAt } from '../../kubectl/values.ts';
 import { type ReadDocument, readDocument } from '../../kubectl/yaml-documents.ts';
 import { startOfLine } from '../../kubectl/yaml-text.ts';
