@@ -1,20 +1,24 @@
 // Says for the diagram how each process is: up, down or not there yet, and which fault has hit it.
-import type { Component, Process } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
+import type { Component, Process, Version } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
 import { machineNames } from '../../lab-cluster/clients/drawing/architecture/machine-frame.ts';
 import type { ComponentRow, FaultMark } from '../../lab-cluster/index.ts';
 import { etcdVerdict, memberText } from '../store/etcd.ts';
 import { apiLoadBalancer, apiServer } from '../store/instances.ts';
 import type { Picture } from '../store/picture.ts';
+import { jointVersion, versionsOf } from './shown-versions.ts';
 
 export class Processes {
   readonly faults: readonly FaultMark[];
   readonly #picture: Picture;
   readonly #rows: ReadonlyMap<string, ComponentRow>;
+  readonly #versions: ReadonlyMap<string, Version>;
   readonly #hidesCauses: boolean;
 
   constructor(picture: Picture, { hidesCauses }: { readonly hidesCauses: boolean }) {
     this.#picture = picture;
     this.#rows = new Map(picture.components.map((row) => [row.name, row]));
+    // A component without a version would be the one that is down.
+    this.#versions = versionsOf(hidesCauses ? [] : picture.components);
     this.#hidesCauses = hidesCauses;
     this.faults = hidesCauses ? [] : (picture.faults ?? []);
   }
@@ -30,7 +34,7 @@ export class Processes {
   /** Before its machine has joined a cluster, a process that does not run is absent. After that it is down. */
   one(key: string, machine: string, { isExpected = this.#picture.nodes.length > 0 } = {}): Process {
     const row = this.#rows.get(key);
-    const plain = { key, machine, trouble: '', detail: '' };
+    const plain = { key, machine, trouble: '', detail: '', version: this.#versions.get(key) };
     if (this.#hidesCauses) return { ...plain, state: isExpected || row?.up ? 'up' : 'absent' };
     if (this.isOff(machine)) return { ...plain, state: 'down', detail: 'its node is off' };
     const fault = this.faults.findLast(({ processes }) => processes.includes(key));
@@ -100,6 +104,7 @@ function together(key: string, instances: readonly Process[]): Component {
     state,
     trouble: trouble || (state === 'down' ? 'off' : ''),
     detail: instances.length > 1 ? '' : detail,
+    version: jointVersion(instances.flatMap(({ version }) => version ?? [])),
     instances,
     summary: [],
   };

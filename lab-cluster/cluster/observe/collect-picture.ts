@@ -20,6 +20,7 @@ import type { Workload } from '../view/loop-row.ts';
 import { buildPicture } from '../view/picture.ts';
 import type { ClusterPicture, ComponentRow } from '../view/picture-types.ts';
 import { componentTroubles } from './component-troubles.ts';
+import { processVersion } from './versions.ts';
 
 /** Manager process → its controllers, and the kinds that each of them watches. */
 export type WatchedControllers = Readonly<Record<string, readonly { readonly name: string; readonly watches: readonly string[] }[]>>;
@@ -80,7 +81,7 @@ export class PictureMaker {
     const { kernel, observer } = this.#sources;
     const revision = observer.revisionAt(timeUs);
     const pods = observer.listAt<Pod>('pods', timeUs);
-    const rows = withInstances(this.#components(timeUs), this.#sources, timeUs);
+    const rows = this.#withVersions(withInstances(this.#components(timeUs), this.#sources, timeUs), timeUs);
     const components = timeUs === undefined ? this.#withTroubles(rows, pods) : rows;
     const picture = buildPicture({
       revision,
@@ -128,6 +129,12 @@ export class PictureMaker {
         controllers: controllers[name.split('/', 1)[0] ?? ''] ?? [],
       };
     });
+  }
+
+  #withVersions(rows: readonly ComponentRow[], timeUs: Micros | undefined): readonly ComponentRow[] {
+    const versions = rows.map(({ name, up }) => (up ? processVersion(this.#sources.kernel, name, timeUs) : undefined));
+    if (new Set(versions.filter((version) => version?.startsWith('v'))).size < 2) return rows;
+    return rows.map((row, index) => ({ ...row, ...(versions[index] !== undefined && { version: versions[index] }) }));
   }
 
   /** A static pod cannot show its own problem while the API server is down. */

@@ -92,6 +92,7 @@ function sameComponent(a: ComponentRow, b: ComponentRow): boolean {
     (a.name === b.name &&
       a.host === b.host &&
       a.up === b.up &&
+      a.version === b.version &&
       a.standing === b.standing &&
       a.problem === b.problem &&
       a.restarts === b.restarts &&

@@ -17,6 +17,8 @@ export interface ComponentRow {
   readonly host: string;
   readonly up: boolean;
   readonly restarts: number;
+  /** Such as `v1.36.3`. Only while the programs of Kubernetes differ in it, as during an upgrade. */
+  readonly version?: string;
   /** For a static pod of the control plane that is down or useless, to follow its name: `does not start: unknown flag: --x`. */
   readonly problem?: string;
   /**

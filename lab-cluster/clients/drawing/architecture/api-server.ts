@@ -1,11 +1,11 @@
 // Paints the API server with its four gates.
 import type { Gate } from '../flow-types.ts';
 import type { Point } from '../layout-types.ts';
-import { longestThatFits, paintArrow } from '../paint/marks.ts';
+import { paintArrow } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
 import { GATES } from '../part-table.ts';
 import { at, walk } from './area.ts';
-import { type Appearance, addComponent, BAD, paintBody, paintSign, STRONG, type TextLook } from './component-box.ts';
+import { type Appearance, addComponent, BAD, paintBody, paintSign, paintWords, STRONG, type TextLook } from './component-box.ts';
 import { hasGateRow } from './floor-plan.ts';
 import { MARKS_WIDTH } from './instance-marks.ts';
 import type { Sheet } from './sheet.ts';
@@ -20,7 +20,7 @@ export function addApiServer(sheet: Sheet): void {
     look.paintIcon(at(box.x + 19, y), hasGateRow(box) ? 25 : 19);
     const x = box.x + 44 + pen.text([{ text: 'API server', size: 14, ...look.name }], box.x + 36, y);
     const room = box.right - x - 8 - roomForNumbers(sheet) - (api.instances.length > 1 ? MARKS_WIDTH : 0);
-    pen.text(longestThatFits(pen.measure, look.words, room, look.wordsLook), x, y + 1);
+    paintWords(pen, look, at(x, y + 1), room);
     paintGates(sheet, pen, look);
   });
 }

@@ -4,6 +4,12 @@ import type { Flow, PartKind } from '../flow-types.ts';
 import type { Measure } from '../layout-types.ts';
 import type { Tile } from '../paint/pod-tile.ts';
 
+export interface Version {
+  readonly names: readonly string[];
+  /** Others are older. */
+  readonly isNewest: boolean;
+}
+
 export interface Process {
   /** The value of `data-component`. */
   readonly key: string;
@@ -13,6 +19,8 @@ export interface Process {
   readonly trouble: string;
   /** For the tooltip and for screen readers. */
   readonly detail: string;
+  /** Only while the versions in the cluster differ. */
+  readonly version?: Version | undefined;
   readonly standing?: 'leader' | 'standby' | 'follower' | 'candidate' | 'learner' | 'ready' | 'not ready' | undefined;
 }
 

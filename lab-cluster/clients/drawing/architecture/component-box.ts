@@ -8,9 +8,10 @@ import { longestThatFits, paintHexagon, type Strength } from '../paint/marks.ts'
 import type { Pen, Style } from '../paint/pen.ts';
 import { firstThatFits, type Run, shortened } from '../paint/words.ts';
 import { PARTS } from '../part-table.ts';
-import type { Process } from './architecture-types.ts';
+import type { Process, Version } from './architecture-types.ts';
 import { type Area, at } from './area.ts';
 import type { Sheet } from './sheet.ts';
+import { type Anchor, paintVersion } from './version-tag.ts';
 
 export type TextLook = Omit<Run, 'text'>;
 
@@ -41,6 +42,8 @@ export interface Appearance {
   readonly name: TextLook;
   readonly words: readonly string[];
   readonly wordsLook: TextLook;
+  /** Replaces the words where it has room. */
+  readonly version: Version | undefined;
   readonly paintIcon: (centre: Point, size: number) => void;
 }
 
@@ -54,7 +57,15 @@ export function addComponent(sheet: Sheet, wish: BoxWish, draw: (pen: Pen, look:
   const { kind, process, box, machine, names = PARTS[kind].names, news = [], jobs = [] } = wish;
   const state =
     process.trouble || { up: '', down: 'down', absent: kind === 'balancer' || kind === 'client' ? '' : 'not running' }[process.state];
-  const facts = [PARTS[kind].jobs[0], jobs[0], news[0], state, process.detail, sheet.actingAs(kind, machine) && 'acts now'];
+  const facts = [
+    PARTS[kind].jobs[0],
+    jobs[0],
+    news[0],
+    process.version?.names[0],
+    state,
+    process.detail,
+    sheet.actingAs(kind, machine) && 'acts now',
+  ];
   const label = `${names[0]}${machine ? ` on ${machine}` : ''}: ${[...new Set(facts.slice(wish.role ? 1 : 0).filter(Boolean))].join('; ')}`;
   const key = `${wish.role ? process.key : kind} ${machine ?? ''}`.trim();
   sheet.add('bodies', { key, role: 'card', box, label, component: process.key }, (pen) => {
@@ -70,7 +81,11 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     const isPill = kind === 'client' || kind === 'balancer';
     const isSmall = box.width < (kind === 'proxy' ? 96 : 84);
     const hasJobRow = !isPill && box.height >= 40;
-    const isStacked = !hasJobRow && !isSmall && (box.width < (isPill ? 150 : 130) || PARTS[kind].role === 'decide') && box.height >= 32;
+    const isStacked =
+      !hasJobRow &&
+      (!isSmall || look.version !== undefined) &&
+      (box.width < (isPill ? 150 : 130) || PARTS[kind].role === 'decide') &&
+      box.height >= 32;
     const size = isSmall ? 15 : Math.min(isStacked && isPill ? 24 : 21, box.height - 5);
     const icon = at(box.x + (isSmall ? 10 + 3 * Number(isPill) : hasJobRow || isPill ? 17 : 14), box.midY - (hasJobRow ? 8 : 0));
     const [afterIcon, end] = [icon.x + size / 2 + (isSmall ? 1.5 : 4), box.right - (isSmall ? 1 : 2) - besideName];
@@ -81,23 +96,35 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     paintBody(pen, box, isPill ? box.height / 2 : hasJobRow ? 9 : 7, look);
     if (hasIcon) look.paintIcon(icon, size);
     const mayBeLarge = !isSmall && (hasJobRow || isPill || box.width > 150 || PARTS[kind].role === 'decide');
-    // In one line, a trouble matters more than the long name.
-    const choices = wish.process.trouble !== '' && !hasJobRow && !isStacked ? names.slice(kind === 'proxy' ? 0 : -1) : names;
+    // In one line, a trouble or a version matters more than the long name.
+    const choices =
+      (wish.process.trouble !== '' || look.version) && !hasJobRow && !isStacked ? names.slice(kind === 'proxy' ? 0 : -1) : names;
     const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room, { ...look.name, size: 12 }) : [];
     const words = (width: number): readonly Run[] => longestThatFits(pen.measure, look.words, width, look.wordsLook);
-    const below = isStacked ? words(room - (isPill ? 4 : 1)) : [];
+    const hasBelow = isStacked && (look.version !== undefined || words(room - (isPill ? 4 : 1)).length > 0);
     const faces = choices.flatMap((text): Run[][] => [
       [{ ...look.name, text, size: 11 }],
       [{ ...look.name, text, size: 11, face: 'regular' }],
     ]);
     const whole = large.length > 0 ? large : firstThatFits(pen.measure, faces, room);
-    const used = pen.text(whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name), x, icon.y - (below.length > 0 ? 6 : 0));
-    if (hasJobRow) pen.text(words(box.width - 11 - reserved), box.x + 8, icon.y + 19);
-    else if (isStacked) pen.text(below, x, icon.y + 7);
+    const used = pen.text(whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name), x, icon.y - (hasBelow ? 6 : 0));
+    if (hasJobRow) paintWords(pen, look, at(box.x + 8, icon.y + 19), box.width - 11 - reserved);
+    else if (isStacked) paintWords(pen, look, at(x, icon.y + 7), room - (isPill ? 4 : 1));
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
-    else pen.text(words(room - used - (isPill ? 17 : 9)), box.right - besideName - (isPill ? 12 : 6), icon.y, 'end');
+    else paintWords(pen, look, at(box.right - besideName - (isPill ? 12 : 6), icon.y), room - used - (isPill ? 17 : 9), 'end');
     if (wish.process.standing === 'leader' && wish.machine !== undefined) paintCrown(pen, at(box.right - 2, box.y + 2));
   });
+}
+
+export function paintWords(
+  pen: Pen,
+  { version, words, wordsLook }: Appearance,
+  place: Point,
+  room: number,
+  anchor: Anchor = 'start',
+): void {
+  if (version !== undefined && paintVersion(pen, version, place, room, anchor)) return;
+  pen.text(longestThatFits(pen.measure, words, room, wordsLook), place.x, place.y, anchor);
 }
 
 /** A name is never left out. If no wording fits, the last one ends with "…". */
@@ -158,6 +185,7 @@ function appearanceOf(sheet: Sheet, pen: Pen, wish: BoxWish): Appearance {
     name: isFaint && !isStopped ? { ink: 'faintText' } : { ink: strength === 'calm' ? 'text' : 'strong', face: 'strong' },
     words: trouble !== '' ? [trouble, ...(isStopped ? ['down'] : [])] : usualWords,
     wordsLook: trouble !== '' ? (isStopped ? BAD : WARNING) : isFaint ? { ink: 'faintText' } : newsLook,
+    version: trouble === '' && !(strength === 'acting' && news.length > 0) ? process.version : undefined,
     paintIcon(centre, size) {
       if (trouble === '') paintHexagon(pen, kind, centre, role, { size, strength });
       else paintHexagon(pen, isStopped ? 'cross' : trouble === 'paused' ? 'pause' : 'bolt', centre, isStopped ? 'bad' : 'warn', { size });

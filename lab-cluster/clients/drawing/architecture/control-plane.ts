@@ -90,12 +90,15 @@ function remarkOf(sheet: Sheet): readonly [readonly string[], TextLook] {
 function chipsOf(sheet: Sheet) {
   const { control } = sheet.plan;
   const machines = sheet.cluster.planes.filter(({ hasKubelet, tone }) => hasKubelet || tone === 'bad' || tone === 'warn');
-  const runsAt = (level: number, { name, tone, status, pods, isNode }: ShownMachine): readonly Run[] => {
+  const runsAt = (level: number, { name, tone, status, pods, isNode, kubelet }: ShownMachine): readonly Run[] => {
     const names = [isNode ? `Node ${name}` : name, name, ...Array<string | undefined>(2).fill(machineNames(name)[1]), ''];
     const count = pods.filter(({ isHidden }) => !isHidden).length;
     const state = tone === 'absent' ? '' : tone !== 'ok' ? (status[1] ?? status[0]) : count > 0 ? `(${podCount(count)})` : '';
     const own: Run = { text: names[level] ?? '', size: 11 };
-    return state && level < 3 ? [own, { text: `\u00a0${state}`, size: 11, ...STATUS_LOOKS[tone] }] : [own];
+    if (state && level < 3) return [own, { text: `\u00a0${state}`, size: 11, ...STATUS_LOOKS[tone] }];
+    if (kubelet.version === undefined || level > 2) return [own];
+    const look: TextLook = kubelet.version.isNewest ? { ink: 'okText', face: 'strong' } : JOB;
+    return [own, { text: `\u00a0${kubelet.version.names[level]}`, size: 11, ...look }];
   };
   const widthAt = (level: number, machine: ShownMachine): number => widthOf(sheet.scene.measure, runsAt(level, machine)) + 24;
   const totalAt = (level: number): number => machines.reduce((sum, machine) => sum + widthAt(level, machine) + 4, 0);
@@ -159,7 +162,8 @@ function addPlane(sheet: Sheet, machine: ShownMachine, plane: PlanePlan): void {
     if (isFailing(machine)) paintSign(pen, machine.outage === 'off' ? 'power' : 'cross', centre, 'bad');
     else pen.icon('node', centre, 'text', { size: 13, width: 1.4 });
     const count = machine.pods.filter(({ isHidden }) => !isHidden).length;
-    const status = count === 0 ? machine.status : [`${machine.status[0]}, ${podCount(count)}`, ...machine.status];
+    const facts = machine.kubelet.version?.names.map((version) => `kubelet ${version}`) ?? (count === 0 ? [] : [podCount(count)]);
+    const status = [...facts.map((fact) => `${machine.status[0]}, ${fact}`), ...machine.status];
     paintHeader(pen, machineNames(name), { ...machine, status }, areaAt(frame.x + 29, frame.y + 12, frame.width - 39, 0));
   });
   const process = instanceOn(cluster.api, name);

@@ -4,7 +4,18 @@ import { longestThatFits } from '../paint/marks.ts';
 import type { Pen } from '../paint/pen.ts';
 import type { Process } from './architecture-types.ts';
 import { type Area, areaAt, at } from './area.ts';
-import { type Appearance, addComponent, BAD, JOB, nameThatFits, paintCrown, paintGlow, paintSelection, STRONG } from './component-box.ts';
+import {
+  addComponent,
+  type Appearance,
+  BAD,
+  JOB,
+  nameThatFits,
+  paintCrown,
+  paintGlow,
+  paintSelection,
+  paintWords,
+  STRONG,
+} from './component-box.ts';
 import { addInstanceMarks, instanceLabel, paintInstanceMark } from './instance-marks.ts';
 import type { Sheet } from './sheet.ts';
 
@@ -44,12 +55,7 @@ export function addEtcd(sheet: Sheet, box: Area, member?: Process): void {
     }
     pen.text(saysExternal ? [{ text: 'external', size: 11, ...JOB }] : title, box.midX, y + 19.5, 'middle');
     const below = hasThreeRows ? 34 : isHigh ? 20 : box.height > 48 ? 18 : 15;
-    pen.text(
-      longestThatFits(pen.measure, look.words, box.width - (title.length > 0 ? 16 : 5), look.wordsLook),
-      box.midX,
-      y + below,
-      'middle',
-    );
+    paintWords(pen, look, at(box.midX, y + below), box.width - (title.length > 0 ? 16 : 5), 'middle');
     if (member && leads) paintCrown(pen, at(box.right - 5, box.y + 5));
   });
   if (hasList) addMemberList(sheet, box);

@@ -41,7 +41,7 @@ export function machineFacts(sheet: Sheet, machine: ShownMachine) {
   const shown = pods.filter(({ isHidden }) => !isHidden);
   const failing = shown.filter(({ tile }) => tile.state === 'failing').length;
   const facts = [statusOf(sheet, machine).status[0], shown.length > 0 && podCount(shown.length), failing > 0 && `${failing} failing`];
-  const label = [`${isNode ? 'Node' : 'Machine'} ${name}`, ...facts].filter(Boolean).join(', ');
+  const label = [`${isNode ? 'Node' : 'Machine'} ${name}`, ...facts, machine.kubelet.version?.names[0]].filter(Boolean).join(', ');
   return { role: 'card', label, object: isNode ? `nodes/${name}` : undefined } as const;
 }
 

@@ -10,6 +10,7 @@ import type { NodePlan } from './node-plan.ts';
 import { addPods, paintCells, shownPods } from './node-pods.ts';
 import { isFailing, isOnNode } from './seating.ts';
 import { actorsIn, type Sheet } from './sheet.ts';
+import { paintVersion } from './version-tag.ts';
 
 export function addNodes(sheet: Sheet): void {
   const { nodes, fold, cells, row } = sheet.plan;
@@ -104,6 +105,10 @@ function foldStatus(machines: readonly ShownMachine[]): Status {
     const words = shared.length > 10 ? [shared, 'troubled'] : [shared];
     if (found.length > 0) return { tone, status: words.map((word) => `${found.length} ${word}`) };
   }
+  if (machines.some(({ kubelet }) => kubelet.version)) {
+    const { length } = machines.filter(({ kubelet }) => kubelet.version?.isNewest);
+    return { tone: 'ok', status: [`Ready, ${length} upgraded`, `${length} upgraded`, 'Ready'] };
+  }
   return { tone: 'ok', status: machines.length > 2 ? ['All ready', 'Ready'] : ['Ready'] };
 }
 
@@ -120,6 +125,8 @@ function addCell(sheet: Sheet, machine: ShownMachine, box: Area, acting: Readonl
       const used = pen.text(nameThatFits(pen, names, box.width - 8, {}), box.x + 5, box.y + 9);
       const status = statusOf(sheet, machine);
       if (status.tone !== 'ok') paintStatus(pen, status, at(box.right - 4, box.y + 9), box.width - used - 13);
+      else if (machine.kubelet.version)
+        paintVersion(pen, machine.kubelet.version, at(box.right - 3, box.y + 9), box.width - used - 11, 'end');
       return paintCells(pen, pods, areaAt(box.x + 5, box.y + 16.5, box.width - 9, box.height - 18.5));
     }
     if (fails) return pen.icon('cross', at(box.midX, box.midY), 'bad', { size: Math.min(14, box.height + 2), width: 2.4 });
