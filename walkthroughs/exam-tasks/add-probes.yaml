@@ -2,6 +2,7 @@ title: Add probes to a slow application
 items: [ckad/probes, cka/self-healing]
 lesson: probes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Find out why a Deployment is rejected, and comply
 items: [ckad/access]
 lesson: admission
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Admit certain pods of another namespace
 items: [cka/network-policies, ckad/network-policies]
 lesson: network-policy
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

@@ -2,6 +2,7 @@ title: Let only one application reach a database
 items: [cka/network-policies, ckad/network-policies]
 lesson: network-policy
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

@@ -2,6 +2,7 @@ title: Bring a cluster back after a migration
 items: [cka/repair-components]
 lesson: etcd
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Bring the API server back after a change
 items: [cka/repair-components]
 lesson: stateless-components
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

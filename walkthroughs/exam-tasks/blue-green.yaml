@@ -2,6 +2,7 @@ title: Switch a Service from one version to the next
 items: [ckad/strategies]
 lesson: services
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

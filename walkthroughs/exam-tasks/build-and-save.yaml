@@ -2,6 +2,7 @@ title: Build an image and save it as an archive
 items: [ckad/images]
 lesson: images
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   app: app
   colour: colour

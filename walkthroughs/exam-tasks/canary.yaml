@@ -2,6 +2,7 @@ title: Send a share of the requests to a canary
 items: [ckad/strategies]
 lesson: deployments
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Configure a rolling update without lost capacity
 items: [ckad/rollouts, cka/rollouts]
 lesson: deployments
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Change an immutable ConfigMap, and let the pods use it
 items: [cka/configuration, ckad/configmaps]
 lesson: configmaps-and-secrets
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

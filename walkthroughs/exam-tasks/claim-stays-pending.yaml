@@ -2,6 +2,7 @@ title: Start a pod that waits for its volume
 items: [cka/volume-settings, cka/claims]
 lesson: volumes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Bring back a component that has vanished
 items: [cka/repair-components]
 lesson: kubelet
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Find the failed part of a control plane
 items: [cka/repair-components]
 lesson: etcd
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Read why a container crashes, and supply what it lacks
 items: [ckad/logs, cka/logs]
 lesson: debugging
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Look into a pod whose image has no shell
 items: [ckad/debugging]
 lesson: debugging
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

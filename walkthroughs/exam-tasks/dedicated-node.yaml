@@ -2,6 +2,7 @@ title: Reserve a node for one team
 items: [cka/scheduling]
 lesson: scheduling
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Create a StorageClass, and make it the default
 items: [cka/storage-classes]
 lesson: volumes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

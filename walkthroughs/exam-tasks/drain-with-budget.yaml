@@ -2,6 +2,7 @@ title: Empty a node without breaking a disruption budget
 items: [cka/lifecycle]
 lesson: node-failure
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

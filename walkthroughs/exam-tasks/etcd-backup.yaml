@@ -2,6 +2,7 @@ title: Back up etcd, and read its settings
 items: [cka/lifecycle]
 lesson: backup-and-restore
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   colour: colour
 text: |

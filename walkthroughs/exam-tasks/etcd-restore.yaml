@@ -2,6 +2,7 @@ title: Restore a cluster from a snapshot
 items: [cka/lifecycle]
 lesson: backup-and-restore
 minutes: 10
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Publish a Deployment on a node port
 items: [cka/services, ckad/services]
 lesson: services
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Give an application the DNS names of its backends
 items: [cka/coredns, ckad/services]
 lesson: dns
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

@@ -10,7 +10,7 @@ values:
   token: token
   word: token
   port: 8000..8999
-cluster: { preset: managed, workers: 2 }
+cluster: { kubernetes: latest, preset: managed, workers: 2 }
 install: [gateway-api]
 start: |
   kubectl create namespace <namespace>

@@ -2,6 +2,7 @@ title: Restrict a container with a security context
 items: [ckad/security]
 lesson: admission
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

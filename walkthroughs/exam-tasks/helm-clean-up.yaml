@@ -2,6 +2,7 @@ title: Roll back one release, and remove another
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   first: namespace
   second: namespace

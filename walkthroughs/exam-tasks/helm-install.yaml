@@ -2,6 +2,7 @@ title: Install a chart with values
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   release: colour

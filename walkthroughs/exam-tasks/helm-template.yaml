@@ -2,6 +2,7 @@ title: Render a chart, and install it without its CRDs
 items: [cka/helm-kustomize, ckad/helm]
 lesson: helm
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   release: colour

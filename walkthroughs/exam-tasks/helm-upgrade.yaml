@@ -2,6 +2,7 @@ title: Upgrade a release, and keep its values
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   release: colour

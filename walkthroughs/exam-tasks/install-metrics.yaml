@@ -2,6 +2,7 @@ title: Install the metrics server, and use it
 items: [cka/resource-usage]
 lesson: autoscaling
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Install an operator with Kustomize, and complete its rights
 items: [cka/operators, ckad/extensions]
 lesson: controller
 minutes: 9
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

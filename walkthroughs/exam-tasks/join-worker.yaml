@@ -2,6 +2,7 @@ title: Add a worker to a cluster
 items: [cka/kubeadm]
 lesson: kubeadm
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   colour: colour
   word: token

@@ -2,6 +2,7 @@ title: Write an overlay for a base
 items: [ckad/kustomize, cka/helm-kustomize]
 lesson: kustomize
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

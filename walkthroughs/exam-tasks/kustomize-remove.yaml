@@ -2,6 +2,7 @@ title: Remove an object and a field in an overlay
 items: [ckad/kustomize]
 lesson: kustomize
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

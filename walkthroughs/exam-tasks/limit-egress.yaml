@@ -2,6 +2,7 @@ title: Restrict where an application may connect
 items: [ckad/network-policies, cka/network-policies]
 lesson: network-policy
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

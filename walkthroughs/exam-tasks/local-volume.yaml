@@ -2,6 +2,7 @@ title: Use a disk of one node as a volume
 items: [cka/volume-settings, cka/storage-classes]
 lesson: volumes
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Decode a Secret, copy it, and mount one key
 items: [ckad/secrets]
 lesson: configmaps-and-secrets
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

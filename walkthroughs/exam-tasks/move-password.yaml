@@ -2,6 +2,7 @@ title: Move a password into a Secret
 items: [ckad/secrets, cka/configuration]
 lesson: configmaps-and-secrets
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Repair the names of Services
 items: [cka/repair-network, cka/coredns]
 lesson: dns
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

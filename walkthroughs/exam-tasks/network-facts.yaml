@@ -2,6 +2,7 @@ title: Find the address ranges of a cluster, and call a pod directly
 items: [cka/pod-network]
 lesson: pod-network
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   second: namespace

@@ -2,6 +2,7 @@ title: Find out why a new Service does not answer
 items: [cka/repair-network]
 lesson: services
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

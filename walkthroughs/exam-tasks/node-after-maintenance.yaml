@@ -2,6 +2,7 @@ title: Repair a node after work on its machine
 items: [cka/repair-nodes]
 lesson: kubelet
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

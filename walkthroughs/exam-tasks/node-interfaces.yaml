@@ -2,6 +2,7 @@ title: Find the runtime and the network plugin of a node
 items: [cka/interfaces]
 lesson: pod-network
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

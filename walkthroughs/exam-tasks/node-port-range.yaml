@@ -2,6 +2,7 @@ title: Change a setting of the API server
 items: [cka/kubeadm]
 lesson: stateless-components
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

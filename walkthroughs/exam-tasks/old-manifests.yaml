@@ -2,6 +2,7 @@ title: Update manifests with removed API versions
 items: [ckad/deprecations]
 lesson: deployments
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Repair name lookups on one node
 items: [cka/repair-network, cka/coredns]
 lesson: dns
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Run a Job several times in parallel
 items: [ckad/workloads]
 lesson: jobs
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

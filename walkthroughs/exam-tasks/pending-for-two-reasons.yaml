@@ -2,6 +2,7 @@ title: Find out why two Deployments stay pending
 items: [cka/repair-nodes]
 lesson: scheduling
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

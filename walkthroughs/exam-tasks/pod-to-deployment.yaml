@@ -2,6 +2,7 @@ title: Turn a single pod into a Deployment
 items: [ckad/workloads, cka/self-healing]
 lesson: deployments
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Find out why new pods stay pending without an event
 items: [cka/repair-components]
 lesson: stateless-components
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

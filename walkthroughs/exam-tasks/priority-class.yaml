@@ -2,6 +2,7 @@ title: Give a Deployment a priority just below the highest
 items: [cka/scheduling]
 lesson: priorities
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Repair the pull of a private image
 items: [cka/configuration, ckad/secrets]
 lesson: images
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

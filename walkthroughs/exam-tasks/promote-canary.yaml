@@ -2,6 +2,7 @@ title: Promote a canary, and remove it
 items: [ckad/strategies]
 lesson: deployments
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Give pods the login of a registry
 items: [ckad/secrets, ckad/service-accounts]
 lesson: configmaps-and-secrets
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

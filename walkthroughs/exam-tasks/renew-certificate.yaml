@@ -2,6 +2,7 @@ title: Read the date of a certificate, and renew it
 items: [cka/lifecycle]
 lesson: users-and-certificates
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   certificate: [apiserver, apiserver-kubelet-client, apiserver-etcd-client]
 start: |

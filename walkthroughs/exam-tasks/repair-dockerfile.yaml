@@ -2,6 +2,7 @@ title: Repair a Dockerfile with two stages
 items: [ckad/images]
 lesson: images
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

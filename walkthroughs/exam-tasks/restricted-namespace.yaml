@@ -2,6 +2,7 @@ title: Enforce a Pod Security level, and meet it
 items: [ckad/security, cka/scheduling]
 lesson: admission
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

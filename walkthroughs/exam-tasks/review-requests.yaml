@@ -2,6 +2,7 @@ title: Approve one certificate request, and deny another
 items: [cka/rbac]
 lesson: users-and-certificates
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   app: app
   person: person

@@ -2,6 +2,7 @@ title: Roll a failed release back to a chosen revision
 items: [cka/rollouts, ckad/rollouts]
 lesson: deployments
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

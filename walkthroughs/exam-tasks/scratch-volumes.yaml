@@ -2,6 +2,7 @@ title: Give a pod a volume in memory, and facts about itself
 items: [ckad/volumes, cka/volume-settings]
 lesson: volumes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

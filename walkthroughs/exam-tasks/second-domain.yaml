@@ -2,6 +2,7 @@ title: Let CoreDNS answer for more names
 items: [cka/coredns]
 lesson: dns
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Pass settings as variables and as a file
 items: [ckad/configmaps, cka/configuration]
 lesson: configmaps-and-secrets
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

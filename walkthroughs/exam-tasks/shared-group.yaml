@@ -2,6 +2,7 @@ title: Let two containers with different users share files
 items: [ckad/security, ckad/volumes]
 lesson: volumes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

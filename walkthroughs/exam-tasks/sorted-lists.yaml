@@ -2,6 +2,7 @@ title: Write commands that list and sort objects
 items: [ckad/monitoring]
 lesson: fast-kubectl
 minutes: 5
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

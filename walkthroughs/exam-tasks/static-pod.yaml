@@ -2,6 +2,7 @@ title: Run a static pod, and remove another
 items: [cka/kubeadm]
 lesson: kubelet
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

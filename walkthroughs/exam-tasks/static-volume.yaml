@@ -2,6 +2,7 @@ title: Create a volume and a claim, and use them
 items: [cka/claims, ckad/volumes]
 lesson: volumes
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

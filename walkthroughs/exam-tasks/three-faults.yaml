@@ -2,6 +2,7 @@ title: Repair a Deployment with several mistakes
 items: [ckad/debugging]
 lesson: debugging
 minutes: 8
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

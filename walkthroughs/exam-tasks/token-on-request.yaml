@@ -2,6 +2,7 @@ title: Mount a ServiceAccount's token only where it is needed
 items: [ckad/service-accounts]
 lesson: rbac
 minutes: 7
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Repair two nodes that fail for different reasons
 items: [cka/repair-nodes, cka/interfaces]
 lesson: kubelet
 minutes: 9
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

@@ -2,6 +2,7 @@ title: Repair two unhealthy applications
 items: [ckad/probes, ckad/debugging]
 lesson: probes
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

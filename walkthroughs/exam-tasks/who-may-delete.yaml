@@ -2,6 +2,7 @@ title: Find a user with too many rights, and reduce them
 items: [cka/rbac, ckad/access]
 lesson: rbac
 minutes: 6
+cluster: { kubernetes: latest }
 values:
   namespace: namespace
   app: app

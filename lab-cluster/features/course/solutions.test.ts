@@ -17,7 +17,8 @@ test.each([
 
 describe.each(courseNames())('%s', (name) => {
   test('has its texts and pictures, and answers five usual mistakes', () => {
-    const { kind, chapter, summary, review, tasks } = courseLesson(name);
+    const { kind, chapter, summary, review, tasks, cluster } = courseLesson(name);
+    expect(cluster.kubernetes, 'write `cluster: { kubernetes: latest }`').toBeDefined();
     expect(`${kind}s`).toBe(name.split('/')[0]);
     expect([chapter, summary, review[0] ?? '', ...tasks.flatMap(({ text, explanation }) => [text, explanation])]).not.toContain('');
     expect(tasks.map(({ picture }) => picture)).not.toContain(undefined);

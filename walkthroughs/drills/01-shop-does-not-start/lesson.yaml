@@ -4,6 +4,7 @@ chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A new Deployment has no ready pod.
 minutes: 4
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

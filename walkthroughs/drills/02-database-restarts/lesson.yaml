@@ -4,6 +4,7 @@ chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A container ends again and again.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: One worker has stopped reporting.
 minutes: 6
 picture: cluster
-cluster: { preset: kubeadm }
+cluster: { kubernetes: latest, preset: kubeadm }
 start: |
   kubectl apply -f setup/
   kubectl rollout status deployment web

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: A worker is not ready since a colleague tuned it.
 minutes: 8
 picture: cluster
-cluster: { preset: kubeadm }
+cluster: { kubernetes: latest, preset: kubeadm }
 start: |
   echo 'maxPods: fifty' | ssh node-2 sudo tee -a /var/lib/kubelet/config.yaml
   ssh node-2 sudo systemctl restart kubelet || true

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: Pods are Pending, and have no events.
 minutes: 8
 picture: cluster
-cluster: { preset: kubeadm }
+cluster: { kubernetes: latest, preset: kubeadm }
 start: |
   ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/
   sleep 25

@@ -4,6 +4,7 @@ chapter: Troubleshooting
 exams: [CKA]
 summary: Every call by name fails.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl apply -f setup/

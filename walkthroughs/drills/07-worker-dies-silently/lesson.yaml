@@ -4,6 +4,7 @@ chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A container ends, and its log has no error.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

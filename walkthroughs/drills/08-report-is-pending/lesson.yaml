@@ -4,6 +4,7 @@ chapter: Workloads and scheduling
 exams: [CKA, CKAD]
 summary: Pods find no node in an almost empty cluster.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Workloads and scheduling
 exams: [CKA, CKAD]
 summary: A pod that needs a fast disk stays Pending.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl apply -f setup/

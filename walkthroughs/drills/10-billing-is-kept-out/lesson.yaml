@@ -4,6 +4,7 @@ chapter: Workloads and scheduling
 exams: [CKA]
 summary: A node is reserved for a team, whose pods cannot use it.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl label node node-2 team=finance

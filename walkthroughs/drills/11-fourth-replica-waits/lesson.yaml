@@ -4,6 +4,7 @@ chapter: Workloads and scheduling
 exams: [CKA]
 summary: A Deployment cannot grow beyond three pods.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/
 tasks:

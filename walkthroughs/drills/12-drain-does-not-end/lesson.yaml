@@ -4,6 +4,7 @@ chapter: Workloads and scheduling
 exams: [CKA]
 summary: A node cannot be emptied for maintenance.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl cordon node-2 node-3

@@ -4,6 +4,7 @@ chapter: Services and networking
 exams: [CKA, CKAD]
 summary: The pods are ready, and no request reaches them.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

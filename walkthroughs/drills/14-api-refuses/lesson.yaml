@@ -4,6 +4,7 @@ chapter: Services and networking
 exams: [CKA, CKAD]
 summary: Requests reach the pods, and get no answer.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Services and networking
 exams: [CKA, CKAD]
 summary: Since an application moved, it cannot connect.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Services and networking
 exams: [CKA, CKAD]
 summary: An Ingress sends no request to its pods.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Services and networking
 exams: [CKA]
 summary: Old Services answer, and new ones time out.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl rollout status daemonset kube-proxy -n kube-system

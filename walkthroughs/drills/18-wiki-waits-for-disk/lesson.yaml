@@ -4,6 +4,7 @@ chapter: Storage
 exams: [CKA, CKAD]
 summary: A manifest from another cluster waits for ever.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f claim.yaml

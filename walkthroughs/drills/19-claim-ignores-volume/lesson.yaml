@@ -5,7 +5,7 @@ exams: [CKA]
 summary: A free volume and a waiting claim do not find each other.
 minutes: 8
 picture: application
-cluster: { preset: kubeadm }
+cluster: { kubernetes: latest, preset: kubeadm }
 start: |
   kubectl apply -f claim.yaml
   kubectl apply -f setup/

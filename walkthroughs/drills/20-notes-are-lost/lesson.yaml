@@ -4,6 +4,7 @@ chapter: Storage
 exams: [CKAD]
 summary: Data disappears with each new pod.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Storage
 exams: [CKA]
 summary: A disk must grow, and keep its data.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Cluster configuration and access
 exams: [CKA, CKAD]
 summary: A ServiceAccount has a role, and still gets 403.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Cluster configuration and access
 exams: [CKA, CKAD]
 summary: Not even a pending pod appears.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl create namespace team

@@ -4,6 +4,7 @@ chapter: Cluster configuration and access
 exams: [CKA]
 summary: A deleted namespace stays Terminating.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl apply -f setup/

@@ -4,6 +4,7 @@ chapter: Application design and deployment
 exams: [CKA, CKAD]
 summary: Go back to the last version that worked.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -4,6 +4,7 @@ chapter: Application design and deployment
 exams: [CKAD]
 summary: The Deployment has the new image, and its pods the old one.
 minutes: 4
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -4,6 +4,7 @@ chapter: Application design and deployment
 exams: [CKAD]
 summary: A CronJob has not worked for weeks.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

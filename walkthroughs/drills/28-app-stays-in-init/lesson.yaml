@@ -4,6 +4,7 @@ chapter: Application design and deployment
 exams: [CKAD]
 summary: A pod waits before its first container.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Configuration and security
 exams: [CKAD]
 summary: A container fails before its program starts.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

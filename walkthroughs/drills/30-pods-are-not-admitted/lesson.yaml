@@ -4,6 +4,7 @@ chapter: Configuration and security
 exams: [CKAD]
 summary: A Deployment gets no pods in one namespace.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

@@ -4,6 +4,7 @@ chapter: Configuration and security
 exams: [CKAD]
 summary: Since a security review, a container ends at its start.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

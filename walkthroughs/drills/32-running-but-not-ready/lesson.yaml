@@ -4,6 +4,7 @@ chapter: Observability
 exams: [CKA, CKAD]
 summary: Healthy pods get no requests.
 minutes: 5
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -4,6 +4,7 @@ chapter: Observability
 exams: [CKAD]
 summary: A slow program is restarted before it is ready.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -4,6 +4,7 @@ chapter: Observability
 exams: [CKA, CKAD]
 summary: Its target shows <unknown>.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: kubectl hangs and fails, while the shop still answers.
 minutes: 6
 picture: cluster
-cluster: { workers: 1, etcdMembers: 3 }
+cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
 start: |
   kubectl create deployment shop --image=nginx:1.27
   kubelab fault backup nightly

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: Everything works, but the monitoring of etcd is red.
 minutes: 7
 picture: cluster
-cluster: { workers: 1, etcdMembers: 3 }
+cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
 start: |
   kubelab fault backup nightly
   kubectl create configmap orders --from-literal=open=17

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: kubectl can read, but every write fails.
 minutes: 7
 picture: cluster
-cluster: { workers: 1, etcdQuotaBytes: 2000000 }
+cluster: { kubernetes: latest, workers: 1, etcdQuotaBytes: 2000000 }
 start: |
   kubectl create configmap orders --from-literal=open=17
   while head -c 100000 /dev/zero | etcdctl put /reports/latest; do :; done

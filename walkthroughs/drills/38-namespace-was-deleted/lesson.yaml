@@ -5,7 +5,7 @@ exams: [CKA]
 summary: A namespace was deleted, and its manifests do not exist.
 minutes: 10
 picture: cluster
-cluster: { preset: kubeadm, workers: 1 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
 start: |
   pki=/etc/kubernetes/pki/etcd
   save="etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key snapshot save"

@@ -5,7 +5,7 @@ exams: [CKA]
 summary: kubectl is Unauthorized, with a kubeconfig that worked an hour ago.
 minutes: 6
 picture: cluster
-cluster: { preset: kubeadm, workers: 1 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
 start: |
   kubectl create deployment shop --image=nginx:1.27
   kubectl rollout status deployment shop

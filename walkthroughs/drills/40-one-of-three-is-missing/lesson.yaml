@@ -5,7 +5,7 @@ exams: [CKA]
 summary: The cluster works, but its load balancer has only two servers.
 minutes: 7
 picture: cluster
-cluster: { preset: stacked, workers: 1 }
+cluster: { kubernetes: latest, preset: stacked, workers: 1 }
 start: |
   file=/etc/kubernetes/manifests/kube-apiserver.yaml
   ssh control-plane-2 mv $file /tmp/edited.yaml

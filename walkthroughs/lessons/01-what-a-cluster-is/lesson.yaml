@@ -2,6 +2,7 @@ title: What a cluster is
 chapter: First steps
 summary: Meet three machines, and run a web server on all of them with one command.
 minutes: 3
+cluster: { kubernetes: latest }
 picture: cluster
 taught: [you, kubectl, api, kubelet, pod]
 tasks:

@@ -2,6 +2,7 @@ title: Your first pod
 chapter: First steps
 summary: Create a pod from a file, and follow your request from the API server to a running container.
 minutes: 7
+cluster: { kubernetes: latest }
 picture: cluster
 taught: [you, kubectl, api, etcd, scheduler, kubelet, runtime, pod]
 tasks:

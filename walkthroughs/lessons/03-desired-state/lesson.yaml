@@ -2,6 +2,7 @@ title: Desired state
 chapter: First steps
 summary: Delete pods, and find out what replaces them.
 minutes: 7
+cluster: { kubernetes: latest }
 picture: cluster
 taught: [you, kubectl, api, etcd, runtime, controllers, scheduler, kubelet, pod]
 tasks:

@@ -2,6 +2,7 @@ title: Deployments
 chapter: First steps
 summary: Update a running application, ship a broken version, and roll it back.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f web.yaml

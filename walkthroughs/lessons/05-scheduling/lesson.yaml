@@ -2,6 +2,7 @@ title: Scheduling
 chapter: First steps
 summary: Predict the node of a pod, and find out why another pod gets none.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/
 tasks:

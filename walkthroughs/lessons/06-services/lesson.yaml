@@ -2,6 +2,7 @@ title: Services
 chapter: Network
 summary: Give changing pods one address, and see how a packet finds one of them.
 minutes: 9
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0 --replicas=3 --port=8080

@@ -2,6 +2,7 @@ title: DNS
 chapter: Network
 summary: See how a pod turns the name of a Service into an address, and what breaks without it.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl create deployment web --image=gcr.io/google-samples/hello-app:1.0 --replicas=3

@@ -2,6 +2,7 @@ title: The pod network
 chapter: Network
 summary: Nodes, pods and Services have addresses from three ranges. Find out what assigns each.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/
 tasks:

@@ -2,6 +2,7 @@ title: Load balancers
 chapter: Network
 summary: Open a Service to the world, first on the nodes and then with a load balancer of the cloud.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f setup/ -f service.yaml
 tasks:

@@ -3,7 +3,7 @@ chapter: Network
 summary: Get an external address on your own machines, where no cloud provides one.
 minutes: 9
 picture: cluster
-cluster: { preset: kubeadm }
+cluster: { kubernetes: latest, preset: kubeadm }
 start: kubectl apply -f setup/
 tasks:
   - title: Ask without a cloud

@@ -2,6 +2,7 @@ title: Ingress
 chapter: Network
 summary: Serve three applications from one address, by host name and path.
 minutes: 9
+cluster: { kubernetes: latest }
 picture: application
 start: |
   for app in shop cart blog; do

@@ -2,6 +2,7 @@ title: ConfigMaps and Secrets
 chapter: Configuration and health
 summary: Keep settings and passwords out of the image, and see when a change reaches a pod.
 minutes: 9
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Start without the settings

@@ -2,6 +2,7 @@ title: Volumes and claims
 chapter: Configuration and health
 summary: Lose some data, and then keep it on a disk that outlives the pod.
 minutes: 9
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f counter.yaml
 tasks:

@@ -2,6 +2,7 @@ title: Probes and self-healing
 chapter: Configuration and health
 summary: Break a web server, and teach the cluster to notice and repair it.
 minutes: 10
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f web.yaml

@@ -2,6 +2,7 @@ title: Jobs and CronJobs
 chapter: Kinds of workload
 summary: Run work that ends, retry it when it fails, and repeat it by the clock.
 minutes: 7
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Run something once

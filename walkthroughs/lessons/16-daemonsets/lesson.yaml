@@ -3,7 +3,7 @@ chapter: Kinds of workload
 summary: Run one pod on every node, or on every node of a kind.
 minutes: 6
 picture: cluster
-cluster: { preset: kubeadm, workers: 2 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: kubectl apply -f setup/
 tasks:
   - title: One pod for each node

@@ -2,6 +2,7 @@ title: StatefulSets
 chapter: Kinds of workload
 summary: Give each pod of a database a name and a disk that outlive it.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Start a database

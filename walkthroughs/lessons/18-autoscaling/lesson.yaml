@@ -2,6 +2,7 @@ title: Autoscaling
 chapter: Kinds of workload
 summary: Let the load decide how many pods run.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f shop.yaml -f setup/

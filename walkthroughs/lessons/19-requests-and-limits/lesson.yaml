@@ -3,7 +3,7 @@ chapter: Kinds of workload
 summary: Say what a pod needs and may use, and see what happens when memory runs out.
 minutes: 8
 picture: application
-cluster: { workers: 1 }
+cluster: { kubernetes: latest, workers: 1 }
 tasks:
   - title: Go over the limit
     open: cache.yaml

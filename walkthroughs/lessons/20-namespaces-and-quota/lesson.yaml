@@ -2,6 +2,7 @@ title: Namespaces and quota
 chapter: Access and rules
 summary: Divide a cluster between teams, and give each a budget.
 minutes: 6
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl create deployment web --image=nginx:1.27
 tasks:

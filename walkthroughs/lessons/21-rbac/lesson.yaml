@@ -2,6 +2,7 @@ title: RBAC
 chapter: Access and rules
 summary: Decide which user may do what, with roles and bindings.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl create deployment web --image=nginx:1.27

@@ -2,6 +2,7 @@ title: Admission and policy
 chapter: Access and rules
 summary: Let the API server change and reject objects before it stores them.
 minutes: 7
+cluster: { kubernetes: latest }
 picture: cluster
 start: kubectl apply -f defaults.yaml
 tasks:

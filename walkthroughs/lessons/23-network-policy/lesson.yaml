@@ -2,6 +2,7 @@ title: Network policy
 chapter: Access and rules
 summary: Let only the right pods reach a database.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl run db --image=redis:7 --labels=app=db --port=6379 --expose

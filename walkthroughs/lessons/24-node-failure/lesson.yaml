@@ -2,6 +2,7 @@ title: A node fails
 chapter: Failures
 summary: Switch a node off, and follow the clock until its pods are replaced.
 minutes: 7
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl apply -f setup/

@@ -2,6 +2,7 @@ title: Stop each component
 chapter: Failures
 summary: Stop the parts of the cluster one by one, and see that only etcd remembers.
 minutes: 8
+cluster: { kubernetes: latest }
 picture: cluster
 start: |
   kubectl create deployment web --image=nginx:1.27 --replicas=3

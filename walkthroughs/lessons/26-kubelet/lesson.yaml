@@ -3,7 +3,7 @@ chapter: Failures
 summary: Look below the pods, at the runtime, the kernel, static pods and the kubelet's settings.
 minutes: 10
 picture: cluster
-cluster: { preset: kubeadm, workers: 2 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: kubectl apply -f setup/
 tasks:
   - title: Ask the runtime

@@ -3,7 +3,7 @@ chapter: etcd and high availability
 summary: Read the keys in etcd, and follow one of them through its revisions.
 minutes: 7
 picture: cluster
-cluster: { workers: 2, compaction: false }
+cluster: { kubernetes: latest, workers: 2, compaction: false }
 start: |
   kubectl create deployment web --image=nginx:1.27 --replicas=2
   kubectl create configmap menu --from-literal=dish=soup

@@ -3,7 +3,7 @@ chapter: etcd and high availability
 summary: Find the leader of etcd, cut it off, and see the others elect a new one.
 minutes: 8
 picture: cluster
-cluster: { workers: 1, etcdMembers: 3 }
+cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
 tasks:
   - title: Find the leader
     analogy: etcd

@@ -3,7 +3,7 @@ chapter: etcd and high availability
 summary: Stop two of three members, see what still works, and get everything back.
 minutes: 8
 picture: cluster
-cluster: { workers: 2, etcdMembers: 3 }
+cluster: { kubernetes: latest, workers: 2, etcdMembers: 3 }
 start: |
   kubectl create deployment web --image=nginx:1.27 --replicas=2
   kubectl expose deployment web --port=80 --type=LoadBalancer

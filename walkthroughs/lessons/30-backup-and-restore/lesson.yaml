@@ -3,7 +3,7 @@ chapter: etcd and high availability
 summary: Save a snapshot on a kubeadm node, and restore it.
 minutes: 9
 picture: cluster
-cluster: { preset: kubeadm, workers: 1 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
 start: kubectl create deployment web --image=nginx:1.27 --replicas=2
 tasks:
   - title: Find etcd's certificates

@@ -3,7 +3,7 @@ chapter: etcd and high availability
 summary: Lose a control-plane node without losing the cluster, and replace it.
 minutes: 8
 picture: cluster
-cluster: { preset: stacked, workers: 1 }
+cluster: { kubernetes: latest, preset: stacked, workers: 1 }
 start: kubectl create deployment web --image=nginx:1.27
 tasks:
   - title: Find the API servers

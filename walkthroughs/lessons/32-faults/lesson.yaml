@@ -3,7 +3,7 @@ chapter: Experiments
 summary: Read the forecast of a fault, cause it, and compare what really happened.
 minutes: 7
 picture: cluster
-cluster: { workers: 2 }
+cluster: { kubernetes: latest, workers: 2 }
 start: kubectl create deployment web --image=nginx:1.27 --replicas=2
 tasks:
   - title: Read a forecast

@@ -3,7 +3,7 @@ chapter: Experiments
 summary: Rewind, look, undo, restore and fork, and pause the cluster at a write.
 minutes: 10
 picture: cluster
-cluster: { workers: 2, compaction: false }
+cluster: { kubernetes: latest, workers: 2, compaction: false }
 start: |
   kubectl create deployment web --image=nginx:1.27 --replicas=4
   kubectl create configmap menu --from-literal=dish=soup

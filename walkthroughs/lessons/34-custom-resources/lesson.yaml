@@ -3,7 +3,7 @@ chapter: Extending Kubernetes
 summary: Teach the API server the kind Website, with a schema, a default, a rule and a column.
 minutes: 9
 picture: cluster
-cluster: { workers: 1 }
+cluster: { kubernetes: latest, workers: 1 }
 tasks:
   - title: Define a kind
     open: crd.yaml

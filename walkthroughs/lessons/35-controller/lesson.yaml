@@ -3,7 +3,7 @@ chapter: Extending Kubernetes
 summary: Bring the kind Website to life with a controller of thirty lines.
 minutes: 10
 picture: application
-cluster: { workers: 2 }
+cluster: { kubernetes: latest, workers: 2 }
 start: |
   kubectl apply -f setup/crd.yaml
   kubectl wait --for=condition=Established crd/websites.lab.example

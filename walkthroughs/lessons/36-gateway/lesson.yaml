@@ -3,7 +3,7 @@ chapter: Extending Kubernetes
 summary: Route requests with a Gateway, send a share of them to a new version, and let another team in.
 minutes: 10
 picture: application
-cluster: { workers: 2 }
+cluster: { kubernetes: latest, workers: 2 }
 start: |
   for version in 1 2; do
     kubectl create deployment shop-v$version --image=gcr.io/google-samples/hello-app:$version.0

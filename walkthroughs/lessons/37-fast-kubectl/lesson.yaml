@@ -2,6 +2,7 @@ title: Work fast with kubectl
 chapter: Working in the terminal
 summary: Let kubectl write your manifests, explain their fields, and print only what you need.
 minutes: 12
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f setup/
 tasks:

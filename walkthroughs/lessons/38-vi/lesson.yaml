@@ -3,7 +3,7 @@ chapter: Working in the terminal
 summary: Change a manifest on a node, where no editor has a window or a mouse.
 minutes: 12
 picture: cluster
-cluster: { preset: kubeadm, workers: 2 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: |
   kubectl create -f setup/links.yaml
   ssh node-1 tee /etc/kubernetes/manifests/web.yaml < setup/web.yaml

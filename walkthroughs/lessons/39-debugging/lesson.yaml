@@ -2,6 +2,7 @@ title: Debug a pod
 chapter: Working in the terminal
 summary: Four pods have a problem. Find each cause with events, logs, exec or a debug container.
 minutes: 10
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl apply -f setup/

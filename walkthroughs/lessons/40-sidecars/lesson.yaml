@@ -2,6 +2,7 @@ title: Init containers and sidecars
 chapter: More about pods
 summary: Prepare a pod before its program starts, and run a helper beside it.
 minutes: 10
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl run db --image=redis:7 --port=6379
 tasks:

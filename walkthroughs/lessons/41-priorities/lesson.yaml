@@ -3,7 +3,7 @@ chapter: More about pods
 summary: Decide which pods run when the cluster is too small for all of them.
 minutes: 9
 picture: cluster
-cluster: { preset: kubeadm, workers: 2 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: kubectl apply -f setup/
 tasks:
   - title: A full cluster

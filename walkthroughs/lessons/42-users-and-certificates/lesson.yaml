@@ -3,7 +3,7 @@ chapter: Running a cluster
 summary: Give a new colleague a key, a certificate and a context, and let her log in.
 minutes: 12
 picture: cluster
-cluster: { preset: kubeadm, workers: 2 }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
 start: kubectl create deployment web --image=nginx:1.27
 tasks:
   - title: Ask for a certificate

@@ -3,7 +3,7 @@ chapter: Running a cluster
 summary: Begin with two machines, and watch a cluster come into being, part by part.
 minutes: 15
 picture: cluster
-cluster: { preset: bare, workers: 1 }
+cluster: { kubernetes: latest, preset: bare, workers: 1 }
 tasks:
   - title: Prepare the machine
     text: |

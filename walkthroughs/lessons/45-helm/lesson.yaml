@@ -2,6 +2,7 @@ title: Install with Helm
 chapter: Packaging applications
 summary: Install a chart, change its values, and return to an earlier revision.
 minutes: 10
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Install a chart

@@ -2,6 +2,7 @@ title: Write a chart
 chapter: Packaging applications
 summary: Turn manifests into templates, and find the mistakes that values can cause.
 minutes: 10
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: From template to manifest

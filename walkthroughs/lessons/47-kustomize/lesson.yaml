@@ -2,6 +2,7 @@ title: Overlays with Kustomize
 chapter: Packaging applications
 summary: Keep one set of manifests, and write down only what differs in each environment.
 minutes: 14
+cluster: { kubernetes: latest }
 picture: application
 start: |
   kubectl create namespace staging

@@ -2,6 +2,7 @@ title: From a Dockerfile to a pod
 chapter: Packaging applications
 summary: Build an image, find out why the cluster does not have it, and deliver it through a registry.
 minutes: 14
+cluster: { kubernetes: latest }
 picture: application
 tasks:
   - title: Build an image

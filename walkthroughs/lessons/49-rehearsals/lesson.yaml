@@ -2,6 +2,7 @@ title: Rehearse a release
 chapter: Packaging applications
 summary: Find out before a release whether a rollout, a drain or a dead node will lose requests.
 minutes: 12
+cluster: { kubernetes: latest }
 picture: application
 start: kubectl apply -f web.yaml
 tasks:
