@@ -15,7 +15,7 @@ import { measureChartTyping } from './bench/chart-typing.mjs';
 import { measureCheck } from './bench/check.mjs';
 import { measureCustom } from './bench/custom.mjs';
 import { measureDrawing, measureHiddenView } from './bench/drawing.mjs';
-import { measureLargeRun } from './bench/large-run.mjs';
+import { measureLargeRun, measureReleases } from './bench/large-run.mjs';
 import { measureLibrary } from './bench/library.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
@@ -49,6 +49,7 @@ Measures this version of kubelab, and prints a table.
                   day         a virtual day of such a cluster, as fast as it can
                   presets     a whole kubelab run of the sample, with three presets
                   run         a whole kubelab run with 1,000 and 5,000 pods: CPU time and peak memory
+                  releases    the start and 1,000 pods, on the default and the newest Kubernetes
                   etcd        three members beside one: CPU time, and writes per second
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
@@ -78,7 +79,7 @@ Measures this version of kubelab, and prints a table.
                   page        the page: its bytes, and the time to the first running pod, beside the extension
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
-                  rehearsal, keystroke, waits and starts.
+                  releases, rehearsal, keystroke, waits and starts.
                   FILE is dist/serve/kubelab.cjs in its checkout, after npm run build -- --sizes`;
 
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -104,6 +105,7 @@ const parts = {
   day: () => measureDay({ quick, say, other }),
   presets: () => measurePresets({ quick, say, other }),
   run: () => measureLargeRun({ quick, say, other }),
+  releases: () => measureReleases({ quick, say, other }),
   etcd: () => measureEtcd({ quick, say }),
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),

@@ -19,9 +19,15 @@ export async function jsonSideBySide(argLists) {
   return (await sideBySide(argLists)).map((output) => JSON.parse(output.trimEnd().split('\n').at(-1)));
 }
 
-/** What a whole `kubelab` with these words uses, in each checkout: the medians of some rounds. */
-export async function commandUsages(checkouts, words, rounds = 1) {
-  const argLists = checkouts.map((checkout) => ['--import', printUsage, path.join(checkout, 'dist/serve/kubelab.cjs'), ...words]);
+/** What a whole `kubelab` with these words uses, in each checkout: the medians of some rounds. `flags` has more words for each. */
+export async function commandUsages(checkouts, words, rounds = 1, flags = []) {
+  const argLists = checkouts.map((checkout, index) => [
+    '--import',
+    printUsage,
+    path.join(checkout, 'dist/serve/kubelab.cjs'),
+    ...words,
+    ...(flags[index] ?? []),
+  ]);
   const samples = [];
   for (let round = 0; round < rounds; round++)
     samples.push((await sideBySide(argLists)).map((output) => JSON.parse(/^usage (.*)$/m.exec(output)[1])));
