@@ -145,3 +145,14 @@ export { CONTROL_PLANE_NODES } from './cluster/saved/saved-control-plane.ts';
 export { objectOf } from './cluster/inputs/kubectl-process.ts';
 export { DEFAULT_POD_LIMIT, MAX_POD_LIMIT } from './components/apiserver/write/pod-limit.ts';
 export { findAmong } from './api/registry.ts';
+export {
+  checkedWarnings,
+  choiceIn,
+  chosenRelease,
+  gateMistake,
+  gateWarnings,
+  COMPARISON_NOTE,
+  type ReleaseChoice,
+  releaseTitle,
+} from './api/shared/releases/choice.ts';
+export { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from './api/shared/releases/release.ts';

@@ -1,13 +1,22 @@
 // Parses the command line of `kubelab`, or returns a sentence about the error in it.
-import type { ReleaseChoice } from '../api/shared/releases/choice.ts';
-import { RELEASE_FLAGS, releaseArguments } from '../features/cluster-commands/release-arguments.ts';
+import { RELEASE_FLAGS } from '../features/cluster-commands/release-arguments.ts';
 import { configFlags } from '../clients/project/config/config-flags.ts';
 import { CONFIG_FILE } from '../clients/project/project-root.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
 import { readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
-import { DEFAULT_PRESET, DEFAULT_RUNTIME, isRuntimeName, presetNamed, presets, type RuntimeName, runtimeNames } from '../index.ts';
-import { CHART_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
+import {
+  choiceIn,
+  DEFAULT_PRESET,
+  DEFAULT_RUNTIME,
+  isRuntimeName,
+  presetNamed,
+  presets,
+  type ReleaseChoice,
+  type RuntimeName,
+  runtimeNames,
+} from '../index.ts';
+import { SOURCE_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments, pageArguments } from './course-arguments.ts';
 import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
@@ -149,18 +158,18 @@ const RUN_FLAGS = [
   '--images',
   '--trace',
   '--sequence',
-  ...CHART_FLAGS,
+  ...SOURCE_FLAGS,
 ];
 
 const VALUE_FLAGS = {
   run: new Set(RUN_FLAGS),
   try: new Set([...RUN_FLAGS, '--format', '--ignore']),
-  check: new Set(['--format', '--unchecked', '--schemas', '--ignore', '--images', '--kubeconfig', '--context', ...CHART_FLAGS]),
-  shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images']),
+  check: new Set(['--format', '--unchecked', '--schemas', '--ignore', '--images', '--kubeconfig', '--context', ...SOURCE_FLAGS]),
+  shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS]),
   draw: DRAW_FLAGS,
   test: REHEARSAL_FLAGS,
-  grade: new Set(['--submission', '--junit']),
-  lesson: new Set<string>(),
+  grade: new Set(['--submission', '--junit', ...RELEASE_FLAGS]),
+  lesson: new Set(RELEASE_FLAGS),
   page: new Set(['--lessons', '--output']),
   replay: new Set<string>(),
   save: new Set(['--kubeconfig', '--context']),
@@ -276,16 +285,15 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const takesPatterns = ['check', 'draw', 'run', 'test', 'try', 'lesson'].includes(command);
   const files = line.words.flatMap((word) => (takesPatterns ? expandPattern(word) : expandPath(word)));
   const values = withPathsExpanded(command, line.values);
-  const choice = releaseArguments(line);
-  if (typeof choice === 'string') return choice;
   const sources = sourceArguments(files, values, line, expandPath);
   if (typeof sources === 'string') return sources;
+  const choice = choiceIn(sources);
   if (command === 'check') return checkArguments(sources, values);
   if (command === 'draw') return drawArguments(sources, values);
   if (command === 'test') return rehearsalArguments(sources, values, line, expandPattern);
-  if (command === 'grade') return gradeArguments(files, values);
+  if (command === 'grade') return gradeArguments(files, values, choice);
   if (command === 'replay' || command === 'save') return sessionArguments(command, files, values);
-  if (command === 'lesson') return lessonArguments(files);
+  if (command === 'lesson') return lessonArguments(files, choice);
   if (command === 'page') return pageArguments(files, values);
   const seed = wholeNumber(values.get('--seed') ?? '1');
   const nodes = wholeNumber(values.get('--nodes') ?? '3');

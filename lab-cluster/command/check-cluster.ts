@@ -2,7 +2,7 @@
 import { collectionsAround, objectsInList } from '../clients/manifests/warnings/cluster-objects.ts';
 import { messageIn } from '../features/cluster-commands/questions.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import type { KubeObject, ObjectList } from '../index.ts';
+import { choiceIn, type KubeObject, type ObjectList } from '../index.ts';
 import type { CheckArguments } from './arguments.ts';
 import { check } from './check.ts';
 import { withServedCluster } from './served-cluster.ts';
@@ -15,6 +15,8 @@ export function checkBesideCluster(args: CheckArguments, output: Output): Promis
       if (code === 200) lists.push(objectsInList(collection, JSON.parse(text) as ObjectList));
       else if (code !== 404) throw new Error(messageIn(text, code));
     }
-    return check(args, output, { objects: lists.flat(), namespace });
+    const { text } = (await askCluster({ path: '/version' })) as { readonly text: string };
+    const kubernetes = args.kubernetes ?? /"gitVersion": *"(v[\d.]+)/.exec(text)?.[1];
+    return check({ ...args, ...choiceIn({ kubernetes }) }, output, { objects: lists.flat(), namespace });
   });
 }

@@ -41,12 +41,12 @@ test.each<[string, Files, readonly string[]]>([
   [
     'known kinds and needs',
     { 'a.yaml': [issuer('selfSigned'), web('configMapRef')] },
-    ['Found no mistakes in 2 objects.', 'The cluster must already have ConfigMap pages and cert-manager.'],
+    ['Found no mistakes in 2 objects. Checked for Kubernetes 1.34.', 'The cluster must already have ConfigMap pages and cert-manager.'],
   ],
   [
     'a SOPS file',
     { 'a/a.yaml': SOPS, 'b/b.yaml': web('secretRef') },
-    ['Found no mistakes in 2 objects.', 'Not checked: encrypted values in 1 file.'],
+    ['Found no mistakes in 2 objects. Checked for Kubernetes 1.34.', 'Not checked: encrypted values in 1 file.'],
   ],
   [
     'an own image and another tool',
@@ -55,7 +55,10 @@ test.each<[string, Files, readonly string[]]>([
       'compose.yaml': 'services: {web: {image: "web:1", build: .}}',
       Dockerfile: 'FROM nginx',
     },
-    ['Found no mistakes in 1 object. Skipped 1 file of another tool.', 'Images: web:1 is built from Dockerfile (see compose.yaml).'],
+    [
+      'Found no mistakes in 1 object. Skipped 1 file of another tool. Checked for Kubernetes 1.34.',
+      'Images: web:1 is built from Dockerfile (see compose.yaml).',
+    ],
   ],
 ])('passes %s, with a summary', (_, files, err) => {
   expect(run(files)).toEqual({ code: 0, out: [], err });
@@ -67,7 +70,7 @@ test('says once for each cause what was not checked, and does not call it a mist
     code: 1,
     out: ['a.yaml:1:13: not checked: kubelab has no schema for Boat and Crane in harbor.example/v1 (3 objects).'],
     err: [
-      'Found no mistakes in 4 objects.',
+      'Found no mistakes in 4 objects. Checked for Kubernetes 1.34.',
       'Not checked:',
       '  3 objects without a schema (Boat and Crane). Add CRDs, or use --schemas',
       '  encrypted values in 1 file',
@@ -85,7 +88,11 @@ test('an unknown version is not checked, and a typo is an error', () => {
     out: [expect.stringMatching(/^a.yaml:1:13: warning: .*\(2 places\)$/)],
   });
   const { code, out, err } = run({ 'a.yaml': [...later, issuer('selfSignd'), boat] }, '. --unchecked note');
-  expect([code, out[0], err[0]]).toEqual([1, expect.stringContaining('selfSignd'), 'Found 1 error and 2 warnings in 4 objects.']);
+  expect([code, out[0], err[0]]).toEqual([
+    1,
+    expect.stringContaining('selfSignd'),
+    'Found 1 error and 2 warnings in 4 objects. Checked for Kubernetes 1.34.',
+  ]);
   expect(err.join()).not.toContain('exit code');
 });
 
@@ -121,7 +128,7 @@ test.each([
 
 test('a dual-stack Service is only a warning, because the cluster decides', () => {
   expect(run({ 'a.yaml': service('a', '{port: 80}', 'selector: {a: b}, ipFamilyPolicy: RequireDualStack') }).err).toEqual([
-    'Found 1 warning in 1 object.',
+    'Found 1 warning in 1 object. Checked for Kubernetes 1.34.',
   ]);
 });
 
@@ -176,6 +183,10 @@ test('the pre-commit hook skips other YAML, and still finds errors', () => {
   const [{ entry, args }] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [{ entry: string; args: string[] }];
   const hook = [...entry.split(' ').slice(2), ...args].join(' ');
   const files = { 'ci.yaml': 'on: push\njobs: {}', 'boat.yaml': boat, 'bad.yaml': issuer('selfSignd') };
-  expect(run(files, `${hook} ./ci.yaml`)).toEqual({ code: 0, out: [], err: ['Found no mistakes. Skipped 1 file of another tool.'] });
+  expect(run(files, `${hook} ./ci.yaml`)).toEqual({
+    code: 0,
+    out: [],
+    err: ['Found no mistakes. Skipped 1 file of another tool. Checked for Kubernetes 1.34.'],
+  });
   expect([`${hook} ./ci.yaml ./boat.yaml`, `${hook} ./bad.yaml`, './ci.yaml'].map((words) => run(files, words).code)).toEqual([0, 1, 1]);
 });

@@ -3,9 +3,10 @@ import { counted, listed } from '../base/text/phrases.ts';
 import { matchText } from '../clients/project/images/match-text.ts';
 import { needNames } from '../clients/project/needs/need-names.ts';
 import type { Need } from '../clients/project/needs/need-types.ts';
-import { guessedValuesNote, otherFilesNote } from '../clients/project/project-notes.ts';
+import { gatesNote, guessedValuesNote, otherFilesNote } from '../clients/project/project-notes.ts';
 import type { LeftOut, Project } from '../clients/project/project-types.ts';
 import { type Finding, labelOf } from './check-file.ts';
+import { releaseTitle } from '../index.ts';
 
 const MAX_NEEDS = 12;
 const MAX_IMAGES = 8;
@@ -29,7 +30,8 @@ export function summaryLines(project: Project, findings: readonly Finding[], obj
   const images = project.images().matches.map((match) => matchText(match, project.root));
   const errors = findings.filter(({ severity }) => severity === 'error');
   return [
-    [result, ...otherFilesNote(project)].join(' '),
+    [result, ...otherFilesNote(project), `Checked for ${releaseTitle(project.definitions.release)}.`].join(' '),
+    ...gatesNote(project.choice),
     ...guessedValuesNote(project.applications, project.root),
     ...section('Not checked', uncheckedParts(project, findings)),
     ...(names.length === 0 ? [] : [`The cluster must already have ${listed(names, MAX_NEEDS)}.`]),

@@ -49,7 +49,7 @@ test('--ignore switches warnings off, and names a similar name for an unknown on
   expect(await check(at('flag.yaml'), '--strict', '--ignore', 'flag-as-comand,flag-as-command')).toEqual({
     code: 0,
     out: '',
-    err: 'warning: --ignore: No warning has the name "flag-as-comand". Did you mean "flag-as-command"?\nFound no mistakes in 1 object.',
+    err: 'warning: --ignore: No warning has the name "flag-as-comand". Did you mean "flag-as-command"?\nFound no mistakes in 1 object. Checked for Kubernetes 1.34.',
   });
 });
 

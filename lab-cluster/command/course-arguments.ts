@@ -1,13 +1,14 @@
 // The arguments of `kubelab grade`, `lesson` and `page`. Each function returns them, or a sentence about the error in them.
+import type { ReleaseChoice } from '../index.ts';
 
-export interface GradeArguments {
+export interface GradeArguments extends ReleaseChoice {
   readonly command: 'grade';
   readonly lesson: string;
   readonly submission: string;
   readonly junit: string | undefined;
 }
 
-export interface LessonArguments {
+export interface LessonArguments extends ReleaseChoice {
   readonly command: 'lesson';
   readonly lessons: readonly string[];
 }
@@ -21,17 +22,21 @@ export interface PageArguments {
 
 export type CourseArguments = GradeArguments | LessonArguments | PageArguments;
 
-export function gradeArguments([lesson, other]: readonly string[], values: ReadonlyMap<string, string>): GradeArguments | string {
+export function gradeArguments(
+  [lesson, other]: readonly string[],
+  values: ReadonlyMap<string, string>,
+  choice: ReleaseChoice,
+): GradeArguments | string {
   const submission = values.get('--submission');
   if (lesson === undefined) return 'name the folder of a lesson, or a lesson of the course';
   if (other !== undefined) return `name one lesson, not also "${other}"`;
   if (submission === undefined) return "name the folder with the learner's files: --submission DIR";
-  return { command: 'grade', lesson, submission, junit: values.get('--junit') };
+  return { command: 'grade', lesson, submission, junit: values.get('--junit'), ...choice };
 }
 
-export function lessonArguments([action, ...lessons]: readonly string[]): LessonArguments | string {
+export function lessonArguments([action, ...lessons]: readonly string[], choice: ReleaseChoice): LessonArguments | string {
   if (action !== 'check') return action === undefined ? 'name an action: check' : `unknown action "${action}": the only one is check`;
-  return lessons.length === 0 ? 'name the folder of at least one lesson' : { command: 'lesson', lessons };
+  return lessons.length === 0 ? 'name the folder of at least one lesson' : { command: 'lesson', lessons, ...choice };
 }
 
 export function pageArguments([word]: readonly string[], values: ReadonlyMap<string, string>): PageArguments | string {

@@ -1,7 +1,7 @@
 // The arguments of `kubelab draw`.
 import type { Level } from '../clients/drawing/layout-types.ts';
 import type { Values } from '../features/cluster-commands/command-line.ts';
-import { CHART_FLAGS, type SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
+import { SOURCE_FLAGS, type SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 
 export interface DrawArguments extends SourceArguments {
   readonly command: 'draw';
@@ -16,7 +16,7 @@ export interface DrawArguments extends SourceArguments {
   readonly images: string | undefined;
 }
 
-export const DRAW_FLAGS = new Set(['--output', '-o', '--level', '--theme', '--size', '--ignore', '--images', ...CHART_FLAGS]);
+export const DRAW_FLAGS = new Set(['--output', '-o', '--level', '--theme', '--size', '--ignore', '--images', ...SOURCE_FLAGS]);
 
 const LEVELS: readonly Level[] = ['names', 'pods', 'labels'];
 const THEMES = ['auto', 'light', 'dark'] as const;
@@ -24,7 +24,7 @@ const MIN_PIXELS = 200;
 const MAX_PIXELS = 10_000;
 
 /** Returns a sentence if an argument is wrong. */
-export function drawArguments({ files, chart, namespace }: SourceArguments, values: Values): DrawArguments | string {
+export function drawArguments({ files, chart, namespace, ...choice }: SourceArguments, values: Values): DrawArguments | string {
   if (files.length === 0) return 'name at least one file or folder';
   const output = values.get('--output') ?? values.get('-o') ?? '-';
   const isPrinted = output === '-' || output === '/dev/stdout';
@@ -48,6 +48,7 @@ export function drawArguments({ files, chart, namespace }: SourceArguments, valu
     level,
     theme,
     namespace,
+    ...choice,
     size: values.has('--size') ? { width, height } : undefined,
     ignored: values.get('--ignore')?.match(/[^\s,]+/g) ?? [],
     images: values.get('--images'),

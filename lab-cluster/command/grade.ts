@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type JunitCase, junitXml } from '../base/text/junit.ts';
 import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
 import type { GradeArguments } from './course-arguments.ts';
-import { type FolderContent, folderOf, lessonAt, readFolder } from './lesson-folder.ts';
+import { type FolderContent, folderOf, lessonAt, readFolder, withChoice } from './lesson-folder.ts';
 import { refuseLinks } from './refuse-links.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
@@ -14,9 +14,9 @@ const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;
 
 /** Returns the exit code. */
-export function grade({ lesson: named, submission, junit }: GradeArguments, output: Output): 0 | 1 {
+export function grade({ lesson: named, submission, junit, ...flags }: GradeArguments, output: Output): 0 | 1 {
   try {
-    const lesson = lessonAt(named);
+    const lesson = withChoice(lessonAt(named), flags, output);
     if (junit !== undefined) for (const folder of [folderOf(named), submission]) refuseLinks(folder, junit);
     const file = junit === undefined ? undefined : checkOutput(junit, 'junit');
     const report = (tasks: readonly GradedTask[]): void => file?.write(junitOf(lesson.title, nameOf(submission), tasks));

@@ -1,8 +1,19 @@
 // Reads the folders of lessons and submissions from disk.
 import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { FOLDER_LIMITS, LESSON_FILE, type Lesson, type LessonFolder, nearestName, readLesson } from '../index.ts';
+import {
+  checkedWarnings,
+  choiceIn,
+  FOLDER_LIMITS,
+  type Lesson,
+  LESSON_FILE,
+  type LessonFolder,
+  nearestName,
+  readLesson,
+  type ReleaseChoice,
+} from '../index.ts';
 import { readText } from '../clients/manifests/manifest-file.node.ts';
+import type { Output } from '../host/node/terminal-output.ts';
 
 export interface FolderContent {
   readonly files: LessonFolder;
@@ -21,6 +32,15 @@ export function lessonAt(named: string): Lesson {
   const read = readLesson(readFolder(folder, LESSON_PART).files);
   if ('problems' in read) throw new Error(read.problems.map((problem) => `${folder}${path.sep}${problem}`).join('\n'));
   return read.lesson;
+}
+
+/** The flags replace what the lesson names. Throws an error if its gates do not fit the version. */
+export function withChoice(lesson: Lesson, flags: ReleaseChoice, output: Output): Lesson {
+  const choice = choiceIn(flags);
+  if (Object.keys(choice).length === 0) return lesson;
+  const cluster = { ...lesson.cluster, ...choice };
+  for (const warning of checkedWarnings(cluster, 'the feature gates')) output.err(`warning: ${warning}`);
+  return { ...lesson, cluster };
 }
 
 /** Only the files that the lesson uses. A teacher's notes, or the work of learners, may be in the same folder. */

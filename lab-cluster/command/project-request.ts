@@ -8,6 +8,7 @@ import type { SourceFiles } from '../clients/rendering/rendering.ts';
 import { diskFiles } from '../clients/sources/disk-files.node.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
+import { choiceIn } from '../index.ts';
 
 export interface NamedRequest {
   readonly request: ProjectRequest;
@@ -22,7 +23,7 @@ export function keyOf(file: string): string {
 }
 
 /** `others` are further arguments that the same files must serve, such as those of `--from`. */
-export function requestOf({ files: words, chart, namespace }: SourceArguments, others: readonly string[] = []): NamedRequest {
+export function requestOf({ files: words, chart, namespace, ...flags }: SourceArguments, others: readonly string[] = []): NamedRequest {
   const typed = new Map([...words, ...others, ...(chart?.valueFiles ?? [])].map((word) => [keyOf(word), word]));
   const shown = (key: string): string => {
     const named = typed.get(key);
@@ -54,6 +55,7 @@ export function requestOf({ files: words, chart, namespace }: SourceArguments, o
     paths: words.map(keyOf),
     chart: chart && { ...chart, valueFiles: chart.valueFiles.map(keyOf) },
     namespace,
+    ...choiceIn(flags),
     workingFolder: keyOf('.'),
     commandLine: { nameOf: shown, whyUnreadable },
   };

@@ -8,7 +8,7 @@ import { rivalErrors } from '../clients/sources/application-files.ts';
 import { rivalOverlays } from '../clients/sources/source-of.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { type NamedProject, type NamedSource, readNamedProject, sourcesAmong } from './named-project.ts';
+import { type NamedProject, type NamedSource, sourcesAmong } from './named-project.ts';
 import { problemLine, problemsOf } from './source-findings.ts';
 
 export interface ManifestInput extends ReadObjects, ManifestPart {
@@ -19,8 +19,7 @@ export interface ManifestInput extends ReadObjects, ManifestPart {
 export type RunInput = ManifestInput | NamedSource;
 
 /** Prints the errors that prevent any run, and then returns undefined. */
-export function readRunInputs(args: SourceArguments, output: Output): readonly RunInput[] | undefined {
-  const project = readNamedProject(args, { isLiteral: true });
+export function readRunInputs(project: NamedProject, args: SourceArguments, output: Output): readonly RunInput[] | undefined {
   const { shown, config } = project;
   const parts = partsOf(project.applications);
   // A chart can fail here and work in the cluster, where it can look objects up.

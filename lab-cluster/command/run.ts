@@ -1,6 +1,6 @@
 // `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
 // steps.
-import { bootToIdle, type Cluster, createCluster, ImageCatalogue, outsidePorts, runSteps, spanLines } from '../index.ts';
+import { bootToIdle, type Cluster, createCluster, ImageCatalogue, outsidePorts, releaseTitle, runSteps, spanLines } from '../index.ts';
 import type { Output, Tone } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
@@ -14,6 +14,7 @@ import { RunScreen } from './run-screen.ts';
 import { outsideLines } from './service-lines.ts';
 import { lacksSomething, showVerdicts, verdictLines } from './verdict-lines.ts';
 import { withoutControllerLines } from './without-controller.ts';
+import { type NamedProject, readNamedProject } from './named-project.ts';
 
 const TRY_HINT = 'This new cluster lacks something that yours may have. "kubelab try" runs the same files with stand-ins for it.';
 /** On a terminal, a file with more objects gets one line for all that were created. */
@@ -26,7 +27,8 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     output.err(`error: ${until}\nSee 'kubelab run --help' for usage.`);
     return 1;
   }
-  const inputs = readRunInputs(args, output);
+  const project = readNamedProject(args, { isLiteral: true });
+  const inputs = readRunInputs(project, args, output);
   if (inputs === undefined) return 1;
   const manifests = inputs.filter((input) => 'objects' in input);
   if (manifests.length === inputs.length && manifests.every(({ objects }) => objects.length === 0)) {
@@ -37,7 +39,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const prepared = attempt(output, () => prepareRun(args));
   if (prepared === undefined) return 1;
   const { images, trace, sequence } = prepared;
-  const cluster = createCluster(clusterOptionsOf(args, images));
+  const cluster = createCluster({ ...clusterOptionsOf(args, images), ...project.choice });
   const progress = new RunProgress(cluster, output.terminal);
   if (!progress.during('starting the cluster', (stepped) => bootToIdle(cluster, stepped))) {
     output.err('error: the cluster did not start');
@@ -48,12 +50,10 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
     return 1;
   }
   const startUs = cluster.nowUs;
-  const { length } = cluster.parts.machines.controlPlanes;
-  const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
   const terminal = args.showsAll ? undefined : output.terminal;
   const screen = terminal && new RunScreen(terminal);
   const say = (line: string, tone?: Tone): void => (screen === undefined ? output.out(line) : screen.say(line, tone));
-  say(`cluster ready at ${secondsText(startUs)} virtual: ${controlPlane}, ${args.nodes} workers, seed ${args.seed}`, 'faint');
+  say(startLine(cluster, args, project, output), 'faint');
   const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
   const { ok: applied, objects, roots, missesParts } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
@@ -80,6 +80,14 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   say(`trace hash: ${cluster.traceHash}`, 'faint');
   screen?.say('--all prints every step and assumption', 'faint');
   return applied && reached && written ? 0 : 1;
+}
+
+function startLine(cluster: Cluster, { nodes, seed }: RunArguments, { choice, definitions }: NamedProject, { terminal }: Output): string {
+  const { length } = cluster.parts.machines.controlPlanes;
+  const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
+  // Scripts that name no version may compare the whole line.
+  const version = terminal === undefined && choice.kubernetes === undefined ? '' : `, ${releaseTitle(definitions.release)}`;
+  return `cluster ready at ${secondsText(cluster.nowUs)} virtual: ${controlPlane}, ${nodes} workers, seed ${seed}${version}`;
 }
 
 function runToEnd(cluster: Cluster, until: Until | undefined, stepped: () => void): boolean {

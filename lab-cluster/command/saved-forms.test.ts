@@ -20,6 +20,7 @@ import { check } from './check.ts';
 import { readImageFolder } from './image-folder.ts';
 import { lessonAt } from './lesson-folder.ts';
 import { readRunInputs } from './run-inputs.ts';
+import { readNamedProject } from './named-project.ts';
 
 const top = mkdtempSync(path.join(tmpdir(), 'kubelab-forms-'));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -37,7 +38,7 @@ function checked(...words: readonly string[]): string {
 function applied(...words: readonly string[]): string {
   const args = parseArguments(['run', ...words]);
   if (args.command !== 'run') throw new Error(JSON.stringify(args));
-  const texts = (readRunInputs(args, { out: () => {}, err: () => {} }) ?? []).map((input) => {
+  const texts = (readRunInputs(readNamedProject(args, { isLiteral: true }), args, { out: () => {}, err: () => {} }) ?? []).map((input) => {
     if ('rendered' in input) return input.rendered.text();
     if (input.errors.length > 0) throw new Error(input.errors.join('\n'));
     return JSON.stringify(input.objects);

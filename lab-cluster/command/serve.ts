@@ -2,13 +2,21 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { choiceIn } from '../api/shared/releases/choice.ts';
 import { LabCalls } from '../host/lab-calls.ts';
 import type { LabExtras } from '../host/lab-extras.ts';
 import { LabHost } from '../host/lab-host.ts';
 import { createSecret, nodePlatform } from '../host/node/platform.ts';
 import type { LabMethod, LabMethods, LabState, ServicePort } from '../host/protocol.ts';
-import { type Cluster, COMPACTION_INTERVAL_MS, DEFAULT_PRESET, DEFAULT_RUNTIME } from '../index.ts';
+import {
+  checkedWarnings,
+  choiceIn,
+  chosenRelease,
+  type Cluster,
+  COMPACTION_INTERVAL_MS,
+  DEFAULT_PRESET,
+  DEFAULT_RUNTIME,
+  releaseToInstall,
+} from '../index.ts';
 import { keyWarning, modeWarnings, PLAIN_ETCD_WARNING, refusedCallWarning } from './access-warnings.ts';
 import type { ServeArguments } from './arguments.ts';
 import { AuditFile } from './audit-file.ts';
@@ -150,7 +158,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       for (const warning of await lab.accessWarnings()) complain(warning);
       await lab.call('reachServices', { on: true });
       const etcdEndpoints = await etcdPorts?.urls();
-      output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, etcd, etcdEndpoints }));
+      output.out(JSON.stringify({ ready: true, server, kubeconfig, pid: process.pid, kubernetes: lab.version, etcd, etcdEndpoints }));
       if (etcd !== undefined && !args.hasEtcdTls) complain(PLAIN_ETCD_WARNING);
       return await end;
     } finally {
@@ -165,9 +173,33 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
   }
 }
 
-function startWarnings(dir: string, saved: SavedCluster | undefined, { etcdMembers, podLimit }: ServeArguments): readonly string[] {
+function startWarnings(dir: string, saved: SavedCluster | undefined, args: ServeArguments): readonly string[] {
+  const { etcdMembers, podLimit } = args;
   const file = path.join(dir, STATE_FILE);
-  return [...warningsAbout(file, saved, etcdMembers), ...podLimitWarnings(saved?.state, podLimit), ...modeWarnings(dir)];
+  return [
+    ...warningsAbout(file, saved, etcdMembers),
+    ...podLimitWarnings(saved?.state, podLimit),
+    ...modeWarnings(dir),
+    ...releaseWarnings(dir, saved, args),
+  ];
+}
+
+/** Throws if a gate is wrong, or if the flags ask a saved cluster for another release. */
+function releaseWarnings(dir: string, saved: SavedCluster | undefined, args: ServeArguments): readonly string[] {
+  if (saved === undefined) return checkedWarnings(args);
+  const { version, minor, switches } = releaseToInstall({ resume: saved.state });
+  const refuse = (what: string, flag: string): never => {
+    throw new Error(`${dir} has a saved cluster that was created with ${what}: leave out ${flag}, or use another directory`);
+  };
+  const textOf = (gates: typeof switches): string =>
+    Object.entries(gates)
+      .map((pair) => pair.join('='))
+      .sort()
+      .join();
+  if (args.kubernetes !== undefined && chosenRelease(args).minor !== minor) refuse(`Kubernetes ${minor}`, '--kubernetes');
+  if (textOf(args.featureGates ?? switches) !== textOf(switches))
+    refuse(textOf(switches) || 'the default feature gates', '--feature-gates');
+  return checkedWarnings({ kubernetes: version, featureGates: switches });
 }
 
 async function firstSave(state: StateFile, file: string): Promise<void> {
@@ -236,6 +268,10 @@ class LabInProcess {
       { listen: listenLocally, callLoopback, createSecret, ...extras, onCluster },
     );
     this.#calls = new LabCalls((call) => void host.receive(call));
+  }
+
+  get version(): string | undefined {
+    return this.#cluster?.parts.store.release.version;
   }
 
   async accessWarnings(): Promise<readonly string[]> {

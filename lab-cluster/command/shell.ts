@@ -5,7 +5,7 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { createCluster, historyLimits, ScriptRunner, bootToIdle } from '../index.ts';
+import { bootToIdle, checkedWarnings, choiceIn, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
@@ -19,12 +19,14 @@ const SCRIPT_LIMIT_MS = 7_200_000;
 export async function shell(args: ShellArguments, output: Output, streams: ShellStreams = processStreams): Promise<number> {
   try {
     const { seed, preset, runtime, nodes } = args;
+    for (const warning of checkedWarnings(args)) output.err(`warning: ${warning}`);
     const images = args.images === undefined ? [] : readImageFolder(args.images);
     const files = args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
-    const start = { cluster: { seed, preset, runtime, workers: nodes, images }, files };
+    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceIn(args) }, files };
     const screen = args.script === undefined ? streams.screen() : undefined;
-    if (screen !== undefined) return await runSession(start, screen, nodePlatform);
-    return await runScript(readScript(args.script ?? '-'), start, streams);
+    if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams);
+    screen.draw(`The cluster runs Kubernetes ${chosenRelease(args).minor}.\r\n`);
+    return await runSession(start, screen, nodePlatform);
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);
     return 1;

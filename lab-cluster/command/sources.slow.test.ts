@@ -136,7 +136,11 @@ describe('links in overlays', needsUnix, () => {
       'vendor/more/a.yaml': settings,
     });
     symlinkSync('vendor/base', path.join(kubelab.folder, 'link'));
-    expect(await kubelab('check @/kustomization.yaml')).toEqual({ code: 0, out: '', err: 'Found no mistakes in 1 object.' });
+    expect(await kubelab('check @/kustomization.yaml')).toEqual({
+      code: 0,
+      out: '',
+      err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.34.',
+    });
   });
 
   test('two links to the own folder end with an error', async () => {
@@ -148,7 +152,7 @@ describe('links in overlays', needsUnix, () => {
   test('a pipe beside a manifest is not read', async () => {
     const kubelab = inFolder({ 'a.yaml': settings });
     execFileSync('mkfifo', [path.join(kubelab.folder, 'kustomization.yaml')]);
-    expect(await kubelab('check @')).toEqual({ code: 0, out: '', err: 'Found no mistakes in 1 object.' });
+    expect(await kubelab('check @')).toEqual({ code: 0, out: '', err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.34.' });
   });
 });
 

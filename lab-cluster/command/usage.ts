@@ -2,13 +2,14 @@
 import { TEST_USAGE } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
-import { DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, presets } from '../index.ts';
+import { BASE_RELEASE, DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, NEWEST_RELEASE, presets } from '../index.ts';
 import { TRY_USAGE } from '../features/cluster-commands/try-usage.ts';
+import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from '../features/cluster-commands/release-arguments.ts';
 
 /** Kubernetes supports no more. */
 export const MAX_NODES = 5000;
 
-export const OVERVIEW = `kubelab simulates a Kubernetes 1.34 cluster on this computer.
+export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to ${NEWEST_RELEASE.minor} on this computer.
 
 Try manifests, Helm charts and Kustomize overlays:
   try [FOLDER]         run a whole repository, and list what its cluster needs
@@ -44,6 +45,7 @@ const PRESET_LINES = presets.map(({ name, summary }) => `                       
 const RUN_USAGE = `kubelab run FILE… [--until CONDITION] [--fail NODE] [--seed N] [--nodes N] [--max-nodes N] [--preset NAME]
   [--runtime NAME] [--pod-limit N] [--etcd-members N] [--images DIR] [--trace FILE] [--sequence FILE] [--all]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
+  ${RELEASE_SYNOPSIS}
 
 Applies manifests to a new simulated cluster, runs it until it has nothing left to do, and prints what each component did.
 FILE is a YAML or JSON file of at most 32 MB, a pattern such as *.yaml, or - for standard input.
@@ -77,6 +79,7 @@ ${PRESET_LINES}
   --set KEY=VALUE    a value on top of those, as in helm. Repeat it for several values
   --release NAME     the name of the release (default: that of the chart's folder)
   --namespace NAME   the namespace of the release and of objects that name none; short: -n NAME. It is created if needed
+${releaseUsage(21, AS_IN_CONFIG)}
 
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
@@ -85,6 +88,7 @@ const FLAGS_OF_RUN = `It also takes these flags of "kubelab run": --until CONDIT
 are as many and as large as the application needs.`;
 
 const SHELL_USAGE = `kubelab shell [SCRIPT] [--preset NAME] [--files DIR] [--nodes N] [--seed N] [--runtime NAME] [--images DIR]
+  ${RELEASE_SYNOPSIS}
 
 Opens the simulated terminal on a new cluster: bash with kubectl, curl, and ssh to the nodes. No command runs on your computer.
 With SCRIPT, - or a pipe, it runs that script as fast as it can, for at most 2 simulated hours. Otherwise you type, until exit or Ctrl-D.
@@ -97,15 +101,16 @@ ${PRESET_LINES}
   --seed N           another seed gives another history (default 1)
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
   --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
+${releaseUsage(21)}
 
 Exits with the code of the script or the shell, with 124 if it has stopped the script, and with 1 if it cannot start.`;
 
 const SERVE_USAGE = `kubelab serve [--port N] [--kubeconfig FILE] [--nodes N] [--max-nodes N] [--preset NAME] [--runtime NAME] [--speed X|max]
   [--seed N] [--data DIR] [--images DIR] [--audit-log FILE] [--session FILE] [--import FILE] [--history MB] [--etcd-members N] [--etcd-port N] [--etcd-quota-bytes N]
-  [--etcd-tls] [--new-keys] [--allow-ports N,N] [--pod-limit N]
+  [--etcd-tls] [--new-keys] [--allow-ports N,N] [--pod-limit N] ${RELEASE_SYNOPSIS}
 
 Runs a simulated cluster on https://127.0.0.1 for kubectl, helm and other clients, until you press Ctrl-C.
-When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N}
+When the cluster answers, it prints one line of JSON: {"ready":true,"server":"https://…","kubeconfig":"…","pid":N,"kubernetes":"v…"}
 Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it prints to standard error.
 
   --port N           port to listen on (default 0: any free port)
@@ -122,6 +127,7 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)
+${releaseUsage(21, `${BASE_RELEASE.minor}, or as saved`)}
   --seed N           another seed gives another history (default 1, or as saved in the data directory)
   --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
                      can while it has something to do, and its clock stands still in between
@@ -160,8 +166,9 @@ Exits with 1 if the file cannot be opened, or if this release wrote it and the h
 const CHECK_USAGE = `kubelab check FILE… [--format text|json|sarif|github] [--unchecked error|note] [--strict] [--complete]
   [--ignore NAMES] [--schemas DIR] [--images DIR] [--skip-other-files] [--kubeconfig FILE] [--context NAME]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
+  ${RELEASE_SYNOPSIS}
 
-Prints what the editor reports in manifests, by the rules of a Kubernetes 1.34 API server. It also warns about what is valid
+Prints what the editor reports in manifests, by the rules of the Kubernetes API server. It also warns about what is valid
 but will fail, may fail or can hang, such as a selector that matches no pod. Nothing is started.
 A summary on standard error says what was not checked, and what the cluster must already have.
 
@@ -185,6 +192,7 @@ A summary on standard error says what was not checked, and what the cluster must
   --set KEY=VALUE    a value on top of those, as in helm. Repeat it for several values
   --release NAME     the name of the release (default: that of the chart's folder)
   --namespace NAME   the namespace of the release; short: -n NAME (default: default)
+${releaseUsage(21, `that of the served cluster, ${AS_IN_CONFIG}`)}
 
 The files that you name form one application, and so do the files of each subfolder, each chart and each overlay.
 A problem of a chart or an overlay is reported at the value, template, patch or resource where you can repair it.
@@ -194,6 +202,7 @@ with 0. Warnings count only with --strict.`;
 
 const DRAW_USAGE = `kubelab draw FILE… [--output FILE] [--level names|pods|labels] [--theme auto|light|dark] [--namespace NAME]
   [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR] [--values FILE] [--set KEY=VALUE] [--release NAME]
+  ${RELEASE_SYNOPSIS}
 
 Draws the application in manifests: what it consists of, what calls what, and which links are broken, with file and line.
 Nothing is started. All files form one picture, of at most ${MAX_DRAWN_OBJECTS} objects.
@@ -209,11 +218,14 @@ Nothing is started. All files form one picture, of at most ${MAX_DRAWN_OBJECTS} 
   --values FILE        values on top of the chart's own; short: -f FILE. Repeat it for several files
   --set KEY=VALUE      a value on top of those, as in helm. Repeat it for several values
   --release NAME       the name of the release (default: that of the chart's folder)
+${releaseUsage(23, AS_IN_CONFIG)}
 
 Exits with 1 if there is no picture, or if it leaves out a manifest that is invalid or cannot be read. Otherwise it exits with 0,
 also if the picture shows problems.`;
 
-const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE]
+const AS_IN_LESSON = `as in the lesson, or ${BASE_RELEASE.minor}`;
+
+const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 
 Starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
 
@@ -221,14 +233,17 @@ Starts the lesson in a new simulated cluster, does what the submission says, and
   --submission DIR   the learner's files. task-1.sh, task-2.sh … have the commands for each task, or solution.sh those for
                      all. Without scripts, its manifests are applied. Scripts run in the simulation, never on this computer
   --junit FILE       also write the result as JUnit XML, with one test case for each goal
+${releaseUsage(21, AS_IN_LESSON)}
 
 Exits with 0 if every goal is met, otherwise with 1. Tasks that manifests alone cannot show are skipped, and earn no points.`;
 
-const LESSON_USAGE = `kubelab lesson check FOLDER…
+const LESSON_USAGE = `kubelab lesson check FOLDER… ${RELEASE_SYNOPSIS}
 
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
 mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
 docs/teach/teachers.md describes the format.
+
+${releaseUsage(21, AS_IN_LESSON)}
 
 Exits with 1 if a lesson has a problem, otherwise with 0. A cheat that a task accepts is only a warning.`;
 
@@ -242,6 +257,7 @@ Writes a page in which lessons and cluster run in the browser: static files for 
 Exits with 1 and writes nothing if a lesson cannot be read. "kubelab lesson check" also tries the solutions.`;
 
 const ENVTEST_USAGE = `kubelab envtest DIR [--controllers NAME,…] [--scheduler] [--nodes N] [--images DIR]
+  ${RELEASE_SYNOPSIS}
 
 Writes the scripts kube-apiserver, etcd and kubectl for controller-runtime's envtest into DIR, and prints its path:
 
@@ -254,6 +270,7 @@ Without flags, only the API server runs, as in envtest.
   --scheduler           also run the scheduler
   --nodes N             also run N nodes, with the controllers nodeipam and nodelifecycle, which make them usable
   --images DIR          descriptions of your own container images, for these nodes
+${releaseUsage(24)}
 
 With KUBEBUILDER_ATTACH_CONTROL_PLANE_OUTPUT=true, envtest shows the server's errors, and the flags that it ignores.`;
 

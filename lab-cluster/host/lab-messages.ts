@@ -15,6 +15,7 @@ import type {
   TerminalChange,
   WatchEvent,
 } from '../index.ts';
+import type { ReleaseChoice } from '../api/shared/releases/choice.ts';
 
 /** Virtual seconds per real second. With 'max', the cluster runs as fast as it can. */
 export type Speed = number | 'max';
@@ -37,11 +38,22 @@ export interface LabState {
   readonly failure: string;
   /** The progress of each part while the cluster starts. Empty after the start. */
   readonly boot: readonly { readonly part: string; readonly text: string; readonly done: boolean }[];
+  /** Absent until there is a cluster. */
+  readonly kubernetes?: RunningRelease;
   readonly past?: Past;
   /** Absent if the cluster's keys are secret. */
   readonly keyRisk?: KeyRisk;
   /** The cluster comes from a link, and has no ports. */
   readonly isIsolated?: true;
+}
+
+/** What the API server runs. */
+interface RunningRelease extends Pick<ReleaseChoice, 'featureGates'> {
+  /** Such as `v1.36.3`. */
+  readonly version: string;
+  readonly minor: string;
+  /** Sentences for a tooltip. */
+  readonly detail: string;
 }
 
 export interface Past {

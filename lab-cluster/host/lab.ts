@@ -1,5 +1,5 @@
 // Holds the running cluster with its speed control, and calls the hooks of the features. It knows no feature.
-import { choiceIn } from '../api/shared/releases/choice.ts';
+import { choiceIn, releaseDetail } from '../api/shared/releases/choice.ts';
 import {
   type Action,
   bootLimitUs,
@@ -20,6 +20,8 @@ import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
 import type { UserFiles } from './user-files.ts';
 import { bugInCrash, clusterStopped, textToSend } from '../base/text/internal-error.ts';
+import type { Release } from '../api/shared/releases/release.ts';
+import { withExactRelease } from '../cluster/saved/saved-release.ts';
 
 /** A saved cluster may have broken parts that never start. It counts as started after this time. */
 const RESUME_LIMIT_US = 30_000_000;
@@ -125,7 +127,7 @@ export class Lab {
     // The date of a saved cluster may be ahead of the real one, and never goes back.
     const calendarMs = this.#followsDate ? Math.max(todayMs, (resume && options.calendarMs) ?? todayMs) : options.calendarMs;
     const keySecret = resume === undefined ? this.extras.createSecret?.() : undefined;
-    this.#options = {
+    this.#options = withExactRelease<ClusterOptions>({
       ...choiceIn(options),
       ...(options.seed === undefined ? {} : { seed: options.seed }),
       ...(calendarMs === undefined ? {} : { calendarMs }),
@@ -145,7 +147,7 @@ export class Lab {
       ...(this.extras.historyLimits ?? historyLimits(options.historyMegabytes)),
       ...(this.extras.processes === undefined ? {} : { processes: this.extras.processes }),
       ...this.extras.clusterOptions,
-    };
+    });
     // Only the first start continues the saved cluster.
     this.#resume = undefined;
     this.#isBooting = true;
@@ -276,6 +278,7 @@ export class Lab {
       waiting: cluster?.waiting ?? [],
       failure: this.#failure,
       boot: this.#isBooting && this.extras.hidesBoot !== true ? (cluster?.boot() ?? []) : [],
+      ...(cluster && { kubernetes: described(cluster.parts.store.release) }),
       ...(this.isIsolated && { isIsolated: true }),
       ...(cluster?.keyRisk && { keyRisk: cluster.keyRisk }),
     };
@@ -370,6 +373,16 @@ export class Lab {
   }
 }
 
+const descriptions = new WeakMap<Release, NonNullable<LabState['kubernetes']>>();
+
+/** One object for each release, because the state is made and compared after every slice. */
+function described(release: Release): NonNullable<LabState['kubernetes']> {
+  const { version, minor, switches: featureGates } = release;
+  const description = descriptions.get(release) ?? { version, minor, featureGates, detail: releaseDetail(release) };
+  descriptions.set(release, description);
+  return description;
+}
+
 /**
  * Compares all fields except the times and the revision. It runs after every slice. So it compares the fields first that change most
  * often, and formats no text before the last one.
@@ -380,6 +393,7 @@ function isUnchanged(state: LabState, other: LabState | undefined): boolean {
     state.idle === other.idle &&
     state.newest === other.newest &&
     state.past === other.past &&
+    state.kubernetes === other.kubernetes &&
     state.phase === other.phase &&
     state.paused === other.paused &&
     state.speed === other.speed &&

@@ -53,6 +53,7 @@ const memories = new Map<string, OutputMemory<TemplateOutput>>();
 export interface PreviewRequest extends ChartRequest {
   /** What a cluster serves, such as `batch/v1` and `batch/v1/Job`. Without it, the versions that `helm template` assumes. */
   readonly apiVersions?: readonly string[];
+  readonly kubeVersion?: string;
 }
 
 /** `base` are values between the chart's defaults and the files of the request. */
@@ -63,10 +64,10 @@ export function previewChart(files: SourceFiles, request: PreviewRequest, base?:
   try {
     const values = userValuesOf(files, request, base);
     const memory = memoryFor(chart, request, [JSON.stringify(base ?? {}), ...request.valueFiles.map((path) => files.text(path) ?? '')]);
-    const capabilities = { ...DEFAULT_CAPABILITIES, apiVersions: request.apiVersions ?? DEFAULT_CAPABILITIES.apiVersions };
+    const { kubeVersion, apiVersions } = { ...DEFAULT_CAPABILITIES, ...request };
     const rendering = renderChart(chart, {
       release: request,
-      capabilities,
+      capabilities: { kubeVersion, apiVersions },
       values,
       memory,
       skipsSchema: request.preparation?.skipsSchema,

@@ -1,7 +1,8 @@
 // Says in a few lines what the reader of a project has chosen, and what it has left out.
-import { counted, listed } from '../../base/text/phrases.ts';
+import { counted, listed, upperFirst } from '../../base/text/phrases.ts';
 import { relativePath } from '../sources/places.ts';
 import type { LeftOut, Project, ProjectApplication } from './project-types.ts';
+import { chosenRelease, gateWarnings, type ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
 const REASONS: Readonly<Record<NonNullable<ProjectApplication['reason']>, string>> = {
   version: 'Other versions, not used',
@@ -16,7 +17,7 @@ const HEADINGS: readonly (readonly [string, readonly LeftOut['type'][]])[] = [
 ];
 
 /** For the commands that use one version of each application. */
-export function projectNotes({ applications, root }: Pick<Project, 'applications' | 'root'>): readonly string[] {
+export function projectNotes({ applications, root, choice }: Pick<Project, 'applications' | 'root' | 'choice'>): readonly string[] {
   const chosen = applications.filter(({ alternativeTo }) => alternativeTo === undefined);
   const line = (heading: string, names: readonly string[], advice = ''): readonly string[] =>
     names.length === 0 ? [] : [`${heading}: ${listed([...new Set(names)])}.${advice}`];
@@ -34,6 +35,7 @@ export function projectNotes({ applications, root }: Pick<Project, 'applications
   const parts = chosen.flatMap((application) => application.parts);
   const named = (paths: readonly string[]): readonly string[] => paths.map((path) => relativePath(root, path));
   return [
+    ...gatesNote(choice),
     ...others,
     ...guessedValuesNote(chosen, root),
     ...line('Installations of other projects, not run', named(parts.flatMap(({ vendored = [] }) => vendored))),
@@ -53,4 +55,8 @@ export function guessedValuesNote(applications: Project['applications'], root: s
 
 export function otherFilesNote({ otherFiles: { length } }: Pick<Project, 'otherFiles'>): readonly string[] {
   return length === 0 ? [] : [`Skipped ${counted(length, 'file')} of ${length === 1 ? 'another tool' : 'other tools'}.`];
+}
+
+export function gatesNote(choice: ReleaseChoice): readonly string[] {
+  return gateWarnings(chosenRelease(choice)).map((warning) => `${upperFirst(warning)}.`);
 }

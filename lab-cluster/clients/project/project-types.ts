@@ -10,8 +10,11 @@ import type { Place, SourceFiles } from '../rendering/rendering.ts';
 import type { RenderedSource } from '../sources/source-types.ts';
 import type { ProjectConfig } from './config/config-types.ts';
 import type { Need } from './needs/need-types.ts';
+import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
-export interface ProjectRequest {
+export interface ProjectRequest extends ReleaseChoice {
+  /** For a project whose config names no version either. */
+  readonly usual?: ReleaseChoice | undefined;
   /** Files and folders. `-` is standard input, if the files have a text for it. */
   readonly paths: readonly string[];
   readonly chart?: ChartArguments | undefined;
@@ -55,6 +58,8 @@ export interface Project {
   /** The plain files to check: those of all applications, and those that nothing applies. */
   readonly manifests: readonly CheckedManifest[];
   readonly config: ProjectConfig;
+  /** The Kubernetes that it is checked for, and that its clusters get. */
+  readonly choice: ReleaseChoice;
   readonly definitions: Definitions;
   /** Of all applications. The first call of `definitions` builds them. */
   images(): { readonly matches: readonly ImageMatch[]; readonly definitions: () => readonly ImageDefinition[] };

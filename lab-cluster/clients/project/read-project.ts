@@ -27,6 +27,8 @@ import { needsOf, needsOfModel } from './needs/needs.ts';
 import { CONFIG_FILE, isRepository, rootOf } from './project-root.ts';
 import type { Project, ProjectApplication, ProjectRequest } from './project-types.ts';
 import { isNamed, releaseOf } from './release.ts';
+import { chosenRelease, gateMistake } from '../../api/shared/releases/choice.ts';
+import { releaseChoiceFor } from './config/release-choice.ts';
 
 type Shared = Omit<Reading, 'named' | 'yamlBelow'> & { readonly folders: string[] };
 
@@ -35,10 +37,14 @@ const MAX_SEARCHED = 50_000;
 /** All files are in memory together, because any of them may have a definition. */
 const MAX_CHARACTERS = 256_000_000;
 
-/** `definitions` get those of the project's files, and then judge its custom resources. */
+/** `definitions` get the project's release and the definitions in its files, and then judge its custom resources. */
 export function readProject(request: ProjectRequest, given: SourceFiles, definitions = new Definitions()): Project {
   const shared = sharedOf(request, cachedFiles(given), definitions);
   const { root, config, errors, folders } = shared;
+  const choice = releaseChoiceFor(request, config);
+  definitions.release = chosenRelease(choice);
+  const mistake = gateMistake(definitions.release);
+  if (mistake !== undefined) errors.push(`--feature-gates: ${mistake}`);
   const searches = errors.length > 0 ? [] : [...new Set(request.paths)].map((named) => search(shared, named));
   const sources = searches.flatMap(({ found }) => found.seeds.flatMap(({ source, isUnused }) => (source && !isUnused ? [source] : [])));
   const isReadable = (file: string): boolean => shared.files.text(file) !== undefined;
@@ -63,13 +69,15 @@ export function readProject(request: ProjectRequest, given: SourceFiles, definit
     const leftOut = applications.flatMap((each) => (each.alternativeTo === undefined ? each.leftOut : []));
     if (model !== undefined) return correctedNeeds(needsOfModel(model, { namespace, leftOut }), config.needs, namespace);
     const { objects } = releaseOf({ applications, namespace });
-    const found = needsOf({ manifests: objects, namespace, leftOut, images: new ImageCatalogue(images().definitions()) });
+    const catalogue = new ImageCatalogue(images().definitions());
+    const found = needsOf({ manifests: objects, namespace, leftOut, images: catalogue, kubernetes: definitions.release });
     return correctedNeeds(found, config.needs, namespace);
   });
   return {
     root,
     files: shared.files,
     config,
+    choice,
     definitions,
     namespace,
     applications,

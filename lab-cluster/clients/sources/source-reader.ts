@@ -1,5 +1,5 @@
 // Renders charts and overlays. It remembers the checks of their documents, so that a keystroke repeats only those that it changes.
-import { builtInCatalog } from '../../api/catalog.ts';
+import { builtInCatalogOf } from '../../api/catalog.ts';
 import { loadHelm } from '../helm/load-helm.ts';
 import { loadKustomize } from '../kubectl/kustomize/load-kustomize.ts';
 import { Definitions } from '../manifests/definitions.ts';
@@ -10,34 +10,49 @@ import { ChartModel } from './chart/chart-model.ts';
 import { CheckedSource } from './checked-source.ts';
 import { releaseNameOf } from './source-of.ts';
 import type { RenderedSource, RenderOptions, Source } from './source-types.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 
 /** The checks predict `helm install`. `helm template` knows no kinds and has removed versions, so charts choose old versions there. */
-const API_VERSIONS = [...new Set(builtInCatalog.kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))];
+function apiVersionsOf(release: Release): readonly string[] {
+  return [...new Set(builtInCatalogOf(release).kinds.flatMap(({ apiVersion, kind }) => [apiVersion, `${apiVersion}/${kind}`]))];
+}
 
 export class SourceReader {
   readonly #check: CheckObject;
+  readonly #definitions: Definitions;
   readonly #reader: ManifestReader;
 
   /** `definitions` are those outside the source. */
   constructor(check: CheckObject, definitions = new Definitions()) {
     this.#check = check;
+    this.#definitions = definitions;
     this.#reader = new ManifestReader(check, definitions, 'command');
+  }
+
+  /** The Kubernetes that it renders and checks for. */
+  get release(): Release {
+    return this.#definitions.release;
   }
 
   render(source: Source, given: SourceFiles, options: RenderOptions = {}): RenderedSource {
     const { release = releaseNameOf(source), namespace = 'default', set, values, preparation, build, rewrite } = options;
+    const kubeVersion = `v${this.release.minor}.0`;
     const paths = new Set<string>();
     const files = remembering(given, paths);
     const common = { source, files, paths, namespace, check: this.#check, reader: this.#reader };
     if (source.type === 'overlay') {
       const built = loadKustomize().renderOverlay(files, source.path, {
         ...build,
-        renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry),
+        renderChart: (own, entry) => loadHelm().renderChartEntry(own, { ...entry, kubeVersion: entry.kubeVersion || kubeVersion }),
       });
       return new CheckedSource({ ...common, rendering: rewrite?.(built) ?? built });
     }
     const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set, preparation };
-    const { rendering, loaded } = loadHelm().previewChart(files, { ...request, apiVersions: API_VERSIONS }, values);
+    const { rendering, loaded } = loadHelm().previewChart(
+      files,
+      { ...request, kubeVersion, apiVersions: apiVersionsOf(this.release) },
+      values,
+    );
     return new CheckedSource({ ...common, request, rendering, chart: loaded && new ChartModel(loaded, source, files) });
   }
 }

@@ -39,7 +39,7 @@ export async function runApiServer(argv: readonly string[], choices: Choices, ou
   const lab = createLabForTests({ clusterOptions: { chosenParts, rootCertificate: pair.certificate } }, failed);
   try {
     // With a fixed seed, two servers would give their objects the same UIDs and generated names.
-    await startToIdle(lab, { workers: nodes, images, seed: randomInt(2 ** 31) });
+    await startToIdle(lab, { ...choices.release, workers: nodes, images, seed: randomInt(2 ** 31) });
     // Operators compute ages from timestamps, which must not drift into the future.
     lab.pace.staysOnTime = true;
     warnFirstUser(lab.gateway, warnings);

@@ -1,13 +1,16 @@
-// The flags of `kubelab envtest`: what runs beside the API server.
+// The flags of `kubelab envtest`: the version of the API server, and what runs beside it.
 import path from 'node:path';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { type Values, wholeNumber } from '../../features/cluster-commands/command-line.ts';
-import type { ClusterOptions, ImageDefinition } from '../../index.ts';
+import { checkedWarnings, type ClusterOptions, type ImageDefinition, type ReleaseChoice } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { expandPath } from '../user-paths.ts';
+import { releaseArguments } from '../../features/cluster-commands/release-arguments.ts';
 
 export interface Choices extends Pick<NonNullable<ClusterOptions['chosenParts']>, 'controllers' | 'hasScheduler'> {
+  readonly release: ReleaseChoice;
+  readonly warnings: readonly string[];
   readonly nodes: number;
   readonly images: readonly ImageDefinition[];
   /** Flags that make the same choices from any folder. */
@@ -28,7 +31,11 @@ export function readChoices(values: Values): Choices {
   const controllers = controllersNamed([...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes]);
   if (!controllersNamed(forNodes).every((needed) => controllers.includes(needed)))
     throw new Error(`--nodes needs the controllers ${FOR_NODES.join(' and ')}, so --controllers cannot leave them out`);
+  const release = releaseArguments({ values, given: [...values] });
+  if (typeof release === 'string') throw new Error(release);
   return {
+    release,
+    warnings: checkedWarnings(release),
     nodes,
     controllers,
     hasScheduler: values.has('--scheduler'),

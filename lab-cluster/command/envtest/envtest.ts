@@ -12,8 +12,9 @@ import { writeAssets } from './assets.ts';
 import { type Choices, readChoices } from './choices.ts';
 import { runEtcdPort } from './etcd-port.ts';
 import { expectedMessage } from '../../base/text/internal-error.ts';
+import { RELEASE_FLAGS } from '../../features/cluster-commands/release-arguments.ts';
 
-const FLAGS = new Set(['--controllers', '--nodes', '--images', '--as']);
+const FLAGS = new Set(['--controllers', '--nodes', '--images', '--as', ...RELEASE_FLAGS]);
 const SEE_HELP = "\nSee 'kubelab envtest --help' for usage.";
 const PARENT_CHECK_MS = 1_000;
 
@@ -25,6 +26,7 @@ export async function envtest(words: readonly string[], output: Output, signals 
     if (typeof line === 'string') throw new Error(`${line}${SEE_HELP}`);
     if (line.given.length > line.values.size) throw new Error('give each flag once. --controllers takes names with commas between them');
     const choices = readChoices(line.values);
+    for (const warning of choices.warnings) output.err(`warning: ${warning}`);
     const program = line.values.get('--as');
     if (program !== undefined) return await standIn([program, ...words.slice(dashes + 1)], choices, output, signals);
     const [given, other] = line.words;

@@ -10,7 +10,7 @@ import { unsavedCertificates } from '../../host/node/disk/data-directory.ts';
 import { serveHeldDirectory } from '../../host/node/https/serve-directory.ts';
 import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-for-tests.ts';
 import { terminalOutput } from '../../host/node/terminal-output.ts';
-import { DEFAULT_PRESET, presets } from '../../index.ts';
+import { choiceIn, chosenRelease, DEFAULT_PRESET, gateMistake, gateWarnings, presets } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { apply } from './apply.ts';
@@ -19,11 +19,13 @@ import type { LibraryContext } from './context.ts';
 import type { Cluster, ClusterOptions, Fault } from './public-types.ts';
 import { waitFor } from './wait-for.ts';
 import { Waits } from './waits.ts';
+import { releaseParams } from '../../host/methods/start-options.ts';
 
 const PRESETS = presets.filter(({ isBare }) => isBare !== true).map(({ name }) => name);
 const OPTIONS = {
   nodes: wholeFrom(1, MAX_NODES, `a whole number from 1 to ${MAX_NODES}`),
   preset: check(`one of ${PRESETS.join(', ')}`, (value) => PRESETS.some((name) => name === value)),
+  ...releaseParams,
   seed: whole,
   images: text,
   onWarning: check('a function', (value) => typeof value === 'function'),
@@ -32,6 +34,11 @@ const OPTIONS = {
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions('startCluster', options, OPTIONS);
   const { nodes = 3, preset = DEFAULT_PRESET.name, seed = 1, onWarning = (message) => terminalOutput.err(`kubelab: ${message}`) } = options;
+  const choice = choiceIn(options);
+  const release = chosenRelease(choice);
+  const mistake = gateMistake(release);
+  if (mistake !== undefined) throw new Error(`startCluster: featureGates: ${mistake}`);
+  for (const warning of gateWarnings(release)) onWarning(warning);
   const images = options.images === undefined ? [] : readImageFolder(options.images, 'images:');
   const certificates = unsavedCertificates(Date.now());
   const lab = createLabForTests({ serve: (gateway, place) => serveHeldDirectory(gateway, { ...place, certificates }) });
@@ -40,10 +47,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const stop = (): Promise<void> => (stopping ??= closeLab(lab).finally(() => removeKeyFolder(dir)));
   try {
     const { kubeconfig } = await lab.feature(HttpsServing).start({ dir });
-    await startToIdle(lab, { workers: nodes, preset, seed, images });
+    await startToIdle(lab, { workers: nodes, preset, seed, images, ...choice });
     const ctx: LibraryContext = { lab, waits: new Waits(lab), warn: onWarning };
     return {
       kubeconfig,
+      kubernetes: release.version,
       apply: apply.bind(undefined, ctx),
       waitFor: waitFor.bind(undefined, ctx) as Cluster['waitFor'],
       advance: advance.bind(undefined, ctx),

@@ -8,6 +8,10 @@ export interface ClusterOptions {
   readonly nodes?: number | undefined;
   /** The kind of cluster, as for `kubelab serve --preset`. Default: `managed`. */
   readonly preset?: string | undefined;
+  /** The version of Kubernetes: 1.34, 1.35, 1.36, 1.37 or latest. 1.37 was not compared with a real server. Default: `'1.34'`. */
+  readonly kubernetes?: string | undefined;
+  /** Switches feature gates in all components: `{ ImageVolume: true }`. `onWarning` is told of those that are not simulated. */
+  readonly featureGates?: Readonly<Record<string, boolean>> | undefined;
   /** The seed of the cluster's random numbers. Default: 1. */
   readonly seed?: number | undefined;
   /** A folder with descriptions of your own container images. */
@@ -22,6 +26,8 @@ export interface ClusterOptions {
 export interface Cluster {
   /** The path of a kubeconfig file for the administrator. Any Kubernetes client can use it until `stop`. */
   readonly kubeconfig: string;
+  /** The version with which it started, such as `v1.36.3`. */
+  readonly kubernetes: string;
   /**
    * Applies YAML or JSON text, an object or a list of objects, like `kubectl apply`. Resolves with the stored objects.
    * Rejects if the API server refuses an object. The others are still applied.

@@ -1,8 +1,10 @@
-// The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart.
+// The flags with which `kubelab run`, `check` and `draw` choose the values and the release of a chart, and the Kubernetes to read it for.
 import type { ChartArguments } from '../../clients/sources/application-files.ts';
 import type { CommandLine, Values } from './command-line.ts';
+import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
+import { RELEASE_FLAGS, releaseArguments } from './release-arguments.ts';
 
-export interface SourceArguments {
+export interface SourceArguments extends ReleaseChoice {
   readonly files: readonly string[];
   /** Undefined without these flags. */
   readonly chart: ChartArguments | undefined;
@@ -10,7 +12,7 @@ export interface SourceArguments {
   readonly namespace: string | undefined;
 }
 
-export const CHART_FLAGS = ['--values', '-f', '--set', '--release', '--namespace', '-n'];
+export const SOURCE_FLAGS = ['--values', '-f', '--set', '--release', '--namespace', '-n', ...RELEASE_FLAGS];
 
 const MAX_RELEASE_LENGTH = 53;
 const LABEL = '[a-z\\d](?:[-a-z\\d]{0,61}[a-z\\d])?';
@@ -31,6 +33,8 @@ export function sourceArguments(
   const namespace = values.get('--namespace') ?? values.get('-n');
   if (namespace !== undefined && !new RegExp(`^${LABEL}$`).test(namespace))
     return `--namespace takes the name of a namespace, not "${namespace}"`;
+  const choice = releaseArguments({ values, given });
+  if (typeof choice === 'string') return choice;
   const hasFlags = valueFiles.length > 0 || set.length > 0 || release !== undefined;
-  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace };
+  return { files, chart: hasFlags ? { valueFiles, set, release } : undefined, namespace, ...choice };
 }

@@ -1,6 +1,7 @@
 // The arguments, help and exit codes of `kubelab test`, for the real command and for the simulated shell.
 import type { CommandLine, Values } from './command-line.ts';
-import { CHART_FLAGS, type SourceArguments } from './chart-arguments.ts';
+import { SOURCE_FLAGS, type SourceArguments } from './chart-arguments.ts';
+import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from './release-arguments.ts';
 
 const FORMATS = ['text', 'json', 'sarif', 'github'] as const;
 
@@ -19,6 +20,7 @@ export interface RehearsalArguments extends SourceArguments {
 
 export const TEST_USAGE = `kubelab test FILE… [--only NAMES] [--from OLD] [--ignore CAUSES] [--format FORMAT] [--junit FILE] [--seed N]
   [--images DIR] [--namespace NAME] [--values FILE] [--set KEY=VALUE] [--release NAME]
+  ${RELEASE_SYNOPSIS}
 
 Rehearses what will happen to an application, under steady requests to its Services and routes. A finding says what can
 happen and why, with file and line. A second run proves its repair. All files form one application.
@@ -37,13 +39,14 @@ happen and why, with file and line. A second run proves its repair. All files fo
   --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
   --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values
   --release NAME    the name of the release (default: that of the chart's folder)
+${releaseUsage(20, AS_IN_CONFIG)}
 
 The result of each scenario goes to standard error as soon as it ends.
 Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if it could not be judged.`;
 
 export const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
 
-export const REHEARSAL_FLAGS = new Set(['--only', '--from', '--ignore', '--format', '--junit', '--seed', '--images', ...CHART_FLAGS]);
+export const REHEARSAL_FLAGS = new Set(['--only', '--from', '--ignore', '--format', '--junit', '--seed', '--images', ...SOURCE_FLAGS]);
 
 /** Returns a sentence if an argument is wrong. The rehearsal itself checks the names of scenarios and causes. */
 export function rehearsalArguments(

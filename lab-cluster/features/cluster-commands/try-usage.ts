@@ -1,7 +1,9 @@
 // The help of `kubelab try`, for the real command and for the simulated shell.
+import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from './release-arguments.ts';
 
 export const TRY_USAGE = `kubelab try [FOLDER…] [--all] [--format FORMAT] [--ignore NAMES] [--seed N] [--images DIR]
   [--values FILE] [--set KEY=VALUE] [--release NAME] [--namespace NAME]
+  ${RELEASE_SYNOPSIS}
 
 Finds the manifests, Helm charts, overlays and Dockerfiles in a folder, checks them, and runs them in a new simulated cluster.
 Stand-ins take the place of what your cluster must already have, such as Secrets and classes. Then it sends a request to each
@@ -17,5 +19,6 @@ entry, and prints one screen: what runs, what is wrong, what is assumed, and wha
   --values FILE     values on top of the chart's own; short: -f FILE. Repeat it for several files
   --set KEY=VALUE   a value on top of those, as in helm. Repeat it for several values
   --release NAME    the name of the release (default: that of the chart's folder)
+${releaseUsage(20, AS_IN_CONFIG)}
 
 Exits with 0 if the application runs, with 1 after a mistake or an error, and with 2 if a part could not be judged.`;

@@ -12,8 +12,9 @@ import type { Lesson } from './lesson.ts';
 import { type LessonRun, startHeadless } from './lesson-run.ts';
 import { differenceOf } from './subset.ts';
 import { type Typed, typedFields } from './typed-fields.ts';
+import { choiceIn, type ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
-export interface Recording {
+export interface Recording extends ReleaseChoice {
   readonly title: string;
   readonly steps: readonly { readonly title: string; readonly script: string }[];
   /** The files that the scripts read. */
@@ -41,8 +42,9 @@ const EMPTY: Lesson = {
 };
 
 /** Returns the text of a lesson.yaml. */
-export function draftLesson({ title, steps, files = {} }: Recording): string {
-  const run = startHeadless(EMPTY, files);
+export function draftLesson({ title, steps, files = {}, ...choice }: Recording): string {
+  const cluster = choiceIn(choice);
+  const run = startHeadless({ ...EMPTY, cluster }, files);
   const tasks = steps.map((step) => ({
     title: step.title,
     text: 'Say here what the learner must do, and what to watch.',
@@ -52,7 +54,16 @@ export function draftLesson({ title, steps, files = {} }: Recording): string {
   const head = '# A recorded lesson. Edit the texts, remove fields that the goals need not ask for, and add hints.\n';
   return (
     head +
-    stringify({ title, summary: 'Say in one sentence what the learner will do.', minutes: 5 * steps.length, tasks }, { lineWidth: 0 })
+    stringify(
+      {
+        title,
+        summary: 'Say in one sentence what the learner will do.',
+        minutes: 5 * steps.length,
+        ...(cluster.kubernetes && { cluster }),
+        tasks,
+      },
+      { lineWidth: 0 },
+    )
   );
 }
 

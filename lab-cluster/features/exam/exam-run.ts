@@ -6,6 +6,7 @@ import { weightsOf } from './score.ts';
 import { EXAM_MINUTES, isGraded, leftMsOf, type SatTask, SITTING_FORMAT, type Sitting } from './sitting.ts';
 import { type ExamTask, readTask } from './tasks/read-task.ts';
 import type { Samples } from './tasks/task-start.ts';
+import { choiceIn } from '../../api/shared/releases/choice.ts';
 
 export interface ExamOrder extends Pick<Sitting, 'waitsForTerminal'> {
   /** Absent: the learner practises one task. */
@@ -29,11 +30,20 @@ const MAX_AWAY_MS = 60_000;
 /** Throws an error if a task cannot be read. */
 export function createSitting({ exam, seed, waitsForTerminal, tasks: files }: ExamOrder, dateMs: number): Sitting {
   const tasks = files.map(({ name, file }) => {
-    const { title, lesson, minutes, text, solution, explanation, items, goals } = taskOf({ name, file }, seed);
+    const { title, lesson, minutes, text, solution, explanation, items, goals, cluster } = taskOf({ name, file }, seed);
     const domain = exam && domainOf(exam, items)?.title;
     if (exam !== undefined && domain === undefined) throw new Error(`${name}: the task names no item of the ${exam}`);
     const shown = { title, lesson, minutes, text, solution, explanation, goals: goals.map(({ check: _, ...goal }) => goal) };
-    return { name, file, ...shown, domain: domain ?? '', isFlagged: false, isSeen: false, spentMs: 0 };
+    return {
+      name,
+      file,
+      ...choiceIn({ kubernetes: cluster.kubernetes }),
+      ...shown,
+      domain: domain ?? '',
+      isFlagged: false,
+      isSeen: false,
+      spentMs: 0,
+    };
   });
   const weights = exam === undefined ? [] : weightsOf(exam, tasks);
   const weighed = tasks.map((task, index) => ({ ...task, weight: weights[index] ?? 100 }));
@@ -177,8 +187,8 @@ export class ExamRun {
   }
 }
 
-function taskOf({ name, file }: Pick<SatTask, 'name' | 'file'>, seed: number): ExamTask {
+function taskOf({ name, file, kubernetes }: Pick<SatTask, 'name' | 'file' | 'kubernetes'>, seed: number): ExamTask {
   const read = readTask(name, file, seed);
   if ('problems' in read) throw new Error(`${name}: ${read.problems.join('; ')}`);
-  return read.task;
+  return { ...read.task, cluster: { ...read.task.cluster, ...choiceIn({ kubernetes }) } };
 }

@@ -10,6 +10,8 @@ export const MAX_SEED = 999_999;
 export interface SatTask extends Pick<ExamTask, 'name' | 'title' | 'lesson' | 'minutes' | 'text' | 'solution' | 'explanation'> {
   /** The text of its file, so that an update of the course does not change a running exam. */
   readonly file: string;
+  /** The version that its file named at the start, because an update changes `latest`. Absent: the default. */
+  readonly kubernetes?: string;
   readonly domain: string;
   /** Whole percent of the score. */
   readonly weight: number;

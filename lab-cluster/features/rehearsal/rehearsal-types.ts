@@ -7,6 +7,7 @@ import type { FilePlace, LeftOut, Part } from '../../clients/project/project-typ
 import type { ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import type { ProjectConfig } from '../../clients/project/config/config-types.ts';
+import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
 export type { FilePlace };
 export type RehearsalSource = Part;
@@ -28,6 +29,7 @@ export interface RehearsalRequest {
   readonly needs?: ProjectConfig['needs'];
   /** Sentences about the reader's choices, for the assumptions of the report. */
   readonly notes?: readonly string[] | undefined;
+  readonly choice?: ReleaseChoice | undefined;
   /** The first seed. Default 1. */
   readonly seed?: number | undefined;
 }
@@ -61,6 +63,8 @@ export type RehearsalResult =
 export type Outcome = 'passed' | 'failed' | 'not-judged';
 
 export interface Report {
+  /** Such as `v1.36.3`. */
+  readonly kubernetes: string;
   readonly outcome: Outcome;
   readonly scenarios: readonly ScenarioResult[];
   readonly findings: readonly Finding[];

@@ -13,6 +13,7 @@ import type { Scenario } from './scenarios/scenario.ts';
 import { variationsFrom } from './variations.ts';
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { ignorableNames, meaningOf, nameInEntry } from '../../clients/application/mistake-names.ts';
+import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
 
 export async function rehearse(
   request: Types.RehearsalRequest,
@@ -32,8 +33,9 @@ export async function rehearse(
   round = await rounds.play(chosen);
   const repairs = round && (await proveRepairs(rounds, round));
   if (round === undefined || repairs === undefined) return { type: 'cancelled' };
-  const assumptions = [...notes, ...assumptionsOf(size, variations), ...round.assumptions];
-  return { type: 'report', report: { ...resultsOf(round, release, repairs), assumptions, variations } };
+  const kubernetes = chosenRelease(request.choice ?? {});
+  const assumptions = [...notes, `The cluster runs ${releaseTitle(kubernetes)}.`, ...assumptionsOf(size, variations), ...round.assumptions];
+  return { type: 'report', report: { ...resultsOf(round, release, repairs), assumptions, variations, kubernetes: kubernetes.version } };
 }
 
 /** Plays a part of the rehearsal of the same request, in another thread. Undefined if the request has errors. */
@@ -43,7 +45,7 @@ export function playerFor(request: Types.RehearsalRequest): Player | undefined {
 }
 
 function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: readonly string[] } {
-  const { ignored = [], namespace = 'default', images = [], leftOut = [], needs } = request;
+  const { ignored = [], namespace = 'default', images = [], leftOut = [], needs, choice } = request;
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
   const errors = [...nameErrors(request), ...release.errors, ...(previous?.errors ?? [])];
@@ -52,7 +54,7 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const size = sizeFor([release.objects, previous?.objects ?? []]);
   return typeof size === 'string'
     ? { errors: [`error: ${size}`] }
-    : { release, previous, size, images, ignored, leftOut, needs, changes: [] };
+    : { release, previous, size, images, ignored, leftOut, needs, choice, changes: [] };
 }
 
 function ignoreError(name: string): string | undefined {
@@ -80,7 +82,7 @@ function resultsOf(
   round: Round,
   release: Release,
   repairs: ReadonlyMap<string, Types.ProvenRepair>,
-): Omit<Types.Report, 'assumptions' | 'variations'> {
+): Omit<Types.Report, 'assumptions' | 'variations' | 'kubernetes'> {
   const remarkOf = ({ cause, scenarios: names, what, because, advice, object, field, place }: Merged): Types.Remark => {
     return { cause, scenarios: names, what, because, advice, object, field, place: object ? release.placeOf(object, field) : place };
   };

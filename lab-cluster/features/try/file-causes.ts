@@ -12,17 +12,20 @@ import { filledText, writtenRange } from '../../clients/project/values/fills.ts'
 import { fileText } from '../../clients/sources/places.ts';
 import { linesOfField, objectNameOf, type Rejection, type Trial, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
+import { onlyBuiltInOf } from '../../api/custom/catalog-for.ts';
 
 const NODE_PORTS = 'a nodePort must be from 30000 to 32767, unless your API server has another range.';
 
 export function fileCauses(trial: Trial): readonly TryCause[] {
   const causes = trial.release.parts.flatMap((part) => errorsIn(trial, part));
+  const builtIn = onlyBuiltInOf(trial.cluster.parts.store.release);
   for (const rejection of trial.rejected) {
     const own = rejectionCause(trial, rejection);
     const [place] = own.places;
     // The checks say the same in plainer words.
     const distance = ({ places: [other] }: TryCause): number => Math.abs((other?.line ?? 0) - (place?.line ?? 0));
-    const isInvalid = !isNamed(rejection.manifest) || checkManifest(rejection.manifest).some(({ severity }) => severity === 'error');
+    const isInvalid =
+      !isNamed(rejection.manifest) || checkManifest(rejection.manifest, builtIn).some(({ severity }) => severity === 'error');
     const checked = causes.filter(({ name, places }) => name === 'invalid' && (place === undefined || places[0]?.file === place.file));
     const same = (own.type === 'limit' ? [] : checked)
       .toSorted((a, b) => distance(a) - distance(b))

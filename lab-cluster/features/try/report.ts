@@ -43,6 +43,7 @@ export function reportOf(trial: Trial, given: Pick<TryReport, 'room' | 'until'>)
   const assumed = assumedIn(trial, answers);
   return {
     outcome: has('mistake') || given.until?.isMet === false ? 'failed' : isJudged ? 'passed' : 'not-judged',
+    kubernetes: project.definitions.release.version,
     applications: tried.map(({ name }) => name),
     objects: trial.release.objects.length,
     workloads,

@@ -24,6 +24,7 @@ function reportOf(count: number): TryReport {
       places,
       objects,
     })),
+    kubernetes: 'v1.34.9',
     imageMatches: [],
     unknownImages: names.slice(1).map((name) => `acme/${name}:1`),
     storedKinds: [],

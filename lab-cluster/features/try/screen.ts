@@ -4,6 +4,7 @@ import type { ObjectName } from '../../clients/application/model-types.ts';
 import { grouped } from '../../clients/application/surroundings.ts';
 import { needRows } from './need-rows.ts';
 import type { Result, TryCause, TryReport } from './try-types.ts';
+import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
 
 type Tone = 'plain' | 'faint' | 'strong' | 'actor' | 'good' | 'risky' | 'bad';
 
@@ -64,7 +65,7 @@ export function screenLines(report: TryReport, { columns, showsAll }: ScreenOpti
     if (fullest === undefined) break;
     fullest.count--;
   }
-  const scope = `Tried ${counted(report.objects, 'object')} of ${counted(report.applications.length, 'application')} in a simulated cluster.`;
+  const scope = `Tried ${counted(report.objects, 'object')} of ${counted(report.applications.length, 'application')} on simulated ${releaseTitle(chosenRelease(report))}.`;
   const hint = piece(`${scope}${showsAll ? '' : ' --all shows everything.'}`, 'faint');
   return [...shown.flatMap(linesOf), { lead: [], body: [conclusion(report)] }, { lead: [], body: [hint] }];
 }

@@ -50,7 +50,7 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
     nodeCpus: Math.min(1024, 4 + Math.ceil(room.cpus)),
     nodeMemoryGi: Math.min(8192, 16 + Math.ceil(room.memoryMi / 1024)),
   };
-  const cluster = createCluster({ ...(request.cluster.workers === undefined && size), ...request.cluster, images });
+  const cluster = createCluster({ ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images });
   if (!bootToIdle(cluster) || cluster.parts.machines.isBare)
     return refused('error: this preset has no running cluster to try the files in');
   const trial: Trial = { request, release, model, needs, cluster, applied: new Map(), rejected: [], skipped: [] };
@@ -72,6 +72,7 @@ export function needsToTry(
   const manifests = distinctManifests(release);
   const leftOut = project.applications.flatMap((each) => each.leftOut);
   const { application: model, needs: shared } = modelWithNeeds({
+    kubernetes: project.definitions.release,
     manifests,
     namespace: release.namespace,
     leftOut,

@@ -30,6 +30,8 @@ export type TryResult =
 
 export interface TryReport {
   readonly outcome: 'passed' | 'failed' | 'not-judged';
+  /** Such as `v1.36.3`. */
+  readonly kubernetes: string;
   readonly applications: readonly string[];
   readonly objects: number;
   readonly workloads: readonly WorkloadResult[];

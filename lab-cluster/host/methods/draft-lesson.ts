@@ -3,6 +3,8 @@ import { draftLesson as draft, type Recording } from '../../features/course/draf
 import { check, isMap, isText, optional, text } from './checks.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
+import { releaseParams } from './start-options.ts';
+import { choiceIn } from '../../api/shared/releases/choice.ts';
 
 const steps = check<Recording['steps']>(
   'a list of steps, each with a title and a script',
@@ -11,6 +13,6 @@ const steps = check<Recording['steps']>(
 
 export const draftLesson = defineMethod({
   name: 'draftLesson',
-  params: { title: text, steps, files: optional(files) },
-  run: (_lab, recording) => draft(recording),
+  params: { title: text, steps, files: optional(files), ...releaseParams },
+  run: (_lab, { kubernetes, featureGates, ...recording }) => draft({ ...recording, ...choiceIn({ kubernetes, featureGates }) }),
 });

@@ -53,10 +53,10 @@ function entriesOf(part: Part, settings: FileSettings): readonly (readonly [stri
   return source.type === 'chart' ? [] : [source.path, ...paths].map((path) => [path, settings]);
 }
 
-function definitionsOf({ root, files, config, namespace }: Project, parts: readonly Part[]): string {
+function definitionsOf({ root, files, config, namespace, definitions }: Project, parts: readonly Part[]): string {
   const folder = config.flags?.['check']?.['schemas'];
   if (typeof folder !== 'string') return '';
   const schemas = new SchemaFolders(folder, projectFiles(files, root, []).text);
-  const found = new Set(new Release(parts, namespace).objects.flatMap((object) => schemas.definitionOf(object) ?? []));
+  const found = new Set(new Release(parts, namespace).objects.flatMap((object) => schemas.definitionOf(object, definitions.release) ?? []));
   return [...found].map((definition) => JSON.stringify(definition)).join('\n---\n');
 }

@@ -3,8 +3,8 @@ import { loadProject } from '../../clients/project/load-project.ts';
 import type { Project } from '../../clients/project/project-types.ts';
 
 /** Without the other versions, among which the user has chosen. */
-export function notesOf({ root, applications }: Project): readonly string[] {
-  return loadProject().projectNotes({ root, applications: applications.filter(({ reason }) => reason !== 'version') });
+export function notesOf({ root, choice, applications }: Project): readonly string[] {
+  return loadProject().projectNotes({ root, choice, applications: applications.filter(({ reason }) => reason !== 'version') });
 }
 
 /** With paths from the top of the repository. */

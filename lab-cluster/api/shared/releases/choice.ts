@@ -1,5 +1,5 @@
 // A user's choice of a release as plain data: reads it from flags and files, and words its mistakes and limits.
-import { listed } from '../../../base/text/phrases.ts';
+import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import { nearestName } from '../names/nearest-name.ts';
 import { isPlainObject } from '../object/plain-object.ts';
 import { BASE_RELEASE, type GateSwitches, type Release, RELEASES, releaseNamed } from './release.ts';
@@ -12,11 +12,11 @@ export interface ReleaseChoice {
 }
 
 const MINORS = RELEASES.map(({ minor }) => minor);
-const GROUP_SWITCHES = ['AllAlpha', 'AllBeta'];
+export const GROUP_SWITCHES = ['AllAlpha', 'AllBeta'];
 
 export const VERSION_NAMES: readonly string[] = [...MINORS, 'latest'];
 export const VERSION_WORDS = `${MINORS.join(', ')} or latest`;
-export const NOT_COMPARED = 'was not compared with a real server';
+const NOT_COMPARED = 'was not compared with a real server';
 /** Follows each list of versions. */
 export const COMPARISON_NOTE = RELEASES.flatMap(({ minor, table }) => (table.isCompared ? [] : `${minor} ${NOT_COMPARED}.`)).join(' ');
 
@@ -54,7 +54,17 @@ export function gateMistake(release: Release): string | undefined {
     const advice = others.length > 0 ? `. It exists in ${listed(others)}` : meant === undefined ? '' : `. Did you mean ${meant}?`;
     return `Kubernetes ${minor} has no feature gate ${name}${advice}`;
   }
-  return undefined;
+  return Object.keys(release.switches).length === 0 ? undefined : unmetDependencies(release)[0];
+}
+
+/** In the words of component-base/featuregate. */
+export function unmetDependencies(release: Release): readonly string[] {
+  const switched = release.gates;
+  const words = release.tables.flatMap(({ gateDependencies }) => gateDependencies?.split(/\s+/) ?? []);
+  return [...new Map(words.map((word) => word.split(':') as [string, string]))].flatMap(([name, needed]) => {
+    const missing = switched.get(name)?.isOn === true ? needed.split(',').filter((each) => switched.get(each)?.isOn === false) : [];
+    return missing.length === 0 ? [] : [`${name} is enabled, but depends on features that are disabled: [${missing.join(' ')}]`];
+  });
 }
 
 /** A sentence about the switched gates that have no effect, if there are any. */
@@ -72,4 +82,23 @@ export function gateWarnings(release: Release): readonly string[] {
 /** Such as `Kubernetes 1.36`, with a remark if it was not compared. */
 export function releaseTitle({ minor, table }: Release): string {
   return `Kubernetes ${minor}${table.isCompared ? '' : ' (not compared with a real server)'}`;
+}
+
+/** The warnings for a start that has no line for `releaseTitle`. Throws an error if a gate is wrong. `option` names the gates in it. */
+export function checkedWarnings(choice: ReleaseChoice, option = '--feature-gates'): readonly string[] {
+  const release = chosenRelease(choice);
+  const mistake = gateMistake(release);
+  if (mistake !== undefined) throw new Error(`${option}: ${mistake}`);
+  return limitsOf(release);
+}
+
+function limitsOf(release: Release): readonly string[] {
+  return [...(release.table.isCompared ? [] : [`the simulation of Kubernetes ${release.minor} ${NOT_COMPARED}`]), ...gateWarnings(release)];
+}
+
+/** Sentences about the release of a running API server. */
+export function releaseDetail(release: Release): string {
+  const gates = Object.entries(release.switches).map(([name, isOn]) => `${name}=${isOn}`);
+  const runs = `the API server runs Kubernetes ${release.version.slice(1)}${gates.length === 0 ? '' : ` with ${listed(gates)}`}`;
+  return [runs, ...limitsOf(release)].map((text) => `${upperFirst(text)}.`).join(' ');
 }

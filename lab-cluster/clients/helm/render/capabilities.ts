@@ -1,5 +1,5 @@
 // What a template learns about the cluster and about Helm: `.Capabilities`. Models pkg/chart/common/capabilities.go.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { defineFunction } from '../../go-template/template-function.ts';
 import { GoObject, type GoValue, typed } from '../../go-template/values.ts';
 import type { Capabilities } from './render-types.ts';
@@ -39,9 +39,9 @@ const KNOWN_VERSIONS: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io': 'v1beta1 v1',
 };
 
-/** Simplified: without a cluster, Helm assumes the Kubernetes of its client library. This one assumes the simulated release. */
+/** Simplified: without a cluster, Helm assumes the Kubernetes of its client library. This one assumes the chosen or default release. */
 export const DEFAULT_CAPABILITIES: Capabilities = {
-  kubeVersion: RELEASE.replace(/\d+$/, '0'),
+  kubeVersion: `v${BASE_RELEASE.minor}.0`,
   apiVersions: [
     'v1',
     ...Object.entries(KNOWN_VERSIONS).flatMap(([group, versions]) => versions.split(' ').map((version) => `${group}/${version}`)),

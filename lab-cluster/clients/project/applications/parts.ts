@@ -13,6 +13,7 @@ import { filledDocument } from '../values/fills.ts';
 import { fillsIn, hasTemplateLogic, type Variables } from '../values/placeholders.ts';
 import { nameIn, type Reading, type Seed } from './reading.ts';
 import { isKeptOfVendored, isVendored } from './vendored.ts';
+import { onlyBuiltInOf } from '../../../api/custom/catalog-for.ts';
 
 interface Options {
   readonly namespace?: string | undefined;
@@ -61,7 +62,7 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
       const filled = filledDocument(document, fills);
       if (isCopy(document.source)) {
         vendored.add(document.source);
-        return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text) ? [filled] : [];
+        return isKeptOfVendored(/^kind: (\w+)/m.exec(document.text)?.[1]) || isInvalid(filled.text, reading) ? [filled] : [];
       }
       gaps.push(...standInsOf(fills, ({ start, end }) => document.originOf(start, end).place));
       return [filled];
@@ -81,9 +82,14 @@ export function overlayPart(reading: Reading, path: string, { namespace, variabl
 }
 
 /** The user's patch can break an object of another project, and that error must show. */
-function isInvalid(text: string): boolean {
+function isInvalid(text: string, reading: Reading): boolean {
   const read = readDocument(text);
-  return !read.ok || checkManifest(read.value).some(({ severity, reason }) => severity === 'error' && reason !== 'NoMatch');
+  return (
+    !read.ok ||
+    checkManifest(read.value, onlyBuiltInOf(reading.reader().release)).some(
+      ({ severity, reason }) => severity === 'error' && reason !== 'NoMatch',
+    )
+  );
 }
 
 export function standInsOf(fills: readonly Fill[], placeOf: (fill: Fill) => Place): readonly LeftOut[] {

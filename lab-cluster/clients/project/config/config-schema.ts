@@ -1,4 +1,5 @@
 // The JSON schema of .kubelab/config.yaml. `npm run contributes` writes it to a file, for editors.
+import { COMPARISON_NOTE, VERSION_NAMES, VERSION_WORDS } from '../../../api/shared/releases/choice.ts';
 
 /** The part of JSON Schema that the config needs. */
 export interface ConfigSchema {
@@ -6,8 +7,10 @@ export interface ConfigSchema {
   readonly type: readonly ('string' | 'number' | 'boolean' | 'array' | 'object')[];
   readonly pattern?: string;
   readonly patternErrorMessage?: string;
-  /** A path from the top of the repository. */
-  readonly format?: 'path';
+  /** A path from the top of the repository, or a version of Kubernetes. */
+  readonly format?: 'path' | 'version';
+  /** Editors offer them. */
+  readonly examples?: readonly string[];
   readonly items?: ConfigSchema;
   readonly required?: readonly string[];
   readonly properties?: Readonly<Record<string, ConfigSchema>>;
@@ -35,6 +38,12 @@ const VARIABLES = about('The values of placeholders, such as TAG for ${TAG}.', P
 const OF_CLUSTERS = { preset: TEXT, runtime: TEXT, nodes: NUMBER, seed: NUMBER, until: TEXT, images: PATH };
 
 export const CONFIG_SCHEMA: ConfigSchema = fields({
+  kubernetes: about(`The version of your cluster: ${VERSION_WORDS}. ${COMPARISON_NOTE}`.trim(), {
+    type: ['string', 'number'],
+    format: 'version',
+    examples: VERSION_NAMES,
+  }),
+  featureGates: about('The feature gates that your cluster switches on or off.', { type: ['object'], additionalProperties: SWITCH }),
   applications: about('What is applied together. Everything else is only checked.', {
     type: ['array'],
     items: {

@@ -1,9 +1,10 @@
 // The content of .kubelab/config.yaml, after it is checked.
+import type { ReleaseChoice } from '../../../api/shared/releases/choice.ts';
 
 type Pairs = Readonly<Record<string, string>>;
 
 /** All paths are absolute. */
-export interface ProjectConfig {
+export interface ProjectConfig extends ReleaseChoice {
   readonly applications: readonly ApplicationSetting[];
   readonly prefer: readonly string[];
   readonly exclude: readonly string[];

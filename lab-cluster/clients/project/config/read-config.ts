@@ -11,6 +11,7 @@ import { pathInside } from '../files/patterns.ts';
 import { CONFIG_FILE } from '../project-root.ts';
 import { CONFIG_SCHEMA, type ConfigSchema } from './config-schema.ts';
 import type { ProjectConfig } from './config-types.ts';
+import { chosenRelease, gateMistake, VERSION_WORDS, versionIn } from '../../../api/shared/releases/choice.ts';
 
 interface ReadConfig {
   /** Empty if the file has a problem. */
@@ -37,7 +38,10 @@ export function readConfig(root: string, all: SourceFiles): ReadConfig {
   }
   const rejected: (readonly [FieldPath, string])[] = [];
   const value = checked(read.value ?? {}, CONFIG_SCHEMA, [], { root, files, reject: (...entry) => void rejected.push(entry) });
-  if (rejected.length === 0) return { config: { ...EMPTY, ...(value as JsonMap) }, problems: [] };
+  const config: ProjectConfig = { ...EMPTY, ...(value as JsonMap) };
+  const mistake = rejected.length === 0 ? gateMistake(chosenRelease(config)) : undefined;
+  if (mistake !== undefined) rejected.push([['featureGates'], mistake]);
+  if (rejected.length === 0) return { config, problems: [] };
   const tree = parseYaml(text);
   const problems = rejected.map(([path, rule]) => {
     const { key, value: range = { start: 0, end: 0 } } = placeOf(tree, path);
@@ -53,6 +57,7 @@ export function readConfig(root: string, all: SourceFiles): ReadConfig {
 /** The value with absolute paths. */
 function checked(value: unknown, schema: ConfigSchema, path: FieldPath, checking: Checking): unknown {
   const { root, files, reject } = checking;
+  if (schema.format === 'version') return versionIn(value) ?? reject(path, `must be ${VERSION_WORDS}`);
   const type = Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;
   if (!schema.type.some((allowed) => allowed === type)) {
     const advice = schema.type.includes('string') && typeof value !== 'object' ? '. Put it in quotes' : '';

@@ -68,6 +68,7 @@ function problemsIn(
   const release = releaseOf(own);
   const leftOut = all.flatMap((each) => each.leftOut);
   const { application, needs } = modelWithNeeds({
+    kubernetes: project.definitions.release,
     manifests: (own === all ? release : releaseOf(all)).objects,
     namespace,
     leftOut,

@@ -15,10 +15,12 @@ import { routeNeeds } from './route-needs.ts';
 import { serviceNeeds } from './service-needs.ts';
 import { storageNeeds } from './storage-needs.ts';
 import { Survey, type SurveyOptions } from './survey.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 
 export interface NeedsInput extends SurveyOptions {
   /** As written. */
   readonly manifests: readonly unknown[];
+  readonly kubernetes?: Release;
   readonly images?: ImageCatalogue | undefined;
 }
 
@@ -34,7 +36,7 @@ export function modelWithNeeds(input: NeedsInput): { readonly application: Appli
   const objects: KubeObject[] = [];
   const unreadable: ObjectName[] = [];
   for (const manifest of manifests) {
-    const object = objectOfManifest(manifest, namespace);
+    const object = objectOfManifest(manifest, namespace, input.kubernetes);
     if (object !== undefined) objects.push(object);
     else if (isNamed(manifest)) unreadable.push({ kind: manifest.kind, name: manifest.metadata.name });
   }

@@ -2,6 +2,7 @@
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import type { GateSwitches, Release } from '../../../api/shared/releases/release.ts';
 import { SIMULATED_GATES } from '../../../api/shared/releases/simulated-gates.ts';
+import { unmetDependencies } from '../../../api/shared/releases/choice.ts';
 
 /** Go's error for the first gate that is unknown or locked to the other value, or else for all that lack a gate they depend on. */
 export function featureGatesProblem(gates: GateSwitches, release: Release): string | undefined {
@@ -11,12 +12,7 @@ export function featureGatesProblem(gates: GateSwitches, release: Release): stri
     if (gate === undefined && name !== 'AllAlpha' && name !== 'AllBeta') return `unrecognized feature gate: ${name}`;
     if (gate?.isLocked === true && gate.isOn !== isOn) return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;
   }
-  const switched = release.withGates(gates).gates;
-  const words = release.tables.flatMap(({ gateDependencies }) => gateDependencies?.split(/\s+/) ?? []);
-  const problems = [...new Map(words.map((word) => word.split(':') as [string, string]))].flatMap(([name, needed]) => {
-    const missing = switched.get(name)?.isOn === true ? needed.split(',').filter((each) => switched.get(each)?.isOn === false) : [];
-    return missing.length === 0 ? [] : [`${name} is enabled, but depends on features that are disabled: [${missing.join(' ')}]`];
-  });
+  const problems = unmetDependencies(release.withGates(gates));
   return problems.length === 0 ? undefined : aggregate(problems);
 }
 

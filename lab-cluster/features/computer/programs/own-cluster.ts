@@ -9,6 +9,7 @@ import { readImageText } from '../../../components/node/images/image-file.ts';
 import { toText } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
 import type { ComputerLink } from '../computer-link.ts';
+import type { ReleaseChoice } from '../../../api/shared/releases/choice.ts';
 
 const STYLES = { plain: 0, good: 32, bad: 31, risky: 33, actor: 36, strong: 1, faint: 2 } as const;
 const CLEAR_LINE = '\r\x1b[K';
@@ -19,6 +20,11 @@ export function pathsOf(process: Process): Readonly<Record<'absolute' | 'shown',
     absolute: (path) => (path === '-' ? path : resolved(path.startsWith('/') ? path : folder + path).replace(/\/+$/, '')),
     shown: (text) => (folder === '/' ? text : text.replaceAll(folder, '')),
   };
+}
+
+/** For a project whose config names no version. */
+export function runningChoice({ parts: { store } }: ComputerLink['cluster']): ReleaseChoice {
+  return { kubernetes: store.release.version, featureGates: store.release.switches };
 }
 
 export function imagesIn(process: Process, folder: string): readonly ImageDefinition[] {

@@ -14,7 +14,7 @@ import { loadRehearsal } from '../../rehearsal/load-rehearsal.ts';
 import type { RehearsalRequest, RehearsalResult } from '../../rehearsal/rehearsal-types.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { isJunitXml } from '../../../base/text/junit.ts';
-import { imagesIn, pathsOf, stepByStep, styled } from './own-cluster.ts';
+import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';
 
 type WaitFor = NonNullable<ComputerLink['waitFor']>;
 
@@ -22,7 +22,7 @@ type WaitFor = NonNullable<ComputerLink['waitFor']>;
 export function* runRehearsal(process: Process, { cluster, waitFor }: ComputerLink, words: readonly string[]): Task<number> {
   const { absolute, shown } = pathsOf(process);
   const own = sourceFilesOf(process);
-  const where = { paths: argumentsOf(words, absolute).files.map(absolute), workingFolder: absolute('.') };
+  const where = { paths: argumentsOf(words, absolute).files.map(absolute), workingFolder: absolute('.'), usual: runningChoice(cluster) };
   const args = argumentsOf([...configFlags('test', words, where, own), ...words], absolute);
   if (args.format === 'sarif' || args.format === 'github')
     throw new Error(`--format ${args.format} is for CI, so only the installed kubelab command has it`);

@@ -7,14 +7,14 @@ import { configFlags } from '../../../clients/project/config/config-flags.ts';
 import { loadProject } from '../../../clients/project/load-project.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
-import { CHART_FLAGS, sourceArguments } from '../../cluster-commands/chart-arguments.ts';
+import { SOURCE_FLAGS, sourceArguments } from '../../cluster-commands/chart-arguments.ts';
 import { readCommandLine, wholeNumber } from '../../cluster-commands/command-line.ts';
 import { EXIT_CODES } from '../../cluster-commands/rehearsal-arguments.ts';
 import { loadTry } from '../../try/load-try.ts';
 import type { ComputerLink } from '../computer-link.ts';
-import { imagesIn, pathsOf, stepByStep, styled } from './own-cluster.ts';
+import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';
 
-const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...CHART_FLAGS]);
+const FLAGS = new Set(['--format', '--ignore', '--seed', '--images', ...SOURCE_FLAGS]);
 const COLUMNS = 100;
 
 /** Returns the exit code. Throws an error with a sentence for the user. */
@@ -26,7 +26,7 @@ export function* tryInShell(process: Process, { cluster, waitFor }: ComputerLink
   const { absolute, shown } = pathsOf(process);
   const line = valid(readCommandLine(words, FLAGS, ['--all']));
   const { files, ...named } = valid(sourceArguments(line.words.length === 0 ? ['.'] : line.words, line.values, line, absolute));
-  const where = { paths: files.map(absolute), workingFolder: absolute('.') };
+  const where = { paths: files.map(absolute), workingFolder: absolute('.'), usual: runningChoice(cluster) };
   // Only the installed command has the flags that shape the cluster.
   const usual = configFlags('try', words, where, sourceFilesOf(process)).filter((word) => FLAGS.has(word.replace(/=.*/, '')));
   const { values } = valid(readCommandLine([...usual, ...words], FLAGS, ['--all']));

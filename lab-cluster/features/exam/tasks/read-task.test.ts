@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type ExamTask, readTask } from './read-task.ts';
+import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
+import { createSitting, ExamRun } from '../exam-run.ts';
 
 const BASE = {
   title: 'T',
@@ -53,4 +55,29 @@ test.each([
   [{ goals: [{ title: 'g', printed: 'x' }] }, 'goals[0].printed: unknown field'],
 ])('%j is rejected', (fields, problem) => {
   expect(() => taskOf(fields, 1)).toThrow(problem);
+});
+
+test.each([
+  [undefined, undefined],
+  [1.36, '1.36'],
+  ['latest', NEWEST_RELEASE.minor],
+])('the version %s is read as %s', (kubernetes, read) => {
+  expect(taskOf({ cluster: { kubernetes } }, 1).cluster).toEqual({ preset: 'kubeadm', workers: 2, kubernetes: read });
+});
+
+test.each([
+  [{ kubernetes: 1.33 }, 'cluster.kubernetes: must be one of 1.34, 1.35'],
+  [{ featureGates: ['ImageVolume'] }, 'must be a map from names to true or false'],
+  [{ featureGates: { EventedPLEG: true } }, 'EventedPLEG is not simulated'],
+])('rejects the cluster %j', (cluster, problem) => {
+  expect(() => taskOf({ cluster }, 1)).toThrow(problem);
+});
+
+test('a sitting keeps what latest meant at its start', () => {
+  const file = stringify({ ...BASE, cluster: { kubernetes: 'latest', preset: 'managed', workers: 1 } });
+  const nowMs = Date.UTC(2026, 5);
+  const sitting = createSitting({ seed: 1, tasks: [{ name: 'a', file }] }, nowMs);
+  expect(sitting.tasks[0]?.kubernetes).toBe(NEWEST_RELEASE.minor);
+  const earlier = { ...sitting, tasks: sitting.tasks.map((task) => ({ ...task, kubernetes: '1.35' })) };
+  expect(new ExamRun(earlier, { desks: {}, samples: {} }, () => nowMs).desk(0).cluster.parts.store.release.minor).toBe('1.35');
 });

@@ -14,7 +14,7 @@ export interface NamedApplication extends ProjectRequest, Pick<RehearsalRequest,
   readonly from: readonly string[];
 }
 
-export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'notes'> {
+export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'notes' | 'choice'> {
   readonly images: RehearsalRequest['images'];
   readonly sources: readonly RehearsalSource[];
   readonly from: readonly RehearsalSource[] | undefined;
@@ -31,16 +31,19 @@ export function readApplication(named: NamedApplication, files: SourceFiles): Re
   const project = readProject(named, files);
   const sources = partsOf(project.applications);
   const built = sources.flatMap((each) => ('rendered' in each ? [each.rendered.source] : []));
-  const { namespace, config } = project;
+  const { namespace, config, choice } = project;
+  // Both versions run in one cluster, whatever the old config says.
+  const same = { kubernetes: project.definitions.release.version, featureGates: choice.featureGates ?? {} };
   const old =
     named.from.length === 0
       ? undefined
-      : readProject({ ...named, namespace, paths: named.from, chart: previousChart(named.chart, built) }, files);
+      : readProject({ ...named, ...same, namespace, paths: named.from, chart: previousChart(named.chart, built) }, files);
   const versions = old === undefined ? [project] : [old, project];
   return {
     sources,
     from: old && partsOf(old.applications),
     namespace,
+    choice,
     images: [...(named.images ?? []), ...versions.flatMap((each) => each.images().definitions())],
     leftOut: versions.flatMap(leftOutOf),
     needs: config.needs,

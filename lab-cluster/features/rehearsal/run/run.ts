@@ -19,7 +19,7 @@ import type { Size } from '../release/sizing.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
 import { isComplete, patienceSeconds } from './workloads.ts';
 
-export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs'> {
+export interface Setup extends Pick<RehearsalRequest, 'leftOut' | 'needs' | 'choice'> {
   readonly release: Release;
   readonly previous: Release | undefined;
   readonly size: Size;
@@ -57,7 +57,7 @@ export class Run {
     this.setup = setup;
     this.variation = variation;
     this.report = report;
-    this.options = { ...setup.size, seed: variation.seed, timing: variation.timing, images: setup.images };
+    this.options = { ...setup.size, ...setup.choice, seed: variation.seed, timing: variation.timing, images: setup.images };
     this.cluster = createCluster(this.options);
     this.store = this.cluster.parts.store;
     this.api = new ClusterApi(this.cluster);
