@@ -51,6 +51,7 @@ import { SharedSelection } from './views/shared-selection.ts';
 import { createWaitingNotice } from './views/waiting-notice.ts';
 import { createBookmarksView } from './views/bookmarks-view.ts';
 import { showFailure } from './bug-report.ts';
+import { KubernetesVersion } from './project/kubernetes-version.ts';
 
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
   const file = (name: string): string => shippedPath(extension, `dist/${name}`);
@@ -60,6 +61,8 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const mapper = new RestMapper(api);
   const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
   const manifests = new Manifests(reader);
+  const files = new WorkspaceFiles(reader);
+  const kubernetes = new KubernetesVersion(lab, reader, files);
   const refusals = new Refusals(reader, manifests);
   const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
   const diffs = new DiffDocuments(columns);
@@ -70,18 +73,18 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
   const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
   const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
-  const starter = createClusterStarter({ lab, keeper, log: (line) => log.append(line), continueLesson });
+  const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
   const cluster = { lab, keeper, starter, api, mapper, store, verdicts: new ClusterVerdicts(lab, clusterView) };
-  const editor = { reader, manifests, refusals, sources, documents, liveFiles, diffs, columns };
+  const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns };
   const app: App = {
     extension,
     commands: [],
     ...cluster,
     ...editor,
-    projects: new ProjectWorker(file('host/node.cjs')),
+    projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
     terminals,
     addresses,
     clusterView,
@@ -102,12 +105,11 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     },
   };
   const links = createLinkLoader(app);
-  const files = new WorkspaceFiles(reader);
   const warnings: ApplicationWarnings = new ApplicationWarnings(app, files);
   extension.subscriptions.push(
     sources,
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
-    vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs),
+    vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects),
     ...createViews(app, new KindNotes(reader), files),
     manifests,

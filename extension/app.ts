@@ -27,6 +27,7 @@ import type { ClusterView } from './views/cluster-view.ts';
 import type { DiffDocuments } from './views/diff-documents.ts';
 import type { Columns } from './views/editor-columns.ts';
 import type { ObjectDocuments } from './views/object-documents.ts';
+import type { KubernetesVersion } from './project/kubernetes-version.ts';
 
 /** The files, settings and objects that the manifest worker needs for warnings. The preview is drawn from them, too. */
 interface WarningInputs {
@@ -47,6 +48,7 @@ export interface App {
   readonly mapper: RestMapper;
   readonly store: LiveStore;
   readonly reader: ManifestClient;
+  readonly kubernetes: KubernetesVersion;
   readonly projects: ProjectWorker;
   readonly manifests: Manifests;
   readonly warnings: WarningInputs;

@@ -1,6 +1,6 @@
 // Defines the settings of the extension, and reads them. package.json is generated from these definitions.
 import type * as vscode from 'vscode';
-import { type Analogy, DEFAULT_PRESET, presets } from '../lab-cluster/index.ts';
+import { type Analogy, COMPARISON_NOTE, DEFAULT_PRESET, NEWEST_RELEASE, presets, RELEASES, releaseTitle } from '../lab-cluster/index.ts';
 import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
 export const settings = {
@@ -11,6 +11,14 @@ export const settings = {
     minimum: 0,
     maximum: 200,
     description: 'An autoscaler adds worker nodes when pods do not fit, up to this number. With 0, the number of nodes stays the same.',
+  },
+  'kubelab.kubernetes': {
+    type: 'string',
+    default: 'latest',
+    enum: ['latest', ...RELEASES.map(({ minor }) => minor)],
+    enumDescriptions: [`The newest, now ${releaseTitle(NEWEST_RELEASE)}`, ...RELEASES.map(releaseTitle)],
+    description:
+      `Kubernetes version of a new cluster, and for checking manifests while no cluster runs. A version in .kubelab/config.yaml takes precedence. ${COMPARISON_NOTE}`.trim(),
   },
   'kubelab.preset': {
     type: 'string',

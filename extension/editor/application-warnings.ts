@@ -64,6 +64,7 @@ export class ApplicationWarnings implements vscode.Disposable {
         if (uri === undefined || uri.path.includes('/.kubelab')) forgetImages();
         follow('files');
       }),
+      app.kubernetes.onChange(() => this.sendAgain()),
       lab.onNewCluster(forgetRevision),
       lab.onState((state) => {
         const now = lab.isRunning ? state?.revision : undefined;

@@ -1,6 +1,6 @@
 // The requests to the worker that reads YAML. Without it, typing in a file with 500 manifests would block the extension host.
 import type { ReadObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
-import type { CustomResourceDefinition, ImageDefinition, Status, TypeName } from '../../lab-cluster/index.ts';
+import type { CustomResourceDefinition, ImageDefinition, ReleaseChoice, Status, TypeName } from '../../lab-cluster/index.ts';
 import type { JsonMap } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Completions } from '../../lab-cluster/clients/manifests/assist/completion.ts';
 import type { Definition } from '../../lab-cluster/clients/manifests/assist/definition.ts';
@@ -85,6 +85,7 @@ export interface ManifestMethods extends SearchMethods, SourceMethods {
   /** Cancels the reading of a file that has changed meanwhile. Its answer is `lost`. */
   cancel: { params: { readonly file: string }; result: null };
   forget: { params: { readonly file: string }; result: null };
+  setRelease: { params: ReleaseChoice; result: null };
   /** `configureWarnings` must follow. The result says whether the open files must be read again. */
   configureProjects: { params: readonly ProjectFacts[]; result: boolean };
   /** The result has a hint for each ignored name that no warning has. */

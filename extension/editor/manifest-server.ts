@@ -1,5 +1,5 @@
 // Answers the requests about manifests, with the rules of the API server. It runs in a worker.
-import { checkManifest, simplificationOf } from '../../lab-cluster/index.ts';
+import { checkManifest, chosenRelease, simplificationOf } from '../../lab-cluster/index.ts';
 import { readObjects } from '../../lab-cluster/clients/kubectl/read-objects.ts';
 import { apiVersionOf, storedResources } from '../../lab-cluster/clients/kubectl/resources.ts';
 import { textOf } from '../lab/errors.ts';
@@ -141,6 +141,11 @@ function createHandlers(customDefinitions: Definitions, warnings: WorkspaceWarni
         warnings.setProjects(projects),
         customDefinitions.setFile('schemas', projects.map((each) => each.definitions).join('\n---\n')),
       ].includes(true),
+    setRelease: (choice) => {
+      customDefinitions.release = chosenRelease(choice);
+      warnings.setRelease(customDefinitions.release);
+      return null;
+    },
     configureWarnings: (settings) => warnings.configure(settings),
     warnings: ({ file }) => warnings.of(file),
     ...previewHandlers(warnings),

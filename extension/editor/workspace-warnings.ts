@@ -15,6 +15,7 @@ import { createFiller, type Filler, writtenProblems } from '../project/filled-fi
 import { type ProjectFacts, settingsKey, settingsOf } from '../project/project-settings.ts';
 import type { WarningSettings } from './manifest-protocol.ts';
 import { SLICE_MS } from './reading-slices.ts';
+import { Definitions } from '../../lab-cluster/clients/manifests/definitions.ts';
 
 /** Real definitions are large, and the warnings need only their names. */
 const checkClosed: CheckObject = (object, catalogFor) =>
@@ -44,6 +45,8 @@ export class WorkspaceWarnings {
   readonly #pathOf: (file: string) => string | undefined;
   readonly #indexed = new Map<string, FilledFile & { readonly written: string }>();
   readonly #open = new Map<string, FilledFile>();
+  /** Those of closed files have only the release. */
+  readonly #definitions = new Definitions();
   #projects: readonly ProjectFacts[] = [];
   #settings: Settings | undefined;
   /** Undefined after a change. */
@@ -67,6 +70,12 @@ export class WorkspaceWarnings {
     this.#projects = projects;
     for (const [file, { written }] of this.#indexed) if (differs(file)) this.#indexed.set(file, this.#closedFile(file, written));
     return [...this.#open.keys()].some(differs);
+  }
+
+  setRelease(release: Definitions['release']): void {
+    this.#definitions.release = release;
+    for (const [file, { written }] of this.#indexed) this.#indexed.set(file, this.#closedFile(file, written));
+    this.#warnings = undefined;
   }
 
   /** Null removes a file. A file is parsed only when an application needs it. */
@@ -162,7 +171,7 @@ export class WorkspaceWarnings {
     const fills = (): readonly Fill[] => (found ??= finished(this.fillerOf(file)(written)));
     let documents: readonly PlacedDocument[] | undefined;
     const read = (): readonly PlacedDocument[] => {
-      const reader = new ManifestReader(checkClosed);
+      const reader = new ManifestReader(checkClosed, this.#definitions);
       finished(reader.read(file, filledText(written, fills()), this.#roleOf(file)));
       return reader.documentsOf(file);
     };

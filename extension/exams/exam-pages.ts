@@ -1,5 +1,6 @@
 // Turns a sitting into the page that the candidate may see of it. Pure.
 import {
+  chosenRelease,
   curricula,
   EXAM_MINUTES,
   EXAM_TITLES,
@@ -8,8 +9,10 @@ import {
   isGraded,
   leftMsOf,
   MAX_SEED,
+  NEWEST_RELEASE,
   PASS_PERCENT,
   pointsOf,
+  releaseTitle,
   type SatTask,
   scoreOf,
   type Sitting,
@@ -38,6 +41,7 @@ export function introOf(
     kind: 'intro',
     exam,
     title: EXAM_TITLES[exam],
+    release: releaseTitle(NEWEST_RELEASE),
     maxSeed: MAX_SEED,
     minutes: EXAM_MINUTES,
     passPercent: PASS_PERCENT,
@@ -59,7 +63,7 @@ export function pageOf(
   if (exam === undefined) return { kind: 'practice', seed, task: gradedOf(task, lessons), hasReview, isBusy, notice, missingTerminal };
   if (end === undefined) {
     const marks = tasks.map(({ isFlagged, isSeen, weight }) => ({ isFlagged, isSeen, weight }));
-    const shown = waitsForTerminal ? { text: '', waitsForTerminal } : { text: task.text };
+    const shown = waitsForTerminal ? { text: '', waitsForTerminal } : { text: task.text, kubernetes: chosenRelease(task).minor };
     return { kind: 'task', exam, seed, leftMs, minutes: EXAM_MINUTES, tasks: marks, current, ...shown, isBusy, notice, missingTerminal };
   }
   if (!isFinished(sitting)) return { kind: 'grading', graded: tasks.filter(isGraded).length, total: tasks.length };
@@ -92,5 +96,12 @@ export function endQuestion(sitting: Sitting, dateMs: number): Question {
 function gradedOf({ file: _, results, problem, ...task }: SatTask, lessons: readonly CourseEntry[]): GradedTask {
   const entry = lessons.find(({ id }) => id === `lessons/${task.lesson}`);
   const lesson = entry && { id: entry.id, title: `${entryName(entry)}: ${entry.title}` };
-  return { ...task, results, problem, ...pointsOf({ goals: task.goals, results: results ?? [] }), lesson };
+  return {
+    ...task,
+    kubernetes: chosenRelease(task).minor,
+    results,
+    problem,
+    ...pointsOf({ goals: task.goals, results: results ?? [] }),
+    lesson,
+  };
 }

@@ -2,7 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabOptions, LabState } from '../../lab-cluster/host/protocol.ts';
-import { DEFAULT_PRESET, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
+import { choiceIn, chosenRelease, DEFAULT_PRESET, gateWarnings, type ImageDefinition, presetNamed } from '../../lab-cluster/index.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { readSetting } from '../settings.ts';
 import type { ClusterKeeper } from './cluster-keeper.ts';
@@ -12,6 +12,7 @@ import type { Running, Shelf } from './running.ts';
 import { readUserImages } from './user-images.ts';
 import { bugIn, bugInCrash, clusterStopped } from '../../lab-cluster/base/text/internal-error.ts';
 import { showBug } from '../bug-report.ts';
+import type { KubernetesVersion, WantedRelease } from '../project/kubernetes-version.ts';
 
 export interface ClusterStarter extends vscode.Disposable {
   /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
@@ -32,6 +33,7 @@ interface StartOptions {
 interface StarterParts {
   readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
+  readonly kubernetes: KubernetesVersion;
   readonly log: (line: string) => void;
   /** Continues a lesson with what the course has noted in `Running.lesson`. */
   readonly continueLesson: (noted: unknown) => Promise<void>;
@@ -41,7 +43,7 @@ interface StarterParts {
 const calmMs = 30_000;
 
 /** Restores the cluster that ran before the window was reloaded. */
-export function createClusterStarter({ lab, keeper, log, continueLesson }: StarterParts): ClusterStarter {
+export function createClusterStarter({ lab, keeper, kubernetes, log, continueLesson }: StarterParts): ClusterStarter {
   const keys = new ContextKeys();
   let starting: Promise<boolean> | undefined;
   let crashedMs = Number.NEGATIVE_INFINITY;
@@ -72,20 +74,17 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
     // The worker loads while VS Code reads the user's image files.
     lab.expectStart();
     // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
-    const wanted = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? { workers: 1 } : options();
+    const release = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? undefined : await kubernetes.forNewCluster();
+    const wanted = release === undefined ? { workers: 1 } : options();
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
       if (isIsolated || shelf === 'link-cluster' || keeper.linkFolder !== undefined) await lab.call('isolate', null);
-      if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted).then((isWanted) => isWanted && startAfresh());
+      if (kept !== undefined && shelf === 'cluster') void offerReset(kept, wanted, release).then((isWanted) => isWanted && startAfresh());
+      if (kept === undefined)
+        for (const text of gateWarnings(chosenRelease(release?.choice ?? {}))) void showWarning(`.kubelab/config.yaml: ${text}.`);
     };
     try {
-      await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Starting the cluster' }, async (progress) => {
-        const subscription = lab.onState((state) => {
-          const step = state?.boot.find((part) => !part.done);
-          if (step !== undefined) progress.report({ message: `${step.part}: ${step.text}` });
-        });
-        await lab.start({ ...wanted, images: await readImages(log) }, open).finally(() => subscription.dispose());
-      });
+      await withBootProgress(lab, async () => lab.start({ ...wanted, ...release?.choice, images: await readImages(log) }, open));
       return true;
     } catch (error) {
       log(`The cluster did not start: ${bugIn(error) ?? textOf(error)}`);
@@ -115,6 +114,16 @@ export function createClusterStarter({ lab, keeper, log, continueLesson }: Start
   return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { ensure, startAfresh, continueOwn, stop });
 }
 
+async function withBootProgress(lab: LabClient, start: () => Promise<unknown>): Promise<void> {
+  await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: 'Starting the cluster' }, async (progress) => {
+    const subscription = lab.onState((state) => {
+      const step = state?.boot.find((part) => !part.done);
+      if (step !== undefined) progress.report({ message: `${step.part}: ${step.text}` });
+    });
+    await start().finally(() => subscription.dispose());
+  });
+}
+
 /** Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored page first. */
 function continueSoon(running: Running | undefined, ensure: () => unknown): vscode.Disposable {
   const isUrgent = running?.shelf === 'cluster' && host.hasPorts;
@@ -135,15 +144,22 @@ function onBug(lab: LabClient, report: (bug: string) => void): vscode.Disposable
 }
 
 /** Says which settings the kept cluster does not have. Returns true if the user wants a new cluster instead. */
-async function offerReset(kept: LabOptions, wanted: LabOptions): Promise<boolean> {
+async function offerReset(kept: LabOptions, wanted: LabOptions, release: WantedRelease | undefined): Promise<boolean> {
   const keptValues = new Map(Object.entries(kept));
   const others = Object.entries(wanted).filter(
     ([name, value]) => !['speed', 'timeOfDay', 'historyMegabytes'].includes(name) && keptValues.get(name) !== value,
   );
-  if (others.length === 0) return false;
-  const names = others.map(([name]) => `kubelab.${name}`).join(', ');
+  const names = [...others.map(([name]) => `kubelab.${name}`), ...(release ? releaseDifferences(kept, release) : [])].join(', ');
+  if (names === '') return false;
   const text = `The saved cluster keeps its original settings. Your settings (${names}) apply to a new cluster.`;
   return (await showInformation(text, 'Reset Cluster')) !== undefined;
+}
+
+/** With `latest`, only the status bar offers the newer version. A message would return at every start after an update. */
+function releaseDifferences(kept: LabOptions, { choice, isLatest }: WantedRelease): readonly string[] {
+  const [old, wanted] = [chosenRelease(choiceIn(kept)), chosenRelease(choice)];
+  const hasOtherGates = Object.keys({ ...old.switches, ...wanted.switches }).some((name) => old.switches[name] !== wanted.switches[name]);
+  return [...(isLatest || old.minor === wanted.minor ? [] : [`Kubernetes ${wanted.minor}`]), ...(hasOtherGates ? ['featureGates'] : [])];
 }
 
 async function readImages(log: (line: string) => void): Promise<readonly ImageDefinition[]> {

@@ -1,5 +1,5 @@
 // The files of a new lesson: a small one that passes its check, for a teacher to change. Pure.
-import type { LessonFolder } from '../../lab-cluster/index.ts';
+import { type LessonFolder, NEWEST_RELEASE } from '../../lab-cluster/index.ts';
 
 export function lessonTemplate(title: string): LessonFolder {
   return { 'lesson.yaml': `${head}title: ${JSON.stringify(title)}\n${body}`, 'files/web.yaml': manifest };
@@ -11,6 +11,7 @@ const head = `# “Kubelab: Lessons and Teaching… > Check Lesson” tests this
 const body = `summary: Change one number, and see which controller acts on it.
 minutes: 5
 picture: application
+cluster: { kubernetes: '${NEWEST_RELEASE.minor}' }
 start: kubectl apply -f web.yaml
 tasks:
   - title: Ask for three pods

@@ -126,6 +126,7 @@ export class RunningLesson implements vscode.Disposable {
       lesson,
       state,
       shown,
+      kubernetes: this.#parts.services.lab.state?.kubernetes?.minor,
       drill: this.drill?.state,
       role: analogy === undefined ? undefined : roleOf(analogy),
       roleTitle: actorTitle(analogy ?? ''),

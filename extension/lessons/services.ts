@@ -7,6 +7,7 @@ import type { LabClient } from '../lab/lab-client.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import type { ClusterView } from '../views/cluster-view.ts';
 import type { Columns } from '../views/editor-columns.ts';
+import type { KubernetesVersion } from '../project/kubernetes-version.ts';
 
 /** Manifests that the user has applied or deleted from the editor. */
 export interface SentManifests {
@@ -24,6 +25,7 @@ export interface CourseServices {
   readonly extension: vscode.ExtensionContext;
   readonly lab: LabClient;
   readonly keeper: ClusterKeeper;
+  readonly kubernetes: KubernetesVersion;
   readonly starter: ClusterStarter;
   readonly clusterView: ClusterView;
   readonly columns: Columns;

@@ -1,7 +1,7 @@
 // The commands for teachers: create a lesson in the workspace, record one from what they do, and check one.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
-import type { LessonFolder } from '../../lab-cluster/index.ts';
+import type { LessonFolder, ReleaseChoice } from '../../lab-cluster/index.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
 import { showInformation, showWarning } from '../notifications.ts';
 import { portableName } from '../terminal/file-names.ts';
@@ -18,6 +18,7 @@ interface Recorder {
   readonly title: string;
   readonly root: vscode.Uri;
   readonly recording: Recording;
+  readonly choice: ReleaseChoice;
   readonly item: vscode.StatusBarItem;
   readonly subscriptions: vscode.Disposable;
 }
@@ -58,6 +59,7 @@ export class Teacher implements vscode.Disposable {
     const task = title === undefined ? undefined : (givenTask ?? (await askTitle('Record a lesson', 'Title of the first task')));
     if (title === undefined || task === undefined) return;
     if (!(await starter.startAfresh('lesson-cluster'))) return;
+    const { choice } = await this.#services.kubernetes.forNewCluster();
     const recording = new Recording();
     const item = vscode.window.createStatusBarItem('kubelab.recording', vscode.StatusBarAlignment.Left, 14);
     Object.assign(item, {
@@ -75,7 +77,7 @@ export class Teacher implements vscode.Disposable {
           this.#add(async () => recording.addLine(line, await filesOfLine(host.pathOf(folder), line)));
       }),
     );
-    this.#recorder = { title, root, recording, item, subscriptions };
+    this.#recorder = { title, root, recording, choice, item, subscriptions };
     this.#add(() => recording.beginTask(task));
     void vscode.commands.executeCommand('setContext', 'kubelab.recording', true);
     await terminals.open({ folder: root });
@@ -95,13 +97,15 @@ export class Teacher implements vscode.Disposable {
   async stop(): Promise<void> {
     if (this.#recorder === undefined) return;
     await this.#queue;
-    const { title, root, recording } = this.#recorder;
+    const { title, root, recording, choice } = this.#recorder;
     const { steps, files } = recording;
     if (steps.length === 0) {
       void showInformation('The recording had no commands, so no lesson was written.');
     } else {
       // If this fails, the recording goes on, so that nothing is lost.
-      const text = await this.#withProgress('Writing the lesson', () => this.#worker.call('draftLesson', { title, steps, files }));
+      const text = await this.#withProgress('Writing the lesson', () =>
+        this.#worker.call('draftLesson', { title, steps, files, ...choice }),
+      );
       if (text === undefined) return;
       const own = Object.entries(files).map(([name, content]) => [`files/${name}`, content] as const);
       await this.#write(root, title, { [lessonFile]: text, ...Object.fromEntries(own) });

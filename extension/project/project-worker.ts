@@ -1,6 +1,7 @@
 // Sends requests to the worker that reads whole projects. That can take seconds, so neither the cluster nor the manifest worker does it.
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
+import type { KubernetesVersion } from './kubernetes-version.ts';
 
 type ProjectMethod = Extract<keyof LabMethods, `project${string}`>;
 
@@ -9,12 +10,14 @@ const idleMs = 120_000;
 
 export class ProjectWorker {
   readonly #file: string;
+  readonly #version: KubernetesVersion;
   #channel: WorkerChannel<unknown> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pending = 0;
 
   /** `file`: the built worker of clusters, which has the builder of images. */
-  constructor(file: string) {
+  constructor(file: string, version: KubernetesVersion) {
+    this.#version = version;
     this.#file = file;
   }
 
@@ -24,9 +27,11 @@ export class ProjectWorker {
       this.#channel = new WorkerChannel(this.#file, 'The project reader');
       this.#channel.onGone(() => this.dispose());
     }
+    const { running, usual } = this.#version;
+    const request = { ...params.request, ...running, usual };
     this.#pending++;
     try {
-      return (await this.#channel.call(method, params)) as LabMethods[M]['result'];
+      return (await this.#channel.call(method, { ...params, request })) as LabMethods[M]['result'];
     } finally {
       if (--this.#pending === 0 && this.#channel !== undefined) this.#timer = setTimeout(() => this.dispose(), idleMs);
     }

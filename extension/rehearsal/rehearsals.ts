@@ -110,7 +110,7 @@ export class Rehearsals implements vscode.Disposable {
     const named = [...order.paths, ...order.from];
     const open = vscode.workspace.textDocuments.filter(({ uri, isDirty }) => isDirty || named.includes(keyOfUri(uri)));
     const unsaved = Object.fromEntries(open.map((document) => [keyOfUri(document.uri), document.getText()]));
-    const params: LabMethods['rehearse']['params'] = { order: { ...order, images, ignored }, unsaved };
+    const params: LabMethods['rehearse']['params'] = { order: { ...order, images, ignored, usual: this.#app.kubernetes.usual }, unsaved };
     return (await worker.call('rehearse', params)) as RehearsedFiles;
   }
 

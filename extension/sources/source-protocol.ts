@@ -1,5 +1,5 @@
 // The requests about charts and overlays that the manifest worker answers. All paths are absolute, with `/` between folders.
-import type { Status } from '../../lab-cluster/index.ts';
+import type { ReleaseChoice, Status } from '../../lab-cluster/index.ts';
 import type { Diagram } from '../../lab-cluster/clients/drawing/diagram-types.ts';
 import type { ChartPreparation } from '../../lab-cluster/clients/helm/release/release-requests.ts';
 import type { ManifestNames } from '../../lab-cluster/clients/kubectl/resources.ts';
@@ -109,7 +109,10 @@ type At = Question & { readonly path: string; readonly offset: number };
 /** The worker loads the code for these at the first request. */
 export interface SourceMethods {
   /** For a .kubelab/config.yaml. */
-  checkConfig: { params: { readonly path: string; readonly text: string }; result: readonly Pick<Problem, 'start' | 'end' | 'message'>[] };
+  checkConfig: {
+    params: { readonly path: string; readonly text: string };
+    result: { readonly problems: readonly Pick<Problem, 'start' | 'end' | 'message'>[]; readonly choice: ReleaseChoice };
+  };
   checkSource: { params: Question; result: SourceCheck };
   /** The result has the text of the objects, unless they have a failure. */
   renderSource: { params: Question; result: string | Failure };

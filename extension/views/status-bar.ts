@@ -1,4 +1,4 @@
-// The items in the status bar: whose cluster runs, its state, time, speed and port for kubectl. They change at most twice a second.
+// The items in the status bar: whose cluster runs, its version, state, time, speed and port for kubectl. They change at most twice a second.
 import { vscode } from '../vscode.ts';
 import type { LabMethods, LabState } from '../../lab-cluster/host/protocol.ts';
 import type { ClusterKeeper } from '../lab/cluster-keeper.ts';
@@ -8,11 +8,13 @@ import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
 import { speedText } from '../lab/virtual-time.ts';
 import { labClock } from '../../webview/protocol.ts';
+import { NEWEST_RELEASE } from '../../lab-cluster/index.ts';
 
 const updateMs = 500;
 export const ownerItemId = 'kubelab.status.owner';
 const itemNames = {
   [ownerItemId]: 'whose cluster',
+  'kubelab.status.version': 'Kubernetes version',
   'kubelab.status.0': 'state',
   'kubelab.status.1': 'virtual time',
   'kubelab.status.2': 'speed',
@@ -51,7 +53,10 @@ export function createStatusBar(lab: LabClient, keeper: ClusterKeeper, picture: 
     // An exam is noted only when it has started.
     const owner = lab.hasExam && noted !== 'practice' ? 'exam' : noted;
     // Without a cluster there are no items, so that they do not disturb other work.
-    const texts = lab.state === null ? [] : [ownerItem(owner), ...statusTexts(lab.state, kubectl?.served, picture.showsPast)];
+    const texts =
+      lab.state === null
+        ? []
+        : [ownerItem(owner), versionItem(lab.state, owner), ...statusTexts(lab.state, kubectl?.served, picture.showsPast)];
     const signature = JSON.stringify(texts);
     if (signature === shown) return;
     shown = signature;
@@ -83,6 +88,15 @@ function ownerItem(owner: Owner): ItemText {
     return { text, tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
   const tooltip = owner === 'user' ? 'This is your own cluster. Click to switch to another.' : 'Click to switch to your own cluster.';
   return { text, tooltip, command: 'kubelab.switchCluster' };
+}
+
+function versionItem({ kubernetes }: LabState, owner: Owner): ItemText | undefined {
+  if (kubernetes === undefined) return undefined;
+  const { minor, detail } = kubernetes;
+  const text = `v${minor}`;
+  if (owner !== 'user') return { text, tooltip: detail, command: 'kubelab.openClusterView' };
+  const offer = minor === NEWEST_RELEASE.minor ? 'another version' : `${NEWEST_RELEASE.minor} or another version`;
+  return { text, tooltip: `${detail} Click to start a new cluster with ${offer}.`, command: 'kubelab.startPreset' };
 }
 
 /** `showsPast`: the cluster view shows the past. */

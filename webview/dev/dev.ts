@@ -46,7 +46,12 @@ if (live !== undefined) {
     ...(hash.has('members') && { etcdMembers: Number(hash.get('members')) }),
     ...(hash.has('quota') && { etcdQuotaBytes: Number(hash.get('quota')) }),
   };
-  await live.call('start', { workers: Number(hash.get('workers') ?? '3'), preset: hash.get('preset') ?? 'managed', ...etcd });
+  await live.call('start', {
+    workers: Number(hash.get('workers') ?? '3'),
+    preset: hash.get('preset') ?? 'managed',
+    kubernetes: hash.get('kubernetes') ?? 'latest',
+    ...etcd,
+  });
 }
 Object.assign(globalThis, { acquireVsCodeApi: (): EditorApi => editor });
 const { view } = await import('../main.ts');

@@ -52,6 +52,7 @@ const pages: Readonly<Record<string, ExamPage>> = {
     ...common,
     kind: 'intro',
     title: 'Certified Kubernetes Administrator',
+    release: 'Kubernetes 1.36',
     maxSeed: 999_999,
     domains,
     bestPercent: 61,

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { button, heading } from '../lesson/parts.ts';
 import { icon, type IconName } from '../theme/icons.ts';
-import { bar, type Send, VERSION_NOTE } from './parts.ts';
+import { bar, type Send } from './parts.ts';
 import type { IntroPage } from './protocol.ts';
 
 const RULES: readonly (readonly [IconName, string, string])[] = [
@@ -34,7 +34,7 @@ export function introPage(page: IntroPage, send: Send): TemplateResult {
         ${domains.map(({ title, weight }) => html`<li><span>${title}</span><b>${weight} %</b>${bar((100 * weight) / heaviest)}</li>`)}
       </ul></section>
     </div>
-    <p class="note">${VERSION_NOTE}</p>
+    <p class="note">The clusters simulate ${page.release}. Check which version your real exam uses.</p>
     <form class="begin" @submit=${start}>
       <button class="main">Start the exam</button>
       <label>Seed <input name="seed" type="number" min="0" max=${page.maxSeed} step="1" value=${page.seed} aria-describedby="seed"></label>

@@ -41,8 +41,6 @@ export function notice(sentence: string): Part {
   return sentence === '' ? nothing : html`<p class="note wrong" role="alert">${sentence}</p>`;
 }
 
-export const VERSION_NOTE = 'The real exam uses a newer version than the Kubernetes 1.34 simulated here.';
-
 /** `1:59:07` */
 export function clockText(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000));

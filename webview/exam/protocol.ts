@@ -8,6 +8,8 @@ export interface IntroPage {
   readonly title: string;
   /** A proposal, which the candidate may replace. */
   readonly seed: number;
+  /** Such as `Kubernetes 1.36`. */
+  readonly release: string;
   readonly maxSeed: number;
   readonly minutes: number;
   readonly passPercent: number;
@@ -30,6 +32,8 @@ export interface TaskPage {
   readonly current: number;
   /** Markdown. */
   readonly text: string;
+  /** The minor version with which the task's cluster starts. */
+  readonly kubernetes?: string;
   /** The cluster of the current task is not there yet. */
   readonly isBusy: boolean;
   readonly notice: string;
@@ -39,6 +43,7 @@ export interface TaskPage {
 export interface GradedTask {
   readonly name: string;
   readonly title: string;
+  readonly kubernetes?: string;
   readonly domain: string;
   readonly weight: number;
   readonly minutes: number;

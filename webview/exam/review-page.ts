@@ -2,7 +2,7 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { button, fold, footer, heading, inline, text } from '../lesson/parts.ts';
 import { icon } from '../theme/icons.ts';
-import { bar, goalsOf, notice, type Send, solutionOf, spentText, VERSION_NOTE } from './parts.ts';
+import { bar, goalsOf, notice, type Send, solutionOf, spentText } from './parts.ts';
 import type { GradedTask, ReviewPage } from './protocol.ts';
 
 export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
@@ -18,7 +18,6 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     </div>
     <h2 class="ruled">Domains</h2><ul class="domains marked" .style=${`--mark:${passPercent}%`}>${score.domains.map(domain)}</ul>
     <h2 class="ruled">Tasks</h2><div class="graded">${tasks.map((task, index) => taskRow(task, index, page.seed, send))}</div>
-    <p class="small">${VERSION_NOTE}</p>
     ${footer(
       button('Take another exam', () => send({ type: 'intro', exam })),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),

@@ -35,6 +35,7 @@ export function taskPage(page: TaskPage, passedMs: number, send: Send): Template
         ${icon('flag')}Flag</button></div>
     ${notice(page.notice)}${terminalNote(page.missingTerminal, send)}
     ${page.waitsForTerminal ? html`<p class="muted">The task appears and the clock starts when the terminal is open.</p>` : keyed(current, copyableText(page.text, send))}
+    ${page.kubernetes === undefined ? nothing : html`<p class="small">This task starts on Kubernetes ${page.kubernetes}.</p>`}
     <div class="foot">
       <p class="split"><span class="small">${page.isBusy ? 'The cluster for this task is starting…' : tally}</span>
         ${button('End the exam…', () => send({ type: 'end' }), 'link')}</p>

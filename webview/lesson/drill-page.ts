@@ -5,7 +5,7 @@ import { banner, button, code, fold, footer, goalList, heading, inline, leaveLin
 import type { Send } from './parts.ts';
 import { counted, type DrillState, entryName, resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
-import { earlierFiles, fileLink, notices } from './task-page.ts';
+import { earlierFiles, fileLink, notices, versionMark } from './task-page.ts';
 
 /** `ageMs`: the time since the extension sent the page. */
 export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, send: Send): TemplateResult {
@@ -28,6 +28,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
       button('Reset drill', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       button('Undo', () => send({ type: 'undo' }), 'link'),
       button('End and see why', () => send({ type: 'giveUp' }), 'link'),
+      versionMark(page),
     )}`;
 }
 

@@ -86,6 +86,8 @@ export interface RunningPage {
   readonly state: LessonState;
   /** The index of the task on the page. The number of tasks stands for the page after the last one. */
   readonly shown: number;
+  /** The minor version that the API server runs. */
+  readonly kubernetes?: string | undefined;
   readonly skipped: number;
   readonly drill: DrillState | undefined;
   readonly next: CourseEntry | undefined;

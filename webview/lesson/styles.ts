@@ -50,6 +50,7 @@ h1:focus-visible{outline:none!important}
 .link{color:var(--vscode-textLink-foreground)}
 .link:hover{text-decoration:underline}
 .file{margin:-4px 0 4px}
+.version{align-self:center}
 .footer{display:flex;flex-wrap:wrap;justify-content:space-between;gap:0 12px;margin-top:auto;padding:14px 0 10px}
 .icon{width:16px;height:16px;flex:none;fill:none;stroke:currentColor;stroke-width:1.2;stroke-linecap:round;stroke-linejoin:round}
 .screen-reader{position:absolute;left:0;width:1px;height:1px;margin-top:-1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}

@@ -41,6 +41,7 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
       button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
       isCurrent ? button('Skip task', () => send({ type: 'skip' }), 'link') : nothing,
+      versionMark(page),
     )}`;
 }
 
@@ -50,6 +51,12 @@ function segments({ lesson, state, shown }: RunningPage, send: Send): TemplateRe
     return html`<button class=${status} title=${label} aria-label=${label} aria-current=${task === shown ? 'step' : 'false'}
       @click=${() => send({ type: 'showTask', task })}></button>`;
   })}</nav>`;
+}
+
+export function versionMark({ kubernetes }: RunningPage): Part {
+  return kubernetes === undefined
+    ? nothing
+    : html`<span class="small version" title=${`The cluster runs Kubernetes ${kubernetes}`}>v${kubernetes}</span>`;
 }
 
 export function notices({ notice, replaced }: RunningPage, send: Send): TemplateResult {

@@ -23,9 +23,11 @@ export function topBar(
     return html`<button aria-pressed=${!view.textView && view.showsSequence === showsSequence} @click=${choose}>${label}</button>`;
   };
   const title = titleOf(view);
+  // A replay, the past and a preview may have another version.
+  const release = title === '' && view.preview === undefined ? view.lab?.kubernetes : undefined;
   return html`<div class="top-bar">
     ${tabList(tab, troubledTabs(view), conductor.chooseTab)}
-    <span class="replay-title ellipsis" title=${title || nothing}>${title}</span>
+    <span class="replay-title ellipsis" title=${release?.detail ?? (title || nothing)}>${release ? `Kubernetes ${release.minor}` : title}</span>
     ${hasSwitch ? html`<span class="switch" role="group" aria-label="Kind of diagram">${choice('Diagram', false)}${choice('Sequence', true)}</span>` : nothing}
     <kl-more .conductor=${conductor} .view=${view}></kl-more>
   </div>`;

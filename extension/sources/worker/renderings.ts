@@ -22,7 +22,8 @@ export class Renderings {
   }
 
   of(target: Target, files: SourceFiles, settings: FileSettings): RenderedPart {
-    const key = JSON.stringify(target) + settingsKey(settings);
+    const { minor, switches } = this.#reader.release;
+    const key = JSON.stringify([target, minor, switches]) + settingsKey(settings);
     let kept = this.#kept.get(key);
     if (kept?.noted.agreeWith(files) !== true) {
       const noted = notedFiles(files);

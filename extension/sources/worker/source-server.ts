@@ -55,11 +55,16 @@ export function createSourceHandlers({ reader, diskFiles, settings }: SourceServ
     return { files, rendered, leftOut, spots: new Spots(files) };
   };
   return {
-    checkConfig: ({ path, text }) =>
-      readConfig(
+    checkConfig({ path, text }) {
+      const {
+        problems,
+        config: { kubernetes, featureGates },
+      } = readConfig(
         path.slice(0, -CONFIG_FILE.length - 1),
         diskFiles((file) => (file === path ? text : undefined)),
-      ).problems,
+      );
+      return { problems, choice: { ...(kubernetes && { kubernetes }), ...(featureGates && { featureGates }) } };
+    },
     checkSource: (question) => check(open(question), question.target.namespace, settings()),
     renderSource(question) {
       const opened = open(question);

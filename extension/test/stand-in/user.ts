@@ -47,7 +47,11 @@ export class User {
   constructor(installation: Installation, options: WindowOptions) {
     this.installation = installation;
     this.#options = options;
-    this.#settings = { user: new Map(Object.entries({ 'kubelab.workers': 1, ...options.settings })), workspace: new Map() };
+    // With a fixed version, a new minor release changes no generated name in the transcripts.
+    this.#settings = {
+      user: new Map(Object.entries({ 'kubelab.workers': 1, 'kubelab.kubernetes': '1.34', ...options.settings })),
+      workspace: new Map(),
+    };
   }
 
   get transcript(): string {
