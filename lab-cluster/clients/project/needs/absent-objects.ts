@@ -55,7 +55,7 @@ export function absentObjects(project: Project, options: AbsenceOptions): readon
 }
 
 function problemsIn(
-  { namespace, config, files }: Project,
+  { namespace, config, files, definitions }: Project,
   own: readonly ProjectApplication[],
   all: readonly ProjectApplication[],
   { images, ignored, isInCluster }: AbsenceOptions,
@@ -68,7 +68,7 @@ function problemsIn(
   const release = releaseOf(own);
   const leftOut = all.flatMap((each) => each.leftOut);
   const { application, needs } = modelWithNeeds({
-    kubernetes: project.definitions.release,
+    kubernetes: definitions.release,
     manifests: (own === all ? release : releaseOf(all)).objects,
     namespace,
     leftOut,

@@ -21,7 +21,7 @@ function keepsFindings({ doubt, kind }: Need): boolean {
 /** Those of both versions. */
 export function needsOfRun({ setup: { release, previous, leftOut = [], needs: corrections }, cluster }: Run): readonly Need[] {
   const input = {
-    kubernetes: run.store.release,
+    kubernetes: cluster.parts.store.release,
     manifests: [...release.objects, ...(previous?.objects ?? [])],
     namespace: release.namespace,
     leftOut,
