@@ -75,7 +75,8 @@ export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type Wri
 export { parseTaggedJson, taggedJson } from './cluster/time/session-json.ts';
 export { RELEASE } from './base/release.ts';
 export { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from './cluster/time/session-limits.ts';
-export { checkManifest, isAboutOtherErrors, type ManifestProblem, problemOfCause, simplificationOf } from './api/check-manifest.ts';
+export { checkManifest, isAboutOtherErrors, problemOfCause, simplificationOf } from './api/check-manifest.ts';
+export type { ManifestProblem } from './api/manifest-problem.ts';
 export { printedReadiness, printedStatus } from './api/core/pod/printed-status.ts';
 export { describeField, type FieldDescription } from './api/describe-field.ts';
 export { fieldsAt } from './api/field-lookup.ts';

@@ -1,16 +1,18 @@
 // Writes lab-cluster/api/generated/: upstream's description of each type and field in go-types.json, as a module and as data.
 // They come from the models of @kubernetes/client-node (OpenAPI of Kubernetes 1.34). These lack the descriptions of fields that hold
-// objects, and all line breaks, which come from kubernetes-types. Usage: node scripts/generate-descriptions.mjs [--force]
+// objects, and all line breaks, which come from kubernetes-types. What is newer comes from kubernetes-models (1.36).
+// Usage: node scripts/generate-descriptions.mjs [--force]
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NEWER_FIELDS } from './lib/newer-fields.mjs';
 import { readRequestParameters } from './lib/request-parameters.mjs';
-import { readTypeComments } from './lib/type-comments.mjs';
+import { readNewerComments, readTypeComments } from './lib/type-comments.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const models = join(root, 'node_modules/@kubernetes/client-node/dist/gen/models');
 const comments = join(root, 'node_modules/kubernetes-types');
+const newerModels = join(root, 'node_modules/kubernetes-models');
 const typesFile = join(root, 'lab-cluster/api/shared/schema/go-types.json');
 const outFolder = join(root, 'lab-cluster/api/generated');
 const moduleFile = join(outFolder, 'descriptions.ts');
@@ -22,7 +24,11 @@ if (process.argv.includes('--force') || !isFresh()) write();
 function isFresh() {
   if (!existsSync(moduleFile) || !existsSync(dataFile)) return false;
   const written = Math.min(statSync(moduleFile).mtimeMs, statSync(dataFile).mtimeMs);
-  const packages = [join(root, 'node_modules/@kubernetes/client-node/package.json'), join(comments, 'package.json')];
+  const packages = [
+    join(root, 'node_modules/@kubernetes/client-node/package.json'),
+    join(comments, 'package.json'),
+    join(newerModels, 'package.json'),
+  ];
   const inputs = [
     fileURLToPath(import.meta.url),
     ...['newer-fields', 'request-parameters', 'type-comments'].map((name) => join(root, `scripts/lib/${name}.mjs`)),
@@ -60,14 +66,15 @@ function describeTypes() {
       const isType = ['IntOrString', 'MicroTime'].includes(field.type);
       if (isType) found[field.type] ??= field.description;
       const key = `${name}.${field.name}`;
-      found[key] ??= chooseText(isType ? '' : field.description, other?.fields.get(field.name)) || (NEWER_FIELDS[key] ?? '');
+      found[key] ??= chooseText(isType ? '' : field.description, other?.fields.get(field.name));
     }
   };
   const types = readTypes();
-  for (const { name, fields } of types) {
+  for (const { name, fields, path } of types) {
     const model = readModel(name);
     const described = fields.map((field) => ({ ...field, description: model.fields.get(field.name) ?? '' }));
     add(name, model.description, described);
+    addNewer(found, name, fields, readNewerComments(newerModels, path, name));
   }
   // go-types.json has no types for discovery responses and lists.
   for (const { name, fields } of others.ofGroups(['meta', 'version', 'api', 'runtime'])) add(name, '', fields);
@@ -83,6 +90,18 @@ function describeTypes() {
   return { ...found, ...readRequestParameters(join(models, '../apis/CoreV1Api.d.ts')) };
 }
 
+/** Most changes of a text are cosmetic. So it gets a newer form, under `KEY newer`, only if it names a stage, a gate or a deprecation. */
+function addNewer(found, name, fields, newer) {
+  found[name] ||= newer.description || (NEWER_FIELDS[name] ?? '');
+  for (const field of fields) {
+    const key = `${name}.${field.name}`;
+    const text = newer.fields.get(field.name) ?? '';
+    found[key] ||= NEWER_FIELDS[key] ?? text;
+    const hasChanged = text !== '' && text.replace(/\W/g, '') !== found[key].replace(/\W/g, '');
+    if (hasChanged && /\b(?:alpha|beta|feature|deprecated)\b/i.test(`${found[key]} ${text}`)) found[`${key} newer`] = text;
+  }
+}
+
 /** The structs with their fields, including fields of embedded structs. */
 function readTypes() {
   const { packages } = JSON.parse(readFileSync(typesFile, 'utf8'));
@@ -92,7 +111,13 @@ function readTypes() {
       const [, embedded, own, type] = /^(?:\+(\S+)|(\w+)[?!]*) ?\S* ?\*?(\S*)/.exec(field) ?? [];
       return embedded === undefined ? { name: own, type } : fieldsOf(embedded);
     });
-  const types = [...texts].map(([name, text]) => ({ name, fields: fieldsOf(name), isKind: /^\+TypeMeta[^;]*; metadata/.test(text) }));
+  const pathOf = (name) => Object.keys(packages).find((path) => name in packages[path].structs);
+  const types = [...texts].map(([name, text]) => ({
+    name,
+    path: pathOf(name),
+    fields: fieldsOf(name),
+    isKind: /^\+TypeMeta[^;]*; metadata/.test(text),
+  }));
   return types.sort((left, right) => (left.name < right.name ? -1 : 1));
 }
 
@@ -101,7 +126,13 @@ function readModel(name) {
   const [, first = '', plain] = /^(?:(\w+)\.)?(\w+)$/.exec(name);
   const capital = (word) => `${word.slice(0, 1).toUpperCase()}${word.slice(1)}`;
   const candidates = /^v\d/.test(first) ? [`${capital(first)}${plain}`] : [`${capital(first)}V1${plain}`, `CoreV1${plain}`];
-  const file = candidates.map((model) => join(models, `${model}.d.ts`)).find((one) => existsSync(one));
+  // Some kinds had an earlier version when the package was published.
+  const earlier = /^(?:ClusterTrustBundle|PodCertificateRequest|DeviceTaint|StorageVersionMigration)/.test(name)
+    ? ['V1beta1', 'V1alpha3', 'V1alpha1']
+    : [];
+  const file = [...candidates, ...earlier.map((version) => version + plain)]
+    .map((model) => join(models, `${model}.d.ts`))
+    .find((one) => existsSync(one));
   const text = file === undefined ? '' : readFileSync(file, 'utf8');
   const fields = text.matchAll(/(?: {4}\/\*\*\n((?: {4}\*[^\n]*\n)*?) {4}\*\/\n)? {4}'(\w+)'\??: /g);
   const [, description = ''] = /\/\*\*\n((?:\*[^\n]*\n)+)\*\/\nexport declare class/.exec(text) ?? [];

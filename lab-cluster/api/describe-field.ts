@@ -2,6 +2,8 @@
 import { placeInSchema } from './custom/schema/lookup.ts';
 import { fieldAt, type Typed } from './field-lookup.ts';
 import { descriptions } from './generated/descriptions.ts';
+import type { Release } from './shared/releases/release.ts';
+import { descriptionIn } from './shared/schema/description.ts';
 import type { Path } from './shared/schema/field-path.ts';
 import type { FieldFacts } from './shared/schema/schema-lookup.ts';
 import { structOfKind } from './shared/schema/schema-types.ts';
@@ -14,7 +16,7 @@ export interface FieldDescription extends FieldFacts {
 export function describeField(kind: Typed, path: Path): FieldDescription | undefined {
   if (path.length === 0) return describeKind(kind);
   const field = fieldAt(kind, path);
-  return field && { ...field, description: (field.description ?? ofField(field)) || ofEmbeddedType(kind, path) };
+  return field && { ...field, description: (field.description ?? ofField(field, kind.release)) || ofEmbeddedType(kind, path) };
 }
 
 /** A bundled schema does not repeat the descriptions of Kubernetes' own types. It has their names as titles. */
@@ -23,9 +25,9 @@ function ofEmbeddedType({ custom }: Typed, path: Path): string {
   return (owner !== undefined && 'node' in owner && descriptions()[`${owner.node.source.title}.${path.at(-1)}`]) || '';
 }
 
-function ofField({ owner, name, type }: FieldFacts): string {
+function ofField({ owner, name, type }: FieldFacts, release: Release | undefined): string {
   const texts = descriptions();
-  return texts[`${owner}.${name}`] ?? texts[type.replace(/^\[\]/, '')] ?? '';
+  return descriptionIn(`${owner}.${name}`, release) ?? texts[type.replace(/^\[\]/, '')] ?? '';
 }
 
 function describeKind(kind: Typed): FieldDescription | undefined {

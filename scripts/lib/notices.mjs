@@ -7,7 +7,7 @@ import { root } from './paths.mjs';
 const MATERIAL = [
   [
     'The descriptions of types and fields (`dist/api/descriptions.json`)',
-    'Kubernetes, copyright The Kubernetes Authors. Taken from the npm packages `@kubernetes/client-node` and `kubernetes-types`',
+    'Kubernetes, copyright The Kubernetes Authors. Taken from the npm packages `@kubernetes/client-node`, `kubernetes-models` and `kubernetes-types`',
   ],
   [
     'The names, types, order and protobuf numbers of fields (`go-types.json`, in the bundles)',

@@ -40,6 +40,16 @@ export function readTypeComments(folder) {
   };
 }
 
+/** Reads one type of the package kubernetes-models, whose files have the same form. `path` is its Go package. */
+export function readNewerComments(folder, path, name) {
+  const [group, version] = path.split('/').slice(-2);
+  const groups = group === 'core' ? [''] : [group, `${group}.k8s.io`];
+  const file = groups.map((one) => join(folder, one, version, `${name.split('.').at(-1)}.d.ts`)).find((one) => existsSync(one));
+  const [[, comment = '', , body = ''] = []] = (file === undefined ? '' : readFileSync(file, 'utf8')).matchAll(TYPE);
+  const plain = (text) => textOf(text).replaceAll('\\*', '*');
+  return { description: plain(comment), fields: new Map([...body.matchAll(FIELD)].map(([, text, field]) => [field, plain(text)])) };
+}
+
 function declarationsIn(folder) {
   return readdirSync(folder)
     .sort()

@@ -49,6 +49,6 @@ test.each([
   pod('  tolerations: [{ key: sla, operator: Lt, value: "950" }]\n'),
   manifest('MutatingAdmissionPolicy', 'a', '', 'admissionregistration.k8s.io/v1'),
 ])('offers no fix for what a later release accepts: %#', (text) => {
-  const found = readManifest(text, checkManifest).problems.map(({ message, fixes }) => [message.split('; ').at(-1), fixes]);
+  const found = readManifest(text, checkManifest).problems.map(({ message, fixes }) => [message, fixes]);
   expect(found).toEqual([[expect.stringMatching(/is rejected in (Kubernetes )?1\.34/), []]]);
 });

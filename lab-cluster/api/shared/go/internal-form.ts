@@ -1,11 +1,14 @@
 // Converts a value to the JSON of Go's internal type: all fields with their Go names, in Go's order, including zero values.
 // Manifests use versioned types, but the real server works on internal ones, and its error messages quote them.
+import { BASE_RELEASE, type Release } from '../releases/release.ts';
+import { structOf } from '../schema/schema-types.ts';
 import { INTERNAL_TYPES } from './internal-types.ts';
 
 interface Field {
   readonly goName: string;
   readonly json: string;
   readonly type: string;
+  readonly isInSomeReleases?: boolean;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -25,17 +28,18 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
 const fieldsByType = new Map<string, readonly Field[]>();
 
 /** `type` is a name in INTERNAL_TYPES. For an absent value, `*Name` gives null, and `Name` a struct of zero values. */
-export function internalForm(type: string, value: unknown): unknown {
-  return printed(type, value);
+export function internalForm(type: string, value: unknown, release = BASE_RELEASE): unknown {
+  return printed(type, value, release);
 }
 
-function printedStruct(type: string, value: unknown): Fields {
+function printedStruct(type: string, value: unknown, release: Release): Fields {
   const manifest = (value ?? {}) as Fields;
   const source = MOVED[type]?.(manifest) ?? manifest;
   const form: Record<string, unknown> = {};
-  for (const { goName, json, type: fieldType } of fieldsOf(type)) {
+  for (const { goName, json, type: fieldType, isInSomeReleases } of fieldsOf(type)) {
+    if (isInSomeReleases === true && structOf(type, release)?.fields[json] === undefined) continue;
     if (goName === '') Object.assign(form, inlineMetadata(source[json]));
-    else form[goName] = printed(fieldType, source[json]);
+    else form[goName] = printed(fieldType, source[json], release);
   }
   return form;
 }
@@ -76,9 +80,9 @@ function fieldsOf(type: string): readonly Field[] {
 function parseField(text: string): readonly Field[] {
   if (text.startsWith('…json ')) return [{ goName: '', json: text.slice('…json '.length), type: 'json' }];
   if (text.startsWith('…')) return fieldsOf(text.slice(1));
-  const [names = '', type = ''] = text.split(' ');
+  const [names = '', type = '', mark] = text.split(' ');
   const [goName = '', json = manifestName(goName)] = names.split('=');
-  return [{ goName, json, type }];
+  return [{ goName, json, type, isInSomeReleases: mark === '?' }];
 }
 
 /** `DNSPolicy` → `dnsPolicy`, `TTY` → `tty`. The last letter of several capitals starts the next word. */
@@ -88,9 +92,9 @@ function manifestName(goName: string): string {
   return goName.slice(0, small).toLowerCase() + goName.slice(small);
 }
 
-function printed(type: string, value: unknown): unknown {
-  if (type.startsWith('*')) return value === undefined || value === null ? null : printed(type.slice(1), value);
-  if (type.startsWith('[]')) return Array.isArray(value) ? value.map((item) => printed(type.slice(2), item)) : null;
+function printed(type: string, value: unknown, release: Release): unknown {
+  if (type.startsWith('*')) return value === undefined || value === null ? null : printed(type.slice(1), value, release);
+  if (type.startsWith('[]')) return Array.isArray(value) ? value.map((item) => printed(type.slice(2), item, release)) : null;
   if (type.startsWith('{}')) return value === undefined || value === null ? null : sorted(value as Fields);
   switch (type) {
     case 'string':
@@ -105,7 +109,7 @@ function printed(type: string, value: unknown): unknown {
     case 'json':
       return value;
     default:
-      return printedStruct(type, value);
+      return printedStruct(type, value, release);
   }
 }
 

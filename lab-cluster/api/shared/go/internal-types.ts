@@ -1,6 +1,7 @@
 // Lists the fields of Go's internal types in Go's order, for error messages that print them.
 // A field is `Name type`, or `Name=json type` if its name in manifests does not follow from Go's name. `*` is a pointer, `[]` a list,
 // `{}` a map. `…Type` stands for the fields of an embedded type. `json` is printed as in a manifest.
+// A field with `?` is printed only by the releases whose manifests have it. Simplified: those that 1.37 adds are missing.
 // Facts from the types.go files of pkg/apis/core, batch and others.
 
 const SECRET_REF = 'SecretRef *LocalObjectReference';
@@ -10,7 +11,7 @@ const SECRET_REFERENCE = 'SecretRef *SecretReference';
 export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   PodTemplateSpec: '…json metadata;Spec PodSpec',
   PodSpec:
-    'Volumes []Volume;InitContainers []Container;Containers []Container;EphemeralContainers []EphemeralContainer;RestartPolicy string;TerminationGracePeriodSeconds *int;ActiveDeadlineSeconds *int;DNSPolicy string;NodeSelector {}string;ServiceAccountName string;AutomountServiceAccountToken *bool;NodeName string;SecurityContext *PodSecurityContext;ImagePullSecrets []LocalObjectReference;Hostname string;Subdomain string;SetHostnameAsFQDN *bool;Affinity *Affinity;SchedulerName string;Tolerations []Toleration;HostAliases []HostAlias;PriorityClassName string;Priority *int;PreemptionPolicy *string;DNSConfig *PodDNSConfig;ReadinessGates []PodReadinessGate;RuntimeClassName *string;Overhead {}string;EnableServiceLinks *bool;TopologySpreadConstraints []TopologySpreadConstraint;OS *PodOS;SchedulingGates []PodSchedulingGate;ResourceClaims []PodResourceClaim;Resources *ResourceRequirements;HostnameOverride *string',
+    'Volumes []Volume;InitContainers []Container;Containers []Container;EphemeralContainers []EphemeralContainer;RestartPolicy string;TerminationGracePeriodSeconds *int;ActiveDeadlineSeconds *int;DNSPolicy string;NodeSelector {}string;ServiceAccountName string;AutomountServiceAccountToken *bool;NodeName string;SecurityContext *PodSecurityContext;ImagePullSecrets []LocalObjectReference;Hostname string;Subdomain string;SetHostnameAsFQDN *bool;Affinity *Affinity;SchedulerName string;Tolerations []Toleration;HostAliases []HostAlias;PriorityClassName string;Priority *int;PreemptionPolicy *string;DNSConfig *PodDNSConfig;ReadinessGates []PodReadinessGate;RuntimeClassName *string;Overhead {}string;EnableServiceLinks *bool;TopologySpreadConstraints []TopologySpreadConstraint;OS *PodOS;SchedulingGates []PodSchedulingGate;ResourceClaims []PodResourceClaim;Resources *ResourceRequirements;HostnameOverride *string;WorkloadRef *json ?;SchedulingGroup *json ?',
   Volume: 'Name string;…VolumeSource',
   VolumeSource:
     'HostPath *HostPathVolumeSource;EmptyDir *EmptyDirVolumeSource;GCEPersistentDisk *GCEPersistentDiskVolumeSource;AWSElasticBlockStore *AWSElasticBlockStoreVolumeSource;GitRepo *GitRepoVolumeSource;Secret *SecretVolumeSource;NFS *NFSVolumeSource;ISCSI *ISCSIVolumeSource;Glusterfs *GlusterfsVolumeSource;PersistentVolumeClaim *PersistentVolumeClaimVolumeSource;RBD *RBDVolumeSource;Quobyte *QuobyteVolumeSource;FlexVolume *FlexVolumeSource;Cinder *CinderVolumeSource;CephFS=cephfs *CephFSVolumeSource;Flocker *FlockerVolumeSource;DownwardAPI *DownwardAPIVolumeSource;FC *FCVolumeSource;AzureFile *AzureFileVolumeSource;ConfigMap *ConfigMapVolumeSource;VsphereVolume *VsphereVirtualDiskVolumeSource;AzureDisk *AzureDiskVolumeSource;PhotonPersistentDisk *PhotonPersistentDiskVolumeSource;Projected *ProjectedVolumeSource;PortworxVolume *PortworxVolumeSource;ScaleIO *ScaleIOVolumeSource;StorageOS=storageos *StorageOSVolumeSource;CSI *CSIVolumeSource;Ephemeral *EphemeralVolumeSource;Image *ImageVolumeSource',
@@ -61,7 +62,7 @@ export const INTERNAL_TYPES: Readonly<Record<string, string>> = {
   ServiceAccountTokenProjection: 'Audience string;ExpirationSeconds int;Path string',
   ClusterTrustBundleProjection: 'Name *string;SignerName *string;LabelSelector *json;Optional *bool;Path string',
   PodCertificateProjection:
-    'SignerName string;KeyType string;MaxExpirationSeconds *int;CredentialBundlePath string;KeyPath string;CertificateChainPath string',
+    'SignerName string;KeyType string;MaxExpirationSeconds *int;CredentialBundlePath string;KeyPath string;CertificateChainPath string;UserAnnotations {}string ?',
   PortworxVolumeSource: 'VolumeID string;FSType string;ReadOnly bool',
   ScaleIOVolumeSource: `Gateway string;System string;${SECRET_REF};SSLEnabled bool;ProtectionDomain string;StoragePool string;StorageMode string;VolumeName string;FSType string;ReadOnly bool`,
   ScaleIOPersistentVolumeSource: `Gateway string;System string;${SECRET_REFERENCE};SSLEnabled bool;ProtectionDomain string;StoragePool string;StorageMode string;VolumeName string;FSType string;ReadOnly bool`,

@@ -146,7 +146,7 @@ export class SchemaCollector {
     const { owner, name, value, go } = field;
     const { atomic, granular, replace, retainKeys } = go.marks;
     const words = enumOf(go.type, this.release);
-    const description = prose(`${owner}.${name}`) + (words === undefined ? '' : listed(words));
+    const description = prose(`${owner}.${name}`, this.release) + (words === undefined ? '' : listed(words));
     const schema =
       name === 'fieldsV1'
         ? this.#reference(this.addStandard(`${META}.FieldsV1`), description, false)

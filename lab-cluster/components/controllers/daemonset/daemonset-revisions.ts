@@ -6,6 +6,7 @@ import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import { podTemplateHash } from '../../../api/core/pod/template/hash.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { claim } from '../shared/adoption.ts';
 import { REVISION_HASH_LABEL } from './daemonset-nodes.ts';
@@ -86,7 +87,7 @@ function* mergeDuplicates(
 function* createRevision(pass: DaemonSetPass, patch: TemplatePatch, revision: number): Task<Result<ControllerRevision>> {
   const { tools, ctx, set } = pass;
   const { namespace, name } = set.metadata;
-  const hash = podTemplateHash(set.spec.template, set.status.collisionCount);
+  const hash = podTemplateHash(set.spec.template, set.status.collisionCount, releaseOf(tools.sim));
   const draft = revisionDraft(set, { patch, revision, hash, hashLabel: REVISION_HASH_LABEL });
   const created = yield* tools.client.create(ctx, controllerRevisions, draft);
   if (created.ok) pass.wrote.push(`ControllerRevision ${created.value.metadata.name}`);

@@ -7,6 +7,8 @@ import { POD_TEMPLATE_HASH_LABEL, podTemplateHash } from '../../../api/core/pod/
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { controllerOf, type Draft } from '../../../api/shared/object/object.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { controllerReference } from '../shared/adoption.ts';
 import { conditionOf, withCondition } from '../shared/conditions.ts';
@@ -72,7 +74,7 @@ function* keepCurrent(pass: DeploymentPass, set: ReplicaSet, revision: bigint): 
 
 function* createCurrent(pass: DeploymentPass, old: readonly ReplicaSet[], revision: bigint): Task<Step<ReplicaSet>> {
   const { tools, ctx } = pass;
-  const draft = replicaSetFor(pass.deployment, old, revision);
+  const draft = replicaSetFor(pass.deployment, old, revision, releaseOf(tools.sim));
   const name = draft.metadata.name ?? '';
   const wanted = draft.spec.replicas ?? 0;
   const created = yield* tools.client.create(ctx, replicaSets, draft);
@@ -130,9 +132,10 @@ function replicaSetFor(
   deployment: Deployment,
   old: readonly ReplicaSet[],
   revision: bigint,
+  release: Release,
 ): Draft<ReplicaSet> & { readonly spec: ReplicaSet['spec'] } {
   const { template, selector, minReadySeconds } = deployment.spec;
-  const hash = podTemplateHash(template, deployment.status.collisionCount);
+  const hash = podTemplateHash(template, deployment.status.collisionCount, release);
   const labels = { ...template.metadata?.labels, [POD_TEMPLATE_HASH_LABEL]: hash };
   const wanted = replicasOf(deployment);
   const annotations = sizeAnnotations(revisionAnnotations(deployment, undefined, revision), wanted, wanted + maxSurge(deployment));

@@ -3,6 +3,7 @@
 import { remembered } from '../../../../base/text/remembered.ts';
 import { fnv32a, safeEncode } from '../../../shared/go/hash.ts';
 import { spewed } from '../../../shared/go/spew.ts';
+import { BASE_RELEASE, releaseNamed } from '../../../shared/releases/release.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 
 /** The label that ties a Deployment's ReplicaSet to its pods. */
@@ -10,16 +11,19 @@ export const POD_TEMPLATE_HASH_LABEL = 'pod-template-hash';
 
 const KNOWN = { templates: 64, length: 8192 };
 
-/** `collisionCount` changes the hash if another template already has it. */
-export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number): string {
-  return hashOfJson(JSON.stringify({ template, collisionCount }));
+/**
+ * `collisionCount` changes the hash if another template already has it. So does a release that adds a field, even an unused one.
+ * An upgrade still starts no rollout, because controllers compare the templates themselves.
+ */
+export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number, { minor } = BASE_RELEASE): string {
+  return hashOfJson(JSON.stringify({ template, collisionCount, minor }));
 }
 
 /** Replays and further clusters meet the same templates again. */
 const hashOfJson = remembered(
   (json) => {
-    const { template, collisionCount } = JSON.parse(json) as { template: PodTemplateSpec; collisionCount?: number };
-    return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template), countBytes(collisionCount))));
+    const { template, collisionCount, minor } = JSON.parse(json) as { template: PodTemplateSpec; collisionCount?: number; minor: string };
+    return safeEncode(String(fnv32a(spewed('PodTemplateSpec', template, releaseNamed(minor)), countBytes(collisionCount))));
   },
   KNOWN.templates,
   KNOWN.length,

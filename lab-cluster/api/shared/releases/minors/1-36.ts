@@ -45,6 +45,7 @@ export const minor36 = defineMinor({
   },
   changes: [
     // API server
+    'NewerFieldDescriptions',
     // pods and nodes
     // controllers and scheduler
     // devices
