@@ -21,11 +21,14 @@ export interface Column<T extends KubeObject> {
   readonly priority: number;
   /**
    * `dateUs` is the current date in microseconds since 1970, for ages. Must also print incomplete objects like upstream.
+   * `listed` has all objects of the table.
    */
-  cell(object: T, dateUs: number, release: Release): string | number | boolean | null;
+  cell(object: T, dateUs: number, release: Release, listed?: readonly T[]): string | number | boolean | null;
   /** Absent if all releases have the column. */
   isIn?(release: Release): boolean;
 }
+
+type NameRule = 'dns1123-subdomain' | 'dns1123-label' | 'dns1035-label' | 'long-name' | 'path-segment' | 'ip-address';
 
 /** A condition of a whole row, for programs that read tables. */
 export interface RowCondition {
@@ -39,7 +42,7 @@ export interface RowCondition {
 export interface StoredAs<T extends KubeObject> {
   readonly kind: Kind;
   /** Receives a private copy, and can reuse its parts in the result. */
-  toStored(object: T): KubeObject;
+  toStored(object: T, release?: Release): KubeObject;
   /** Must not change its argument, because other readers share it. */
   fromStored(stored: KubeObject): T;
 }
@@ -120,7 +123,7 @@ export interface KindDefinition<T extends KubeObject> {
   /** Validates updates of the status subresource. The default is `validateUpdate`. */
   validateStatusUpdate?(next: T, previous: T, release: Release): readonly FieldError[];
   /** Rules for metadata.name; the default is a DNS-1123 subdomain. */
-  readonly nameRule?: 'dns1123-subdomain' | 'dns1123-label' | 'dns1035-label' | 'path-segment' | 'ip-address';
+  readonly nameRule?: NameRule | ((name: string, release: Release) => NameRule);
   /** The kind's strategy generates a random name for objects without one. */
   readonly namesItself?: boolean;
   /** False if upstream's validation of this kind skips metadata. Metadata is then checked last, and only if there are no other errors. */

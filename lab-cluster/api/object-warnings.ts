@@ -1,5 +1,6 @@
 // Collects the warnings about an object that the API server accepts.
 import type { Kind } from './kind.ts';
+import { warningsIn } from './shared/errors/release-wording.ts';
 import type { KubeObject } from './shared/object/object.ts';
 import type { Release } from './shared/releases/release.ts';
 
@@ -11,10 +12,10 @@ export function warningsOf(
   subresource: string | undefined,
   release: Release,
 ): readonly string[] {
-  if (subresource === 'status') return kind.statusWarnings?.(object, release) ?? [];
+  if (subresource === 'status') return warningsIn(release, kind.statusWarnings?.(object, release) ?? []);
   // An update through `scale` gives the warnings of the whole object.
   if (subresource !== undefined && subresource !== 'scale') return [];
-  return kind.warnings?.(object, previous, release) ?? [];
+  return warningsIn(release, kind.warnings?.(object, previous, release) ?? []);
 }
 
 /** The warning in every response about a deprecated kind, for example `v1 Endpoints is deprecated in v1.33+; use …`. */

@@ -32,7 +32,7 @@ export function asServed(kind: Kind, stored: KubeObject): KubeObject {
 export function asStored(kind: Kind, object: KubeObject, release: Release): KubeObject {
   if (kind.storedAs === undefined) return object;
   kind.setDefaults?.(object, release);
-  return kind.storedAs.toStored(object);
+  return kind.storedAs.toStored(object, release);
 }
 
 /** The name of a kind's internal Go type, for example `core.ConfigMap`. */

@@ -7,6 +7,7 @@ import { deprecationOf, warningsOf } from './object-warnings.ts';
 import { prepareForCreate } from './prepare-object.ts';
 import { append } from './shared/append.ts';
 import type { FieldError } from './shared/errors/field-errors.ts';
+import { errorsIn } from './shared/errors/release-wording.ts';
 import {
   changesLast,
   type MetadataCheck,
@@ -14,6 +15,7 @@ import {
   repeatsChecksForStatus,
   repeatsRules,
   updateChecksOf,
+  skipsFirstCheck,
 } from './shared/object/metadata-update-checks.ts';
 import type { KubeObject } from './shared/object/object.ts';
 import {
@@ -65,16 +67,16 @@ export function checkCreate(kind: Kind, object: KubeObject, release: Release): C
 export function validateCreate(kind: Kind, object: KubeObject, release: Release): readonly FieldError[] {
   const own = kind.validate?.(object, release) ?? [];
   // If the kind's own validation skips metadata, the generic part checks it, and only if there are no other errors.
-  if (kind.custom !== undefined || (kind.checksMetadata === false && own.length > 0)) return own;
-  const errors = validateObjectMeta(kind, object.metadata);
-  return own.length === 0 ? errors : errors.length === 0 ? own : [...errors, ...own];
+  if (kind.custom !== undefined || (kind.checksMetadata === false && own.length > 0)) return errorsIn(release, kind.resource, own);
+  const errors = validateObjectMeta(kind, object.metadata, release);
+  return errorsIn(release, kind.resource, own.length === 0 ? errors : [...errors, ...own]);
 }
 
 /** All errors of an object with defaults that replaces `previous`. */
 export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObject, release: Release): readonly FieldError[] {
   const all = kind.validateUpdate?.(next, previous, release) ?? kind.validate?.(next, release) ?? [];
   const common = validateCommonMeta(next.metadata, previous.metadata);
-  if (kind.custom !== undefined) return [...common, ...all];
+  if (kind.custom !== undefined) return errorsIn(release, kind.resource, [...common, ...all]);
   const checks = updateChecksOf(kind);
   // Without any error and with unchanged finalizers, the repeated checks below cannot find one.
   const { generateName, finalizers } = previous.metadata;
@@ -88,11 +90,12 @@ export function validateUpdate(kind: Kind, next: KubeObject, previous: KubeObjec
   const ofUpdate = repeatsRules(kind) ? all : split(all, ofCreates).rest;
   const isLast = changesLast(kind) || !checks.some((check) => !isCreate(check));
   for (const [index, check] of checks.entries()) {
+    if (index === 0 && skipsFirstCheck(kind, release)) continue;
     append(errors, metadataErrors(kind, check, next, previous));
     if (!isCreate(check)) append(errors, isLast ? [] : ofUpdate);
     else if (index === 0 || !repeatsRules(kind)) append(errors, ofCreate);
   }
-  return isLast ? [...errors, ...ofUpdate] : errors;
+  return errorsIn(release, kind.resource, isLast ? [...errors, ...ofUpdate] : errors);
 }
 
 /** Splits the errors into those that `some` has too, each as often as there, and the rest. */
@@ -125,9 +128,10 @@ function metadataErrors(kind: Kind, check: MetadataCheck, next: KubeObject, prev
 /** All errors of an update of the status. */
 export function validateStatusUpdate(kind: Kind, next: KubeObject, previous: KubeObject, release: Release): readonly FieldError[] {
   if (kind.validateStatusUpdate === undefined) return validateUpdate(kind, next, previous, release);
-  if (kind.custom !== undefined || !repeatsChecksForStatus(kind))
-    return [...validateCommonMeta(next.metadata, previous.metadata), ...kind.validateStatusUpdate(next, previous, release)];
-  return afterMetadata(kind, next, previous, kind.validateStatusUpdate(next, previous, release));
+  const own = kind.validateStatusUpdate(next, previous, release);
+  const isCheckedOnce = kind.custom !== undefined || !repeatsChecksForStatus(kind);
+  const all = isCheckedOnce ? [...validateCommonMeta(next.metadata, previous.metadata), ...own] : afterMetadata(kind, next, previous, own);
+  return errorsIn(release, kind.resource, all);
 }
 
 /** All errors of an update through another subresource. */
@@ -141,7 +145,7 @@ export function validateSubresource(
   const rules = kind.subresourceRules?.[subresource];
   return rules === undefined
     ? validateUpdate(kind, next, previous, release)
-    : afterMetadata(kind, next, previous, rules.validate(next, previous, release));
+    : errorsIn(release, kind.resource, afterMetadata(kind, next, previous, rules.validate(next, previous, release)));
 }
 
 function afterMetadata(kind: Kind, next: KubeObject, previous: KubeObject, own: readonly FieldError[]): readonly FieldError[] {

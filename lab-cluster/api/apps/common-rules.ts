@@ -1,7 +1,9 @@
-// Validation that the workloads of apps share: counts in the status, and an immutable selector.
+// Rules that the workloads of apps share: counts in the status, and an immutable selector.
 // Models pkg/apis/apps/validation/validation.go.
 import { type FieldError, invalid } from '../shared/errors/field-errors.ts';
+import { dropUnlessStored } from '../shared/object/gated-fields.ts';
 import type { KubeObject } from '../shared/object/object.ts';
+import type { Release } from '../shared/releases/release.ts';
 import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 import { type Errors, immutableSelector } from '../shared/validation/common-rules.ts';
 
@@ -30,10 +32,15 @@ export function notDecremented(errors: Errors, next: number | undefined, previou
 export function updateErrors<T extends KubeObject & { readonly spec: { readonly selector: LabelSelector } }>(
   next: T,
   previous: T,
-  validate: (object: T) => readonly FieldError[],
+  release: Release,
+  validate: (object: T, release: Release, previous: T) => readonly FieldError[],
 ): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
-  const errors: Errors = [...validate(next)];
+  const errors: Errors = [...validate(next, release, previous)];
   immutableSelector(errors, 'spec.selector', next.spec.selector, previous.spec.selector);
   return errors;
+}
+
+export function dropTerminating(next: KubeObject, previous: KubeObject, release: Release): void {
+  if (!release.has('DeploymentReplicaSetTerminatingReplicas')) dropUnlessStored(next, previous, ['status', 'terminatingReplicas']);
 }

@@ -6,6 +6,7 @@ import { deepEqual } from '../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../shared/object/object.ts';
 import { STANDARD_FINALIZERS, validateObjectMeta, validateObjectMetaUpdate } from '../shared/object/validate-metadata.ts';
+import type { Release } from '../shared/releases/release.ts';
 import { runRules } from './rules/run-rules.ts';
 import { scaleSpecErrors, scaleStatusErrors } from './scale.ts';
 import { applyDefaults } from './schema/defaults.ts';
@@ -34,14 +35,19 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
   const { status, scale } = version.subresources ?? {};
   const apiVersion = `${spec.group}/${version.name}`;
   const scope = { namespaced: spec.scope === 'Namespaced', plural: spec.names.plural, custom };
-  const errorsOf = (object: KubeObject, previous: KubeObject | undefined, part: 'whole' | 'status'): readonly FieldError[] => {
+  const errorsOf = (
+    object: KubeObject,
+    previous: KubeObject | undefined,
+    part: 'whole' | 'status',
+    release: Release,
+  ): readonly FieldError[] => {
     const mistyped = typeErrors(object, apiVersion, kind);
     if (mistyped.length > 0) return mistyped;
     const metadata =
       previous === undefined ? validateObjectMeta(scope, object.metadata) : validateObjectMetaUpdate(object.metadata, previous.metadata);
     const between =
       scale === undefined ? [] : [...(part === 'whole' ? scaleSpecErrors(object, scale) : []), ...scaleStatusErrors(object, scale)];
-    const values = validateCustomObject(schema, object, previous, part === 'whole' ? { between } : { between, ofStatus: true });
+    const values = validateCustomObject(schema, object, previous, { between, release, ofStatus: part === 'status' });
     const errorsSoFar = metadata.length === 0 ? values : [...metadata, ...values];
     const { errors, warnings } = runRules(schema, object, previous, { errorsSoFar });
     if (warnings.length > 0) ratcheted.set(object, warnings);
@@ -60,9 +66,9 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
     prepareForStatusUpdate(next, previous) {
       for (const field of Object.keys({ ...next, ...previous })) if (field !== 'status') copyField(field, previous, next);
     },
-    validate: (object) => errorsOf(object, undefined, 'whole'),
-    validateUpdate: (next, previous) => errorsOf(next, previous, 'whole'),
-    validateStatusUpdate: (next, previous) => errorsOf(next, previous, 'status'),
+    validate: (object, release) => errorsOf(object, undefined, 'whole', release),
+    validateUpdate: (next, previous, release) => errorsOf(next, previous, 'whole', release),
+    validateStatusUpdate: (next, previous, release) => errorsOf(next, previous, 'status', release),
     warnings: finalizerWarnings,
     validationWarnings: (object) => ratcheted.get(object) ?? [],
   };

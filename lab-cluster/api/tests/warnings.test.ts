@@ -236,7 +236,7 @@ const OF_PODS: readonly (readonly [string, object, readonly string[], object?])[
     'IP addresses that are not canonical',
     spec({ dnsPolicy: 'None', dnsConfig: { nameservers: ['010.0.0.1'] }, hostAliases: [{ ip: '2001:DB8::1', hostnames: ['h'] }] }),
     [
-      'spec.dnsConfig.nameservers[0]: non-standard IP address "010.0.0.1" is invalid: use "10.0.0.1"',
+      'spec.dnsConfig.nameservers[0]: non-standard IP address "010.0.0.1" will be considered invalid in a future Kubernetes release: use "10.0.0.1"',
       'spec.hostAliases[0].ip: IPv6 address "2001:DB8::1" should be in RFC 5952 canonical format ("2001:db8::1")',
     ],
   ],
@@ -256,7 +256,7 @@ describe('a new pod causes warnings for', () => {
     expect(lab.patch(path('pods', 'updated'), { metadata: { labels: { a: 'b' } } }, 'merge').warnings).toBeUndefined();
     const status = { podIP: '010.1.1.1', podIPs: [{ ip: '010.1.1.1' }] };
     expect(lab.patch(`${path('pods', 'updated')}/status`, { status }, 'merge').warnings).toEqual([
-      'status.podIPs[0].ip: non-standard IP address "010.1.1.1" is invalid: use "10.1.1.1"',
+      'status.podIPs[0].ip: non-standard IP address "010.1.1.1" will be considered invalid in a future Kubernetes release: use "10.1.1.1"',
     ]);
   });
 });

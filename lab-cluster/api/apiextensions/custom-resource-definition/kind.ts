@@ -1,9 +1,9 @@
 // CustomResourceDefinition: adds a kind to the API. Models apiextensions-apiserver/pkg/registry/customresourcedefinition.
 import { markedForDeletion } from '../../custom/conditions.ts';
 import { defineKind, type Kind } from '../../kind.ts';
-import { createdAtColumn, nameColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration, keepSpec } from '../../shared/object/generation-and-status.ts';
+import { definitionColumns } from './columns.ts';
 import { setDefinitionDefaults, withStorageVersion } from './defaults.ts';
 import type { CustomResourceDefinition } from './types.ts';
 import { validateDefinition, validateDefinitionStatus, validateDefinitionUpdate } from './validate.ts';
@@ -41,5 +41,5 @@ export const customResourceDefinitions: Kind<CustomResourceDefinition> = defineK
   validateStatusUpdate: validateDefinitionStatus,
   warnings: formatWarnings,
   markedFirst: markedForDeletion,
-  columns: [nameColumn, createdAtColumn],
+  columns: definitionColumns,
 });

@@ -1,10 +1,11 @@
 // Validates the schema of a version. Models validateCustomResourceDefinitionValidation of apiextensions-apiserver.
 import { compileErrors, ruleFieldErrors } from '../../custom/rules/check-rules.ts';
-import { formatOf } from '../../custom/schema/formats.ts';
+import { isKnownFormat } from '../../custom/schema/formats.ts';
 import { isResourceField } from '../../custom/schema/schema-node.ts';
 import { append } from '../../shared/append.ts';
 import { type FieldError, forbidden, goQuote, invalid, notSupported } from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 import { internalSchema, schemaFields } from './internal-form.ts';
 import { conversionProblem, structuralErrors } from './structural.ts';
@@ -107,18 +108,23 @@ function validateKeywords(errors: Errors, schema: JSONSchemaProps, at: string, {
 }
 
 /** An update warns only about new formats. */
-export function formatWarnings(definition: CustomResourceDefinition, previous?: CustomResourceDefinition): readonly string[] {
+export function formatWarnings(
+  definition: CustomResourceDefinition,
+  previous: CustomResourceDefinition | undefined,
+  release: Release,
+): readonly string[] {
   if (definition.spec === previous?.spec) return [];
-  const formats = [...unknownFormats(definition)];
-  const known = previous === undefined || formats.length === 0 ? undefined : unknownFormats(previous);
+  const formats = [...unknownFormats(definition, release)];
+  const known = previous === undefined || formats.length === 0 ? undefined : unknownFormats(previous, release);
   return formats.filter((format) => known?.has(format) !== true).map((format) => `unrecognized format ${goQuote(format)}`);
 }
 
-function unknownFormats({ spec }: CustomResourceDefinition): ReadonlySet<string> {
+function unknownFormats({ spec }: CustomResourceDefinition, release: Release): ReadonlySet<string> {
   const formats = new Set<string>();
   for (const { schema } of spec.versions ?? []) {
-    findInSchema(schema?.openAPIV3Schema ?? {}, ({ type, format }) => {
-      if (type === 'string' && format !== undefined && formatOf(format) === undefined) formats.add(format);
+    findInSchema(schema?.openAPIV3Schema ?? {}, ({ type = '', format }) => {
+      const isChecked = type === 'string' || release.has('CustomNumberFormats');
+      if (isChecked && format !== undefined && !isKnownFormat(type, format, release)) formats.add(format);
     });
   }
   return formats;

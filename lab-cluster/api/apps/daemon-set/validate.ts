@@ -3,6 +3,7 @@ import { isUsableSelector, validateEndless } from '../../core/pod/template/valid
 import { validatePodTemplate } from '../../core/pod/validate/pod.ts';
 import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { isEmptySelector, matchesSelector } from '../../shared/selectors/selector.ts';
 import {
   type Errors,
@@ -30,7 +31,7 @@ const COUNTS = [
   'collisionCount',
 ] as const;
 
-export function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
+export function validateDaemonSet({ spec }: DaemonSet, release: Release, previous?: DaemonSet): readonly FieldError[] {
   const errors: Errors = [];
   const { selector, template } = spec;
   validateSelector(errors, 'spec.selector', selector);
@@ -39,7 +40,7 @@ export function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
     errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
   if (selector !== undefined && isEmptySelector(selector))
     errors.push(invalid('spec.selector', printedLabelSelector(selector), 'empty selector is invalid for daemonset'));
-  validatePodTemplate(errors, 'spec.template', template);
+  validatePodTemplate(errors, 'spec.template', template, release, previous?.spec.template);
   validateEndless(errors, template, 'DaemonSet');
   notNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
   validateUpdateStrategy(errors, spec);
@@ -72,11 +73,11 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: DaemonSetSpe
   if (!unavailable && !surge) errors.push(required(`${at}.rollingUpdate.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
 }
 
-export function validateDaemonSetUpdate(next: DaemonSet, previous: DaemonSet): readonly FieldError[] {
+export function validateDaemonSetUpdate(next: DaemonSet, previous: DaemonSet, release: Release): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
   const errors: Errors = [];
   immutableSelector(errors, 'spec.selector', next.spec.selector, previous.spec.selector);
-  return [...errors, ...validateDaemonSet(next)];
+  return [...errors, ...validateDaemonSet(next, release, previous)];
 }
 
 export function validateDaemonSetStatus({ status }: DaemonSet, previous: DaemonSet): readonly FieldError[] {

@@ -6,9 +6,10 @@ import { warningsOfReplicas } from '../../core/pod/template/warnings.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
-import { beginGeneration, dropTerminating, keepSpec } from '../../shared/object/generation-and-status.ts';
+import { beginGeneration, keepSpec } from '../../shared/object/generation-and-status.ts';
 import { type WithoutDefaults, writable } from '../../shared/object/writable.ts';
 import { selectorText } from '../../shared/selectors/selector.ts';
+import { dropTerminating } from '../common-rules.ts';
 import type { Deployment } from './types.ts';
 import { validateDeployment, validateDeploymentStatus, validateDeploymentUpdate } from './validate.ts';
 
@@ -33,11 +34,11 @@ export const deployments: Kind<Deployment> = defineKind<Deployment>({
     const generation = previous.metadata.generation ?? 0;
     next.metadata = { ...next.metadata, generation: same ? generation : generation + 1 };
   },
-  prepareForStatusUpdate: (next, previous) => {
+  prepareForStatusUpdate: (next, previous, _now, release) => {
     keepSpec(next, previous);
     const { labels: _, ...metadata } = next.metadata;
     next.metadata = previous.metadata.labels === undefined ? metadata : { ...metadata, labels: previous.metadata.labels };
-    dropTerminating(next);
+    dropTerminating(next, previous, release);
   },
   validate: validateDeployment,
   validateUpdate: validateDeploymentUpdate,

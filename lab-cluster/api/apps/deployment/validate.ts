@@ -2,6 +2,7 @@
 import { validateSelectorAndTemplate } from '../../core/pod/template/validate.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import {
   type Errors,
   immutableSelector,
@@ -20,13 +21,14 @@ const DEPLOYMENT_COUNTS = [
   'readyReplicas',
   'availableReplicas',
   'unavailableReplicas',
+  'terminatingReplicas',
   'collisionCount',
 ] as const;
 
-export function validateDeployment({ spec }: Deployment): readonly FieldError[] {
+export function validateDeployment({ spec }: Deployment, release: Release, previous?: Deployment): readonly FieldError[] {
   const errors: Errors = [];
   notNegative(errors, 'spec.replicas', spec.replicas);
-  validateSelectorAndTemplate(errors, spec.selector, spec.template);
+  validateSelectorAndTemplate(errors, spec.selector, spec.template, release, previous?.spec.template);
   validateStrategy(errors, spec.strategy ?? {});
   notNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
   notNegative(errors, 'spec.revisionHistoryLimit', spec.revisionHistoryLimit);
@@ -38,10 +40,10 @@ export function validateDeployment({ spec }: Deployment): readonly FieldError[] 
   return errors;
 }
 
-export function validateDeploymentUpdate(next: Deployment, previous: Deployment): readonly FieldError[] {
+export function validateDeploymentUpdate(next: Deployment, previous: Deployment, release: Release): readonly FieldError[] {
   // An update of the status keeps the stored spec, which is already valid.
   if (next.spec === previous.spec) return [];
-  const errors: Errors = [...validateDeployment(next)];
+  const errors: Errors = [...validateDeployment(next, release, previous)];
   immutableSelector(errors, 'spec.selector', next.spec.selector, previous.spec.selector);
   return errors;
 }

@@ -9,13 +9,14 @@ import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, integerColumn, nameColumn, wideColumn } from '../../shared/columns.ts';
 import type { FieldError } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
-import { beginGeneration, dropTerminating } from '../../shared/object/generation-and-status.ts';
+import { beginGeneration } from '../../shared/object/generation-and-status.ts';
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
 import { type WithoutDefaults, writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector } from '../../shared/selectors/label-selector.ts';
 import { printSelector } from '../../shared/selectors/selector.ts';
 import { type Errors, notNegative } from '../../shared/validation/common-rules.ts';
-import { countsWithin, updateErrors } from '../common-rules.ts';
+import { countsWithin, dropTerminating, updateErrors } from '../common-rules.ts';
 
 export interface ReplicaSetSpec {
   readonly replicas?: number;
@@ -61,9 +62,9 @@ export const replicaSets: Kind<ReplicaSet> = defineKind<ReplicaSet>({
     const generation = previous.metadata.generation ?? 0;
     next.metadata = { ...next.metadata, generation: deepEqual(next.spec, previous.spec) ? generation : generation + 1 };
   },
-  prepareForStatusUpdate: (next, previous) => {
+  prepareForStatusUpdate: (next, previous, _now, release) => {
     next.spec = previous.spec;
-    dropTerminating(next);
+    dropTerminating(next, previous, release);
   },
   validate: validateReplicaSet,
   validateUpdate: validateReplicaSetUpdate,
@@ -85,22 +86,23 @@ export const replicaSets: Kind<ReplicaSet> = defineKind<ReplicaSet>({
   ],
 });
 
-function validateReplicaSet({ spec }: ReplicaSet): readonly FieldError[] {
+function validateReplicaSet({ spec }: ReplicaSet, release: Release, previous?: ReplicaSet): readonly FieldError[] {
   const errors: Errors = [];
   notNegative(errors, 'spec.replicas', spec.replicas);
   notNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
-  validateSelectorAndTemplate(errors, spec.selector, spec.template);
+  validateSelectorAndTemplate(errors, spec.selector, spec.template, release, previous?.spec.template);
   return errors;
 }
 
-function validateReplicaSetUpdate(next: ReplicaSet, previous: ReplicaSet): readonly FieldError[] {
-  return updateErrors(next, previous, validateReplicaSet);
+function validateReplicaSetUpdate(next: ReplicaSet, previous: ReplicaSet, release: Release): readonly FieldError[] {
+  return updateErrors(next, previous, release, validateReplicaSet);
 }
 
 function validateReplicaSetStatus({ status }: ReplicaSet): readonly FieldError[] {
   const errors: Errors = [];
   const parts = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
-  for (const field of ['replicas', ...parts, 'observedGeneration'] as const) notNegative(errors, `status.${field}`, status[field]);
+  for (const field of ['replicas', ...parts, 'observedGeneration', 'terminatingReplicas'] as const)
+    notNegative(errors, `status.${field}`, status[field]);
   countsWithin(errors, status, parts, 'readyReplicas');
   return errors;
 }

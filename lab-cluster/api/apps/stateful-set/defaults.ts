@@ -2,11 +2,12 @@
 import { setTemplateDefaults } from '../../core/pod/template/defaults.ts';
 import { setClaimSpecDefaults } from '../../core/pod/volume-defaults.ts';
 import { type WithoutDefaults, type Writable, writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { ClaimTemplate, StatefulSet } from './types.ts';
 
 const REVISION_HISTORY_LIMIT = 10;
 
-export function setStatefulSetDefaults(set: WithoutDefaults<StatefulSet>): void {
+export function setStatefulSetDefaults(set: WithoutDefaults<StatefulSet>, release: Release): void {
   const spec = writable((set.spec ??= {}));
   const status = writable((set.status ??= { replicas: 0, availableReplicas: 0 }));
   status.replicas ??= 0;
@@ -26,6 +27,15 @@ export function setStatefulSetDefaults(set: WithoutDefaults<StatefulSet>): void 
   spec.revisionHistoryLimit ??= REVISION_HISTORY_LIMIT;
   setTemplateDefaults(spec);
   for (const claim of spec.volumeClaimTemplates ?? []) setClaimDefaults(claim);
+  set.spec = withMaxUnavailable(spec, release);
+}
+
+/** Simplified: upstream also sets defaults when it reads. Here an object from before an upgrade gets this one with its next update. */
+export function withMaxUnavailable<T extends Pick<StatefulSet['spec'], 'updateStrategy'>>(spec: T, release: Release): T {
+  const { type, rollingUpdate } = spec.updateStrategy ?? {};
+  const isMissing = type === 'RollingUpdate' && rollingUpdate !== undefined && rollingUpdate.maxUnavailable === undefined;
+  if (!isMissing || !release.has('MaxUnavailableStatefulSet')) return spec;
+  return { ...spec, updateStrategy: { type, rollingUpdate: { ...rollingUpdate, maxUnavailable: 1 } } };
 }
 
 /** Upstream also writes `kind` and `apiVersion` into each claim template. */

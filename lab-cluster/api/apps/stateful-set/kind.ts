@@ -1,14 +1,15 @@
 // StatefulSet: pods with stable names and a volume each, created and deleted one after the other.
 import { warningsOfClaimSpec } from '../../core/persistent-volume-claim/size-warnings.ts';
-import type { IntOrString } from '../../core/pod/spec/container.ts';
 import { templateColumns } from '../../core/pod/template/columns.ts';
 import { isSame, warningsOfTemplate } from '../../core/pod/template/warnings.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import { beginGeneration, countGeneration, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { Editable } from '../../shared/object/writable.ts';
-import { setStatefulSetDefaults } from './defaults.ts';
+import type { Release } from '../../shared/releases/release.ts';
+import { setStatefulSetDefaults, withMaxUnavailable } from './defaults.ts';
 import type { StatefulSet, StatefulSetSpec } from './types.ts';
 import { validateStatefulSet, validateStatefulSetStatus, validateStatefulSetUpdate } from './validate.ts';
 
@@ -24,17 +25,17 @@ export const statefulSets: Kind<StatefulSet> = defineKind<StatefulSet>({
   nameRule: 'dns1123-label',
   subresources: ['scale', 'status'],
   setDefaults: setStatefulSetDefaults,
-  prepareForCreate: (set) => {
+  prepareForCreate: (set, release) => {
     set.status = { replicas: 0, availableReplicas: 0 };
     beginGeneration(set);
-    dropMaxUnavailable(set.spec, undefined);
+    dropMaxUnavailable(set, undefined, release);
     nameService(set.spec);
   },
-  prepareForUpdate: (next, previous) => {
+  prepareForUpdate: (next, previous, release) => {
     keepStatus(next, previous);
-    dropMaxUnavailable(next.spec, previous.spec);
+    dropMaxUnavailable(next, previous, release);
     nameService(next.spec);
-    countGeneration(next, previous, !deepEqual(next.spec, previous.spec));
+    countGeneration(next, previous, !deepEqual(withMaxUnavailable(next.spec, release), withMaxUnavailable(previous.spec, release)));
   },
   prepareForStatusUpdate: keepSpec,
   validate: validateStatefulSet,
@@ -54,11 +55,9 @@ function nameService(spec: Editable<StatefulSetSpec>): void {
   spec.serviceName ??= '';
 }
 
-/** `maxUnavailable` is off by default in 1.34. The server drops the field unless the stored object already has it. */
-function dropMaxUnavailable(spec: StatefulSetSpec, previous: StatefulSetSpec | undefined): void {
-  const rolling: { maxUnavailable?: IntOrString } | undefined = spec.updateStrategy?.rollingUpdate;
-  if (rolling?.maxUnavailable === undefined || previous?.updateStrategy?.rollingUpdate?.maxUnavailable !== undefined) return;
-  delete rolling.maxUnavailable;
+function dropMaxUnavailable(set: StatefulSet, previous: StatefulSet | undefined, release: Release): void {
+  if (!release.has('MaxUnavailableStatefulSet'))
+    dropUnlessStored(set, previous, ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable']);
 }
 
 function warningsOfStatefulSet(set: StatefulSet, previous?: StatefulSet): readonly string[] {

@@ -5,8 +5,10 @@ import type { Volume } from '../../core/pod/spec/volume.ts';
 import { isUsableSelector, validateEndless } from '../../core/pod/template/validate.ts';
 import { validatePodTemplate, validateTemplateMetadata } from '../../core/pod/validate/pod.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
+import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Label } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { isEmptySelector, matchesSelector } from '../../shared/selectors/selector.ts';
 import {
   type Errors,
@@ -18,6 +20,9 @@ import {
   sortedMap,
   validateIntOrPercent,
   validateSelector,
+  IMMUTABLE,
+  immutable,
+  immutableSelector,
 } from '../../shared/validation/common-rules.ts';
 import { countsWithin, notDecremented } from '../common-rules.ts';
 import type { ClaimTemplate, StatefulSet, StatefulSetSpec } from './types.ts';
@@ -27,12 +32,13 @@ const CHANGEABLE = ['replicas', 'template', 'updateStrategy', 'minReadySeconds',
 const FIXED_SPEC =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 
-export function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
-  return rulesOf(spec, true);
+export function validateStatefulSet({ spec }: StatefulSet, release: Release): readonly FieldError[] {
+  return rulesOf(spec, release, undefined);
 }
 
 /** Immutable fields are checked only when the object is created. */
-function rulesOf(spec: StatefulSetSpec, isNew: boolean): Errors {
+function rulesOf(spec: StatefulSetSpec, release: Release, previous: StatefulSetSpec | undefined): Errors {
+  const isNew = previous === undefined;
   const errors: Errors = [];
   const policy: string = spec.podManagementPolicy ?? '';
   if (policy === '') errors.push(required('spec.podManagementPolicy'));
@@ -51,7 +57,7 @@ function rulesOf(spec: StatefulSetSpec, isNew: boolean): Errors {
   notNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
   notNegative(errors, 'spec.ordinals.start', spec.ordinals?.start);
   if (isNew && spec.serviceName) follow(errors, 'spec.serviceName', spec.serviceName, dns1123Label);
-  validateSelectorAndTemplate(errors, spec);
+  validateSelectorAndTemplate(errors, spec, release, previous);
   return errors;
 }
 
@@ -76,7 +82,7 @@ function validateUpdateStrategy(errors: Errors, { updateStrategy }: StatefulSetS
   }
 }
 
-function validateSelectorAndTemplate(errors: Errors, spec: StatefulSetSpec): void {
+function validateSelectorAndTemplate(errors: Errors, spec: StatefulSetSpec, release: Release, previous: StatefulSetSpec | undefined): void {
   const { selector, template, volumeClaimTemplates = [] } = spec;
   if ((selector as unknown) === undefined) errors.push(required('spec.selector'));
   else {
@@ -91,9 +97,18 @@ function validateSelectorAndTemplate(errors: Errors, spec: StatefulSetSpec): voi
       errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
     // Upstream checks the metadata of this template twice, so each error has two causes.
     validateTemplateMetadata(errors, 'spec.template', template);
-    validatePodTemplate(errors, 'spec.template', withClaims(template, volumeClaimTemplates));
+    const before = errors.length;
+    validatePodTemplate(errors, 'spec.template', withClaims(template, volumeClaimTemplates), release, previous?.template);
+    // If the stored template breaks a newer rule, upstream accepts any template.
+    if (errors.length > before && previous !== undefined && isBroken(previous, release)) errors.length = before;
   }
   validateEndless(errors, template, 'StatefulSet');
+}
+
+function isBroken({ template, volumeClaimTemplates = [] }: StatefulSetSpec, release: Release): boolean {
+  const errors: Errors = [];
+  validatePodTemplate(errors, 'spec.template', withClaims(template, volumeClaimTemplates), release, template);
+  return errors.length > 0;
 }
 
 /** The template with the volumes that its pods will have. A claim replaces a volume of the same name, and containers can mount it. */
@@ -109,14 +124,28 @@ function withClaims(template: PodTemplateSpec, claims: readonly ClaimTemplate[])
   return { ...template, spec: { ...template.spec, volumes: [...kept, ...added] } };
 }
 
-export function validateStatefulSetUpdate(next: StatefulSet, previous: StatefulSet): readonly FieldError[] {
+export function validateStatefulSetUpdate(next: StatefulSet, previous: StatefulSet, release: Release): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
-  const errors = rulesOf(next.spec, false);
+  const errors = rulesOf(next.spec, release, previous.spec);
+  if (release.has('StatefulSetNamesImmutableFields')) return [...errors, ...changedFields(next.spec, previous.spec)];
   const fixed = (spec: StatefulSetSpec): object => {
     const entries = Object.entries(spec).filter(([field]) => !CHANGEABLE.includes(field) && field !== 'revisionHistoryLimit');
     return Object.fromEntries(entries);
   };
   if (!deepEqual(fixed(next.spec), fixed(previous.spec))) errors.push(forbidden('spec', FIXED_SPEC));
+  return errors;
+}
+
+function changedFields(next: StatefulSetSpec, previous: StatefulSetSpec): Errors {
+  const errors: Errors = [];
+  immutableSelector(errors, 'spec.selector', next.selector, previous.selector);
+  // Simplified: upstream also prints the status of each claim.
+  if (!deepEqual(next.volumeClaimTemplates, previous.volumeClaimTemplates))
+    errors.push(
+      invalid('spec.volumeClaimTemplates', internalForm('[]PersistentVolumeClaimTemplate', next.volumeClaimTemplates), IMMUTABLE),
+    );
+  immutable(errors, 'spec.serviceName', next.serviceName ?? '', previous.serviceName ?? '');
+  immutable(errors, 'spec.podManagementPolicy', next.podManagementPolicy, previous.podManagementPolicy);
   return errors;
 }
 

@@ -1,5 +1,6 @@
 // Converts a metric between v2 and the form that autoscaling/v1 keeps in an annotation. That form is flat; v2 has identifiers and targets.
 // Models pkg/apis/autoscaling/v1/conversion.go, the functions for metric sources.
+import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector } from '../../shared/selectors/label-selector.ts';
 import type { CrossVersionObjectReference, Metric, MetricIdentifier, MetricSpec, MetricStatus, MetricTarget } from './types.ts';
 
@@ -73,12 +74,17 @@ function valueOrDefault(value: string | undefined, word: Word): string | undefin
   return word === 'current' ? (value ?? '0') : value;
 }
 
-export function metricFromV1({ type, object, pods, resource, containerResource, external }: MetricV1): MetricSpec {
+export function metricFromV1({ type, object, pods, resource, containerResource, external }: MetricV1, release: Release): MetricSpec {
+  const isUnset = object?.averageValue !== undefined && object.targetValue === '0' && release.has('AutoscalerV1OmitsZeroValue');
   return defined({
     type,
     object: object && {
       describedObject: object.target ?? { kind: '', name: '' },
-      target: target(object.averageValue === undefined ? 'Value' : 'AverageValue', object.targetValue, object.averageValue),
+      target: target(
+        object.averageValue === undefined ? 'Value' : 'AverageValue',
+        isUnset ? undefined : object.targetValue,
+        object.averageValue,
+      ),
       metric: identifier(object),
     },
     pods: pods && { metric: identifier(pods), target: target('AverageValue', undefined, pods.targetAverageValue) },

@@ -1,6 +1,7 @@
 // Converts HorizontalPodAutoscalers between autoscaling/v1 and v2. Annotations hold the values for which v1 has no field.
 // Models pkg/apis/autoscaling/v1/conversion.go.
 import type { Condition } from '../../shared/object/object.ts';
+import { BASE_RELEASE } from '../../shared/releases/release.ts';
 import { conformShape, decodeProblem } from '../../shared/schema/schema.ts';
 import { type MetricV1, metricFromV1, metricStatusFromV1, metricToV1 } from './convert-v1-metric.ts';
 import { defaultMetrics } from './defaults.ts';
@@ -54,12 +55,13 @@ function statusToV1(status: AutoscalerStatus, current: readonly MetricStatus[]):
   };
 }
 
-export function autoscalerFromV1(autoscaler: HorizontalPodAutoscalerV1): HorizontalPodAutoscaler {
+export function autoscalerFromV1(autoscaler: HorizontalPodAutoscalerV1, release = BASE_RELEASE): HorizontalPodAutoscaler {
   const { metadata, spec, status } = autoscaler;
   const { targetCPUUtilizationPercentage: share, ...rest } = spec;
   const own = share === undefined ? [] : [cpuShare(share)];
   const notes = metadata.annotations ?? {};
-  const others = fitting({ spec: { metrics: readList<MetricV1>(notes[METRICS])?.map(metricFromV1) } })?.spec?.metrics;
+  const others = fitting({ spec: { metrics: readList<MetricV1>(notes[METRICS])?.map((one) => metricFromV1(one, release)) } })?.spec
+    ?.metrics;
   const metrics = others === undefined ? own : [...others, ...own];
   const behavior = fitting({ spec: { behavior: lowerKeys(readJson(notes[BEHAVIOR])) as Behavior | undefined } })?.spec?.behavior;
   return {
@@ -155,6 +157,6 @@ function lowerKeys(value: unknown, depth = 0): unknown {
   return Object.fromEntries(entries.map(([key, part]) => [key.slice(0, 1).toLowerCase() + key.slice(1), lowerKeys(part, depth + 1)]));
 }
 
-function ordered({ type, status, lastTransitionTime, reason, message }: Condition): unknown {
-  return { type, status, lastTransitionTime: lastTransitionTime ?? null, reason, message };
+function ordered({ type, status, lastTransitionTime, reason, message, observedGeneration }: Condition): unknown {
+  return { type, status, lastTransitionTime: lastTransitionTime ?? null, reason, message, observedGeneration };
 }

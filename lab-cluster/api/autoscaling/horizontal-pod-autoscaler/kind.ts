@@ -1,6 +1,8 @@
 // HorizontalPodAutoscaler: scales a workload by the load of its pods. The server stores this version, v2.
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
+import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { beginGeneration, countGeneration } from '../../shared/object/generation-and-status.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { printedMetrics } from './columns.ts';
 import { setAutoscalerDefaults } from './defaults.ts';
@@ -18,13 +20,15 @@ export const horizontalPodAutoscalers: Kind<HorizontalPodAutoscaler> = defineKin
   namespaced: true,
   subresources: ['status'],
   setDefaults: setAutoscalerDefaults,
-  prepareForCreate: (autoscaler) => {
+  prepareForCreate: (autoscaler, release) => {
     writable(autoscaler).status = { desiredReplicas: 0, currentMetrics: null };
-    dropTolerance(autoscaler.spec, undefined);
+    if (!release.has('HPAConfigurableTolerance')) dropTolerance(autoscaler.spec, undefined);
+    if (release.has('HPAGeneration')) beginGeneration(autoscaler);
   },
-  prepareForUpdate: (next, previous) => {
+  prepareForUpdate: (next, previous, release) => {
     next.status = previous.status;
-    dropTolerance(next.spec, previous.spec);
+    if (!release.has('HPAConfigurableTolerance')) dropTolerance(next.spec, previous.spec);
+    if (release.has('HPAGeneration')) countGeneration(next, previous, !deepEqual(next.spec, previous.spec));
   },
   prepareForStatusUpdate: (next, previous) => {
     next.spec = previous.spec;
@@ -45,7 +49,7 @@ export const horizontalPodAutoscalers: Kind<HorizontalPodAutoscaler> = defineKin
   ],
 });
 
-/** `tolerance` is off by default in 1.34. The server drops the field unless the stored object already has it. */
+/** Both tolerances stay if the stored object has one. */
 function dropTolerance(spec: AutoscalerSpec, previous: AutoscalerSpec | undefined): void {
   const { scaleUp, scaleDown } = previous?.behavior ?? {};
   if (scaleUp?.tolerance !== undefined || scaleDown?.tolerance !== undefined) return;

@@ -2,7 +2,8 @@
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, pathSegment, qualifiedName } from '../../shared/names/names.ts';
 import { milliValue } from '../../shared/quantities/quantity.ts';
-import { type Errors, follow, notNegative } from '../../shared/validation/common-rules.ts';
+import type { Release } from '../../shared/releases/release.ts';
+import { type Errors, follow, notNegative, NOT_NEGATIVE } from '../../shared/validation/common-rules.ts';
 import type {
   AutoscalerSpec,
   CrossVersionObjectReference,
@@ -29,13 +30,20 @@ interface ReferenceRules {
   readonly allowCoreGroup: boolean;
 }
 
-export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldError[] {
-  return validateSpec(spec, 1, { allowInvalidVersion: false, allowCoreGroup: isCoreScalable(spec) });
+export function validateAutoscaler({ spec }: HorizontalPodAutoscaler, release: Release): readonly FieldError[] {
+  return validateSpec(spec, release, release.has('HPAScaleToZero') ? 0 : 1, {
+    allowInvalidVersion: false,
+    allowCoreGroup: isCoreScalable(spec),
+  });
 }
 
-export function validateAutoscalerUpdate(next: HorizontalPodAutoscaler, previous: HorizontalPodAutoscaler): readonly FieldError[] {
+export function validateAutoscalerUpdate(
+  next: HorizontalPodAutoscaler,
+  previous: HorizontalPodAutoscaler,
+  release: Release,
+): readonly FieldError[] {
   const had = versionProblem(previous.spec.scaleTargetRef, { allowInvalidVersion: false, allowCoreGroup: isCoreScalable(next.spec) });
-  return validateSpec(next.spec, previous.spec.minReplicas === 0 ? 0 : 1, {
+  return validateSpec(next.spec, release, release.has('HPAScaleToZero') || previous.spec.minReplicas === 0 ? 0 : 1, {
     allowInvalidVersion: had !== undefined,
     allowCoreGroup: isCoreScalable(next.spec),
   });
@@ -53,11 +61,11 @@ function isCoreScalable(spec: AutoscalerSpec): boolean {
   return spec.scaleTargetRef.kind === 'ReplicationController';
 }
 
-function validateSpec(spec: AutoscalerSpec, lowest: number, rules: ReferenceRules): readonly FieldError[] {
+function validateSpec(spec: AutoscalerSpec, release: Release, lowest: number, rules: ReferenceRules): readonly FieldError[] {
   const errors: Errors = [];
   const { minReplicas: min, maxReplicas: max = 0, metrics = [], behavior } = spec;
   if (min !== undefined && min < lowest) errors.push(invalid('spec.minReplicas', min, `must be greater than or equal to ${lowest}`));
-  if (max < 1) errors.push(invalid('spec.maxReplicas', max, 'must be greater than 0'));
+  if (max < 1) errors.push(maximumError(max, release));
   if (min !== undefined && max < min) errors.push(invalid('spec.maxReplicas', max, 'must be greater than or equal to `minReplicas`'));
   validateReference(errors, 'spec.scaleTargetRef', spec.scaleTargetRef, rules);
   for (const [index, metric] of metrics.entries()) validateMetric(errors, `spec.metrics[${index}]`, metric);
@@ -67,6 +75,12 @@ function validateSpec(spec: AutoscalerSpec, lowest: number, rules: ReferenceRule
   validateRules(errors, 'spec.behavior.scaleUp', behavior?.scaleUp);
   validateRules(errors, 'spec.behavior.scaleDown', behavior?.scaleDown);
   return errors;
+}
+
+function maximumError(max: number, release: Release): FieldError {
+  const at = 'spec.maxReplicas';
+  if (!release.has('DeclarativeWording')) return invalid(at, max, 'must be greater than 0');
+  return max === 0 ? required(at, 'must be set and greater than 0') : invalid(at, max, 'must be greater than or equal to 1');
 }
 
 function validateReference(errors: Errors, at: string, reference: CrossVersionObjectReference, rules: ReferenceRules): void {
@@ -190,7 +204,7 @@ function validateIdentifier(errors: Errors, at: string, metric: MetricIdentifier
 
 function validateRules(errors: Errors, at: string, rules: ScalingRules | undefined): void {
   if (rules === undefined) return;
-  const { stabilizationWindowSeconds: window, selectPolicy, policies = [] } = rules;
+  const { stabilizationWindowSeconds: window, selectPolicy, policies = [], tolerance } = rules;
   if (window !== undefined && window < 0)
     errors.push(invalid(`${at}.stabilizationWindowSeconds`, window, 'must be greater than or equal to zero'));
   if (window !== undefined && window > MAX_WINDOW_SECONDS)
@@ -206,4 +220,5 @@ function validateRules(errors: Errors, at: string, rules: ScalingRules | undefin
     if (period > MAX_PERIOD_SECONDS)
       errors.push(invalid(`${here}.periodSeconds`, period, `must be less than or equal to ${MAX_PERIOD_SECONDS}`));
   }
+  if (tolerance !== undefined && milliValue(tolerance) < 0) errors.push(invalid(`${at}.tolerance`, tolerance, NOT_NEGATIVE));
 }

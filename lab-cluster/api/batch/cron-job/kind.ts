@@ -5,6 +5,7 @@ import { isSame, warningsOfNewName } from '../../core/pod/template/warnings.ts';
 import { type Column, defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, integerColumn, nameColumn, NONE, wideColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import { beginGeneration, countGeneration, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import { type WithoutDefaults, writable } from '../../shared/object/writable.ts';
 import { printSelector } from '../../shared/selectors/selector.ts';
@@ -21,6 +22,9 @@ const suspendColumn: Column<CronJob> = {
   type: 'boolean',
 };
 
+/** Simplified: the gate WorkloadWithJob is always off. */
+const GANG_SCHEDULING = ['spec', 'jobTemplate', 'spec', 'scheduling'];
+
 export const cronJobs: Kind<CronJob> = defineKind<CronJob>({
   group: 'batch',
   version: 'v1',
@@ -34,10 +38,12 @@ export const cronJobs: Kind<CronJob> = defineKind<CronJob>({
   setDefaults: setCronJobDefaults,
   prepareForCreate: (cronJob) => {
     cronJob.status = {};
+    dropUnlessStored(cronJob, undefined, GANG_SCHEDULING);
     beginGeneration(cronJob);
   },
   prepareForUpdate: (next, previous) => {
     keepStatus(next, previous);
+    dropUnlessStored(next, previous, GANG_SCHEDULING);
     countGeneration(next, previous, !deepEqual(next.spec, previous.spec));
   },
   prepareForStatusUpdate: keepSpec,

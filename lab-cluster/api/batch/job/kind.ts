@@ -4,6 +4,7 @@ import { templateColumns } from '../../core/pod/template/columns.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import { beginGeneration, countGeneration, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import { printSelector } from '../../shared/selectors/selector.ts';
 import { ageOf, humanDuration } from '../../shared/time/age.ts';
@@ -13,6 +14,9 @@ import type { Job } from './types.ts';
 import { validateJobStatus } from './validate-status.ts';
 import { validateJob, validateJobUpdate } from './validate.ts';
 import { warningsOfJob } from './warnings.ts';
+
+/** Simplified: the gate WorkloadWithJob is always off. */
+const GANG_SCHEDULING = ['spec', 'scheduling'];
 
 export const jobs: Kind<Job> = defineKind<Job>({
   group: 'batch',
@@ -31,11 +35,13 @@ export const jobs: Kind<Job> = defineKind<Job>({
   setDefaults: setJobDefaults,
   prepareForCreate: (job) => {
     job.status = {};
+    dropUnlessStored(job, undefined, GANG_SCHEDULING);
     generateJobSelector(job);
     beginGeneration(job);
   },
   prepareForUpdate: (next, previous) => {
     keepStatus(next, previous);
+    dropUnlessStored(next, previous, GANG_SCHEDULING);
     countGeneration(next, previous, !deepEqual(next.spec, previous.spec));
   },
   prepareForStatusUpdate: keepSpec,

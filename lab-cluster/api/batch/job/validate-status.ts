@@ -3,6 +3,7 @@
 import { dateOf } from '../../../base/sim/calendar.ts';
 import { type FieldError, duplicate, invalid, invalidTogether, required } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, notNegative } from '../../shared/validation/common-rules.ts';
 import { firstCommonIndex, parseIndexes } from './index-lists.ts';
 import { isJobFinished } from './finished.ts';
@@ -16,7 +17,7 @@ interface Change {
   readonly finishedChanged: boolean;
 }
 
-export function validateJobStatus(next: Job, previous: Job): readonly FieldError[] {
+export function validateJobStatus(next: Job, previous: Job, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   const { status } = next;
   const changed = (type: string): boolean => holds(next.status, type) !== holds(previous.status, type);
@@ -47,7 +48,7 @@ export function validateJobStatus(next: Job, previous: Job): readonly FieldError
     const rule = 'cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True';
     errors.push(invalidTogether('status.conditions', rule));
   }
-  validateTransition(errors, change);
+  validateTransition(errors, change, release);
   return errors;
 }
 
@@ -139,7 +140,7 @@ function validateIndexes(errors: Errors, { next, previous }: Change): void {
 }
 
 /** Terminal conditions must stay, counters must not decrease, and times that are set must not change. */
-function validateTransition(errors: Errors, { next, previous }: Change): void {
+function validateTransition(errors: Errors, { next, previous }: Change, release: Release): void {
   const { status, spec } = next;
   for (const type of TERMINAL) {
     if (holds(previous.status, type) && !holds(status, type))
@@ -157,7 +158,11 @@ function validateTransition(errors: Errors, { next, previous }: Change): void {
   // A Job that is resumed starts again.
   const isResuming = holds(previous.status, 'Suspended') && !holds(status, 'Suspended');
   if (started !== undefined && started !== startTime && spec.suspend !== true && !isResuming)
-    errors.push(required('status.startTime', 'startTime cannot be removed for unsuspended job'));
+    errors.push(
+      release.has('JobStartTimeWording')
+        ? invalid('status.startTime', startTime ?? null, 'field is immutable for unsuspended job once set')
+        : required('status.startTime', 'startTime cannot be removed for unsuspended job'),
+    );
   if (holds(previous.status, 'SuccessCriteriaMet') && !holds(status, 'SuccessCriteriaMet'))
     errors.push(invalidTogether('status.conditions', 'cannot disable the SuccessCriteriaMet=True condition'));
   if (holds(previous.status, 'Complete') && !holds(previous.status, 'SuccessCriteriaMet') && holds(status, 'SuccessCriteriaMet'))

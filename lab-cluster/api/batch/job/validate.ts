@@ -6,6 +6,7 @@ import { type FieldError, invalid, notSupported, required, tooLong } from '../..
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Label } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { matchesSelector } from '../../shared/selectors/selector.ts';
 import {
   type Errors,
@@ -41,14 +42,16 @@ const NOT_NEGATIVE_FIELDS = [
   'maxFailedIndexes',
 ] as const;
 
-export function validateJob(job: Job): readonly FieldError[] {
-  return rulesOf(job, true);
+export function validateJob(job: Job, release: Release): readonly FieldError[] {
+  return rulesOf(job, release, undefined);
 }
 
-function rulesOf({ metadata, spec }: Job, requirePrefixedLabels: boolean): Errors {
+function rulesOf({ metadata, spec }: Job, release: Release, previous: JobSpec | undefined): Errors {
+  const had = previous?.template.metadata?.labels ?? {};
+  const requirePrefixedLabels = previous === undefined || (had[JOB_NAME] !== undefined && had[CONTROLLER_UID] !== undefined);
   const errors: Errors = [];
   validateGeneratedSelector(errors, { metadata, spec }, requirePrefixedLabels);
-  validateWholeSpec(errors, spec);
+  validateWholeSpec(errors, spec, release, previous);
   const { completionMode, completions = 0 } = spec;
   if (completionMode !== 'Indexed' || completions <= 0) return errors;
   // The name of an indexed Job's pod ends with its index.
@@ -76,8 +79,8 @@ function validateGeneratedSelector(errors: Errors, { metadata, spec }: Pick<Job,
 }
 
 /** Models ValidateJobSpec. */
-function validateWholeSpec(errors: Errors, spec: JobSpec): void {
-  validateJobSpec(errors, 'spec', spec);
+function validateWholeSpec(errors: Errors, spec: JobSpec, release: Release, previous: JobSpec | undefined): void {
+  validateJobSpec(errors, 'spec', spec, release, previous);
   const { selector, template } = spec;
   if (selector === undefined) errors.push(required('spec.selector'));
   else validateSelector(errors, 'spec.selector', selector);
@@ -87,7 +90,7 @@ function validateWholeSpec(errors: Errors, spec: JobSpec): void {
 }
 
 /** Models validateJobSpec, the rules that also apply to a CronJob's job template. */
-export function validateJobSpec(errors: Errors, at: string, spec: JobSpec): void {
+export function validateJobSpec(errors: Errors, at: string, spec: JobSpec, release: Release, previous: JobSpec | undefined): void {
   for (const field of NOT_NEGATIVE_FIELDS) notNegative(errors, `${at}.${field}`, spec[field]);
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined)
     errors.push(required(`${at}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'));
@@ -103,7 +106,7 @@ export function validateJobSpec(errors: Errors, at: string, spec: JobSpec): void
     else validateSuccessPolicy(errors, `${at}.successPolicy`, spec);
   }
   validateReplacementPolicy(errors, `${at}.podReplacementPolicy`, spec);
-  validatePodTemplate(errors, `${at}.template`, spec.template);
+  validatePodTemplate(errors, `${at}.template`, spec.template, release, previous?.template);
   validateRestartPolicy(errors, `${at}.template.spec.restartPolicy`, spec);
 }
 
@@ -149,15 +152,14 @@ function validateRestartPolicy(errors: Errors, at: string, { template, podFailur
     errors.push(invalid(at, policy, 'only "Never" is supported when podFailurePolicy is specified'));
 }
 
-export function validateJobUpdate(next: Job, previous: Job): readonly FieldError[] {
+export function validateJobUpdate(next: Job, previous: Job, release: Release): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
-  const had = previous.spec.template.metadata?.labels ?? {};
-  const errors = rulesOf(next, had[JOB_NAME] !== undefined && had[CONTROLLER_UID] !== undefined);
+  const errors = rulesOf(next, release, previous.spec);
   // Upstream first validates the spec like a new one, then the change.
-  validateWholeSpec(errors, next.spec);
+  validateWholeSpec(errors, next.spec, release, previous.spec);
   validateCompletions(errors, next.spec, previous.spec);
   immutableSelector(errors, 'spec.selector', next.spec.selector, previous.spec.selector);
-  validateTemplateChange(errors, next, previous);
+  validateTemplateChange(errors, next, previous, release);
   immutable(errors, 'spec.completionMode', next.spec.completionMode, previous.spec.completionMode);
   if (!deepEqual(next.spec.podFailurePolicy, previous.spec.podFailurePolicy))
     errors.push(invalid('spec.podFailurePolicy', internalForm('*PodFailurePolicy', next.spec.podFailurePolicy), IMMUTABLE));
@@ -176,13 +178,24 @@ function validateCompletions(errors: Errors, next: JobSpec, previous: JobSpec): 
     errors.push(invalid('spec.completions', next.completions, 'can only be modified in tandem with spec.parallelism'));
 }
 
-/** Fields that decide where pods run can change only while no pod exists: the Job is suspended and has never started. */
-function validateTemplateChange(errors: Errors, next: Job, previous: Job): void {
-  const { template } = next.spec;
-  const before = previous.spec.template;
-  const isFree = previous.spec.suspend === true && previous.status.startTime === undefined;
-  if (deepEqual(template, isFree ? withPlacementOf(before, template) : before)) return;
-  errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template), IMMUTABLE));
+/** Placement and resources can change only while the Job is suspended and has no pods. */
+function validateTemplateChange(errors: Errors, { spec: { template } }: Job, { spec, status }: Job, release: Release): void {
+  const isUnstarted = status.startTime === undefined;
+  const isStopped = status.conditions?.some((one) => one.type === 'Suspended' && one.status === 'True') === true;
+  const isIdle = spec.suspend === true && (isUnstarted || isStopped) && !status.active;
+  const canMove = release.has('MutableSchedulingDirectivesForSuspendedJobs') ? isIdle : spec.suspend === true && isUnstarted;
+  const allowed = canMove ? withPlacementOf(spec.template, template) : spec.template;
+  if (!isIdle || !release.has('MutablePodResourcesForSuspendedJobs')) {
+    if (!deepEqual(template, allowed)) errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template), IMMUTABLE));
+  } else if (!deepEqual(withoutResources(template), withoutResources(allowed)))
+    errors.push(invalid('spec.template.spec', internalForm('PodSpec', template.spec), IMMUTABLE));
+}
+
+function withoutResources({ spec }: PodTemplateSpec): object {
+  const [containers, initContainers] = [spec.containers, spec.initContainers].map((list) =>
+    list?.map((one) => ({ ...one, resources: {} })),
+  );
+  return { ...spec, containers, initContainers };
 }
 
 function withPlacementOf(before: PodTemplateSpec, now: PodTemplateSpec): PodTemplateSpec {

@@ -50,7 +50,7 @@ export const leases: Kind<Lease> = defineKind<Lease>({
   columns: [nameColumn, column('Holder', 'The current holder.', (lease) => lease.spec.holderIdentity ?? ''), ageColumn],
 });
 
-/** Fields of the feature CoordinatedLeaderElection, which is off in 1.34. */
+/** Fields of the feature CoordinatedLeaderElection, which is off by default. */
 function dropDisabledFields(lease: Editable<Lease>): void {
   const { strategy: _strategy, preferredHolder: _holder, ...spec } = lease.spec;
   lease.spec = spec;

@@ -37,7 +37,7 @@ describe('Endpoints and EndpointSlices', () => {
     const answer = lab.post(`${CORE}/endpoints`, subset('010.001.1.1'));
     expect([answer.code, answer.warnings?.[1]]).toEqual([
       201,
-      'subsets[0].addresses[0].ip: non-standard IP address "010.001.1.1" is invalid: use "10.1.1.1"',
+      'subsets[0].addresses[0].ip: non-standard IP address "010.001.1.1" will be considered invalid in a future Kubernetes release: use "10.1.1.1"',
     ]);
   });
 

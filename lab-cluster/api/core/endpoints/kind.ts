@@ -5,9 +5,11 @@ import { legacyIp, specialIp, warningsOfIp } from '../../shared/addresses/ip.ts'
 import { ageColumn, column, nameColumn, NONE } from '../../shared/columns.ts';
 import { type FieldError, invalid, required } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../../shared/names/names.ts';
+import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { ObjectReference } from '../../shared/object/object-reference.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import type { Editable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { validateProtocol } from '../../shared/validation/port-number-or-name.ts';
 import type { Protocol } from '../pod/spec/container.ts';
@@ -58,6 +60,7 @@ export const endpoints: Kind<Endpoints> = defineKind<Endpoints>({
     }
   },
   validate: validateEndpoints,
+  validateUpdate: (next, previous, release) => (deepEqual(next.subsets, previous.subsets) ? [] : validateEndpoints(next, release)),
   warnings: warningsOfEndpoints,
   deprecated: 'deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
   columns: [nameColumn, column('Endpoints', 'The first three ready addresses with their ports.', printedEndpoints), ageColumn],
@@ -96,14 +99,15 @@ function warningsOfEndpoints({ metadata, subsets = [] }: Endpoints): readonly st
   );
 }
 
-function validateEndpoints({ subsets = [] }: Endpoints): readonly FieldError[] {
+function validateEndpoints({ subsets = [] }: Endpoints, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   for (const [index, { addresses = [], notReadyAddresses = [], ports = [] }] of subsets.entries()) {
     const at = `subsets[${index}]`;
     if (addresses.length === 0 && notReadyAddresses.length === 0)
       errors.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
-    for (const [place, address] of addresses.entries()) validateAddress(errors, `${at}.addresses[${place}]`, address);
-    for (const [place, address] of notReadyAddresses.entries()) validateAddress(errors, `${at}.notReadyAddresses[${place}]`, address);
+    for (const [place, address] of addresses.entries()) validateAddress(errors, `${at}.addresses[${place}]`, address, release);
+    for (const [place, address] of notReadyAddresses.entries())
+      validateAddress(errors, `${at}.notReadyAddresses[${place}]`, address, release);
     for (const [place, { name, port, protocol, appProtocol }] of ports.entries()) {
       const here = `${at}.ports[${place}]`;
       if (ports.length > 1 && !name) errors.push(required(`${here}.name`));
@@ -116,8 +120,8 @@ function validateEndpoints({ subsets = [] }: Endpoints): readonly FieldError[] {
   return errors;
 }
 
-function validateAddress(errors: Errors, at: string, { ip = '', hostname, nodeName }: EndpointAddress): void {
-  follow(errors, `${at}.ip`, ip, legacyIp);
+function validateAddress(errors: Errors, at: string, { ip = '', hostname, nodeName }: EndpointAddress, release: Release): void {
+  follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release));
   if (hostname) follow(errors, `${at}.hostname`, hostname, dns1123Label);
   if (nodeName !== undefined) follow(errors, `${at}.nodeName`, nodeName, dns1123Subdomain);
   // Rejects addresses that other machines cannot reach, like loopback addresses.

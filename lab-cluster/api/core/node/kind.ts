@@ -2,7 +2,9 @@
 import { defineKind, type Kind } from '../../kind.ts';
 import { warningsOfCidr } from '../../shared/addresses/ip.ts';
 import { ageColumn, column, nameColumn, NONE, wideColumn } from '../../shared/columns.ts';
-import { type Editable, writable } from '../../shared/object/writable.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
+import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { KubeNode, NodeAddress, NodeSystemInfo } from './types.ts';
 import { validateNode, validateNodeStatusUpdate, validateNodeUpdate } from './validate.ts';
 
@@ -41,18 +43,20 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
     status.daemonEndpoints.kubeletEndpoint ??= { Port: 0 };
     status.nodeInfo ??= { ...UNKNOWN_SYSTEM };
   },
-  prepareForCreate: (node) => {
-    dropConfigSource(node);
+  prepareForCreate: (node, release) => {
+    dropFromSpec(node);
+    dropDeclaredFeatures(node, undefined, release);
     if (node.status.config === undefined) return;
     const { config: _, ...status } = node.status;
     node.status = status;
   },
   prepareForUpdate: (next, previous) => {
     next.status = previous.status;
-    dropConfigSource(next);
+    dropFromSpec(next);
   },
-  prepareForStatusUpdate: (next, previous) => {
+  prepareForStatusUpdate: (next, previous, _now, release) => {
     next.spec = previous.spec;
+    dropDeclaredFeatures(next, previous, release);
   },
   validate: validateNode,
   validateUpdate: validateNodeUpdate,
@@ -69,7 +73,7 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
       addressOf(node, 'ExternalIP'),
     ),
     wideColumn('OS-Image', 'Operating system, as the kubelet reports it.', (node) => node.status.nodeInfo?.osImage || '<unknown>'),
-    wideColumn('Kernel-Version', 'Kernel, as the kubelet reports it.', (node) => node.status.nodeInfo?.kernelVersion || '<unknown>'),
+    wideColumn('Kernel-Version', 'Kernel, as the kubelet reports it.', (node, _dateUs, release) => printedKernel(node, release)),
     wideColumn(
       'Container-Runtime',
       'Runtime and its version, as the kubelet reports it.',
@@ -79,11 +83,20 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
   selectableFields: (node) => ({ 'spec.unschedulable': String(node.spec.unschedulable ?? false) }),
 });
 
-/** Kubernetes no longer configures kubelets through their Node object. */
-function dropConfigSource(node: Editable<KubeNode>): void {
-  if (node.spec.configSource === undefined) return;
-  const { configSource: _, ...spec } = node.spec;
-  node.spec = spec;
+function dropFromSpec(node: KubeNode): void {
+  // Kubernetes no longer configures kubelets through their Node object.
+  dropUnlessStored(node, undefined, ['spec', 'configSource']);
+  // Simplified: the gate InPlacePodVerticalScalingSchedulerPreemption is always off.
+  dropUnlessStored(node, undefined, ['spec', 'podPreemptionPolicy']);
+}
+
+function dropDeclaredFeatures(node: KubeNode, previous: KubeNode | undefined, release: Release): void {
+  if (!release.has('NodeDeclaredFeatures')) dropUnlessStored(node, previous, ['status', 'declaredFeatures']);
+}
+
+function printedKernel({ status: { nodeInfo } }: KubeNode, release: Release): string {
+  const kernel = nodeInfo?.kernelVersion || '<unknown>';
+  return nodeInfo?.architecture && release.has('NodeArchitectureInTable') ? `${kernel} (${nodeInfo.architecture})` : kernel;
 }
 
 /** For example `Ready,SchedulingDisabled`. Models printers/internalversion printNode. */

@@ -39,6 +39,8 @@ export interface NodeStatus {
   readonly daemonEndpoints?: { readonly kubeletEndpoint?: { readonly Port: number } };
   readonly phase?: string;
   readonly config?: unknown;
+  /** The gated features that its kubelet supports, sorted. */
+  readonly declaredFeatures?: readonly string[];
   /** The unique names of the volumes that the node uses. The kubelet writes them. */
   readonly volumesInUse?: readonly string[];
   /** The volumes that a controller has attached to the node. */

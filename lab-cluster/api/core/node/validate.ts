@@ -1,11 +1,13 @@
 // Rules for Nodes. Models pkg/apis/core/validation ValidateNode and ValidateNodeUpdate.
 // Simplified: does not check the old annotations for taints and for pods to avoid, which fields have replaced.
 import { parseCidr } from '../../../base/text/ip.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { legacyCidr } from '../../shared/addresses/ip.ts';
-import { type FieldError, duplicate, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
+import { type FieldError, duplicate, forbidden, invalid, notSupported, required, goQuote } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
-import { labelValue, qualifiedName } from '../../shared/names/names.ts';
-import { type Errors, follow } from '../../shared/validation/common-rules.ts';
+import { qualifiedName } from '../../shared/names/names.ts';
+import type { Release } from '../../shared/releases/release.ts';
+import { type Errors, follow, validateTaintValue } from '../../shared/validation/common-rules.ts';
 import { validateQuantityOf } from '../pod/validate/container-resources.ts';
 import type { KubeNode, Taint } from './types.ts';
 
@@ -14,12 +16,13 @@ const RANGES = 'spec.podCIDRs';
 /** Upstream names the wrong path for taints in its messages. */
 const TAINTS = 'metadata.taints';
 
-export function validateNode(node: KubeNode): readonly FieldError[] {
+export function validateNode(node: KubeNode, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   validateTaints(errors, node.spec.taints ?? []);
   validateResources(errors, node);
+  validateDeclaredFeatures(errors, node.status?.declaredFeatures);
   const ranges = node.spec.podCIDRs ?? [];
-  for (const [index, range] of ranges.entries()) follow(errors, `${RANGES}[${index}]`, range, legacyCidr);
+  for (const [index, range] of ranges.entries()) follow(errors, `${RANGES}[${index}]`, range, () => legacyCidr(range, release));
   if (ranges.length < 2) return errors;
   const families = new Set(ranges.map((range) => parseCidr(range)?.ip.family));
   if (families.size < 2 || ranges.length > 2) errors.push(invalid(RANGES, ranges, 'may specify no more than one CIDR for each IP family'));
@@ -30,8 +33,8 @@ export function validateNode(node: KubeNode): readonly FieldError[] {
 }
 
 /** Upstream first validates the node like a new one, then the change. */
-export function validateNodeUpdate(next: KubeNode, previous: KubeNode): readonly FieldError[] {
-  return next.spec === previous.spec ? [] : [...validateNode(next), ...validateNodeStatusUpdate(next, previous)];
+export function validateNodeUpdate(next: KubeNode, previous: KubeNode, release: Release): readonly FieldError[] {
+  return next.spec === previous.spec ? [] : [...validateNode(next, release), ...validateNodeStatusUpdate(next, previous)];
 }
 
 /** Models ValidateNodeUpdate. */
@@ -39,8 +42,9 @@ export function validateNodeStatusUpdate(next: KubeNode, previous: KubeNode): re
   const errors: Errors = [];
   // Kubelets update the status every few seconds, mostly without changes. An unchanged status was validated before.
   if (next.status !== previous.status) {
-    const { capacity, allocatable, addresses } = previous.status;
+    const { capacity, allocatable, addresses, declaredFeatures } = previous.status;
     if (next.status.capacity !== capacity || next.status.allocatable !== allocatable) validateResources(errors, next);
+    if (next.status.declaredFeatures !== declaredFeatures) validateDeclaredFeatures(errors, next.status.declaredFeatures);
     if (next.status.addresses !== addresses) validateNodeAddresses(errors, next);
   }
   if (next.spec === previous.spec) return errors;
@@ -64,8 +68,7 @@ function validateTaints(errors: Errors, taints: readonly Taint[]): void {
     const effect: string = taint.effect ?? '';
     const at = `${TAINTS}[${index}]`;
     follow(errors, `${at}.key`, key, qualifiedName);
-    const problems = labelValue(value);
-    if (problems.length > 0) errors.push(invalid(`${at}.value`, value, problems.join(';')));
+    validateTaintValue(errors, `${at}.value`, value);
     if (effect === '') errors.push(required(`${at}.effect`));
     else if (!EFFECTS.includes(effect)) errors.push(notSupported(`${at}.effect`, effect, EFFECTS));
     const both = `${key}:${effect}`;
@@ -89,5 +92,22 @@ function validateNodeAddresses(errors: Errors, { status }: KubeNode): void {
     const both = `${one.type} ${one.address}`;
     if (seen.has(both)) errors.push(duplicate(`status.addresses[${index}]`, internalForm('NodeAddress', one)));
     seen.add(both);
+  }
+}
+
+const FEATURE_NAME = /^[A-Z][a-zA-Z0-9]*(\/[a-zA-Z][a-zA-Z0-9]*)*$/;
+const FEATURE_MAX = 253;
+const FEATURE_RULE =
+  "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes";
+
+function validateDeclaredFeatures(errors: Errors, features: readonly string[] = []): void {
+  for (const [index, name] of features.entries()) {
+    const at = `status.declaredFeatures[${index}]`;
+    const before = features[index - 1];
+    if (before === name) errors.push(duplicate(at, name));
+    else if (before !== undefined && before > name) errors.push(invalid(at, name, 'list must be sorted alphabetically'));
+    const isLong = utf8Length(name) > FEATURE_MAX;
+    const rule = isLong ? `must be no more than ${FEATURE_MAX} characters` : FEATURE_RULE;
+    if (isLong || !FEATURE_NAME.test(name)) errors.push(invalid(at, name, `invalid feature name ${goQuote(name)}: ${rule}`));
   }
 }

@@ -1,6 +1,7 @@
 // PersistentVolumeClaim: a request for storage, and the volume that is bound to it.
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../../shared/columns.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { BETA_CLASS, storageClassOf } from '../../storage/storage-class-name.ts';
 import { printedAccessModes } from '../persistent-volume/access-modes.ts';
@@ -34,6 +35,8 @@ export const persistentVolumeClaims: Kind<PersistentVolumeClaim> = defineKind<Pe
   },
   prepareForStatusUpdate: (next, previous) => {
     next.spec = previous.spec;
+    // Simplified: the gate CSIVolumeHealth is always off.
+    dropUnlessStored(next, previous, ['status', 'healthStatus']);
   },
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
@@ -71,7 +74,7 @@ const SNAPSHOT_GROUP = 'snapshot.storage.k8s.io';
 function withNormalSources(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   const { dataSource, dataSourceRef, ...rest } = spec;
   if (dataSource === undefined && dataSourceRef === undefined) return spec;
-  // Sources in other namespaces need a feature gate that is off in 1.34.
+  // Sources in other namespaces need a feature gate that is off by default.
   const reference = dataSourceRef?.namespace ? undefined : dataSourceRef;
   const isKnown =
     dataSource !== undefined &&

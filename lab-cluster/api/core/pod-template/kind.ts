@@ -5,6 +5,7 @@ import type { FieldError } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { PodTemplateSpec } from '../pod/spec/pod-spec.ts';
 import { joinContainers } from '../pod/template/columns.ts';
 import { setTemplateDefaults } from '../pod/template/defaults.ts';
@@ -31,11 +32,8 @@ export const podTemplates: Kind<PodTemplate> = defineKind<PodTemplate>({
   setDefaults: setTemplateDefaults,
   prepareForCreate: beginGeneration,
   prepareForUpdate: (next, previous) => countGeneration(next, previous, !deepEqual(next.template, previous.template)),
-  validate: ({ template }) => {
-    const errors: FieldError[] = [];
-    validatePodTemplate(errors, 'template', template);
-    return errors;
-  },
+  validate: validateTemplate,
+  validateUpdate: (next, previous, release) => validateTemplate(next, release, previous),
   warnings: warningsOfPodTemplate,
   columns: [
     nameColumn,
@@ -44,6 +42,12 @@ export const podTemplates: Kind<PodTemplate> = defineKind<PodTemplate>({
     column('Pod Labels', 'Labels in the template.', ({ template }) => joinLabels(template.metadata?.labels)),
   ],
 });
+
+function validateTemplate({ template }: PodTemplate, release: Release, previous?: PodTemplate): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  validatePodTemplate(errors, 'template', template, release, previous?.template);
+  return errors;
+}
 
 function warningsOfPodTemplate(object: PodTemplate, previous?: PodTemplate): readonly string[] {
   return warningsOfTemplate('template', object.template, isSame(object, previous));

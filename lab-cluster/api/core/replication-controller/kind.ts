@@ -8,6 +8,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
 import { type Editable, type WithoutDefaults, writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { matchesSelector } from '../../shared/selectors/selector.ts';
 import { type Errors, notNegative, sortedMap } from '../../shared/validation/common-rules.ts';
 import type { PodTemplateSpec } from '../pod/spec/pod-spec.ts';
@@ -51,6 +52,7 @@ export const replicationControllers: Kind<ReplicationController> = defineKind<Re
   shortNames: ['rc'],
   categories: ['all'],
   namespaced: true,
+  nameRule: (_name, release) => (release.has('ReplicationControllerLongName') ? 'long-name' : 'dns1123-subdomain'),
   defaultPropagation: 'Orphan',
   subresources: ['scale', 'status'],
   setDefaults: setReplicationControllerDefaults,
@@ -92,7 +94,11 @@ function setReplicationControllerDefaults(controller: WithoutDefaults<Replicatio
   if (controller.metadata.labels === undefined) controller.metadata = { ...controller.metadata, labels: { ...labels } };
 }
 
-function validateReplicationController({ spec }: ReplicationController): readonly FieldError[] {
+function validateReplicationController(
+  { spec }: ReplicationController,
+  release: Release,
+  previous?: ReplicationController,
+): readonly FieldError[] {
   const errors: Errors = [];
   const { replicas, minReadySeconds, selector = {}, template } = spec;
   notNegative(errors, 'spec.minReadySeconds', minReadySeconds);
@@ -107,15 +113,19 @@ function validateReplicationController({ spec }: ReplicationController): readonl
   const labels = template.metadata?.labels;
   if (!isEmpty && !matchesSelector({ matchLabels: selector }, labels))
     errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
-  validatePodTemplate(errors, 'spec.template', template);
+  validatePodTemplate(errors, 'spec.template', template, release, previous?.spec.template);
   validateEndless(errors, template, 'ReplicationController');
   return errors;
 }
 
-function validateReplicationControllerUpdate(next: ReplicationController, previous: ReplicationController): readonly FieldError[] {
+function validateReplicationControllerUpdate(
+  next: ReplicationController,
+  previous: ReplicationController,
+  release: Release,
+): readonly FieldError[] {
   if (next.spec === previous.spec) return [];
-  // Upstream first validates the object like a new one and then as an update, which repeats the same checks. So each error appears twice.
-  const once = validateReplicationController(next);
+  // Upstream first validates the object like a new one and then as an update, which repeats the same checks. See `skipsFirstCheck`.
+  const once = validateReplicationController(next, release, previous);
   return [...once, ...once];
 }
 

@@ -56,6 +56,8 @@ export const resourceQuotas: Kind<ResourceQuota> = defineKind<ResourceQuota>({
   },
   validate: validateResourceQuota,
   validateUpdate: validateResourceQuotaUpdate,
+  warnings: ({ spec }, previous, release) =>
+    previous === undefined && release.has('QuotaRequestWarning') ? requestsAboveLimits(spec) : [],
   columns: [
     nameColumn,
     column('Request', 'Used and permitted amounts of all resources except limits.', (quota) => usage(quota, false)),
@@ -71,6 +73,16 @@ function usage({ status }: ResourceQuota, limits: boolean): string {
     .filter((name) => name.startsWith('limits.') === limits)
     .map((name) => `${name}: ${status.used?.[name] ?? '0'}/${status.hard?.[name]}`)
     .join(', ');
+}
+
+function requestsAboveLimits({ hard = {} }: ResourceQuotaSpec): readonly string[] {
+  return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((resource) => {
+    const isShort = hard[`requests.${resource}`] === undefined && (resource === 'cpu' || resource === 'memory');
+    const name = isShort ? resource : `requests.${resource}`;
+    const [request, limit] = [hard[name], hard[`limits.${resource}`]];
+    if (request === undefined || limit === undefined || milliValue(request) <= milliValue(limit)) return [];
+    return [`ResourceQuota ${name} (${request}) should be less than limits.${resource} (${limit})`];
+  });
 }
 
 const POD_RESOURCES = new Set(['pods', 'cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory']);

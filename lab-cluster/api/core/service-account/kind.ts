@@ -27,7 +27,14 @@ export const serviceAccounts: Kind<ServiceAccount> = defineKind<ServiceAccount>(
   prepareForCreate: keepNamesOfSecrets,
   prepareForUpdate: keepNamesOfSecrets,
   warnings: warningsOfServiceAccount,
-  columns: [nameColumn, column('Secrets', 'The number of its secrets.', (account) => account.secrets?.length ?? 0), ageColumn],
+  columns: [
+    nameColumn,
+    {
+      ...column<ServiceAccount>('Secrets', 'The number of its secrets.', (account) => account.secrets?.length ?? 0),
+      isIn: (release) => !release.has('NoSecretsColumn'),
+    },
+    ageColumn,
+  ],
 });
 
 /** A reference to a secret has only a name. The other fields of its type are removed. */

@@ -2,6 +2,7 @@
 // Models pkg/registry/core/service/storage/alloc.go initIPFamilyFields.
 import { invalid, type FieldError } from '../../shared/errors/field-errors.ts';
 import { type Writable, writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 import { alignAddresses, keepAssigned } from './keep-assigned-values.ts';
 import { HEADLESS, isHeadlessWithoutSelector, needsAddress, sameItems } from './derived-properties.ts';
@@ -16,20 +17,20 @@ const POLICY = 'spec.ipFamilyPolicy';
 type Draft = Writable<ServiceSpec>;
 
 /** Sets the fields that allocators and validation depend on. Changes `next`, so callers must pass their own copy. */
-export function beginService(next: Service, previous: Service | undefined): readonly FieldError[] {
+export function beginService(next: Service, previous: Service | undefined, release: Release): readonly FieldError[] {
   if (previous !== undefined) keepAssigned(next, previous);
   alignAddresses(next, previous);
-  return settleFamilies(next, previous);
+  return settleFamilies(next, previous, release);
 }
 
-function settleFamilies(next: Service, previous: Service | undefined): readonly FieldError[] {
+function settleFamilies(next: Service, previous: Service | undefined, release: Release): readonly FieldError[] {
   const draft = writable(next.spec);
   if (!needsAddress(draft) || keepsDualStackPreference(draft, previous?.spec)) return NO_ERRORS;
   draft.ipFamilyPolicy ??= previous?.spec.ipFamilyPolicy ?? (isHeadlessWithoutSelector(draft) ? 'RequireDualStack' : 'SingleStack');
   const errors: Errors = [];
-  validateAddresses(errors, draft);
+  validateAddresses(errors, draft, release, previous?.spec);
   if (errors.length > 0) return errors;
-  if (previous !== undefined) release(errors, draft, previous.spec);
+  if (previous !== undefined) releaseSecond(errors, draft, previous.spec);
   if (draft.ipFamilyPolicy === 'SingleStack') checkSingle(errors, draft);
   inferFamilies(errors, draft);
   if (errors.length > 0) return errors;
@@ -68,7 +69,7 @@ function keepsDualStackPreference(next: Draft, previous: ServiceSpec | undefined
 }
 
 /** With SingleStack, the Service releases its second address and family. With another policy, removing them is an error. */
-function release(errors: Errors, draft: Draft, previous: ServiceSpec): void {
+function releaseSecond(errors: Errors, draft: Draft, previous: ServiceSpec): void {
   const { clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = draft;
   if (ipFamilyPolicy === 'SingleStack') {
     if (clusterIPs.length > 1 && sameItems(clusterIPs, previous.clusterIPs)) draft.clusterIPs = clusterIPs.slice(0, 1);

@@ -1,6 +1,7 @@
 // Service: a stable address for all pods that match a selector.
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, joinLabels, nameColumn, NONE, wideColumn } from '../../shared/columns.ts';
+import { dns1035Label } from '../../shared/names/names.ts';
 import { setServiceDefaults } from './defaults.ts';
 import { dropUnneededFields } from './drop-unneeded-fields.ts';
 import { beginService } from './ip-families.ts';
@@ -21,7 +22,8 @@ export const services: Kind<Service> = defineKind<Service>({
   createOnUpdate: true,
   showsDeleted: true,
   subresources: ['proxy', 'status'],
-  nameRule: 'dns1035-label',
+  nameRule: (name, release) =>
+    dns1035Label(name).length > 0 && release.has('RelaxedServiceNameValidation') ? 'dns1123-label' : 'dns1035-label',
   setDefaults: setServiceDefaults,
   assignForCheck: (service) => {
     const { spec }: { spec?: ServiceSpec & { healthCheckNodePort?: number } } = service;

@@ -3,6 +3,7 @@
 import { parseIp } from '../../../base/text/ip.ts';
 import { legacyIp } from '../../shared/addresses/ip.ts';
 import { duplicate, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { isHeadless } from './derived-properties.ts';
 import type { IpFamily, ServiceSpec } from './types.ts';
@@ -13,7 +14,7 @@ const AT = 'spec.clusterIPs';
 const POLICY = 'spec.ipFamilyPolicy';
 const ONCE = 'may not change once set';
 
-export function validateAddresses(errors: Errors, spec: ServiceSpec): void {
+export function validateAddresses(errors: Errors, spec: ServiceSpec, release: Release, previous: ServiceSpec | undefined): void {
   if (spec.type === 'ExternalName') return;
   const { clusterIPs: addresses = [], ipFamilies: families = [], ipFamilyPolicy: policy } = spec;
   validateFirst(errors, spec.clusterIP ?? '', addresses);
@@ -25,7 +26,7 @@ export function validateAddresses(errors: Errors, spec: ServiceSpec): void {
   if (policy !== undefined && !FAMILY_POLICIES.includes(policy)) errors.push(notSupported(POLICY, policy, FAMILY_POLICIES));
   const before = errors.length;
   for (const [index, address] of addresses.entries()) {
-    if (index > 0 || address !== 'None') follow(errors, `${AT}[${index}]`, address, legacyIp);
+    if (index > 0 || address !== 'None') follow(errors, `${AT}[${index}]`, address, () => legacyIp(address, release, previous?.clusterIPs));
     else if (addresses.length > 1) errors.push(invalid(AT, addresses, "'None' must be the first and only value"));
   }
   const wrong = errors.length > before;

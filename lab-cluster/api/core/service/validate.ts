@@ -1,9 +1,11 @@
 // Validates Services. Only the API server's allocators know whether an address or port is free.
 // Models pkg/apis/core/validation ValidateService, ValidateServiceUpdate and ValidateServiceStatusUpdate.
+import { parseIp } from '../../../base/text/ip.ts';
 import { legacyCidr, legacyIp, specialIp } from '../../shared/addresses/ip.ts';
 import { type FieldError, duplicate, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../../shared/names/names.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow, IMMUTABLE, validateLabels } from '../../shared/validation/common-rules.ts';
 import { validatePortNumberOrName } from '../../shared/validation/port-number-or-name.ts';
 import { isExternallyAccessible, isHeadless, needsHealthCheck } from './derived-properties.ts';
@@ -22,7 +24,7 @@ const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode';
 const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'";
 
-export function validateService(service: Service): readonly FieldError[] {
+export function validateService(service: Service, release: Release, previous?: Service): readonly FieldError[] {
   const { metadata, spec } = service;
   const errors: Errors = [];
   const mode = metadata.annotations?.[TOPOLOGY_MODE];
@@ -38,10 +40,11 @@ export function validateService(service: Service): readonly FieldError[] {
   for (const [index, port] of ports.entries()) validatePort(errors, `spec.ports[${index}]`, port, ports.length > 1, names);
   validateLabels(errors, 'spec.selector', spec.selector);
   validateAffinity(errors, spec);
-  validateAddresses(errors, spec);
+  validateAddresses(errors, spec, release, previous?.spec);
   for (const [index, address] of (spec.externalIPs ?? []).entries()) {
     const at = `spec.externalIPs[${index}]`;
-    follow(errors, at, address, legacyIp(address).length === 0 ? specialIp : legacyIp);
+    const problems = legacyIp(address, release, previous?.spec.externalIPs);
+    follow(errors, at, address, problems.length === 0 ? specialIp : () => problems);
   }
   if (!spec.type) errors.push(required('spec.type'));
   else if (!TYPES.includes(spec.type)) errors.push(notSupported('spec.type', spec.type, TYPES));
@@ -50,7 +53,7 @@ export function validateService(service: Service): readonly FieldError[] {
       errors.push(forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'"));
   }
   validateUniquePorts(errors, ports);
-  validateSourceRanges(errors, service);
+  validateSourceRanges(errors, service, release, previous);
   validateBalancer(errors, spec);
   validateExternalTraffic(errors, spec);
   validateInternalTraffic(errors, spec);
@@ -117,15 +120,17 @@ function validateUniquePorts(errors: Errors, ports: readonly ServicePort[]): voi
 }
 
 /** Older Services have the ranges in an annotation. Upstream's path for the field starts with a capital letter. */
-function validateSourceRanges(errors: Errors, { metadata, spec }: Service): void {
+function validateSourceRanges(errors: Errors, { metadata, spec }: Service, release: Release, previous: Service | undefined): void {
   const ranges = spec.loadBalancerSourceRanges ?? [];
   const annotated = metadata.annotations?.[SOURCE_RANGES];
   if (ranges.length === 0 && annotated === undefined) return;
   const at = ranges.length > 0 ? 'spec.LoadBalancerSourceRanges' : `metadata.annotations[${SOURCE_RANGES}]`;
   if (spec.type !== 'LoadBalancer') errors.push(forbidden(at, ONLY_BALANCED));
-  for (const [index, range] of ranges.entries()) follow(errors, `${at}[${index}]`, range.trim(), legacyCidr);
-  if (ranges.length > 0 || annotated === undefined || annotated.trim() === '') return;
-  for (const range of annotated.trim().split(',')) follow(errors, at, range.trim(), legacyCidr);
+  const stored = previous?.spec.loadBalancerSourceRanges?.map((range) => range.trim());
+  for (const [index, range] of ranges.entries())
+    follow(errors, `${at}[${index}]`, range.trim(), (text) => legacyCidr(text, release, stored));
+  if (ranges.length > 0 || !annotated?.trim() || annotated === previous?.metadata.annotations?.[SOURCE_RANGES]) return;
+  for (const range of annotated.trim().split(',')) follow(errors, at, range.trim(), (text) => legacyCidr(text, release));
 }
 
 function validateBalancer(errors: Errors, spec: ServiceSpec): void {
@@ -165,7 +170,7 @@ function validateInternalTraffic(errors: Errors, { type, internalTrafficPolicy: 
     errors.push(notSupported('spec.trafficDistribution', trafficDistribution, DISTRIBUTIONS));
 }
 
-export function validateServiceUpdate(next: Service, previous: Service): readonly FieldError[] {
+export function validateServiceUpdate(next: Service, previous: Service, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   validateAddressesKept(errors, next.spec, previous.spec);
   const { type, loadBalancerClass: name, healthCheckNodePort } = next.spec;
@@ -175,23 +180,24 @@ export function validateServiceUpdate(next: Service, previous: Service): readonl
   const checked = needsHealthCheck(next.spec) && needsHealthCheck(previous.spec);
   if (checked && (healthCheckNodePort ?? 0) !== (previous.spec.healthCheckNodePort ?? 0))
     errors.push(forbidden('spec.healthCheckNodePort', IMMUTABLE));
-  return [...errors, ...validateService(next)];
+  return [...errors, ...validateService(next, release, previous)];
 }
 
-export function validateServiceStatus({ spec, status }: Service): readonly FieldError[] {
+export function validateServiceStatus({ spec, status }: Service, previous: Service, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   const ingress = status.loadBalancer.ingress ?? [];
+  const stored = previous.status?.loadBalancer?.ingress?.map(({ ip = '' }) => ip);
   if (spec.type !== 'LoadBalancer' && ingress.length > 0)
     return [forbidden('status.loadBalancer.ingress', "may only be used when `spec.type` is 'LoadBalancer'")];
   for (const [index, { ip = '', hostname = '', ipMode }] of ingress.entries()) {
     const at = `status.loadBalancer.ingress[${index}]`;
-    if (ip !== '') follow(errors, `${at}.ip`, ip, legacyIp);
+    if (ip !== '') follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release, stored));
     if (ip !== '' && ipMode === undefined) errors.push(required(`${at}.ipMode`, 'must be specified when `ip` is set'));
     else if (ip === '' && ipMode !== undefined) errors.push(forbidden(`${at}.ipMode`, 'may not be specified when `ip` is not set'));
     else if (ipMode !== undefined && !IP_MODES.includes(ipMode)) errors.push(notSupported(`${at}.ipMode`, ipMode, IP_MODES));
     if (hostname === '') continue;
     follow(errors, `${at}.hostname`, hostname, dns1123Subdomain);
-    if (legacyIp(hostname).length === 0) errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
+    if (parseIp(hostname) !== undefined) errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
   }
   return errors;
 }

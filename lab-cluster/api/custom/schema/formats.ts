@@ -1,4 +1,4 @@
-// The formats of strings that the API server checks in custom resources. It ignores all others, such as `int32` and `k8s-short-name`.
+// The formats that the API server checks in custom resources. It ignores all others.
 // Models kube-openapi/pkg/validation/strfmt, and the list in apiextensions-apiserver/pkg/apiserver/validation/formats.go.
 import { isBase64Line } from '../../../base/text/base64.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
@@ -6,6 +6,7 @@ import { goRegex } from '../../cel/regex.ts';
 import { parseGoUrl } from '../../shared/go/parse-url.ts';
 import { dns1123Label, dns1123Subdomain } from '../../shared/names/names.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { durationNanos } from './duration-format.ts';
 
 export type Format = (text: string) => boolean;
@@ -15,14 +16,20 @@ export function formatOf(name: string): Format | undefined {
   return FORMATS.get(name.replaceAll('-', ''));
 }
 
-/** The check of a default knows two more formats, which 1.34 does not yet apply to objects. */
-export function formatOfDefault(name = ''): Format | undefined {
-  const rule = name === 'k8s-short-name' ? dns1123Label : name === 'k8s-long-name' ? dns1123Subdomain : undefined;
-  return rule === undefined ? formatOf(name) : (text) => rule(text).length === 0;
+/** Whether the release applies the format to objects. `type` is empty if the schema has none. */
+export function isKnownFormat(type: string, name: string, release: Release): boolean {
+  if (type !== '' && type !== 'string' && release.has('CustomNumberFormats')) return NUMBER_FORMATS.get(name) === type;
+  return formatOf(name) !== undefined && (!name.startsWith('k8s') || release.has('CustomNameFormats'));
 }
+
+const NUMBER_FORMATS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ int32: 'integer', int64: 'integer', float: 'number', double: 'number' }),
+);
 
 const FORMATS: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['bsonobjectid', (text) => /^[0-9a-f]{24}$/i.test(text)],
+  ['k8sshortname', (text) => dns1123Label(text).length === 0],
+  ['k8slongname', (text) => dns1123Subdomain(text).length === 0],
   ['uri', isRequestUri],
   ['email', isEmail],
   ['hostname', isHostname],

@@ -55,23 +55,39 @@ export function isNearInteger(value: number): boolean {
   return Math.abs(value) <= Number.MAX_SAFE_INTEGER && (value === whole || (whole > 0 && (value - whole) / (value + whole) < 1e-9));
 }
 
-/** For an integer, upstream cuts off the fraction of each limit. */
-export function numberFailures(schema: JSONSchemaProps, value: number, report: (failure: Failure) => void): void {
+/** Reports a value or a limit that the type of the schema cannot hold, and then returns false. `what` is upstream's word for it. */
+export type RangeCheck = (what: string, value: number) => boolean;
+
+/** Models IsValueValidAgainstRange. */
+export function isInRange(type: string, format: string, value: number): boolean {
+  if (type === 'integer') return format === 'int32' ? (value | 0) === value : isInt64(value);
+  return type !== 'number' || format !== 'float' || Number.isFinite(Math.fround(value));
+}
+
+/** For an integer, upstream cuts off the fraction of each limit that is in range. */
+export function numberFailures(schema: JSONSchemaProps, value: number, report: (failure: Failure) => void, fits: RangeCheck): void {
   const { multipleOf, minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
-  const isWhole = isInt64(value);
-  const used = (limit: number): number => (isWhole ? Math.trunc(limit) : limit);
-  const shown = (limit: number): string => (isWhole ? String(BigInt(used(limit))) : goFloat(limit));
+  const isWhole = (what: string, limit: number): boolean => fits(what, limit) && isInt64(value);
+  const used = (limit: number, whole: boolean): number => (whole ? Math.trunc(limit) : limit);
+  const shown = (limit: number, whole: boolean): string => (whole ? String(BigInt(Math.trunc(limit))) : goFloat(limit));
   if (multipleOf !== undefined) {
-    const factor = used(multipleOf);
+    const whole = isWhole('MultipleOf', multipleOf);
+    const factor = used(multipleOf, whole);
     if (factor <= 0)
-      report((field, name) => invalid(field, factor, `factor MultipleOf declared for ${name} must be positive: ${shown(factor)}`));
-    else if (isWhole ? value % factor !== 0 : !isNearInteger(factor < 1 ? (1 / factor) * value : value / factor))
-      report(should(value, `be a multiple of ${shown(factor)}`));
+      report((field, name) => invalid(field, factor, `factor MultipleOf declared for ${name} must be positive: ${shown(factor, whole)}`));
+    else if (whole ? value % factor !== 0 : !isNearInteger(factor < 1 ? (1 / factor) * value : value / factor))
+      report(should(value, `be a multiple of ${shown(factor, whole)}`));
   }
-  if (minimum !== undefined && (exclusiveMinimum === true ? value <= used(minimum) : value < used(minimum)))
-    report(should(value, `be greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${shown(minimum)}`));
-  if (maximum !== undefined && (exclusiveMaximum === true ? value >= used(maximum) : value > used(maximum)))
-    report(should(value, `be less than ${exclusiveMaximum === true ? '' : 'or equal to '}${shown(maximum)}`));
+  if (minimum !== undefined) {
+    const whole = isWhole('Minimum boundary', minimum);
+    if (exclusiveMinimum === true ? value <= used(minimum, whole) : value < used(minimum, whole))
+      report(should(value, `be greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${shown(minimum, whole)}`));
+  }
+  if (maximum !== undefined) {
+    const whole = isWhole('Maximum boundary', maximum);
+    if (exclusiveMaximum === true ? value >= used(maximum, whole) : value > used(maximum, whole))
+      report(should(value, `be less than ${exclusiveMaximum === true ? '' : 'or equal to '}${shown(maximum, whole)}`));
+  }
 }
 
 export function sizeFailures(

@@ -3,6 +3,7 @@
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { append } from '../../shared/append.ts';
 import type { FieldError } from '../../shared/errors/field-errors.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { correlate, type Correlation } from './correlation.ts';
 import { resourcesIn, validateResource } from './embedded.ts';
 import { nodeOf, type SchemaNode } from './schema-node.ts';
@@ -10,6 +11,7 @@ import { duplicatesIn } from './unique-lists.ts';
 import { validateValue } from './validate-values.ts';
 
 interface Options {
+  readonly release?: Release;
   /** For an update of the status subresource. */
   readonly ofStatus?: boolean;
   /** Errors that upstream lists after those of the values. */
@@ -27,8 +29,8 @@ export function validateCustomObject(
   const correlation = (): Correlation | undefined => previous && correlate(schema, object, previous);
   const ofValues =
     options.ofStatus === true
-      ? statusErrors(node, object, () => correlation()?.key('status'))
-      : validateValue(node, object, { at: '', correlation });
+      ? statusErrors(node, object, () => correlation()?.key('status'), options.release)
+      : validateValue(node, object, { at: '', correlation, release: options.release });
   const errors = [...ofValues, ...(options.between ?? [])];
   if (node.hasEmbedded && options.ofStatus !== true)
     for (const resource of resourcesIn(node, object, '')) validateResource(errors, resource);
@@ -42,7 +44,8 @@ function statusErrors(
   root: SchemaNode,
   { status }: { status?: unknown },
   correlation: () => Correlation | undefined,
+  release: Release | undefined,
 ): readonly FieldError[] {
   const node = root.properties?.get('status');
-  return node === undefined || status === undefined ? [] : validateValue(node, status, { at: 'status', correlation });
+  return node === undefined || status === undefined ? [] : validateValue(node, status, { at: 'status', correlation, release });
 }

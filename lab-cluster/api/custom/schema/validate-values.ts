@@ -3,9 +3,20 @@
 // Simplified: numbers are those of JavaScript, so 1.0 is an integer, and integers beyond 2^53 lose digits.
 import { append } from '../../shared/append.ts';
 import { type FieldError, goQuote, invalid, required } from '../../shared/errors/field-errors.ts';
+import { type Release, BASE_RELEASE } from '../../shared/releases/release.ts';
 import type { Correlation } from './correlation.ts';
-import { formatOfDefault } from './formats.ts';
-import { enumFailure, type Failure, isInt64, isNearInteger, numberFailures, sizeFailures, stringFailure } from './limits.ts';
+import { isKnownFormat } from './formats.ts';
+import {
+  enumFailure,
+  type Failure,
+  isInt64,
+  isNearInteger,
+  numberFailures,
+  sizeFailures,
+  stringFailure,
+  isInRange,
+  type RangeCheck,
+} from './limits.ts';
 import type { Alternatives, SchemaNode } from './schema-node.ts';
 
 export interface ValueOptions {
@@ -15,20 +26,26 @@ export interface ValueOptions {
   readonly correlation?: () => Correlation | undefined;
   /** Upstream checks defaults with the schema as it was written: unknown formats count, and `x-kubernetes-int-or-string` does not. */
   readonly isDefault?: true;
+  readonly release?: Release | undefined;
 }
 
 interface Walk {
   readonly at: string;
   readonly isDefault: boolean;
+  readonly release: Release;
   /** A key of a map is in a list of its own, because it has a dot in front even at the root. */
   readonly path: (string | number | readonly [string])[];
   readonly errors: FieldError[];
   readonly report: (failure: Failure) => void;
 }
 
-export function validateValue(node: SchemaNode, value: unknown, { at, correlation, isDefault }: ValueOptions): readonly FieldError[] {
+export function validateValue(
+  node: SchemaNode,
+  value: unknown,
+  { at, correlation, isDefault, release = BASE_RELEASE }: ValueOptions,
+): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const walk: Walk = { at, isDefault: isDefault === true, path: [], errors, report: (failure) => report(walk, failure) };
+  const walk: Walk = { at, release, isDefault: isDefault === true, path: [], errors, report: (failure) => report(walk, failure) };
   check(walk, node, value, undefined);
   if (errors.length === 0) return errors;
   // Most updates are valid, so only an invalid one is compared with the old version.
@@ -66,7 +83,7 @@ function checkPart(walk: Walk, node: SchemaNode, value: unknown, pair: Correlati
 /** Returns upstream's MatchCount, which grows with each check. Of several failed alternatives, that with the highest one is reported. */
 function check(walk: Walk, node: SchemaNode, value: unknown, pair: Correlation | undefined): number {
   const { limits, alternatives } = node;
-  const format = walk.isDefault ? formatOfDefault(node.source.format) : node.format;
+  const format = node.format !== undefined && formatNameOf(walk, node) !== undefined ? node.format : undefined;
   let score = checkType(walk, node, value);
   if (value !== null) score += 4 + (alternatives === undefined ? 0 : checkAlternatives(walk, alternatives, value));
   if (typeof value === 'string') {
@@ -75,13 +92,28 @@ function check(walk: Walk, node: SchemaNode, value: unknown, pair: Correlation |
     if (format?.(value) === false) report(walk, wrongType(node.source.format ?? '', value));
     score += format === undefined ? 1 : 2;
   } else if (typeof value === 'number') {
-    if (limits !== undefined) numberFailures(limits, value, walk.report);
+    const fits = rangeCheck(walk, node);
+    fits('Checked', value);
+    if (limits !== undefined) numberFailures(limits, value, walk.report, fits);
     score += 2;
   } else if (Array.isArray(value)) score += 2 + checkItems(walk, node, value, pair);
   const failure = limits && enumFailure(limits, value);
   if (failure !== undefined) report(walk, failure);
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
   return isObject ? score + 1 + checkFields(walk, node, value as Fields, pair) : score;
+}
+
+function formatNameOf({ isDefault, release }: Walk, { type, source: { format } }: SchemaNode): string | undefined {
+  return format === undefined || isDefault || isKnownFormat(type, format, release) ? format : undefined;
+}
+
+function rangeCheck(walk: Walk, { type, source: { format = '' } }: SchemaNode): RangeCheck {
+  return (what, value) => {
+    if (isInRange(type, format, value) || !walk.release.has('CustomNumberFormats')) return true;
+    const rule = `must be of type ${type} ${isKnownFormat(type, format, walk.release) ? `with format ${format}` : '(default format)'}`;
+    walk.errors.push(invalid(walk.at === '' ? NO_PATH : walk.at, '', `${what} value ${rule} in ${nameOf(walk)}`));
+    return false;
+  };
 }
 
 function wrongType(type: string, value: string): Failure {
@@ -102,7 +134,7 @@ function checkType(walk: Walk, node: SchemaNode, value: unknown): number {
     report(walk, wrongType(type, actual));
     return 0;
   }
-  const format = node.format !== undefined || walk.isDefault ? node.source.format : undefined;
+  const format = formatNameOf(walk, node);
   if (type === '' && format === undefined) return 0;
   const takesIntegers = type.startsWith('integer');
   const fits =

@@ -3,6 +3,8 @@ import { parseIp } from '../../../base/text/ip.ts';
 import { legacyIp, specialIp } from '../../shared/addresses/ip.ts';
 import { duplicate, type FieldError, forbidden, invalid, notSupported, required, tooMany } from '../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../shared/names/names.ts';
+import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow, IMMUTABLE, validateLabels } from '../../shared/validation/common-rules.ts';
 import { validateProtocol } from '../../shared/validation/port-number-or-name.ts';
 import type { Endpoint, EndpointSlice } from './types.ts';
@@ -14,22 +16,27 @@ const MAX_ENDPOINTS = 1000;
 const MAX_ADDRESSES = 100;
 const MAX_PORTS = 20_000;
 
-export function validateEndpointSlice(slice: EndpointSlice): readonly FieldError[] {
+export function validateEndpointSlice(slice: EndpointSlice, release: Release, previous?: EndpointSlice): readonly FieldError[] {
   const errors: Errors = [];
   const { addressType, endpoints = [] } = slice;
   if (!addressType) errors.push(required('addressType'));
   else if (!ADDRESS_TYPES.includes(addressType)) errors.push(notSupported('addressType', addressType, ADDRESS_TYPES));
-  if (endpoints.length > MAX_ENDPOINTS) errors.push(tooMany('endpoints', endpoints.length, MAX_ENDPOINTS));
-  else for (const [index, endpoint] of endpoints.entries()) validateSliceEndpoint(errors, `endpoints[${index}]`, endpoint, addressType);
   validateSlicePorts(errors, slice);
+  const before = errors.length;
+  if (endpoints.length > MAX_ENDPOINTS) errors.push(tooMany('endpoints', endpoints.length, MAX_ENDPOINTS));
+  else
+    for (const [index, endpoint] of endpoints.entries())
+      validateSliceEndpoint(errors, `endpoints[${index}]`, endpoint, addressType, release);
+  // Stored endpoints stay valid under stricter rules.
+  if (errors.length > before && deepEqual(endpoints, previous?.endpoints)) errors.length = before;
   return errors;
 }
 
-function validateSliceEndpoint(errors: Errors, at: string, endpoint: Endpoint, type: EndpointSlice['addressType']): void {
+function validateSliceEndpoint(errors: Errors, at: string, endpoint: Endpoint, type: EndpointSlice['addressType'], release: Release): void {
   const { addresses = [], hostname, nodeName, deprecatedTopology, hints } = endpoint;
   if (addresses.length === 0) errors.push(required(`${at}.addresses`, 'must contain at least 1 address'));
   else if (addresses.length > MAX_ADDRESSES) errors.push(tooMany(`${at}.addresses`, addresses.length, MAX_ADDRESSES));
-  for (const [place, address] of addresses.entries()) validateSliceAddress(errors, `${at}.addresses[${place}]`, address, type);
+  for (const [place, address] of addresses.entries()) validateSliceAddress(errors, `${at}.addresses[${place}]`, address, type, release);
   if (nodeName !== undefined) follow(errors, `${at}.nodeName`, nodeName, dns1123Subdomain);
   const topology = Object.keys(deprecatedTopology ?? {}).length;
   if (topology > MAX_TOPOLOGY) errors.push(tooMany(`${at}.deprecatedTopology`, topology, MAX_TOPOLOGY));
@@ -57,12 +64,12 @@ function validateHints(
   }
 }
 
-function validateSliceAddress(errors: Errors, at: string, address: string, type: EndpointSlice['addressType']): void {
+function validateSliceAddress(errors: Errors, at: string, address: string, type: EndpointSlice['addressType'], release: Release): void {
   if (type === 'FQDN') return validateDomain(errors, at, address);
   if (type !== 'IPv4' && type !== 'IPv6') return;
-  const ip = parseIp(address);
-  if (ip === undefined) return follow(errors, at, address, legacyIp);
-  if (type !== `IPv${ip.family}`) errors.push(invalid(at, address, `must be an ${type} address`));
+  const problems = legacyIp(address, release);
+  if (problems.length > 0) return follow(errors, at, address, () => problems);
+  if (type !== `IPv${parseIp(address)?.family}`) errors.push(invalid(at, address, `must be an ${type} address`));
   follow(errors, at, address, specialIp);
 }
 
@@ -100,8 +107,8 @@ function validateSlicePorts(errors: Errors, slice: EndpointSlice): void {
   }
 }
 
-export function validateEndpointSliceUpdate(next: EndpointSlice, previous: EndpointSlice): readonly FieldError[] {
-  const errors: Errors = [...validateEndpointSlice(next)];
+export function validateEndpointSliceUpdate(next: EndpointSlice, previous: EndpointSlice, release: Release): readonly FieldError[] {
+  const errors: Errors = [...validateEndpointSlice(next, release, previous)];
   if (next.addressType !== previous.addressType) errors.push(invalid('addressType', next.addressType, IMMUTABLE));
   for (const [index, endpoint] of (next.endpoints ?? []).entries()) {
     if (endpoint.deprecatedTopology?.['kubernetes.io/hostname'] !== undefined) {

@@ -7,6 +7,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 
 export interface Queuing {
@@ -74,7 +75,6 @@ export const priorityLevelConfigurations: Kind<PriorityLevelConfiguration> = def
   },
   prepareForStatusUpdate: keepSpec,
   validate: validatePriorityLevel,
-  validateUpdate: validatePriorityLevel,
   validateStatusUpdate: () => [],
   columns: [
     nameColumn,
@@ -104,7 +104,7 @@ const MAX_HASH_BITS = 60;
 const LEVEL_TYPES = ['Exempt', 'Limited'];
 const RESPONSES = ['Queue', 'Reject'];
 
-function validatePriorityLevel({ metadata, spec }: PriorityLevelConfiguration): readonly FieldError[] {
+function validatePriorityLevel({ metadata, spec }: PriorityLevelConfiguration, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   const { type, limited, exempt } = spec;
   if ((metadata.name === 'exempt') !== (type === 'Exempt'))
@@ -115,8 +115,8 @@ function validatePriorityLevel({ metadata, spec }: PriorityLevelConfiguration): 
   } else if (type === 'Limited') {
     if (exempt !== undefined) errors.push(forbidden('spec.exempt', 'must be nil if the type is Limited'));
     if (limited === undefined) errors.push(required('spec.limited', 'must not be empty when type is Limited'));
-    else validateLimited(errors, 'spec.limited', limited);
-  } else errors.push(notSupported('spec.type', type ?? '', LEVEL_TYPES));
+    else validateLimited(errors, 'spec.limited', limited, release);
+  } else errors.push(unknownType('spec.type', type, LEVEL_TYPES, release));
   return errors;
 }
 
@@ -131,7 +131,7 @@ function validateShares(errors: Errors, at: string, { nominalConcurrencyShares: 
     errors.push(invalid(`${at}.lendablePercent`, lendable, 'must be between 0 and 100, inclusive'));
 }
 
-function validateLimited(errors: Errors, at: string, limited: NonNullable<PriorityLevelSpec['limited']>): void {
+function validateLimited(errors: Errors, at: string, limited: NonNullable<PriorityLevelSpec['limited']>, release: Release): void {
   const { limitResponse: { type = '', queuing } = {}, borrowingLimitPercent: borrowing } = limited;
   const { lendablePercent: _lendable, ...shares } = limited;
   validateShares(errors, at, shares);
@@ -141,7 +141,7 @@ function validateLimited(errors: Errors, at: string, limited: NonNullable<Priori
   } else if (type === 'Queue') {
     if (queuing === undefined) errors.push(required(`${here}.queuing`, 'must not be empty if limited.limitResponse.type is Limited'));
     else validateQueuing(errors, `${here}.queuing`, queuing);
-  } else errors.push(notSupported(`${here}.type`, type, RESPONSES));
+  } else errors.push(unknownType(`${here}.type`, type, RESPONSES, release));
   validateShares(errors, at, limited.lendablePercent === undefined ? {} : { lendablePercent: limited.lendablePercent });
   if (borrowing !== undefined && borrowing < 0)
     errors.push(invalid(`${at}.borrowingLimitPercent`, borrowing, 'if specified, must be a non-negative integer'));
@@ -162,4 +162,8 @@ function validateQueuing(errors: Errors, at: string, { queues = 0, handSize = 0,
 /** Models shufflesharding.RequiredEntropyBits. */
 function entropyBits(deck: number, hand: number): number {
   return Math.ceil(Math.log2(deck) * hand);
+}
+
+function unknownType(at: string, type: string | undefined, known: readonly string[], release: Release): FieldError {
+  return !type && release.has('DeclarativeWording') ? required(at) : notSupported(at, type ?? '', known);
 }

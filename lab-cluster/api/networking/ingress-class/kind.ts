@@ -8,6 +8,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow, immutable, validateDomainPath } from '../../shared/validation/common-rules.ts';
 import { validateReference } from '../validate-object-reference.ts';
 
@@ -44,7 +45,7 @@ export const ingressClasses: Kind<IngressClass> = defineKind<IngressClass>({
   validate: validateIngressClass,
   validateUpdate: validateIngressClassUpdate,
   columns: [
-    nameColumn,
+    { ...nameColumn, cell: (one: IngressClass, _dateUs, release) => printedName(one, release) },
     column('Controller', 'The controller that serves Ingresses of this class.', ({ spec }) => spec.controller),
     column('Parameters', 'An object with more settings.', ({ spec: { parameters } }) =>
       parameters === undefined
@@ -54,6 +55,11 @@ export const ingressClasses: Kind<IngressClass> = defineKind<IngressClass>({
     ageColumn,
   ],
 });
+
+function printedName({ metadata }: IngressClass, release: Release): string {
+  const isDefault = metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true';
+  return isDefault && release.has('DefaultIngressClassInTable') ? `${metadata.name} (default)` : metadata.name;
+}
 
 const SCOPES = ['Cluster', 'Namespace'];
 const MAX_CONTROLLER = 250;

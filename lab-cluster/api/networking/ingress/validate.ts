@@ -3,6 +3,7 @@ import { parseIp } from '../../../base/text/ip.ts';
 import { legacyIp } from '../../shared/addresses/ip.ts';
 import { type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { dns1035Label, dns1123Label, dns1123Subdomain, portName, portNumber, wildcardSubdomain } from '../../shared/names/names.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
 import { validateReference } from '../validate-object-reference.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressRule } from './types.ts';
@@ -16,14 +17,14 @@ const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 interface Leniency {
   readonly secretNames: boolean;
   readonly wildcardRules: boolean;
-  readonly serviceNames: boolean;
+  readonly serviceNames: () => boolean;
 }
 
-const STRICT: Leniency = { secretNames: false, wildcardRules: false, serviceNames: false };
+const STRICT: Leniency = { secretNames: false, wildcardRules: false, serviceNames: () => false };
 
-export function validateIngress(ingress: Ingress): readonly FieldError[] {
+export function validateIngress(ingress: Ingress, release: Release): readonly FieldError[] {
   const errors: Errors = [];
-  validateSpec(errors, ingress, STRICT);
+  validateSpec(errors, ingress, { ...STRICT, serviceNames: () => release.has('RelaxedServiceNameValidation') });
   const annotation = ingress.metadata.annotations?.[CLASS_ANNOTATION];
   const { ingressClassName } = ingress.spec;
   if (annotation !== undefined && ingressClassName !== undefined && annotation !== ingressClassName)
@@ -31,13 +32,13 @@ export function validateIngress(ingress: Ingress): readonly FieldError[] {
   return errors;
 }
 
-export function validateIngressUpdate(next: Ingress, previous: Ingress): readonly FieldError[] {
+export function validateIngressUpdate(next: Ingress, previous: Ingress, release: Release): readonly FieldError[] {
   const errors: Errors = [];
-  validateSpec(errors, next, leniencyFor(previous));
+  validateSpec(errors, next, leniencyFor(previous, release));
   return errors;
 }
 
-function leniencyFor({ spec }: Ingress): Leniency {
+function leniencyFor({ spec }: Ingress, release: Release): Leniency {
   const rules = spec.rules ?? [];
   const backends = [spec.defaultBackend, ...rules.flatMap(({ http }) => (http?.paths ?? []).map(({ backend }) => backend))];
   const breaks = (check: (errors: Errors) => void): boolean => {
@@ -50,10 +51,12 @@ function leniencyFor({ spec }: Ingress): Leniency {
     wildcardRules: rules.some(
       (rule) => rule.host?.includes('*') === true && breaks((errors) => validateRuleValue(errors, '', rule, STRICT)),
     ),
-    serviceNames: backends.some((backend) => {
-      const name = backend?.service?.name ?? '';
-      return dns1123Label(name).length === 0 && dns1035Label(name).length > 0;
-    }),
+    serviceNames: () =>
+      release.has('RelaxedServiceNameValidation') ||
+      backends.some((backend) => {
+        const name = backend?.service?.name ?? '';
+        return dns1123Label(name).length === 0 && dns1035Label(name).length > 0;
+      }),
   };
 }
 
@@ -115,7 +118,7 @@ function validateBackend(errors: Errors, at: string, { service, resource }: Ingr
   } else if (service !== undefined) {
     const { name = '', port = {} } = service;
     if (name === '') errors.push(required(`${at}.service.name`));
-    else follow(errors, `${at}.service.name`, name, leniency.serviceNames ? dns1123Label : dns1035Label);
+    else follow(errors, `${at}.service.name`, name, dns1035Label(name).length > 0 && leniency.serviceNames() ? dns1123Label : dns1035Label);
     const { name: portText = '', number = 0 } = port;
     if (portText !== '' && number !== 0) errors.push(invalid(at, '', 'cannot set both port name & port number'));
     else if (portText !== '') follow(errors, `${at}.service.port.name`, portText, portName);
@@ -126,11 +129,12 @@ function validateBackend(errors: Errors, at: string, { service, resource }: Ingr
   }
 }
 
-export function validateIngressStatus({ status }: Ingress): readonly FieldError[] {
+export function validateIngressStatus({ status }: Ingress, previous: Ingress, release: Release): readonly FieldError[] {
+  const stored = previous.status.loadBalancer?.ingress?.map(({ ip = '' }) => ip);
   const errors: Errors = [];
   for (const [index, { ip = '', hostname = '' }] of (status.loadBalancer?.ingress ?? []).entries()) {
     const at = `status.loadBalancer.ingress[${index}]`;
-    if (ip !== '') follow(errors, `${at}.ip`, ip, legacyIp);
+    if (ip !== '') follow(errors, `${at}.ip`, ip, () => legacyIp(ip, release, stored));
     if (hostname === '') continue;
     follow(errors, `${at}.hostname`, hostname, dns1123Subdomain);
     if (parseIp(hostname) !== undefined) errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));

@@ -11,6 +11,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration } from '../../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector } from '../../shared/selectors/label-selector.ts';
 import { printSelector } from '../../shared/selectors/selector.ts';
 import { type Errors, follow, validateSelector } from '../../shared/validation/common-rules.ts';
@@ -60,9 +61,9 @@ export const networkPolicies: Kind<NetworkPolicy> = defineKind<NetworkPolicy>({
   prepareForCreate: beginGeneration,
   prepareForUpdate: (next, previous) => countGeneration(next, previous, !deepEqual(next.spec, previous.spec)),
   validate: validateNetworkPolicy,
-  // Upstream first validates the policy like a new one and then as an update, which repeats the same checks. So each error appears twice.
-  validateUpdate: (next, previous) => {
-    const once = validateNetworkPolicy(next, previous);
+  // Upstream first validates the policy like a new one and then as an update, which repeats the same checks. See `skipsFirstCheck`.
+  validateUpdate: (next, previous, release) => {
+    const once = validateNetworkPolicy(next, release, previous);
     return [...once, ...once];
   },
   warnings: warningsOfNetworkPolicy,
@@ -73,22 +74,25 @@ export const networkPolicies: Kind<NetworkPolicy> = defineKind<NetworkPolicy>({
   ],
 });
 
+type RangeRule = (range: string) => readonly string[];
+
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const POLICY_TYPES = ['Ingress', 'Egress'];
 
-function validateNetworkPolicy({ spec }: NetworkPolicy, previous?: NetworkPolicy): readonly FieldError[] {
+function validateNetworkPolicy({ spec }: NetworkPolicy, release: Release, previous?: NetworkPolicy): readonly FieldError[] {
   const errors: Errors = [];
-  const known = previous === undefined ? new Set<string>() : rangesOf(previous);
+  const stored = previous && rangesOf(previous);
+  const rule: RangeRule = (range) => legacyCidr(range, release, stored);
   validateSelector(errors, 'spec.podSelector', spec.podSelector);
   for (const [index, { ports = [], from = [] }] of (spec.ingress ?? []).entries()) {
     const at = `spec.ingress[${index}]`;
     for (const [place, port] of ports.entries()) validatePort(errors, `${at}.ports[${place}]`, port);
-    for (const [place, peer] of from.entries()) validatePeer(errors, `${at}.from[${place}]`, peer, known);
+    for (const [place, peer] of from.entries()) validatePeer(errors, `${at}.from[${place}]`, peer, rule);
   }
   for (const [index, { ports = [], to = [] }] of (spec.egress ?? []).entries()) {
     const at = `spec.egress[${index}]`;
     for (const [place, port] of ports.entries()) validatePort(errors, `${at}.ports[${place}]`, port);
-    for (const [place, peer] of to.entries()) validatePeer(errors, `${at}.to[${place}]`, peer, known);
+    for (const [place, peer] of to.entries()) validatePeer(errors, `${at}.to[${place}]`, peer, rule);
   }
   const types = spec.policyTypes ?? [];
   if (types.length > POLICY_TYPES.length) {
@@ -115,42 +119,41 @@ function validatePort(errors: Errors, at: string, { protocol, port, endPort }: N
   }
 }
 
-function validatePeer(errors: Errors, at: string, peer: NetworkPolicyPeer, known: ReadonlySet<string>): void {
+function validatePeer(errors: Errors, at: string, peer: NetworkPolicyPeer, rule: RangeRule): void {
   const { podSelector, namespaceSelector, ipBlock } = peer;
   if (podSelector !== undefined) validateSelector(errors, `${at}.podSelector`, podSelector);
   if (namespaceSelector !== undefined) validateSelector(errors, `${at}.namespaceSelector`, namespaceSelector);
-  if (ipBlock !== undefined) validateBlock(errors, `${at}.ipBlock`, ipBlock, known);
+  if (ipBlock !== undefined) validateBlock(errors, `${at}.ipBlock`, ipBlock, rule);
   const given = [podSelector, namespaceSelector, ipBlock].filter((one) => one !== undefined).length;
   if (given === 0) errors.push(required(at, 'must specify a peer'));
   else if (given > 1 && ipBlock !== undefined) errors.push(forbidden(at, 'may not specify both ipBlock and another peer'));
 }
 
-/** `known` has the ranges of the stored policy, which are not checked again. */
 function validateBlock(
   errors: Errors,
   at: string,
   { cidr = '', except = [] }: NonNullable<NetworkPolicyPeer['ipBlock']>,
-  known: ReadonlySet<string>,
+  rule: RangeRule,
 ): void {
   if (cidr === '') {
     errors.push(required(`${at}.cidr`));
     return;
   }
-  if (!known.has(cidr)) follow(errors, `${at}.cidr`, cidr, legacyCidr);
+  follow(errors, `${at}.cidr`, cidr, rule);
   const range = parseCidr(cidr);
   if (range === undefined) return;
   for (const [index, text] of except.entries()) {
     const here = `${at}.except[${index}]`;
-    if (!known.has(text)) follow(errors, here, text, legacyCidr);
+    follow(errors, here, text, rule);
     const hole = parseCidr(text);
     if (hole === undefined) continue;
     if (!cidrContains(range, hole.ip) || range.bits >= hole.bits) errors.push(invalid(here, text, 'must be a strict subset of `cidr`'));
   }
 }
 
-function rangesOf({ spec }: NetworkPolicy): ReadonlySet<string> {
+function rangesOf({ spec }: NetworkPolicy): readonly string[] {
   const peers = [...(spec.ingress ?? []).flatMap(({ from }) => from ?? []), ...(spec.egress ?? []).flatMap(({ to }) => to ?? [])];
-  return new Set(peers.flatMap(({ ipBlock }) => (ipBlock === undefined ? [] : [ipBlock.cidr, ...(ipBlock.except ?? [])])));
+  return peers.flatMap(({ ipBlock }) => (ipBlock === undefined ? [] : [ipBlock.cidr, ...(ipBlock.except ?? [])]));
 }
 
 function warningsOfNetworkPolicy({ spec }: NetworkPolicy): readonly string[] {

@@ -6,11 +6,12 @@ import { validateResourceList } from '../../core/pod/validate/container-resource
 import { validateTolerations } from '../../core/pod/validate/scheduling.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
-import { duplicate, type FieldError } from '../../shared/errors/field-errors.ts';
+import { duplicate, type FieldError, required } from '../../shared/errors/field-errors.ts';
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Label } from '../../shared/names/names.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { follow, immutable, validateLabels } from '../../shared/validation/common-rules.ts';
 
 export interface RuntimeClass extends KubeObject {
@@ -39,8 +40,8 @@ export const runtimeClasses: Kind<RuntimeClass> = defineKind<RuntimeClass>({
   subresources: [],
   validate: validateRuntimeClass,
   warnings: warningsOfRuntimeClass,
-  validateUpdate: (next, previous) => {
-    const errors: FieldError[] = [...validateRuntimeClass(next)];
+  validateUpdate: (next, previous, release) => {
+    const errors: FieldError[] = [...validateRuntimeClass(next, release)];
     immutable(errors, 'handler', next.handler ?? '', previous.handler ?? '');
     return errors;
   },
@@ -51,15 +52,16 @@ export const runtimeClasses: Kind<RuntimeClass> = defineKind<RuntimeClass>({
   ],
 });
 
-function validateRuntimeClass({ handler = '', overhead, scheduling }: RuntimeClass): readonly FieldError[] {
+function validateRuntimeClass({ handler = '', overhead, scheduling }: RuntimeClass, release: Release): readonly FieldError[] {
   const errors: FieldError[] = [];
-  follow(errors, 'handler', handler, dns1123Label);
+  if (handler === '' && release.has('DeclarativeWording')) errors.push(required('handler'));
+  else follow(errors, 'handler', handler, dns1123Label);
   if (overhead !== undefined) validateResourceList(errors, 'overhead', overhead.podFixed ?? {});
   if (scheduling === undefined) return errors;
   validateLabels(errors, 'scheduling.nodeSelector', scheduling.nodeSelector);
   const { tolerations = [] } = scheduling;
-  // Upstream's path names the list twice.
-  validateTolerations(errors, 'scheduling.tolerations.tolerations', tolerations);
+  const at = release.has('RuntimeClassTolerationPath') ? 'scheduling.tolerations' : 'scheduling.tolerations.tolerations';
+  validateTolerations(errors, at, tolerations);
   const seen = new Set<string>();
   for (const [index, { key = '', operator = '', value = '', effect = '', ...more }] of tolerations.entries()) {
     const listKey = JSON.stringify([key, operator, value, effect]);

@@ -1,4 +1,5 @@
 // Tests how IP addresses and ranges are parsed, printed and validated.
+import { BASE_RELEASE } from '../releases/release.ts';
 import { describe, expect, it } from 'vitest';
 import { cidrContains, parseCidr, parseIp, printCidr, printIp } from '../../../base/text/ip.ts';
 import { legacyCidr, legacyIp, specialIp, strictCidr, strictIp, warningsOfCidr, warningsOfIp } from './ip.ts';
@@ -33,8 +34,8 @@ describe('an address', () => {
     expect(strictIp('010.0.0.1')).toEqual(['must not have leading 0s']);
     expect(strictIp('::ffff:1.2.3.4')).toEqual(['must not be an IPv4-mapped IPv6 address']);
     expect(strictIp('2001:DB8::1')).toEqual(['must be in canonical form ("2001:db8::1")']);
-    expect(legacyIp('010.0.0.1')).toEqual([]);
-    expect(legacyIp('nope')).toEqual(['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']);
+    expect(legacyIp('010.0.0.1', BASE_RELEASE)).toEqual([]);
+    expect(legacyIp('nope', BASE_RELEASE)).toEqual(['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']);
   });
 
   it('is rejected as an endpoint if it is unspecified, loopback, link-local or multicast', () => {
@@ -63,14 +64,16 @@ describe('a range', () => {
     expect(strictCidr('10.0.0.0/8')).toEqual([]);
     expect(strictCidr('10.0.0.1/8')).toEqual(['must not have bits set beyond the prefix length']);
     expect(strictCidr('10.0.0.0/08')).toEqual(['must not have leading 0s in IP or prefix length']);
-    expect(legacyCidr('10.0.0.1/8')).toEqual([]);
-    expect(legacyCidr('10.0.0.0')).toEqual(['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']);
+    expect(legacyCidr('10.0.0.1/8', BASE_RELEASE)).toEqual([]);
+    expect(legacyCidr('10.0.0.0', BASE_RELEASE)).toEqual(['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']);
   });
 });
 
 describe('an old field', () => {
   it('causes a warning for a form that other programs may parse differently', () => {
-    expect(warningsOfIp('f', '010.0.0.1')).toEqual(['f: non-standard IP address "010.0.0.1" is invalid: use "10.0.0.1"']);
+    expect(warningsOfIp('f', '010.0.0.1')).toEqual([
+      'f: non-standard IP address "010.0.0.1" will be considered invalid in a future Kubernetes release: use "10.0.0.1"',
+    ]);
     expect(warningsOfIp('f', '10.0.0.1')).toEqual([]);
     expect(warningsOfCidr('f', '10.0.0.1/8')).toEqual([
       'f: CIDR value "10.0.0.1/8" is ambiguous in this context (should be "10.0.0.0/8" or "10.0.0.1/32"?)',

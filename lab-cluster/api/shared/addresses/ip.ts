@@ -1,6 +1,7 @@
 // Validates IP addresses and ranges as Kubernetes does, and warns about unusual forms.
 // Models apimachinery/pkg/util/validation/ip.go.
 import {
+  type Cidr,
   type Ip,
   isLinkLocalMulticast,
   isLinkLocalUnicast,
@@ -13,38 +14,54 @@ import {
   printCidr,
   printIp,
 } from '../../../base/text/ip.ts';
+import type { Release } from '../releases/release.ts';
 
 const NO_PROBLEMS: readonly string[] = [];
+const SOON_INVALID = 'will be considered invalid in a future Kubernetes release';
 const NO_IP = ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
 const NO_CIDR = ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'];
 
-/** For old fields, which accept every form that Go can parse. */
-export function legacyIp(value: string): readonly string[] {
-  return parseIp(value) === undefined ? NO_IP : NO_PROBLEMS;
+/** For old fields. They accept every form that Go can parse, unless the release is strict. `stored` values stay valid. */
+export function legacyIp(value: string, release: Release, stored?: readonly string[]): readonly string[] {
+  if (stored?.includes(value) === true) return NO_PROBLEMS;
+  const ip = parseIp(value);
+  return ip === undefined ? NO_IP : ifStrict(ambiguityOfIp(value, ip), release);
 }
 
-export function legacyCidr(value: string): readonly string[] {
-  return parseCidr(value) === undefined ? NO_CIDR : NO_PROBLEMS;
+export function legacyCidr(value: string, release: Release, stored?: readonly string[]): readonly string[] {
+  if (stored?.includes(value) === true) return NO_PROBLEMS;
+  const cidr = parseCidr(value);
+  return cidr === undefined ? NO_CIDR : ifStrict(ambiguityOfCidr(value, cidr), release);
+}
+
+function ifStrict(problems: readonly string[] | undefined, release: Release): readonly string[] {
+  return problems !== undefined && release.has('StrictIPCIDRValidation') ? problems : NO_PROBLEMS;
 }
 
 /** For new fields, which accept only the canonical form. */
 export function strictIp(value: string): readonly string[] {
   const ip = parseIp(value);
-  if (ip === undefined) return NO_IP;
-  if (hasLeadingZeros(value)) return ['must not have leading 0s'];
-  if (isMapped(value, ip)) return ['must not be an IPv4-mapped IPv6 address'];
-  const canonical = printIp(ip);
-  return value === canonical ? NO_PROBLEMS : [`must be in canonical form (${JSON.stringify(canonical)})`];
+  return ip === undefined ? NO_IP : (ambiguityOfIp(value, ip) ?? unlessCanonical(value, printIp(ip)));
 }
 
 export function strictCidr(value: string): readonly string[] {
   const cidr = parseCidr(value);
-  if (cidr === undefined) return NO_CIDR;
+  return cidr === undefined ? NO_CIDR : (ambiguityOfCidr(value, cidr) ?? unlessCanonical(value, printCidr(cidr)));
+}
+
+function ambiguityOfIp(value: string, ip: Ip): readonly string[] | undefined {
+  if (hasLeadingZeros(value)) return ['must not have leading 0s'];
+  return isMapped(value, ip) ? ['must not be an IPv4-mapped IPv6 address'] : undefined;
+}
+
+function ambiguityOfCidr(value: string, cidr: Cidr): readonly string[] | undefined {
   const [address = '', bits = ''] = value.split('/');
   if (hasLeadingZeros(address) || /^0\d/.test(bits)) return ['must not have leading 0s in IP or prefix length'];
   if (isMapped(address, cidr.ip)) return ['must not have an IPv4-mapped IPv6 address'];
-  if (!isSameIp(masked(cidr), cidr.ip)) return ['must not have bits set beyond the prefix length'];
-  const canonical = printCidr(cidr);
+  return isSameIp(masked(cidr), cidr.ip) ? undefined : ['must not have bits set beyond the prefix length'];
+}
+
+function unlessCanonical(value: string, canonical: string): readonly string[] {
   return value === canonical ? NO_PROBLEMS : [`must be in canonical form (${JSON.stringify(canonical)})`];
 }
 
@@ -66,7 +83,7 @@ export function warningsOfIp(field: string, value: string): readonly string[] {
   if (ip === undefined) return NO_PROBLEMS;
   const canonical = JSON.stringify(printIp(ip));
   const text = JSON.stringify(value);
-  if (hasLeadingZeros(value) || isMapped(value, ip)) return [`${field}: non-standard IP address ${text} is invalid: use ${canonical}`];
+  if (hasLeadingZeros(value) || isMapped(value, ip)) return [`${field}: non-standard IP address ${text} ${SOON_INVALID}: use ${canonical}`];
   if (ip.family === 6 && canonical !== text)
     return [`${field}: IPv6 address ${text} should be in RFC 5952 canonical format (${canonical})`];
   return NO_PROBLEMS;
@@ -85,7 +102,7 @@ export function warningsOfCidr(field: string, value: string): readonly string[] 
     warnings.push(`${field}: CIDR value ${text} is ambiguous in this context (should be ${canonical} or ${single}?)`);
   }
   if (hasLeadingZeros(address) || /^0\d/.test(bits) || isMapped(address, cidr.ip)) {
-    warnings.push(`${field}: non-standard CIDR value ${text} is invalid: use ${canonical}`);
+    warnings.push(`${field}: non-standard CIDR value ${text} ${SOON_INVALID}: use ${canonical}`);
   }
   if (warnings.length === 0 && cidr.ip.family === 6 && canonical !== text) {
     warnings.push(`${field}: IPv6 CIDR value ${text} should be in RFC 5952 canonical format (${canonical})`);
@@ -94,8 +111,7 @@ export function warningsOfCidr(field: string, value: string): readonly string[] 
 }
 
 export function hasLeadingZeros(text: string): boolean {
-  const quad = text.slice(text.lastIndexOf(':') + 1);
-  return quad.includes('.') && quad.split('.').some((octet) => /^0\d/.test(octet));
+  return /(?:^|:)0\d+\.|\.0\d/.test(text);
 }
 
 /** Whether the text writes an IPv4 address inside an IPv6 address. */

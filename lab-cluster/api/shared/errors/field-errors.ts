@@ -114,4 +114,6 @@ export interface FieldError {
   readonly value?: unknown;
   /** The message without the leading "Invalid value: …". */
   readonly detail: string;
+  /** The rule behind the error, if releases word it differently and `detail` does not identify it. */
+  readonly origin?: 'label value' | 'driver name';
 }

@@ -91,6 +91,16 @@ export function dns1123Subdomain(value: string): readonly string[] {
   return problems;
 }
 
+/** A subdomain, in the words of declarative validation. */
+export function longName(value: string): readonly string[] {
+  return dns1123Subdomain(value).map(inBytes);
+}
+
+/** The newer rules in apimachinery/pkg/api/validate/content name another unit for the same limits. */
+export function inBytes(message: string): string {
+  return message.replace(/(?<=must be no more than \d+ )characters/g, 'bytes');
+}
+
 export function dns1123Label(value: string): readonly string[] {
   if (value.length <= LABEL_MAX && LABEL.test(value)) return NO_PROBLEMS;
   const problems: string[] = [];

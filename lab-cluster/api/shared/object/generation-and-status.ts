@@ -42,10 +42,3 @@ const KEPT_METADATA = [
   'ownerReferences',
   'managedFields',
 ] as const;
-
-/** Removes `terminatingReplicas`, which is off by default in 1.34. */
-export function dropTerminating(next: { status?: { readonly terminatingReplicas?: number } }): void {
-  if (next.status?.terminatingReplicas === undefined) return;
-  const { terminatingReplicas: _, ...others } = next.status;
-  next.status = others;
-}

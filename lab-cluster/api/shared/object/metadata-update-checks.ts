@@ -1,5 +1,6 @@
 // Lists which metadata checks the update validation of each kind repeats, and in which order. The generic part has already made them,
 // so errors are reported several times. Found by sending invalid metadata to a Kubernetes 1.34 API server.
+import type { Release, Feature } from '../releases/release.ts';
 
 /**
  * create: the rules for new objects. update: fields that must not change. Those named `generic` accept finalizers without a domain.
@@ -8,7 +9,7 @@ export type MetadataCheck = 'create' | 'update' | 'generic create' | 'generic up
 
 const USUAL: readonly MetadataCheck[] = ['update'];
 
-const CHECKS: ReadonlyMap<string, readonly MetadataCheck[]> = new Map([
+const CHECKS = new Map<string, readonly MetadataCheck[]>([
   ...listed('roles rolebindings clusterroles clusterrolebindings', ['create', 'create', 'update']),
   ...listed('csinodes volumeattachments persistentvolumes', ['create', 'create']),
   ...listed('storageclasses csistoragecapacities networkpolicies replicationcontrollers jobs nodes namespaces', ['create', 'update']),
@@ -24,8 +25,20 @@ const CHECKS: ReadonlyMap<string, readonly MetadataCheck[]> = new Map([
   ...listed('poddisruptionbudgets events', []),
 ]);
 
-function listed(plurals: string, checks: readonly MetadataCheck[]): readonly (readonly [string, readonly MetadataCheck[]])[] {
-  return plurals.split(' ').map((plural) => [plural, checks]);
+/** The change with which a kind lost the first of its checks. */
+const WITHOUT_FIRST = new Map<string, Feature>([
+  ...listed('roles rolebindings clusterroles clusterrolebindings replicationcontrollers', 'FewerRepeatedUpdateErrors'),
+  ...listed('persistentvolumeclaims volumeattachments volumeattributesclasses', 'FewerRepeatedUpdateErrors'),
+  ...listed('networkpolicies csinodes', 'NoRepeatedPolicyAndCSINodeErrors'),
+]);
+
+function listed<const T>(plurals: string, value: T): readonly (readonly [string, T])[] {
+  return plurals.split(' ').map((plural) => [plural, value]);
+}
+
+export function skipsFirstCheck({ plural }: { readonly plural: string }, release: Release): boolean {
+  const change = WITHOUT_FIRST.get(plural);
+  return change !== undefined && release.has(change);
 }
 
 export function updateChecksOf({ plural }: { readonly plural: string }): readonly MetadataCheck[] {

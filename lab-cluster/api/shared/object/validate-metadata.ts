@@ -3,7 +3,8 @@ import type { Kind } from '../../kind.ts';
 import { strictIp } from '../addresses/ip.ts';
 import { append } from '../append.ts';
 import { type FieldError, forbidden, invalid, required } from '../errors/field-errors.ts';
-import { dns1035Label, dns1123Label, dns1123Subdomain, pathSegment, qualifiedName } from '../names/names.ts';
+import { dns1035Label, dns1123Label, dns1123Subdomain, pathSegment, qualifiedName, longName } from '../names/names.ts';
+import { BASE_RELEASE } from '../releases/release.ts';
 import { type Errors, follow, immutable, validateAnnotations, validateLabels } from '../validation/common-rules.ts';
 import { namesFinalizers } from './metadata-update-checks.ts';
 import type { ObjectMeta, OwnerReference } from './object.ts';
@@ -12,6 +13,7 @@ const NAME_RULES = {
   'dns1123-subdomain': dns1123Subdomain,
   'dns1123-label': dns1123Label,
   'dns1035-label': dns1035Label,
+  'long-name': longName,
   'path-segment': pathSegment,
   'ip-address': strictIp,
 };
@@ -21,11 +23,14 @@ export const STANDARD_FINALIZERS = ['kubernetes', 'orphan', 'foregroundDeletion'
 export function validateObjectMeta(
   kind: Pick<Kind, 'nameRule' | 'namespaced' | 'plural' | 'custom'>,
   metadata: Partial<ObjectMeta>,
+  release = BASE_RELEASE,
 ): readonly FieldError[] {
   const errors: Errors = [];
-  const rule = NAME_RULES[kind.nameRule ?? 'dns1123-subdomain'];
+  const { nameRule = 'dns1123-subdomain' } = kind;
+  const rule = NAME_RULES[typeof nameRule === 'string' ? nameRule : nameRule(metadata.name ?? '', release)];
   const { name = '', generateName = '', namespace = '', generation } = metadata;
-  if (generateName !== '') {
+  // Declarative validation checks only the generated name.
+  if (generateName !== '' && rule !== longName) {
     for (const problem of rule(maskTrailingDash(generateName))) errors.push(invalid('metadata.generateName', generateName, problem));
   }
   if (name === '') errors.push(required('metadata.name', 'name or generateName is required'));

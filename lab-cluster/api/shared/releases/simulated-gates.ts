@@ -2,6 +2,19 @@
 
 export const SIMULATED_GATES = [
   // API server
+  'AllowUnsafeMalformedObjectDeletion',
+  'CSIServiceAccountTokenSecrets',
+  'DeclarativeValidationBeta',
+  'DeploymentReplicaSetTerminatingReplicas',
+  'HPAGeneration',
+  'HPAScaleToZero',
+  'MaxUnavailableStatefulSet',
+  'MutableCSINodeAllocatableCount',
+  'MutablePodResourcesForSuspendedJobs',
+  'MutableSchedulingDirectivesForSuspendedJobs',
+  'NodeDeclaredFeatures',
+  'RelaxedServiceNameValidation',
+  'VolumeLimitScaling',
   'StrictIPCIDRValidation',
   // admission and rights
   'MutatingAdmissionPolicy',

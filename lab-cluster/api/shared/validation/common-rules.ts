@@ -25,7 +25,17 @@ export function immutable(errors: Errors, field: string, next: unknown, previous
 /** Adds an error for each message that `rule` returns for `value`. */
 export function follow(errors: Errors, field: string, value: string, rule: (value: string) => readonly string[]): void {
   const problems = rule(value);
-  if (problems.length > 0) errors.push(...problems.map((problem) => invalid(field, value, problem)));
+  if (problems.length > 0) errors.push(...problems.map((problem) => (rule === labelValue ? invalidLabel : invalid)(field, value, problem)));
+}
+
+function invalidLabel(field: string, value: string, detail: string): FieldError {
+  return { ...invalid(field, value, detail), origin: 'label value' };
+}
+
+/** For taints and tolerations, which report all problems of a value as one error. */
+export function validateTaintValue(errors: Errors, field: string, value: string): void {
+  const problems = labelValue(value);
+  if (problems.length > 0) errors.push(invalidLabel(field, value, problems.join(';')));
 }
 
 export function validateLabels(errors: Errors, field: string, labels: Labels | undefined): void {

@@ -4,8 +4,10 @@ import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, booleanColumn, column, nameColumn, NONE } from '../../shared/columns.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, immutable } from '../../shared/validation/common-rules.ts';
 
 export interface CSIDriverSpec {
@@ -18,6 +20,8 @@ export interface CSIDriverSpec {
   readonly requiresRepublish?: boolean;
   readonly seLinuxMount?: boolean;
   readonly nodeAllocatableUpdatePeriodSeconds?: number;
+  readonly serviceAccountTokenInSecrets?: boolean;
+  readonly preventPodSchedulingIfMissing?: boolean;
 }
 
 export interface CSIDriver extends KubeObject {
@@ -39,7 +43,7 @@ export const csiDrivers: Kind<CSIDriver> = defineKind<CSIDriver>({
   unconditionalUpdate: false,
   showsDeleted: true,
   subresources: [],
-  setDefaults: (driver) => {
+  setDefaults: (driver, release) => {
     const spec = writable((driver.spec ??= {}));
     spec.attachRequired ??= true;
     spec.podInfoOnMount ??= false;
@@ -49,17 +53,19 @@ export const csiDrivers: Kind<CSIDriver> = defineKind<CSIDriver>({
     spec.seLinuxMount ??= false;
     for (const request of spec.tokenRequests ?? []) request.audience ??= '';
     if ((spec.volumeLifecycleModes?.length ?? 0) === 0) spec.volumeLifecycleModes = ['Persistent'];
+    driver.spec = withGatedDefaults(spec, release);
   },
-  prepareForCreate: (driver) => dropDisabledFields(driver),
-  prepareForUpdate: (next, previous) => {
-    if (previous.spec.nodeAllocatableUpdatePeriodSeconds === undefined) dropDisabledFields(next);
-    if (deepEqual(next.spec, previous.spec)) return;
+  prepareForCreate: (driver, release) => dropDisabledFields(driver, undefined, release),
+  prepareForUpdate: (next, previous, release) => {
+    dropDisabledFields(next, previous, release);
+    if (deepEqual(next.spec, withGatedDefaults(previous.spec, release))) return;
     // A new driver has no generation until its first update.
     const generation = (previous.metadata.generation ?? 0) + 1;
     next.metadata = { ...next.metadata, generation };
   },
   validate: validateCsiDriver,
   validateUpdate: validateCsiDriverUpdate,
+  warnings: warningsOfCsiDriver,
   columns: [
     nameColumn,
     booleanColumn(
@@ -87,10 +93,26 @@ export const csiDrivers: Kind<CSIDriver> = defineKind<CSIDriver>({
   ],
 });
 
-/** Fields of the feature MutableCSINodeAllocatableCount, which is off in 1.34. */
-function dropDisabledFields(driver: CSIDriver): void {
-  const { nodeAllocatableUpdatePeriodSeconds: _period, ...spec } = driver.spec;
-  writable(driver).spec = writable(spec);
+const GATED_FIELDS = [
+  ['nodeAllocatableUpdatePeriodSeconds', 'MutableCSINodeAllocatableCount'],
+  ['serviceAccountTokenInSecrets', 'CSIServiceAccountTokenSecrets'],
+  ['preventPodSchedulingIfMissing', 'VolumeLimitScaling'],
+] as const;
+
+function dropDisabledFields(driver: CSIDriver, previous: CSIDriver | undefined, release: Release): void {
+  for (const [field, gate] of GATED_FIELDS) if (!release.has(gate)) dropUnlessStored(driver, previous, ['spec', field]);
+}
+
+function withGatedDefaults(spec: CSIDriverSpec, release: Release): CSIDriverSpec {
+  return release.has('VolumeLimitScaling') ? { preventPodSchedulingIfMissing: false, ...spec } : spec;
+}
+
+function warningsOfCsiDriver({ spec }: CSIDriver, previous: CSIDriver | undefined, release: Release): readonly string[] {
+  const hasNewRequests = Boolean(spec.tokenRequests?.length) && !deepEqual(spec.tokenRequests, previous?.spec.tokenRequests);
+  if (!hasNewRequests || spec.serviceAccountTokenInSecrets !== undefined || !release.has('CSIServiceAccountTokenSecrets')) return [];
+  return [
+    'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes',
+  ];
 }
 
 const GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType'];
@@ -109,6 +131,13 @@ function validateCsiDriver({ spec }: CSIDriver): readonly FieldError[] {
   for (const mode of spec.volumeLifecycleModes ?? [])
     if (!LIFECYCLE_MODES.includes(mode)) errors.push(notSupported('spec.volumeLifecycleModes', mode, LIFECYCLE_MODES));
   if (spec.seLinuxMount === undefined) errors.push(required('spec.seLinuxMount'));
+  const { nodeAllocatableUpdatePeriodSeconds: period, serviceAccountTokenInSecrets: inSecrets } = spec;
+  if (period !== undefined && period < 10)
+    errors.push(invalid('spec.nodeAllocatableUpdatePeriodSeconds', period, 'must be greater than or equal to 10 seconds'));
+  if (inSecrets !== undefined && !spec.tokenRequests?.length)
+    errors.push(
+      invalid('spec.serviceAccountTokenInSecrets', inSecrets, 'serviceAccountTokenInSecrets is set but no tokenRequests are specified'),
+    );
   return errors;
 }
 

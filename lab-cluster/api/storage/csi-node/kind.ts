@@ -7,9 +7,11 @@ import { duplicate, type FieldError, invalid, required } from '../../shared/erro
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { qualifiedName } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow, IMMUTABLE, NOT_NEGATIVE } from '../../shared/validation/common-rules.ts';
 
 export interface CSINodeDriver {
@@ -43,10 +45,17 @@ export const csiNodes: Kind<CSINode> = defineKind<CSINode>({
     spec.drivers ??= null;
     for (const driver of spec.drivers ?? []) driver.topologyKeys ??= null;
   },
+  prepareForCreate: dropHealth,
+  prepareForUpdate: dropHealth,
   validate: validateCsiNode,
   validateUpdate: validateCsiNodeUpdate,
   columns: [nameColumn, integerColumn('Drivers', 'The number of drivers on the node.', ({ spec }) => spec.drivers?.length ?? 0), ageColumn],
 });
+
+/** Simplified: the gate CSIVolumeHealth is always off. */
+function dropHealth(node: CSINode): void {
+  dropUnlessStored(node, undefined, ['status', 'storageHealth']);
+}
 
 const MAX_NODE_ID = 256;
 
@@ -75,12 +84,14 @@ function validateNodeDriver(errors: Errors, at: string, driver: CSINodeDriver, n
   }
 }
 
-function validateCsiNodeUpdate(next: CSINode, previous: CSINode): readonly FieldError[] {
+function validateCsiNodeUpdate(next: CSINode, previous: CSINode, release: Release): readonly FieldError[] {
+  const fixed = (driver: CSINodeDriver): object =>
+    release.has('MutableCSINodeAllocatableCount') ? { ...driver, allocatable: undefined } : driver;
   const errors: Errors = [...validateCsiNode(next)];
   for (const before of previous.spec?.drivers ?? []) {
     const after = next.spec?.drivers?.find(({ name }) => name === before.name);
-    if (after !== undefined && !deepEqual(after, before))
-      errors.push(invalid('spec.drivers', internalForm('CSINodeDriver', after), IMMUTABLE));
+    if (after !== undefined && !deepEqual(fixed(after), fixed(before)))
+      errors.push(invalid('spec.drivers', internalForm('CSINodeDriver', fixed(after)), IMMUTABLE));
   }
   return errors;
 }

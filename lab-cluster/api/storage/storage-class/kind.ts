@@ -6,9 +6,11 @@ import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
 import { qualifiedName } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { newestOf } from '../../shared/object/newest.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { type Errors, follow, IMMUTABLE } from '../../shared/validation/common-rules.ts';
+import type { Release } from '../../shared/releases/release.ts';
+import { type Errors, follow, IMMUTABLE, sortedMap } from '../../shared/validation/common-rules.ts';
 import { validateParameters, validateProvisioner } from '../validate-class.ts';
 
 export interface StorageClass extends KubeObject {
@@ -58,7 +60,7 @@ export const storageClasses: Kind<StorageClass> = defineKind<StorageClass>({
   validateUpdate: validateStorageClassUpdate,
   warnings: warningsOfClass,
   columns: [
-    { ...nameColumn, cell: (object) => `${object.metadata.name}${isDefaultClass(object as StorageClass) ? ' (default)' : ''}` },
+    { ...nameColumn, cell: printedName },
     column('Provisioner', 'The provisioner that creates its volumes.', ({ provisioner }) => provisioner ?? ''),
     column('ReclaimPolicy', 'What happens to a volume when its claim is deleted.', ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete'),
     column(
@@ -70,6 +72,12 @@ export const storageClasses: Kind<StorageClass> = defineKind<StorageClass>({
     ageColumn,
   ],
 });
+
+function printedName(one: StorageClass, _dateUs: number, release: Release, listed: readonly StorageClass[] = [one]): string {
+  const isMarked =
+    isDefaultClass(one) && (!release.has('OneDefaultStorageClassInTable') || newestOf(listed.filter(isDefaultClass)) === one);
+  return isMarked ? `${one.metadata.name} (default)` : one.metadata.name;
+}
 
 function warningsOfClass({ allowedTopologies = [] }: StorageClass): readonly string[] {
   return allowedTopologies.flatMap(({ matchLabelExpressions = [] }, index) =>
@@ -126,12 +134,15 @@ function validateTopologies(errors: Errors, topologies: NonNullable<StorageClass
 }
 
 /** Upstream first validates the class like a new one, then the change. */
-function validateStorageClassUpdate(next: StorageClass, previous: StorageClass): readonly FieldError[] {
+function validateStorageClassUpdate(next: StorageClass, previous: StorageClass, release: Release): readonly FieldError[] {
   const errors: Errors = [...validateStorageClass(next)];
-  // For upstream, empty parameters differ from absent ones.
-  if (!deepEqual(next.parameters, previous.parameters)) errors.push(forbidden('parameters', 'updates to parameters are forbidden.'));
-  if (next.provisioner !== previous.provisioner) errors.push(forbidden('provisioner', 'updates to provisioner are forbidden.'));
-  if (next.reclaimPolicy !== previous.reclaimPolicy) errors.push(forbidden('reclaimPolicy', 'updates to reclaimPolicy are forbidden.'));
+  for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
+    if (deepEqual(next[field], previous[field])) continue;
+    const value = field === 'parameters' ? sortedMap(next.parameters) : next[field];
+    errors.push(
+      release.has('DeclarativeWording') ? invalid(field, value, IMMUTABLE) : forbidden(field, `updates to ${field} are forbidden.`),
+    );
+  }
   if (next.volumeBindingMode !== previous.volumeBindingMode)
     errors.push(invalid('volumeBindingMode', next.volumeBindingMode ?? null, IMMUTABLE));
   return errors;

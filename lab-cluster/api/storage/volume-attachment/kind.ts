@@ -9,10 +9,12 @@ import { type FieldError, forbidden, invalid, required, tooLong } from '../../sh
 import { internalForm } from '../../shared/go/internal-form.ts';
 import { dns1123Subdomain } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
+import { dropUnlessStored } from '../../shared/object/gated-fields.ts';
 import { keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { writable } from '../../shared/object/writable.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { type Errors, follow, IMMUTABLE } from '../../shared/validation/common-rules.ts';
 
 export interface VolumeError {
@@ -59,10 +61,11 @@ export const volumeAttachments: Kind<VolumeAttachment> = defineKind<VolumeAttach
     writable(attachment).status = { attached: false };
   },
   prepareForUpdate: keepStatus,
-  prepareForStatusUpdate: (next, previous) => {
+  prepareForStatusUpdate: (next, previous, _now, release) => {
     keepSpec(next, previous);
     keepMetadata(next, previous);
-    dropErrorCodes(next);
+    if (release.has('MutableCSINodeAllocatableCount')) return;
+    for (const error of ['attachError', 'detachError']) dropUnlessStored(next, previous, ['status', error, 'errorCode']);
   },
   validate: validateAttachment,
   validateUpdate: validateAttachmentUpdate,
@@ -76,33 +79,27 @@ export const volumeAttachments: Kind<VolumeAttachment> = defineKind<VolumeAttach
   ],
 });
 
-/** Error codes belong to the feature MutableCSINodeAllocatableCount, which is off by default in 1.34. */
-function dropErrorCodes({ status }: VolumeAttachment): void {
-  const { attachError, detachError } = writable(status);
-  delete attachError?.errorCode;
-  delete detachError?.errorCode;
-}
-
 const MAX_ATTACHMENT_METADATA_BYTES = 256 * 1024;
 const MAX_MESSAGE_BYTES = 1024;
 
-function validateAttachment(attachment: VolumeAttachment): readonly FieldError[] {
+function validateAttachment(attachment: VolumeAttachment, release: Release): readonly FieldError[] {
   const errors: Errors = [];
-  validateAttachmentOfAnyVersion(errors, attachment);
+  validateAttachmentOfAnyVersion(errors, attachment, release);
   // The rules of storage.k8s.io/v1, in addition to those of all versions.
   const { attacher = '', source } = attachment.spec;
-  validateDriverName(errors, 'spec.attacher', attacher);
+  if (!release.has('DeclarativeWording')) validateDriverName(errors, 'spec.attacher', attacher);
   const name = source?.persistentVolumeName;
   if (name !== undefined) follow(errors, 'spec.source.persistentVolumeName', name, dns1123Subdomain);
   return errors;
 }
 
-function validateAttachmentOfAnyVersion(errors: Errors, { spec, status }: VolumeAttachment): void {
+function validateAttachmentOfAnyVersion(errors: Errors, { spec, status }: VolumeAttachment, release: Release): void {
   const { attacher = '', nodeName = '', source = {} } = spec;
-  if (attacher === '') errors.push(required('spec.attacher'));
+  if (release.has('DeclarativeWording')) validateDriverName(errors, 'spec.attacher', attacher);
+  else if (attacher === '') errors.push(required('spec.attacher'));
   validateAttachmentSource(errors, 'spec.source', source);
   follow(errors, 'spec.nodeName', nodeName, dns1123Subdomain);
-  validateAttachmentState(errors, status);
+  validateAttachmentState(errors, status, release);
 }
 
 function validateAttachmentSource(errors: Errors, at: string, source: VolumeAttachment['spec']['source']): void {
@@ -138,20 +135,23 @@ function validateInline(errors: Errors, at: string, spec: PersistentVolumeSpec):
   validateVolumeSpec(errors, at, inline, '');
 }
 
-function validateAttachmentState(errors: Errors, status: VolumeAttachment['status']): void {
+function validateAttachmentState(errors: Errors, status: VolumeAttachment['status'], release: Release): void {
   const { attachmentMetadata, attachError, detachError } = status ?? {};
   let size = 0;
   for (const [key, value] of Object.entries(attachmentMetadata ?? {})) size += utf8Length(key) + utf8Length(value);
   if (size > MAX_ATTACHMENT_METADATA_BYTES) errors.push(tooLong('status.attachmentMetadata', MAX_ATTACHMENT_METADATA_BYTES));
-  // Upstream's message names a different limit than the one that it checks.
-  for (const [field, error] of Object.entries({ attachError, detachError }))
-    if (utf8Length(error?.message ?? '') > MAX_MESSAGE_BYTES)
-      errors.push(tooLong(`status.${field}.message`, MAX_ATTACHMENT_METADATA_BYTES));
+  // In older releases, the message names a different limit than the one that is checked.
+  const named = release.has('AttachmentMessageLimitWording') ? MAX_MESSAGE_BYTES : MAX_ATTACHMENT_METADATA_BYTES;
+  for (const [field, { message = '', errorCode = 0 } = {}] of Object.entries({ attachError, detachError })) {
+    if (utf8Length(message) > MAX_MESSAGE_BYTES) errors.push(tooLong(`status.${field}.message`, named));
+    if (errorCode < 0) errors.push(invalid(`status.${field}.errorCode`, errorCode, 'must be between 0 and 2147483647, inclusive'));
+  }
 }
 
-function validateAttachmentUpdate(next: VolumeAttachment, previous: VolumeAttachment): readonly FieldError[] {
+function validateAttachmentUpdate(next: VolumeAttachment, previous: VolumeAttachment, release: Release): readonly FieldError[] {
   const errors: Errors = [];
-  validateAttachmentOfAnyVersion(errors, next);
+  if (release.has('DeclarativeWording')) errors.push(...validateAttachment(next, release));
+  else validateAttachmentOfAnyVersion(errors, next, release);
   if (!deepEqual(next.spec, previous.spec)) errors.push(invalid('spec', internalForm('VolumeAttachmentSpec', next.spec), IMMUTABLE));
   return errors;
 }

@@ -40,7 +40,7 @@ export function unknownPatchType(request: ApiRequest): Status | undefined {
 
 /** Parses the patch once. The returned function can be called for every attempt, and also returns the errors of the patch. */
 export function readPatch(kind: Kind, request: ApiRequest, level: FieldValidation, release: Release): ApplyPatch {
-  const patch = parsePatch(kind, request, patchTypeOf(request), level);
+  const patch = parsePatch(kind, request, patchTypeOf(request), level, release);
   // Errors of the patch are returned later, because the server first checks whether the object exists.
   if (!patch.ok) return () => patch;
   return inVersion(kind, release, (existing) => applyTo(kind, existing, patch.value, release));
@@ -51,7 +51,7 @@ export function patchTypeOf(request: ApiRequest): string {
   return MEDIA_TYPES.includes(type) ? type : (type.split(';')[0]?.trim() ?? '');
 }
 
-function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldValidation): Result<SentPatch> {
+function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldValidation, release: Release): Result<SentPatch> {
   const refused = (why: string): Result<SentPatch> => ({
     ok: false,
     status: badRequest(type === STRATEGIC_PATCH ? why : `error decoding patch: ${why}`),
@@ -61,9 +61,11 @@ function parsePatch(kind: Kind, request: ApiRequest, type: string, level: FieldV
     const problem = jsonValueProblem(request.body) ?? typeProblem(type, request.body, level);
     return problem === undefined ? { ok: true, value: { type, value: request.body, level, problems: [] } } : refused(problem);
   }
-  if (request.body.length === 0) return refused('unexpected end of JSON input');
+  const unreadable = (why: string): Result<SentPatch> =>
+    release.has('PatchErrorWording') ? { ok: false, status: badRequest('invalid JSON patch') } : refused(why);
+  if (request.body.length === 0) return unreadable('unexpected end of JSON input');
   const body = readPatchBody(request, 'json', kind);
-  if (!body.ok) return body.problem === undefined ? body : refused(body.problem);
+  if (!body.ok) return body.problem === undefined ? body : unreadable(body.problem);
   const { value, duplicates } = body.value;
   const problem = typeProblem(type, value, level);
   if (problem !== undefined) return refused(problem);

@@ -116,27 +116,26 @@ function* createApplied(call: ResourceCall, server: Server, query: WriteQuery, c
 /** Parses the configuration. Repeated keys are reported after all other problems, like upstream. */
 export function readConfiguration(kind: Kind, request: ApiRequest, query: WriteQuery, release: Release): Result<Configuration> {
   const body = readPatchBody(request, 'yaml', kind);
+  const noun = release.has('PatchErrorWording') ? 'patch' : 'YAML';
   if (!body.ok) {
     const { problem, status } = body;
-    return {
-      ok: false,
-      status: problem === undefined ? status : badRequest(`error decoding YAML: error converting YAML to JSON: ${problem}`),
-    };
+    const step = noun === 'patch' ? 'error encoding patch' : 'error decoding YAML: error converting YAML to JSON';
+    return { ok: false, status: problem === undefined ? status : badRequest(`${step}: ${problem}`) };
   }
   const { value, duplicates } = body.value;
   if (value !== null && !isPlainObject(value)) {
     const why = `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type map[string]interface {}`;
-    return { ok: false, status: badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${why}`) };
+    return { ok: false, status: badRequest(`error decoding ${noun}: error unmarshaling JSON: while decoding JSON: ${why}`) };
   }
   const config = value ?? {};
-  const problem = checkConfiguration(kind, config) ?? checkTypes(kind, config, release) ?? strictProblem(duplicates, query);
+  const problem = checkConfiguration(kind, config) ?? checkTypes(kind, config, release) ?? strictProblem(duplicates, query, noun);
   if (problem !== undefined) return { ok: false, status: problem };
   return { ok: true, value: { value: config, warnings: query.fieldValidation === 'Warn' ? duplicates.flatMap(asWarnings) : [] } };
 }
 
-function strictProblem(duplicates: ParsedText['duplicates'], { fieldValidation }: WriteQuery): Status | undefined {
+function strictProblem(duplicates: ParsedText['duplicates'], { fieldValidation }: WriteQuery, noun: string): Status | undefined {
   if (fieldValidation !== 'Strict' || duplicates.length === 0) return undefined;
-  return badRequest(`error strict decoding YAML: error converting YAML to JSON: ${duplicates.join('\n')}`);
+  return badRequest(`error strict decoding ${noun}: error converting YAML to JSON: ${duplicates.join('\n')}`);
 }
 
 function checkConfiguration(kind: Kind, config: Json): Status | undefined {

@@ -17,16 +17,26 @@ export interface DeleteQuery {
   readonly propagationPolicy: 'Orphan' | 'Background' | 'Foreground' | undefined;
   /** True for `orphanDependents: false`, the deprecated way to delete dependants too. */
   readonly deletesDependants: boolean;
+  /** The client wants to delete an object that the server cannot decode. */
+  readonly isUnsafe?: true;
   readonly preconditions: { readonly uid?: string; readonly resourceVersion?: string } | undefined;
 }
 
 const FIELDS = ['kind', 'apiVersion', 'gracePeriodSeconds', 'preconditions', 'orphanDependents', 'propagationPolicy', 'dryRun'] as const;
+export const UNSAFE = 'ignoreStoreReadErrorWithClusterBreakingPotential';
 const POLICIES = ['Foreground', 'Background', 'Orphan'];
 
 /** The scheme of the decoder, as its error names it. It only knows DeleteOptions, in the version of any group. */
 const SCHEME = 'pkg/apis/meta/internalversion/scheme/register.go:27';
 
 export function readDeleteOptions(call: Call): Result<DeleteQuery> {
+  const options = decodeOptions(call);
+  if (options.ok || options.status.code !== 500 || !call.release.has('BadDeleteOptionsAre400')) return options;
+  return { ok: false, status: badRequest(options.status.message ?? '') };
+}
+
+/** Errors of the decoder have the code 500, as in the oldest release. */
+function decodeOptions(call: Call): Result<DeleteQuery> {
   const { request } = call;
   const body = readBody(request, { kind: 'DeleteOptions' });
   if (!body.ok) return body.problem === undefined ? body : { ok: false, status: unreadable(request, body.problem) };
@@ -42,7 +52,6 @@ export function readDeleteOptions(call: Call): Result<DeleteQuery> {
   }
   const options = deleteOptionsOf(value);
   if (options.ok || options.status.code === 422) noteOptions(call, { apiVersion: META_VERSION, ...value, kind: 'DeleteOptions' });
-  // Kubernetes 1.34 answers these decoding errors with code 500, not 400.
   return options.ok || options.status.code !== 400 ? options : { ok: false, status: plainFailure(options.status.message ?? '') };
 }
 
@@ -72,6 +81,7 @@ function fromQuery({ query }: ApiRequest): Result<DeleteQuery> {
     ...(grace.value === undefined ? {} : { gracePeriodSeconds: grace.value }),
     ...(hasQuery(query, 'propagationPolicy') ? { propagationPolicy: policy } : {}),
     dryRun,
+    [UNSAFE]: isSet(query, UNSAFE),
     ...(hasQuery(query, 'orphanDependents') ? { orphanDependents: isSet(query, 'orphanDependents') } : {}),
   });
 }
@@ -101,6 +111,7 @@ export function deleteOptionsOf(given: Readonly<Record<string, unknown>>): Resul
     propagationPolicy: typeof policy === 'string' ? (policy as DeleteQuery['propagationPolicy']) : orphan,
     deletesDependants: orphanDependents === false,
     preconditions: preconditionsOf(preconditions),
+    ...(given[UNSAFE] === true && { isUnsafe: true }),
   };
   return { ok: true, value };
 }

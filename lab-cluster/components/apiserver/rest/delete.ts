@@ -1,12 +1,13 @@
 // Deletes objects: immediately, after a grace period, or when the last finalizer is removed.
 // Models apiserver/pkg/registry/generic/registry/store.go Delete and rest/delete.go BeforeDelete.
+import { invalid } from '../../../api/shared/errors/field-errors.ts';
 import { conflict } from '../../../api/shared/errors/status-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { storedKindOf } from '../../../api/stored-version.ts';
 import type { Now, Task } from '../../../base/sim/sim.ts';
-import { type DeleteQuery, readDeleteOptions, shownOptions } from './delete-options.ts';
+import { type DeleteQuery, readDeleteOptions, shownOptions, UNSAFE } from './delete-options.ts';
 import { admissionEnv, admissionOf, callPlugins } from '../admission/admit.ts';
 import { noteSecret } from '../audit/audit.ts';
 import type { ResourceCall } from '../call.ts';
@@ -15,7 +16,8 @@ import { registryKey } from '../storage/registry-key.ts';
 import { storeDeletion } from '../webhooks/deletion.ts';
 import { hooksOf } from '../write/allocate.ts';
 import { noteStorage } from '../write/store.ts';
-import { parseListQuery } from './options.ts';
+import { parseListQuery, invalidOptions } from './options.ts';
+import { invalidStored } from './preconditions.ts';
 import { type Answer, listAnswer, refusal, select } from './read.ts';
 import type { Server } from '../server-state.ts';
 import type { Attempt, Written } from '../storage/storage.ts';
@@ -23,6 +25,7 @@ import { negotiate, representObject } from './tables.ts';
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
+const DECODABLE = 'unsafe deletion is not allowed because the object is decodable from storage';
 type Meta = { -readonly [Key in keyof ObjectMeta]: ObjectMeta[Key] };
 
 export function* remove(call: ResourceCall, server: Server): Task<Answer> {
@@ -52,10 +55,14 @@ export function* removeCollection(call: ResourceCall, server: Server): Task<Answ
   const { kind } = call.route;
   const form = negotiate(call.request, { kind, shape: 'list' });
   if (!form.ok) return refusal(call, form.status);
-  const query = parseListQuery(kind, call.request.query, false);
+  const query = parseListQuery(kind, call.request.query, false, call.release);
   if (!query.ok) return refusal(call, query.status);
   const options = readDeleteOptions(call);
   if (!options.ok) return refusal(call, options.status);
+  if (isUnsafe(call, options.value)) {
+    const error = invalid(UNSAFE, true, 'is not allowed with DELETECOLLECTION, try again after removing the option');
+    return refusal(call, invalidOptions('DeleteOptions', [error]));
+  }
   warnOfPropagation(call, options.value);
   const selected = yield* select(call, server);
   if (!selected.ok) return refusal(call, selected.status);
@@ -65,6 +72,11 @@ export function* removeCollection(call: ResourceCall, server: Server): Task<Answ
   }
   const { items } = selected.value;
   return listAnswer(call, server, selected.value, { wrote: `The deletion of ${items.length} ${call.route.kind.plural}.` });
+}
+
+/** Simplified: every object counts as decodable, so an unsafe deletion always fails, without a check of rights or other options. */
+function isUnsafe({ release, route }: ResourceCall, options: DeleteQuery): boolean {
+  return options.isUnsafe === true && route.subresource === undefined && release.has('AllowUnsafeMalformedObjectDeletion');
 }
 
 function warnOfPropagation(call: ResourceCall, { propagationPolicy }: DeleteQuery): void {
@@ -79,6 +91,7 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
   const now = { nowUs, calendar };
   let finishing = false;
   const mark = (existing: KubeObject): Attempt => {
+    if (isUnsafe(call, options)) return { type: 'fail', status: invalidStored(kind, existing.metadata, DECODABLE) };
     const problem = checkPreconditions(kind, existing, options) ?? admitDelete(call, server, existing, options);
     if (problem !== undefined) return { type: 'fail', status: problem };
     const step = nextStep(kind, existing, options, now);

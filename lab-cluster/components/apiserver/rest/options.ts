@@ -1,8 +1,10 @@
 // Reads and checks the query parameters of requests: the options of list, create, update and delete.
 // Models apimachinery/pkg/apis/meta/v1/validation and internalversion/validation.
+import { labelMessageIn } from '../../../api/shared/errors/release-wording.ts';
 import { badRequest, invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import { forbidden, goQuote, notSupported, required, type FieldError } from '../../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { parseLabelSelector } from '../../../api/shared/selectors/label-selector-text.ts';
 import { type FieldRequirement, type Requirement, parseFieldSelector } from '../../../api/shared/selectors/selector.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
@@ -79,14 +81,14 @@ export function parseWriteQuery(query: Query, optionsKind: WriteOptionsKind, isA
 }
 
 /** The options of a list, a watch or a deletecollection. Errors come in upstream's order: syntax, rules, labels, versions. */
-export function parseListQuery(kind: Kind, query: Query, watch: boolean): Result<ListQuery> {
+export function parseListQuery(kind: Kind, query: Query, watch: boolean, release = BASE_RELEASE): Result<ListQuery> {
   // Upstream parses numbers before selectors, because it first converts the query to the options of a version.
   const timeout = wholeNumber(query, 'timeoutSeconds');
   if (!timeout.ok) return timeout;
   const limit = wholeNumber(query, 'limit');
   if (!limit.ok) return limit;
   const labels = parseLabelSelector(queryText(query, 'labelSelector'));
-  if (!labels.ok) return { ok: false, status: badRequest(labels.problem) };
+  if (!labels.ok) return { ok: false, status: badRequest(labelMessageIn(release, labels.problem)) };
   const fields = parseFieldSelector(queryText(query, 'fieldSelector'));
   if (!fields.ok) return { ok: false, status: badRequest(fields.problem) };
   const errors = watch ? checkWatchQuery(query) : checkListQuery(query);

@@ -15,10 +15,14 @@ export function otherUid(kind: Kind, { namespace, name, uid: present }: ObjectId
 }
 
 /** The error of the storage for an object that does not meet the preconditions. */
-export function brokenPrecondition(kind: Kind, { namespace, name }: Omit<ObjectId, 'uid'>, which: string, dryRun = false): Status {
+export function brokenPrecondition(kind: Kind, id: Omit<ObjectId, 'uid'>, which: string, dryRun = false): Status {
+  return invalidStored(kind, id, `Precondition failed: ${which}`, dryRun);
+}
+
+/** Models storage.NewInvalidObjError. */
+export function invalidStored(kind: Kind, { namespace, name }: Omit<ObjectId, 'uid'>, why: string, dryRun = false): Status {
   const stored = registryKey(kind, namespace, name);
   // Upstream's storage for dry runs omits the common prefix of all keys.
   const key = dryRun ? stored.replace(/^\/registry/, '') : stored;
-  const mismatch = `Precondition failed: ${which}`;
-  return conflict(kind, name, `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${mismatch}`);
+  return conflict(kind, name, `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`);
 }

@@ -113,7 +113,7 @@ export function* select(call: ResourceCall, server: Server): Task<Result<PageOfO
   const { kind } = call.route;
   const form = negotiate(call.request, { kind, shape: 'list' });
   if (!form.ok) return form;
-  const query = parseListQuery(kind, call.request.query, false);
+  const query = parseListQuery(kind, call.request.query, false, call.release);
   if (!query.ok) return query;
   const { labels, fields, match, resourceVersion } = query.value;
   // The field selector may restrict the list to one namespace.

@@ -174,7 +174,7 @@ function tableOf(kind: Kind, objects: readonly KubeObject[], metadata: object, f
   const inOrder = kind.rowOrder === undefined ? objects : [...objects].sort(kind.rowOrder);
   return tableWith(
     kind,
-    inOrder.map((object) => rowOf(kind, object, form, dateUs, release)),
+    inOrder.map((object) => rowOf(kind, object, form, dateUs, release, objects)),
     metadata,
     form,
     release,
@@ -191,8 +191,8 @@ interface Row {
   readonly object: KubeObject | null;
 }
 
-function rowOf(kind: Kind, object: KubeObject, form: AsTable, dateUs: number, release: Release): Row {
-  const cells = columnsOf(kind, release).map((column) => column.cell(object, dateUs, release));
+function rowOf(kind: Kind, object: KubeObject, form: AsTable, dateUs: number, release: Release, listed?: readonly KubeObject[]): Row {
+  const cells = columnsOf(kind, release).map((column) => column.cell(object, dateUs, release, listed));
   const conditions = kind.rowConditions?.(object) ?? [];
   return { cells, ...(conditions.length === 0 ? {} : { conditions }), object: includedObject(kind, object, form) };
 }

@@ -22,7 +22,7 @@ export function* watch(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace, name } = call.route;
   const form = negotiate(call.request, { kind, shape: 'stream' });
   if (!form.ok) return refusal(call, form.status);
-  const query = parseListQuery(kind, call.request.query, true);
+  const query = parseListQuery(kind, call.request.query, true, call.release);
   if (!query.ok) return refusal(call, query.status);
   const { resourceVersion, sendInitialEvents, bookmarks, timeoutSeconds } = query.value;
   const initial = sendInitialEvents ?? (resourceVersion === undefined || resourceVersion === 0);

@@ -1,11 +1,14 @@
 // pods/binding: stores the scheduler's decision in the pod. Models pkg/registry/core/pod/storage BindingREST.
+import { errorsIn } from '../../../api/shared/errors/release-wording.ts';
 import { badRequest, conflict, notFoundStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
 import { type FieldError, notSupported, printFieldErrors, required } from '../../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { bindings } from '../../../api/core/binding/kind.ts';
+import { dns1123Subdomain } from '../../../api/shared/names/names.ts';
 import type { Condition, KubeObject, ObjectMeta } from '../../../api/shared/object/object.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
+import { follow, validateLabels, validateAnnotations } from '../../../api/shared/validation/common-rules.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { ResourceCall } from '../call.ts';
 import { parseWriteQuery } from '../rest/options.ts';
@@ -67,13 +70,18 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
 }
 
 /** Models ValidatePodBinding. */
-function checkBinding({ route }: ResourceCall, { metadata, target = {} }: Binding): Status | undefined {
+function checkBinding({ route, release }: ResourceCall, { metadata, target = {} }: Binding): Status | undefined {
   if (metadata.name !== route.name) return badRequest('name in URL does not match name in Binding object');
   const errors: FieldError[] = [];
   if ((target.kind ?? '') !== '' && target.kind !== 'Node') errors.push(notSupported('target.kind', target.kind, ['Node', '<empty>']));
   if ((target.name ?? '') === '') errors.push(required('target.name'));
+  if (release.has('BindingValidation')) {
+    if (target.name) follow(errors, 'target.name', target.name, dns1123Subdomain);
+    validateLabels(errors, 'metadata.labels', metadata.labels);
+    validateAnnotations(errors, 'metadata.annotations', metadata.annotations);
+  }
   // Upstream does not convert these errors to a 422.
-  return errors.length === 0 ? undefined : plainFailure(printFieldErrors(errors));
+  return errors.length === 0 ? undefined : plainFailure(printFieldErrors(errorsIn(release, bindings.resource, errors)));
 }
 
 function otherPod(kind: Kind, { metadata }: Pod, binding: Binding): Status | undefined {

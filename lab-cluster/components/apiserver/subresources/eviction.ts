@@ -8,6 +8,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Condition, KubeObject } from '../../../api/shared/object/object.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { userAgentOf } from '../../../api/shared/requests/release.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
@@ -132,7 +133,7 @@ function* spend(call: ResourceCall, server: Server, pod: Pod, name: string, dryR
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     const budget = server.cache.get(podDisruptionBudgets, registryKey(podDisruptionBudgets, namespace, name));
     if (budget === undefined) return notFoundStatus(podDisruptionBudgets, name);
-    const refused = objection(budget);
+    const refused = objection(budget, call.release);
     if (refused !== undefined || dryRun) return refused;
     const now = server.sim.clock.timestamp;
     const disruptedPods = { ...budget.status.disruptedPods, [pod.metadata.name]: now };
@@ -155,12 +156,18 @@ function* spend(call: ResourceCall, server: Server, pod: Pod, name: string, dryR
 }
 
 /** Models checkAndDecrement. */
-function objection({ metadata, status }: PodDisruptionBudget): Status | undefined {
+function objection({ metadata, status }: PodDisruptionBudget, release: Release): Status | undefined {
   const { name, generation = 0 } = metadata;
   if ((status.observedGeneration ?? 0) < generation) return stillProcessed(name);
-  if (status.disruptionsAllowed < 0) return forbiddenStatus(BUDGET, name, 'pdb disruptions allowed is negative');
+  const forbid = (why: string, cause = why): Status => {
+    const plain = forbiddenStatus(BUDGET, name, why);
+    const causes = [budgetCause(`The disruption budget ${name} does not allow evicting pods currently: ${cause}`)];
+    return release.has('EvictionForbiddenCauses') ? { ...plain, details: { ...plain.details, causes } } : plain;
+  };
+  if (status.disruptionsAllowed < 0) return forbid('pdb disruptions allowed is negative');
+  const unconfirmed = 'evictions not confirmed by PDB controller';
   if (Object.keys(status.disruptedPods ?? {}).length > MAX_DISRUPTED)
-    return forbiddenStatus(BUDGET, name, 'DisruptedPods map too big - too many evictions not confirmed by PDB controller');
+    return forbid(`DisruptedPods map too big - too many ${unconfirmed}`, `too many pending ${unconfirmed}`);
   return status.disruptionsAllowed === 0 ? exhausted(name, status) : undefined;
 }
 

@@ -6,6 +6,7 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import { KUBELET_PORT } from '../../../api/core/pod/kubelet-log.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { services } from '../../../api/core/service/kind.ts';
+import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import { badRequest, notFoundStatus, serviceUnavailable } from '../../../api/shared/errors/status-errors.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { Server } from '../server-state.ts';
@@ -58,14 +59,27 @@ function serviceTarget(server: Server, namespace: string, id: string, { scheme, 
     if (declared === undefined) return failed(serviceUnavailable(`no service port ${Number(port)} found for service "${name}"`));
     portName = declared.name ?? '';
   }
-  const found = server.cache.get(endpoints, registryKey(endpoints, namespace, name));
+  const readsSlices = server.release.has('ServiceProxyReadsSlices');
+  const found = readsSlices
+    ? { subsets: subsetsOfSlices(server, namespace, name) }
+    : server.cache.get(endpoints, registryKey(endpoints, namespace, name));
   if (found === undefined) return failed(notFoundStatus(endpoints, name));
   const { subsets = [] } = found;
   if (subsets.length === 0) return failed(serviceUnavailable(`no endpoints available for service "${name}"`));
   const choices = subsets.flatMap((subset) => podsOf(server, subset, portName));
   const choice = choices[choices.length < 2 ? 0 : server.sim.rng.below(choices.length)];
-  if (choice === undefined) return failed(serviceUnavailable(`no endpoints available for service "${id}"`));
+  if (choice === undefined) return failed(serviceUnavailable(`no endpoints available for service "${readsSlices ? name : id}"`));
   return at(scheme, choice.address, choice.port);
+}
+
+function subsetsOfSlices({ cache }: Server, namespace: string, service: string): readonly EndpointSubset[] {
+  const slices = cache.of(endpointSlices).list(namespace, ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service);
+  return slices.map((slice) => ({
+    ports: (slice.ports ?? []).flatMap(({ name = '', port }) => (port === undefined ? [] : [{ name, port }])),
+    addresses: (slice.endpoints ?? []).flatMap(({ addresses: [ip = ''], conditions, targetRef }) =>
+      conditions?.ready === false || targetRef?.namespace !== namespace ? [] : [{ ip, targetRef }],
+    ),
+  }));
 }
 
 /** Only addresses that belong to a pod. So a Service with addresses that its user wrote does not lead to other servers. */

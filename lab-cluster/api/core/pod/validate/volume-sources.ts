@@ -202,7 +202,7 @@ function validateSecretRef(errors: Errors, at: string, source: Source, fields: r
 export function validateDriverName(errors: Errors, at: string, name: string): void {
   if (name === '') errors.push(required(at));
   if (name.length > MAX_DRIVER_NAME) errors.push(tooLong(at, MAX_DRIVER_NAME));
-  for (const problem of dns1123Subdomain(name.toLowerCase())) errors.push(invalid(at, name, problem));
+  for (const problem of dns1123Subdomain(name.toLowerCase())) errors.push({ ...invalid(at, name, problem), origin: 'driver name' });
 }
 
 export function secondSource(errors: Errors, at: string): void {

@@ -25,6 +25,7 @@ export const claimEvaluator: QuotaEvaluator<Claim> = {
   charges: (operation, subresource) => subresource === undefined && (operation === 'CREATE' || operation === 'UPDATE'),
   isInScope: ({ spec }, scope: ScopeRequirement) =>
     scope.scopeName === 'VolumeAttributesClass' && matchesName(spec.volumeAttributesClassName ?? '', scope),
+  releases: (next, previous) => next.spec.volumeAttributesClassName !== previous.spec.volumeAttributesClassName,
 };
 
 function usageOf({ metadata, spec }: Claim): ResourceList {

@@ -38,13 +38,18 @@ export const podEvaluator: QuotaEvaluator<Pod> = {
     if (!isCounted(pod, now)) return { [COUNT]: '1' };
     return usageOfSpec(pod.spec);
   },
-  changesScope: (pod, old) => (pod.spec.activeDeadlineSeconds === undefined) !== (old.spec.activeDeadlineSeconds === undefined),
+  changesScope,
   charges: (operation, subresource) =>
     subresource === undefined ? operation === 'CREATE' : subresource === 'resize' && operation === 'UPDATE',
   objection: mustSpecify,
   isInScope,
-  releases: (next, previous, now) => isResized(next, previous) || (isCounted(previous, now) && !isCounted(next, now)),
+  releases: (next, previous, now) =>
+    isResized(next, previous) || changesScope(next, previous) || (isCounted(previous, now) && !isCounted(next, now)),
 };
+
+function changesScope(next: Pod, previous: Pod): boolean {
+  return (next.spec.activeDeadlineSeconds === undefined) !== (previous.spec.activeDeadlineSeconds === undefined);
+}
 
 /** What a pod uses until it ends. */
 export function usageOfSpec(spec: Pod['spec']): ResourceList {

@@ -37,6 +37,17 @@ export const minor35 = defineMinor({
   },
   changes: [
     // API server
+    'LabelKeyWording', // Errors say "a valid label key", and count the length of labels in bytes.
+    'EmptyDriverNameIsOneError',
+    'ReplicationControllerLongName',
+    'FewerRepeatedUpdateErrors',
+    'RuntimeClassTolerationPath',
+    'ScheduleParserRecovers',
+    'PreferCloseWarning',
+    'QuotaRequestWarning', // A quota allows more requests than limits.
+    'NoSecretsColumn',
+    'BadDeleteOptionsAre400',
+    'CustomNameFormats', // CRDs enforce k8s-short-name and k8s-long-name.
     'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     // pods and nodes
     // controllers and scheduler

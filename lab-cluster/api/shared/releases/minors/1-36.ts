@@ -46,6 +46,15 @@ export const minor36 = defineMinor({
   changes: [
     // API server
     'NewerFieldDescriptions',
+    'AutoscalerV1OmitsZeroValue',
+    'DeclarativeWording', // Errors say "Required value" and "field is immutable" where declarative validation would.
+    'NoRepeatedPolicyAndCSINodeErrors',
+    'InvalidAddressWarning',
+    'ExternalIPsWarning',
+    'JobStartTimeWording',
+    'NodeArchitectureInTable',
+    'DefaultIngressClassInTable',
+    'CustomNumberFormats', // CRDs enforce the ranges of int32, int64 and float.
     // pods and nodes
     // controllers and scheduler
     // devices

@@ -28,7 +28,7 @@ export const minor37 = defineMinor({
     removed: `AnonymousAuthConfigurableEndpoints AnyVolumeDataSource APIServerTracing AuthorizeWithSelectors BtreeWatchCache
       ConsistentListFromCache GangScheduling JobBackoffLimitPerIndex JobPodReplacementPolicy JobSuccessPolicy LogarithmicScaleDown
       OrderedNamespaceDeletion PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PreventStaticPodAPIReferences
-      RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints SidecarContainers
+      RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints SidecarContainers AuthorizeNodeWithSelectors
       StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf StructuredAuthenticationConfiguration
       WorkloadAwarePreemption`,
     'stable on': `ClusterTrustBundle ClusterTrustBundleProjection DRADeviceTaintRules DRADeviceTaints PodCertificateRequest SELinuxMount
@@ -39,6 +39,15 @@ export const minor37 = defineMinor({
   },
   changes: [
     // API server
+    'DeclarativeErrors', // Errors of declarative validation replace the handwritten ones.
+    'StatefulSetNamesImmutableFields',
+    'AttachmentMessageLimitWording',
+    'PatchErrorWording',
+    'BindingValidation',
+    'EvictionForbiddenCauses',
+    'ServiceProxyReadsSlices',
+    'DefinitionColumns',
+    'OneDefaultStorageClassInTable',
     // pods and nodes
     // controllers and scheduler
     // devices
