@@ -38,5 +38,6 @@ test('a saved cluster keeps its version, and the status bar leads to a new one',
     expect(user.window.dialogs.statusBar[1]).toContain(`Kubernetes 1.34.9. Click to start a new cluster with ${NEWEST_RELEASE.minor}`);
     expect(user.transcript).not.toContain('Your settings');
     await user.answers('Change the version', 'Kubernetes 1.36', 'managed', 'Replace Cluster').runs('startPreset');
-    expect(user.tree('kubelab.explorer').description).toBe('v1.36');
+    await user.showsTree('explorer');
+    expect(user.tree('explorer').lines()[0]).toContain('Control plane · v1.36.3');
   }));

@@ -95,8 +95,10 @@ export function createExplorer({ lab, store, picture, notes, addresses, verdicts
     notes.onLoad(() => provider.refreshAll()),
     lab.onState((state) => {
       if (state === null) provider.refreshAll();
-      const version = state?.kubernetes === undefined ? '' : `v${state.kubernetes.minor}`;
-      if (version !== (view.description ?? '')) view.description = version;
+      else if (state.kubernetes?.version !== model.version) {
+        model.version = state.kubernetes?.version;
+        provider.refresh(new Set([controlPlaneId]));
+      }
     }),
   ];
   const all = vscode.Disposable.from(view, provider, components, faults, watching, ...subscriptions);

@@ -100,6 +100,8 @@ export function treeSource(
 const noVerdicts: VerdictSource = { problems: [], problemsOf: () => [], assumptionOf: () => undefined };
 
 export class TreeModel {
+  /** That of the API server. */
+  version: string | undefined;
   readonly #verdicts: VerdictSource;
   readonly #source: TreeSource;
   readonly #faults: () => readonly FaultMark[];
@@ -358,7 +360,7 @@ export class TreeModel {
 
   #sectionRow(section: string): TreeNode {
     if (section === 'faults') return faultsRow(this.#faults().length);
-    if (section === 'control-plane') return controlPlaneRow(this.#controlPlane());
+    if (section === 'control-plane') return controlPlaneRow(this.#controlPlane(), this.version);
     if (section === 'cluster-wide') return this.#counted(clusterWideRow, ({ namespace }) => namespace === undefined);
     return nodesRow(this.#source.list('nodes'));
   }

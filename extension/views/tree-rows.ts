@@ -52,13 +52,13 @@ export function kindRow(plural: string, count: number): TreeNode {
   return { ...plainRow, label, description: String(count), icon: icons[plural] ?? 'symbol-object', open: 'closed', context: 'group' };
 }
 
-export function controlPlaneRow(components: readonly TreeComponent[]): TreeNode {
+export function controlPlaneRow(components: readonly TreeComponent[], version = ''): TreeNode {
   const down = components.filter((component) => !component.up).length;
   const problems = [
     ...(components.some(({ member }) => member?.hasQuorum === false) ? ['no quorum'] : []),
     ...(down === 0 ? [] : [`${countOf(down, 'component')} down`]),
   ];
-  const state = problems.length === 0 ? plainRow : ({ ...plainRow, description: problems.join(', '), health: 'bad' } as const);
+  const state = { ...plainRow, description: problems.join(', ') || version, ...(problems.length > 0 && { health: 'bad' as const }) };
   const context = components.some(({ name }) => name === 'api-load-balancer') ? 'section.replicated' : 'section';
   return { ...state, label: 'Control plane', icon: 'circuit-board', open: 'closed', context };
 }

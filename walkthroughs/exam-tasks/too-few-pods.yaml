@@ -52,7 +52,7 @@ goals:
       kubectl -n <namespace> get resourcequota compute -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
         cmp - /var/tmp/.before
 solution: |
-  kubectl -n <namespace> describe replicaset | grep -i forbidden
+  kubectl -n <namespace> describe replicaset --show-events | grep -i forbidden
   echo compute > /opt/answers/cause.txt
   # A rolling update needs room for one more pod, so end the old pods first.
   kubectl -n <namespace> scale deployment <app> --replicas=0

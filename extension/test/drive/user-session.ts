@@ -12,6 +12,7 @@ import { standIns } from './stand-ins.ts';
 import type { Step } from './step.ts';
 import { twoWindows } from './two-windows.ts';
 import { warnings } from './warnings.ts';
+import { versions } from './versions.ts';
 
 export const userSession: readonly Step[] = [
   ...warnings,
@@ -27,5 +28,6 @@ export const userSession: readonly Step[] = [
   ...preview,
   ...charts,
   ...standIns,
+  ...versions,
   ...consoleErrors,
 ];

@@ -41,7 +41,7 @@ tasks:
         say: You changed the pods. The next pod comes from the Deployment, which still has the fault.
         mistake: kubectl set image pods -l app=shop shop=nginx:1.27
       - when: { requested: delete, resource: pods }
-        say: New pods come from the same template, so they have the same fault. Read their events with `kubectl describe pod`.
+        say: New pods come from the same template, so they have the same fault. Read their events with `kubectl describe pod NAME`.
         mistake: kubectl delete pods -l app=shop --wait=false
       - say: "`kubectl describe pod NAME` ends with the events of the pod."
       - say: Compare the name of the image with `nginx`. `kubectl set image` changes it.

@@ -38,7 +38,7 @@ tasks:
       - when:
           object: deployment/report
           where: object.spec.template.spec.containers[0].resources.requests.memory != '64Mi'
-        say: The event names another resource than memory. Read it with `kubectl describe pod`.
+        say: The event names another resource than memory. Read it with `kubectl describe pod NAME`.
         mistake: kubectl set resources deployment report --requests=memory=16Mi
       - when: { object: deployment/report, where: object.spec.replicas < 2 }
         say: Even one such pod fits on no node. Compare its request with what a node has.

@@ -60,7 +60,7 @@ tasks:
       - when: { object: deployment/app, namespace: team, where: has(object.spec.template.metadata.annotations) }
         say: The new ReplicaSet fails in the same way. Read its events.
         mistake: kubectl rollout restart deployment app -n team
-      - say: "The ReplicaSet creates the pods, so it has the events: `kubectl describe rs -n team`."
+      - say: "The ReplicaSet creates the pods, so it has the events: `kubectl describe rs -n team --show-events`."
       - say: A quota on requests rejects pods that have none. `kubectl set resources` adds them.
     solution: |
       # The quota rejects pods without requests.

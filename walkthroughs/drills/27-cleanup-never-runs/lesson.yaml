@@ -37,7 +37,7 @@ tasks:
         say: The schedule was right. For a run now, use `kubectl create job test --from=cronjob/cleanup`.
         mistake: kubectl patch cronjob cleanup -p '{"spec":{"schedule":"* * * * *"}}'
       - when: { all: [{ object: jobs, condition: Failed }, { object: jobs, condition: Complete, count: 0 }] }
-        say: The run failed, so there is a second fault. `kubectl describe pod` shows it. Repair the CronJob, and create a new Job.
+        say: The run failed, so there is a second fault. `kubectl describe pod NAME` shows it. Repair the CronJob, and create a new Job.
         mistake: kubectl create job test --from=cronjob/cleanup
       - when:
           all:

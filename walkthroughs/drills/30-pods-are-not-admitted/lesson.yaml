@@ -75,7 +75,7 @@ tasks:
           where: has(object.spec.template.metadata.annotations)
         say: The new ReplicaSet fails in the same way. Its events list what the pods lack.
         mistake: kubectl rollout restart deployment audit -n secure
-      - say: "`kubectl describe rs -n secure` lists each violated rule."
+      - say: "`kubectl describe rs -n secure --show-events` lists each violated rule."
       - say: The `securityContext` of the container needs `allowPrivilegeEscalation`, `capabilities`, `runAsNonRoot`, `runAsUser` and `seccompProfile`.
     solution: |
       # The level "restricted" needs all of these settings.

@@ -88,7 +88,7 @@ tasks:
     solution: |
       sed -i 's/^spec:/&\n  revisionHistoryLimit: 3/' web.yaml
       kubectl apply -f web.yaml
-    explanation: The descriptions come from the API server, so they fit its version. The exams use a later Kubernetes than the 1.34 of this course, and `explain` is right there, too. With `--recursive`, it shows all names as a tree.
+    explanation: The descriptions come from the API server, so they fit its version. So `explain` is also right in an exam that uses another Kubernetes than this course. With `--recursive`, it shows all names as a tree.
 
   - title: Print one field
     text: |

@@ -151,7 +151,7 @@ tasks:
       docker build -t registry.lab.example/dana/shop:3 .
       docker push registry.lab.example/dana/shop:3
       kubectl set image deployment/shop shop=registry.lab.example/dana/shop:3
-    explanation: Your login is in `~/.docker/config.json`, on your computer. The node has none, and `kubectl describe pods` shows "no basic auth credentials".
+    explanation: Your login is in `~/.docker/config.json`, on your computer. The node has none, and `kubectl describe pod NAME` shows "no basic auth credentials".
     trace: { object: pods, labels: app=shop }
 
   - title: Give the pod a pull secret
