@@ -9,7 +9,7 @@ import { fillStatus } from './shared/schema/fill-status.ts';
 
 /** Can change `object`. */
 export function prepareForCreate(kind: Kind, object: KubeObject, release: Release, requester?: UserInfo): void {
-  if (kind.custom === undefined) dropDisabledFields(object);
+  if (kind.custom === undefined) dropDisabledFields(object, undefined, release);
   kind.prepareForCreate?.(object, release, requester);
 }
 
@@ -26,7 +26,7 @@ export function prepareForUpdate(
     kind.prepareForStatusUpdate?.(next, previous, now, release);
     return fillStatus(kind, next);
   }
-  if (kind.custom === undefined) dropDisabledFields(next);
+  if (kind.custom === undefined) dropDisabledFields(next, previous, release);
   if (subresource === undefined || subresource === 'scale') kind.prepareForUpdate?.(next, previous, release);
   else kind.subresourceRules?.[subresource]?.prepare(next, previous, now, release);
 }

@@ -89,7 +89,7 @@ function specErrors({ spec }: CertificateSigningRequest, isLegacy: boolean): Err
   const { signerName = '', expirationSeconds } = spec;
   if (signerName === LEGACY_SIGNER && !isLegacy)
     errors.push(invalid('spec.signerName', signerName, 'the legacy signerName is not allowed via this API version'));
-  else addSignerErrors(errors, signerName);
+  else addSignerErrors(errors, 'spec.signerName', signerName);
   if (expirationSeconds !== undefined && expirationSeconds < MIN_SECONDS) {
     const why = 'may not specify a duration less than 600 seconds (10 minutes)';
     errors.push(invalid('spec.expirationSeconds', expirationSeconds, why));
@@ -97,8 +97,7 @@ function specErrors({ spec }: CertificateSigningRequest, isLegacy: boolean): Err
   return errors;
 }
 
-function addSignerErrors(errors: Errors, name: string): void {
-  const at = 'spec.signerName';
+export function addSignerErrors(errors: Errors, at: string, name: string): void {
   if (name === '') return void errors.push(required(at, 'signerName must be provided'));
   const segments = name.split('/');
   const [domain = '', path = ''] = segments;

@@ -62,6 +62,7 @@ function setContainerDefaults(container: Container): void {
   for (const { valueFrom } of draft.env ?? []) {
     if (valueFrom?.fieldRef !== undefined) valueFrom.fieldRef.apiVersion ??= 'v1';
     if (valueFrom?.resourceFieldRef !== undefined) valueFrom.resourceFieldRef.divisor ??= '0';
+    if (valueFrom?.fileKeyRef !== undefined) valueFrom.fileKeyRef.optional ??= false;
   }
   setProbeDefaults(container.livenessProbe);
   setProbeDefaults(container.readinessProbe);
@@ -113,6 +114,7 @@ function setVolumeDefaults(volume: Volume): void {
   }
   setVolumeSourceDefaults(draft);
   setClaimTemplateDefaults(volume);
+  if (draft.image !== undefined) draft.image.pullPolicy ??= pullPolicyOf(draft.image.reference ?? '');
   if (isSourceless(volume)) draft.emptyDir = {};
 }
 
@@ -127,8 +129,6 @@ function setClaimTemplateDefaults(volume: Volume): void {
   const claim = ephemeral?.volumeClaimTemplate;
   if (claim !== undefined) claim.metadata ??= {};
   if (claim?.spec !== undefined) setClaimSpecDefaults(claim.spec);
-  const image = volume['image'] as { reference?: string; pullPolicy?: string } | undefined;
-  if (image !== undefined) image.pullPolicy ??= pullPolicyOf(image.reference ?? '');
 }
 
 function isSourceless(volume: Volume): boolean {

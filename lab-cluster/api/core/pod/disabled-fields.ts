@@ -1,10 +1,12 @@
-// Drops pod fields whose feature gates are off by default in Kubernetes 1.34. As in Kubernetes, the client gets no warning.
-// Models pkg/api/pod/util.go dropDisabledFields and the defaults of the feature gates.
+// Drops pod fields whose feature gates are off, unless the stored object uses them. As in Kubernetes, the client gets no warning.
+// Models pkg/api/pod/util.go dropDisabledFields. Simplified: the fields of gates that the lab does not simulate are always dropped.
 import type { KubeObject } from '../../shared/object/object.ts';
-import { type Writable, writable } from '../../shared/object/writable.ts';
+import { writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Container } from './spec/container.ts';
 import type { PodSpec, PodTemplateSpec } from './spec/pod-spec.ts';
-import type { Volume } from './spec/volume.ts';
+import { allContainers, allows, usesFeature, type WriteRules } from './spec/used-features.ts';
+import type { Volume, VolumeProjection } from './spec/volume.ts';
 import type { ContainerStatus, PodStatus } from './types.ts';
 
 /** The fields in which kinds have their pod templates. */
@@ -13,13 +15,11 @@ interface Templated {
   readonly jobTemplate?: { readonly spec?: { readonly template?: PodTemplateSpec } };
 }
 
-/**
- * Changes `object` only if it has such fields. Upstream keeps a field that the stored object already uses. Here stored objects
- * never have one, because every write passes this function.
- */
-export function dropDisabledFields(object: KubeObject): void {
+/** Changes `object` only if it has such fields. */
+export function dropDisabledFields(object: KubeObject, previous: KubeObject | undefined, release: Release): void {
   const spec = podSpecOf(object);
-  if (spec !== undefined) dropFromSpec(spec);
+  const stored = previous && podSpecOf(previous);
+  if (spec !== undefined && spec !== stored) dropFromSpec(spec, { release, stored });
 }
 
 function podSpecOf(object: KubeObject): PodSpec | undefined {
@@ -28,69 +28,114 @@ function podSpecOf(object: KubeObject): PodSpec | undefined {
   return (spec?.template ?? spec?.jobTemplate?.spec?.template ?? (kind === 'PodTemplate' ? template : undefined))?.spec;
 }
 
-function dropFromSpec(spec: PodSpec): void {
-  // HostnameOverride
-  if (spec.hostnameOverride !== undefined) delete writable(spec).hostnameOverride;
-  const images = new Set((spec.volumes ?? []).filter(isOfImage).map(({ name }) => name));
-  // ImageVolume
-  if (images.size > 0) {
-    const draft = writable(spec);
-    draft.volumes = draft.volumes?.filter(({ name }) => !images.has(name)) ?? [];
-    // Remove the empty list.
-    if (draft.volumes.length === 0) delete draft.volumes;
+/** Parts without the field may be shared and frozen. */
+function drop(part: object | undefined, field: string): void {
+  if (part !== undefined && field in part) delete (part as Record<string, unknown>)[field];
+}
+
+function dropFromSpec(spec: PodSpec, rules: WriteRules): void {
+  if (!allows(rules, 'HostnameOverride')) drop(spec, 'hostnameOverride');
+  // GenericWorkload, EvictionRequestAPI
+  for (const field of ['workloadRef', 'schedulingGroup', 'evictionResponders']) drop(spec, field);
+  if (usesFeature(spec, 'ImageVolume') && !allows(rules, 'ImageVolume')) dropImageVolumes(spec);
+  for (const volume of spec.volumes ?? []) dropFromVolume(volume, rules);
+  const hasRestartRules = allows(rules, 'ContainerRestartRules');
+  const hasEnvFiles = allows(rules, 'EnvFiles');
+  for (const container of allContainers(spec)) {
+    dropFromContainer(container);
+    if (!hasEnvFiles) for (const { valueFrom } of container.env ?? []) drop(valueFrom, 'fileKeyRef');
+    if (hasRestartRules) continue;
+    drop(container, 'restartPolicyRules');
+    const isSidecar = container.restartPolicy === 'Always' && spec.initContainers?.includes(container) === true;
+    if (!isSidecar) drop(container, 'restartPolicy');
   }
-  for (const volume of spec.volumes ?? []) dropProjections(volume);
-  for (const container of spec.containers) dropFromContainer(container, images, false);
-  for (const container of spec.initContainers ?? []) dropFromContainer(container, images, container.restartPolicy === 'Always');
-  for (const container of spec.ephemeralContainers ?? []) dropFromContainer(container, images, false);
 }
 
-function isOfImage(volume: Volume): boolean {
-  return volume['image'] !== undefined;
+function dropImageVolumes(spec: PodSpec): void {
+  const draft = writable(spec);
+  const images = new Set(spec.volumes?.filter(({ image }) => image !== undefined).map(({ name }) => name));
+  draft.volumes = draft.volumes?.filter(({ name }) => !images.has(name)) ?? [];
+  if (draft.volumes.length === 0) delete draft.volumes;
+  for (const container of writable(allContainers(spec))) {
+    if (container.volumeMounts?.some(({ name }) => images.has(name)) !== true) continue;
+    container.volumeMounts = container.volumeMounts.filter(({ name }) => !images.has(name));
+    if (container.volumeMounts.length === 0) delete container.volumeMounts;
+  }
 }
 
-/** ClusterTrustBundleProjection, PodCertificateRequest */
-function dropProjections({ projected }: Volume): void {
-  for (const source of projected?.sources ?? [])
-    for (const field of ['clusterTrustBundle', 'podCertificate']) if (field in source) delete (source as Record<string, unknown>)[field];
+function dropFromVolume(volume: Volume, rules: WriteRules): void {
+  // EmptyDirVolumeMode
+  drop(volume.emptyDir, 'mode');
+  drop(volume.projected, 'defaultUser');
+  dropFileOwners(volume);
+  for (const source of volume.projected?.sources ?? []) {
+    if (source.clusterTrustBundle !== undefined && !allows(rules, 'ClusterTrustBundleProjection')) drop(source, 'clusterTrustBundle');
+    if (source.podCertificate !== undefined && !allows(rules, 'PodCertificateRequest')) drop(source, 'podCertificate');
+    drop(source.serviceAccountToken ?? source.clusterTrustBundle ?? source.podCertificate, 'user');
+    dropFileOwners(source);
+  }
 }
 
-/** Only sidecars can have their own restart policy. For other containers it needs the feature gate ContainerRestartRules. */
-function dropFromContainer(container: Container, images: ReadonlySet<string>, isSidecar: boolean): void {
-  const draft = container as Writable<Container> & { restartPolicyRules?: unknown };
-  if (draft.restartPolicyRules !== undefined) delete draft.restartPolicyRules;
-  if (draft.restartPolicy !== undefined && !isSidecar) delete draft.restartPolicy;
+/** AtomicWriteVolumeUserFields */
+function dropFileOwners({ configMap, secret, downwardAPI }: Volume | VolumeProjection): void {
+  const source = configMap ?? secret ?? downwardAPI;
+  drop(source, 'defaultUser');
+  for (const item of source?.items ?? []) drop(item, 'user');
+}
+
+function dropFromContainer(container: Container): void {
+  const { lifecycle, livenessProbe, readinessProbe, startupProbe, volumeMounts = [] } = container;
   // ContainerStopSignals
-  if (draft.lifecycle?.stopSignal !== undefined) {
-    delete draft.lifecycle.stopSignal;
-    if (Object.keys(draft.lifecycle).length === 0) delete draft.lifecycle;
+  if (lifecycle?.stopSignal !== undefined) {
+    drop(lifecycle, 'stopSignal');
+    if (Object.keys(lifecycle).length === 0) drop(container, 'lifecycle');
   }
-  // EnvFiles
-  for (const { valueFrom } of draft.env ?? []) if (valueFrom?.fileKeyRef !== undefined) delete valueFrom.fileKeyRef;
-  if (images.size === 0 || draft.volumeMounts === undefined) return;
-  draft.volumeMounts = draft.volumeMounts.filter(({ name }) => !images.has(name));
-  if (draft.volumeMounts.length === 0) delete draft.volumeMounts;
+  // H2CContainerProbe, GRPCContainerProbeTLS
+  for (const handler of [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]) {
+    drop(handler?.httpGet, 'protocol');
+    if (handler !== undefined && 'grpc' in handler) drop(handler.grpc, 'mode');
+  }
+  // VolumeBindMountOptions
+  for (const mount of volumeMounts) drop(mount, 'bindMountOptions');
 }
 
-/**
- * Removes the status fields of DRAExtendedResource and ResourceHealthStatus, which are off. Returns the same object if there are
- * none.
- */
-export function withoutDisabledStatus(status: PodStatus): PodStatus {
-  let result = status;
-  if ('extendedResourceClaimStatus' in status) {
-    const { extendedResourceClaimStatus: _, ...others }: PodStatus & { readonly extendedResourceClaimStatus: unknown } = status;
-    result = others;
-  }
-  for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const) {
+const STATUS_LISTS = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const;
+
+/** Returns the same object if it has no such fields. */
+export function withoutDisabledStatus(status: PodStatus, stored: PodStatus, release: Release): PodStatus {
+  // DRANodeAllocatableResources, CSIVolumeHealth
+  let result = without(without(status, 'nodeAllocatableResourceClaimStatuses'), 'volumeHealth');
+  if (!release.has('DRAExtendedResource') && stored.extendedResourceClaimStatus === undefined)
+    result = without(result, 'extendedResourceClaimStatus');
+  if (!release.has('InPlacePodLevelResourcesVerticalScaling') && (stored.resources ?? stored.allocatedResources) === undefined)
+    result = without(without(result, 'resources'), 'allocatedResources');
+  for (const list of STATUS_LISTS) {
+    if (result[list]?.some(hasDigests) === true) result = { ...result, [list]: result[list].map(withoutDigests) };
     const statuses = result[list];
-    if (statuses?.some((one) => 'allocatedResourcesStatus' in one) === true)
-      result = { ...result, [list]: statuses.map(withoutResourceHealth) };
+    if (statuses?.some(hasHealth) !== true || release.has('ResourceHealthStatus')) continue;
+    if (!STATUS_LISTS.some((each) => stored[each]?.some(hasHealth)))
+      result = { ...result, [list]: statuses.map((one) => without(one, 'allocatedResourcesStatus')) };
   }
   return result;
 }
 
-function withoutResourceHealth(status: ContainerStatus): ContainerStatus {
-  const { allocatedResourcesStatus: _, ...others }: ContainerStatus & { readonly allocatedResourcesStatus?: unknown } = status;
-  return others;
+function hasHealth(status: ContainerStatus): boolean {
+  return 'allocatedResourcesStatus' in status;
+}
+
+/** ImageVolumeWithDigest */
+function hasDigests({ volumeMounts }: ContainerStatus): boolean {
+  return volumeMounts?.some((mount) => 'volumeStatus' in (mount as object)) === true;
+}
+
+function withoutDigests(status: ContainerStatus): ContainerStatus {
+  const volumeMounts = status.volumeMounts?.map((mount) => without(mount as object, 'volumeStatus'));
+  return volumeMounts === undefined ? status : { ...status, volumeMounts };
+}
+
+function without<T extends object>(part: T, field: string): T {
+  if (!(field in part)) return part;
+  const copy = { ...part };
+  drop(copy, field);
+  return copy;
 }

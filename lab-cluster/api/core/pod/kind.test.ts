@@ -1,8 +1,9 @@
 // Tests how the server changes and validates pods before it stores them: at creation, on updates, and in status reports of kubelets.
+import { pods } from './kind.ts';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type AdmissionLab, admissionLab, container, path, refusalOf } from '../../../testing/fixtures/admission-lab.ts';
 import type { ApiResponse } from '../../shared/requests/request.ts';
-import type { Pod, PodStatus } from './types.ts';
+import type { Pod, PodStatus, PodPhase } from './types.ts';
 
 function created(lab: AdmissionLab, spec: object, metadata?: object): Pod {
   const answer = lab.createPod(spec, metadata);
@@ -163,7 +164,7 @@ describe('a status report with an invalid value', () => {
     ],
     [
       { conditions: [{ type: 'a b', status: 'True' }] },
-      /^Pod "p" is invalid: metadata\.conditions\[0\]\.Type: Invalid value: "a b": name part must/,
+      /^Pod "p" is invalid: status\.conditions\[0\]\.Type: Invalid value: "a b": name part must/,
     ],
   ])('is rejected: %j', (status, rule) => {
     if (typeof rule === 'string') expect(refusal(status)).toBe(`Pod "p" is invalid: ${rule}`);
@@ -227,4 +228,18 @@ describe('a running pod', () => {
     const answer = lab.patch(path('pods', 'p'), { spec: { restartPolicy: 'Never' } }, 'strategic');
     expect(refusalOf(answer)).toContain('"RestartPolicy": "Never"');
   });
+});
+
+const podIn = (phase: PodPhase, spec: Partial<Pod['spec']> = {}): Pod =>
+  ({ spec: { containers: [], ...spec }, status: { phase } }) as unknown as Pod;
+
+it('a pod is deleted after its grace period, or at once if it has no node or has finished', () => {
+  const grace = pods.deletionGraceSeconds;
+  const scheduled = podIn('Running', { nodeName: 'node-1', terminationGracePeriodSeconds: 12 });
+  expect(grace?.(scheduled, undefined)).toBe(12);
+  expect(grace?.(scheduled, 3)).toBe(3);
+  expect(grace?.(scheduled, 0)).toBe(0);
+  expect(grace?.(scheduled, -1)).toBe(1);
+  expect(grace?.(podIn('Pending'), undefined)).toBe(0);
+  expect(grace?.(podIn('Failed', { nodeName: 'node-1' }), undefined)).toBe(0);
 });

@@ -4,6 +4,7 @@ import { warningsOfIp } from '../../shared/addresses/ip.ts';
 import { ageColumn, column, nameColumn, NONE, wideColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { Editable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { warningsOfAppArmor } from './app-armor-annotations.ts';
 import { setPodDefaults } from './defaults.ts';
 import { withoutDisabledStatus } from './disabled-fields.ts';
@@ -59,7 +60,10 @@ export const pods: Kind<Pod> = defineKind<Pod>({
       prepare: (next, previous) => replaceSpec(next, previous, withEphemeral(next.spec, previous.spec)),
       validate: validateEphemeralUpdate,
     },
-    resize: { prepare: (next, previous) => replaceSpec(next, previous, resizedSpec(next.spec, previous.spec)), validate: validateResize },
+    resize: {
+      prepare: (next, previous, _, release) => replaceSpec(next, previous, resizedSpec(next.spec, previous.spec, release)),
+      validate: validateResize,
+    },
   },
   arrivalWarnings: warningsOfAppArmor,
   warnings: warningsOfNewPod,
@@ -67,7 +71,7 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   columns: [
     nameColumn,
     column('Ready', 'Ready containers, of all containers.', printedReadiness),
-    column('Status', 'The state of the pod and its containers, or why they do not run.', printedStatus),
+    column('Status', 'The state of the pod and its containers, or why they do not run.', (pod, _, release) => printedStatus(pod, release)),
     column('Restarts', 'How often containers were restarted, and when the last time.', printedRestarts),
     ageColumn,
     wideColumn(
@@ -115,7 +119,7 @@ function graceSeconds(pod: Pod, asked: number | undefined): number {
  * An update of the status must not change the spec, the deletion time or the owners. Fields that old kubelets do not know keep
  * their values.
  */
-function prepareStatus(next: Editable<Pod>, previous: Pod): void {
+function prepareStatus(next: Editable<Pod>, previous: Pod, _now: string, release: Release): void {
   next.spec = previous.spec;
   const { ownerReferences, deletionTimestamp } = previous.metadata;
   if (next.metadata.ownerReferences !== ownerReferences || next.metadata.deletionTimestamp !== deletionTimestamp) {
@@ -128,7 +132,11 @@ function prepareStatus(next: Editable<Pod>, previous: Pod): void {
   if (!next.status.observedGeneration && observedGeneration !== undefined) next.status = { ...next.status, observedGeneration };
   const conditions = keepObservedGenerations(next.status.conditions, previous.status.conditions);
   if (conditions !== next.status.conditions) next.status = { ...next.status, ...(conditions === undefined ? {} : { conditions }) };
-  next.status = withoutDisabledStatus(next.status);
+  if (release.has('PodStatusKeepsClaims'))
+    for (const field of ['resourceClaimStatuses', 'extendedResourceClaimStatus'] as const)
+      if (next.status[field] === undefined && previous.status[field] !== undefined)
+        next.status = { ...next.status, [field]: previous.status[field] };
+  next.status = withoutDisabledStatus(next.status, previous.status, release);
 }
 
 type Conditions = PodStatus['conditions'];

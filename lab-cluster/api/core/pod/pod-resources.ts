@@ -2,6 +2,7 @@
 // Models staging/src/k8s.io/component-helpers/resource and pkg/apis/core/v1/helper/qos.
 import { milliValue } from '../../shared/quantities/quantity.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Container } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { QosClass } from './types.ts';
@@ -65,15 +66,20 @@ function raise(total: Record<string, number>, other: MilliResources): void {
  * Guaranteed if every container has limits for cpu and memory and requests the same amounts. BestEffort if no container has any
  * of them. Pod-level resources, if set, decide alone.
  */
-export function qosClassOf(spec: PodSpec): QosClass {
+export function qosClassOf(spec: PodSpec, release?: Release): QosClass {
+  const isOfPod = spec.resources !== undefined && (hasPodResources(spec) || release?.has('EmptyPodResourcesIgnoredForQos') !== true);
   let any = false;
   let guaranteed = true;
   const containers = spec.initContainers === undefined ? spec.containers : [...spec.containers, ...spec.initContainers];
-  for (const container of spec.resources === undefined ? containers : [spec]) {
+  for (const container of isOfPod ? [spec] : containers) {
     if (hasAnyResources(container)) any = true;
     if (!isGuaranteed(container)) guaranteed = false;
   }
   return !any ? 'BestEffort' : guaranteed ? 'Guaranteed' : 'Burstable';
+}
+
+export function hasPodResources({ resources }: PodSpec): boolean {
+  return Object.keys({ ...resources?.requests, ...resources?.limits }).length > 0;
 }
 
 function hasAnyResources({ resources }: Pick<Container, 'resources'>): boolean {

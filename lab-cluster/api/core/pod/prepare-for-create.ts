@@ -3,6 +3,7 @@
 import { beginGeneration } from '../../shared/object/generation-and-status.ts';
 import type { Condition } from '../../shared/object/object.ts';
 import { type Editable, writable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '../../shared/selectors/label-selector.ts';
 import { applyAppArmorAnnotations } from './app-armor-annotations.ts';
 import { qosClassOf } from './pod-resources.ts';
@@ -12,9 +13,9 @@ import type { Pod } from './types.ts';
 type Labels = Readonly<Record<string, string>>;
 
 /** Changes `pod`, so callers must pass their own copy. */
-export function preparePod(pod: Editable<Pod>): void {
+export function preparePod(pod: Editable<Pod>, release: Release): void {
   beginGeneration(pod);
-  pod.status = { phase: 'Pending', qosClass: qosClassOf(pod.spec), ...conditionsOf(pod) };
+  pod.status = { phase: 'Pending', qosClass: qosClassOf(pod.spec, release), ...conditionsOf(pod) };
   completeAffinity(pod);
   for (const { labelSelector, matchLabelKeys } of pod.spec.topologySpreadConstraints ?? [])
     complete(labelSelector, matchLabelKeys, 'In', pod.metadata.labels);

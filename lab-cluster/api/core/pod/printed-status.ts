@@ -1,6 +1,7 @@
 // The columns READY, STATUS and RESTARTS of `kubectl get pods`. Tables, tree view and cluster view all use these functions.
 // Models pkg/printers/internalversion/printers.go printPod.
 import { dateOf } from '../../../base/sim/calendar.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { ageOf } from '../../shared/time/age.ts';
 import { isPodReady, podCondition } from './readiness.ts';
 import type { Container } from './spec/container.ts';
@@ -22,13 +23,13 @@ export function printedReadiness(pod: Pod): string {
 }
 
 /** For example `Running`, `CrashLoopBackOff`, `Init:0/1` or `Terminating`. */
-export function printedStatus(pod: Pod): string {
+export function printedStatus(pod: Pod, release?: Release): string {
   const { status } = pod;
   let word: string = status.reason || status.phase || '';
   if (podCondition(pod, 'PodScheduled')?.reason === 'SchedulingGated') word = 'SchedulingGated';
   const initializing = initProgress(pod).word;
   if (initializing !== undefined) word = initializing;
-  if (initializing === undefined || isInitialized(pod)) word = containersWord(pod, word);
+  if (initializing === undefined || isInitialized(pod)) word = containersWord(pod, word, release);
   if (pod.metadata.deletionTimestamp === undefined) return word;
   if (status.reason === 'NodeLost') return 'Unknown';
   return status.phase === 'Succeeded' || status.phase === 'Failed' ? word : 'Terminating';
@@ -62,7 +63,7 @@ function isUp({ started, state }: ContainerStatus): boolean {
   return started === true && state?.terminated?.exitCode !== 0;
 }
 
-function containersWord(pod: Pod, before: string): string {
+function containersWord(pod: Pod, before: string, release: Release | undefined): string {
   let word = before;
   let running = false;
   const statuses = pod.status.containerStatuses ?? [];
@@ -73,8 +74,11 @@ function containersWord(pod: Pod, before: string): string {
     else if (terminated !== undefined) word = terminated.reason || exitWord(terminated);
     else if (one.ready && one.state?.running !== undefined) running = true;
   }
-  if (word === 'Completed' && running) return isPodReady(pod) ? 'Running' : 'NotReady';
-  return word;
+  if (word !== 'Completed') return word;
+  if (running && isPodReady(pod)) return 'Running';
+  const failure = statuses.find(({ state }) => state?.terminated?.exitCode)?.state?.terminated;
+  if (failure !== undefined && release?.has('PodStatusColumnShowsFailure') === true) return failure.reason || exitWord(failure);
+  return running ? 'NotReady' : word;
 }
 
 function exitWord({ signal, exitCode }: { readonly signal?: number; readonly exitCode: number }): string {

@@ -2,6 +2,7 @@
 // Models pkg/registry/core/pod/strategy.go dropNonResizeUpdates and dropNonEphemeralContainerUpdates.
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { Editable } from '../../shared/object/writable.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Container } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { Pod } from './types.ts';
@@ -10,12 +11,14 @@ import type { Pod } from './types.ts';
  * The stored spec with the new resources. If containers were added, removed or reordered, returns the new ones unchanged, so that
  * validation rejects them.
  */
-export function resizedSpec(next: PodSpec, previous: PodSpec): PodSpec {
+export function resizedSpec(next: PodSpec, previous: PodSpec, release: Release): PodSpec {
   const { containers, initContainers = [] } = next;
   const before = previous.initContainers ?? [];
   if (containers.length !== previous.containers.length || initContainers.length !== before.length) return next;
+  const { resources: _, ...rest } = previous;
+  const { resources } = next;
   return {
-    ...previous,
+    ...(release.has('InPlacePodLevelResourcesVerticalScaling') ? { ...rest, ...(resources && { resources }) } : previous),
     containers: resized(containers, previous.containers),
     ...(previous.initContainers === undefined ? {} : { initContainers: resized(initContainers, before) }),
   };

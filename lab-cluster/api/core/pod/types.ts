@@ -1,6 +1,6 @@
 // The fields of a Pod.
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
-import type { ResourceList } from '../../shared/quantities/resource-list.ts';
+import type { ResourceList, ResourceRequirements } from '../../shared/quantities/resource-list.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
@@ -35,6 +35,10 @@ export interface ContainerStatus {
   readonly containerID?: string;
   readonly allocatedResources?: ResourceList;
   readonly resources?: unknown;
+  readonly allocatedResourcesStatus?: readonly {
+    readonly name?: string;
+    readonly resources?: readonly { readonly resourceID?: string; readonly health?: string; readonly message?: string }[];
+  }[];
   readonly volumeMounts?: readonly unknown[];
   readonly user?: { readonly linux?: { readonly uid?: number; readonly gid?: number; readonly supplementalGroups?: readonly number[] } };
 }
@@ -53,9 +57,15 @@ export interface PodStatus {
   readonly initContainerStatuses?: readonly ContainerStatus[];
   readonly containerStatuses?: readonly ContainerStatus[];
   readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
+  readonly allocatedResources?: ResourceList;
+  readonly resources?: ResourceRequirements;
   readonly qosClass?: QosClass;
   readonly observedGeneration?: number;
   readonly resourceClaimStatuses?: readonly { readonly name?: string; readonly resourceClaimName?: string }[];
+  readonly extendedResourceClaimStatus?: {
+    readonly resourceClaimName: string;
+    readonly requestMappings: readonly { readonly containerName: string; readonly resourceName: string; readonly requestName: string }[];
+  };
 }
 
 export interface Pod extends KubeObject {

@@ -19,6 +19,19 @@ export const SIMULATED_GATES = [
   // admission and rights
   'MutatingAdmissionPolicy',
   // pods and nodes
+  'ClearingNominatedNodeNameAfterBinding',
+  'ClusterTrustBundleProjection',
+  'ContainerRestartRules',
+  'DRAExtendedResource',
+  'EnvFiles',
+  'HostnameOverride',
+  'InPlacePodLevelResourcesVerticalScaling',
+  'InPlacePodVerticalScalingInitContainers',
+  'NodeDeclaredFeatures',
+  'PodCertificateRequest',
+  'ResourceHealthStatus',
+  'RestartAllContainersOnContainerExits',
+  'SELinuxMount',
   'ImageVolume',
   // controllers and scheduler
   'HPAConfigurableTolerance',

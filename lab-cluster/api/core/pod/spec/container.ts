@@ -17,6 +17,7 @@ export interface Container {
   readonly resources?: ResourceRequirements;
   readonly resizePolicy?: readonly { readonly resourceName: string; readonly restartPolicy: string }[];
   readonly restartPolicy?: 'Always' | 'OnFailure' | 'Never';
+  readonly restartPolicyRules?: readonly RestartRule[];
   readonly volumeMounts?: readonly VolumeMount[];
   readonly volumeDevices?: readonly { readonly name: string; readonly devicePath: string }[];
   readonly livenessProbe?: Probe;
@@ -30,6 +31,11 @@ export interface Container {
   readonly stdin?: boolean;
   readonly stdinOnce?: boolean;
   readonly tty?: boolean;
+}
+
+export interface RestartRule {
+  readonly action?: 'Restart' | 'RestartAllContainers';
+  readonly exitCodes?: { readonly operator?: 'In' | 'NotIn'; readonly values?: readonly number[] };
 }
 
 /** A container for debugging, which a client adds to a running pod. */
@@ -57,7 +63,14 @@ export interface EnvVarSource {
   readonly resourceFieldRef?: { readonly containerName?: string; readonly resource: string; readonly divisor?: string };
   readonly configMapKeyRef?: KeySelector;
   readonly secretKeyRef?: KeySelector;
-  readonly fileKeyRef?: unknown;
+  readonly fileKeyRef?: FileKeySelector;
+}
+
+export interface FileKeySelector {
+  readonly volumeName: string;
+  readonly path: string;
+  readonly key: string;
+  readonly optional?: boolean;
 }
 
 export interface KeySelector {

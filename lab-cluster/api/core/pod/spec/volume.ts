@@ -1,4 +1,5 @@
 // The fields of a pod's volumes. Each volume has exactly one source.
+import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
 
 export interface KeyToPath {
   readonly key: string;
@@ -32,6 +33,26 @@ export interface VolumeProjection {
   readonly secret?: { readonly name?: string; readonly items?: readonly KeyToPath[]; readonly optional?: boolean };
   readonly downwardAPI?: { readonly items?: readonly DownwardAPIItem[] };
   readonly serviceAccountToken?: { readonly path: string; readonly audience?: string; readonly expirationSeconds?: number };
+  readonly clusterTrustBundle?: TrustBundleProjection;
+  readonly podCertificate?: CertificateProjection;
+}
+
+export interface TrustBundleProjection {
+  readonly name?: string;
+  readonly signerName?: string;
+  readonly labelSelector?: LabelSelector;
+  readonly optional?: boolean;
+  readonly path?: string;
+}
+
+export interface CertificateProjection {
+  readonly signerName?: string;
+  readonly keyType?: string;
+  readonly maxExpirationSeconds?: number;
+  readonly credentialBundlePath?: string;
+  readonly keyPath?: string;
+  readonly certificateChainPath?: string;
+  readonly userAnnotations?: Readonly<Record<string, string>>;
 }
 
 /** Sources that the lab does not use have no types here. The schema still checks their fields. */
@@ -46,5 +67,6 @@ export interface Volume {
   readonly projected?: { readonly sources?: readonly VolumeProjection[] | null; readonly defaultMode?: number };
   readonly persistentVolumeClaim?: { readonly claimName: string; readonly readOnly?: boolean };
   readonly nfs?: { readonly server: string; readonly path: string; readonly readOnly?: boolean };
+  readonly image?: { readonly reference?: string; readonly pullPolicy?: 'Always' | 'IfNotPresent' | 'Never' };
   readonly [source: string]: unknown;
 }

@@ -1,6 +1,7 @@
 // Validation that all kinds with a pod template share. Models pkg/apis/apps/validation/validation.go.
 import { forbidden, invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
 import { labelValue, qualifiedName } from '../../../shared/names/names.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
 import { isEmptySelector, matchesSelector } from '../../../shared/selectors/selector.ts';
 import { type Errors, printedLabelSelector, sortedMap, validateSelector } from '../../../shared/validation/common-rules.ts';
@@ -9,7 +10,13 @@ import { validatePodTemplate } from '../validate/pod.ts';
 
 const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'];
 
-export function validateSelectorAndTemplate(errors: Errors, selector: LabelSelector | undefined, template: PodTemplateSpec): void {
+export function validateSelectorAndTemplate(
+  errors: Errors,
+  selector: LabelSelector | undefined,
+  template: PodTemplateSpec,
+  release: Release,
+  stored?: PodTemplateSpec,
+): void {
   if (selector === undefined) {
     errors.push(required('spec.selector'));
   } else {
@@ -25,7 +32,7 @@ export function validateSelectorAndTemplate(errors: Errors, selector: LabelSelec
   if (!matchesSelector(selector, labels)) {
     errors.push(invalid('spec.template.metadata.labels', sortedMap(labels), '`selector` does not match template `labels`'));
   }
-  validatePodTemplate(errors, 'spec.template', template);
+  validatePodTemplate(errors, 'spec.template', template, release, stored);
   validateEndless(errors, template, 'ReplicaSet');
 }
 

@@ -26,7 +26,7 @@ export function validateResources(errors: Errors, at: string, requirements: Reso
 
 /** For the pod-level resources, which allow fewer resources and no claims. */
 export function validatePodLevelResources(errors: Errors, at: string, requirements: ResourceRequirements): void {
-  if (requirements.claims !== undefined) errors.push(forbidden(`${at}.claims`, 'claims cannot be set for Resources at pod-level'));
+  if (requirements.claims !== undefined) errors.push(forbidden(`${at}.claims`, 'claims may not be set for Resources at pod-level'));
   validateRequirements(errors, at, requirements, validatePodResource);
 }
 

@@ -8,6 +8,7 @@ import { validateResources } from './container-resources.ts';
 import { validateEnv, validateEnvFrom } from './environment.ts';
 import type { PodContext } from './pod-context.ts';
 import { validateLifecycle, validateLivenessProbe, validateReadinessProbe } from './probes.ts';
+import { validateInitRestartRules, validateRestartRules } from './restart-rules.ts';
 import { validateSecurityContext } from './security-context.ts';
 import { validateDevices, validateMounts } from './volume-mounts.ts';
 
@@ -30,6 +31,7 @@ export function validateContainers(errors: Errors, at: string, containers: reado
     if (names.has(container.name)) errors.push(duplicate(`${here}.name`, container.name));
     names.add(container.name);
     validateLifeOf(errors, here, container, podContext);
+    validateRestartRules(errors, here, container, podContext);
   }
   validateHostPorts(errors, at, containers);
 }
@@ -52,6 +54,7 @@ export function validateInitContainers(
   for (const [index, container] of inits.entries()) {
     const here = `${at}[${index}]`;
     validateContainer(errors, here, container, podContext);
+    validateInitRestartRules(errors, here, container, podContext);
     const sidecar = container.restartPolicy === 'Always';
     if (names.has(container.name)) errors.push(duplicate(`${here}.name`, container.name));
     else if (container.name) names.add(container.name);
@@ -66,7 +69,17 @@ export function validateInitContainers(
         errors.push(forbidden(`${here}.${field}`, 'may not be set for init containers without restartPolicy=Always'));
       }
     }
+    if (container.resizePolicy !== undefined) validateInitResizePolicy(errors, `${here}.resizePolicy`, container, podContext);
   }
+}
+
+function validateInitResizePolicy(errors: Errors, at: string, { resizePolicy = [] }: Container, { release, stored }: PodContext): void {
+  const restartsToResize = (init: Container): boolean =>
+    init.restartPolicy !== 'Always' && init.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer') === true;
+  if (!release.has('InitContainerResizePolicyChecked') || stored?.initContainers?.some(restartsToResize)) return;
+  const rule = "must not be set to 'RestartContainer' for non-sidecar initContainers";
+  for (const [index, { restartPolicy }] of resizePolicy.entries())
+    if (restartPolicy === 'RestartContainer') errors.push(invalid(`${at}[${index}].restartPolicy`, restartPolicy, rule));
 }
 
 /** The rules for all types of containers. Models validateContainerCommon. */
@@ -80,16 +93,20 @@ export function validateContainer(errors: Errors, at: string, container: Contain
     errors.push(notSupported(`${at}.terminationMessagePolicy`, terminationMessagePolicy, MESSAGE_POLICIES));
   }
   if (container.ports !== undefined) validatePorts(errors, `${at}.ports`, container.ports);
-  if (container.env !== undefined) validateEnv(errors, `${at}.env`, container.env);
+  if (container.env !== undefined) validateEnv(errors, `${at}.env`, container.env, podContext);
   if (container.envFrom !== undefined) validateEnvFrom(errors, `${at}.envFrom`, container.envFrom);
   if (container.volumeMounts !== undefined) validateMounts(errors, `${at}.volumeMounts`, container, podContext.volumes);
   if (container.volumeDevices !== undefined) validateDevices(errors, `${at}.volumeDevices`, container, podContext.volumes);
-  if (imagePullPolicy === '') errors.push(required(`${at}.imagePullPolicy`));
-  else if (!PULL_POLICIES.includes(imagePullPolicy)) errors.push(notSupported(`${at}.imagePullPolicy`, imagePullPolicy, PULL_POLICIES));
+  validatePullPolicy(errors, `${at}.imagePullPolicy`, imagePullPolicy);
   if (container.resources !== undefined) validateResources(errors, `${at}.resources`, container.resources, podContext.claims);
   if (container.resizePolicy !== undefined) validateResizePolicy(errors, `${at}.resizePolicy`, container.resizePolicy, podContext);
   if (container.securityContext !== undefined)
     validateSecurityContext(errors, `${at}.securityContext`, container.securityContext, podContext.hostUsers);
+}
+
+export function validatePullPolicy(errors: Errors, at: string, policy: string): void {
+  if (policy === '') errors.push(required(at));
+  else if (!PULL_POLICIES.includes(policy)) errors.push(notSupported(at, policy, PULL_POLICIES));
 }
 
 function validatePorts(errors: Errors, at: string, ports: readonly ContainerPort[]): void {
@@ -131,8 +148,9 @@ function validateResizePolicy(
   errors: Errors,
   at: string,
   policies: NonNullable<Container['resizePolicy']>,
-  { restartPolicy: ofPod }: PodContext,
+  { restartPolicy: ofPod, release }: PodContext,
 ): void {
+  const field = release.has('InitContainerResizePolicyChecked') ? 'pod `restartPolicy`' : '`restartPolicy`';
   const seen = new Set<string>();
   for (const [index, { resourceName = '', restartPolicy = '' }] of policies.entries()) {
     if (seen.has(resourceName)) errors.push(duplicate(`${at}[${index}]`, resourceName));
@@ -142,6 +160,6 @@ function validateResizePolicy(
     if (restartPolicy === '') errors.push(required(at));
     else if (!RESIZE_POLICIES.includes(restartPolicy)) errors.push(notSupported(at, restartPolicy, RESIZE_POLICIES));
     if (ofPod === 'Never' && restartPolicy !== 'NotRequired')
-      errors.push(invalid(at, restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
+      errors.push(invalid(at, restartPolicy, `must be 'NotRequired' when ${field} is 'Never'`));
   }
 }

@@ -1,9 +1,13 @@
 // Validates environment variables and the sources of their values. Models pkg/apis/core/validation ValidateEnv.
-import { invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
-import { configMapKey, dns1123Subdomain, environmentVariableName, qualifiedName } from '../../../shared/names/names.ts';
+import { invalid, notSupported, required, notFound } from '../../../shared/errors/field-errors.ts';
+import { configMapKey, dns1123Subdomain, environmentVariableName, qualifiedName, dns1123Label } from '../../../shared/names/names.ts';
 import { milliValue } from '../../../shared/quantities/quantity.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
-import type { EnvFromSource, EnvVar, EnvVarSource, KeySelector } from '../spec/container.ts';
+import type { EnvFromSource, EnvVar, EnvVarSource, KeySelector, FileKeySelector } from '../spec/container.ts';
+import type { PodSpec } from '../spec/pod-spec.ts';
+import { allows, usesFeature, type WriteRules } from '../spec/used-features.ts';
+import { placedContainers } from '../warnings/pod-warnings.ts';
+import { validateNoBacksteps } from './volume-source-fields.ts';
 
 const ENV_FIELDS = [
   'metadata.name',
@@ -30,17 +34,17 @@ const RESOURCE_FIELDS = [
   'requests.memory',
 ];
 
-export function validateEnv(errors: Errors, at: string, variables: readonly EnvVar[]): void {
+export function validateEnv(errors: Errors, at: string, variables: readonly EnvVar[], rules: WriteRules): void {
   for (const [index, variable] of variables.entries()) {
     const here = `${at}[${index}]`;
     const { name = '' } = variable;
     if (name === '') errors.push(required(`${here}.name`));
     else follow(errors, `${here}.name`, name, environmentVariableName);
-    if (variable.valueFrom !== undefined) validateValueFrom(errors, `${here}.valueFrom`, variable.valueFrom, variable.value ?? '');
+    if (variable.valueFrom !== undefined) validateValueFrom(errors, `${here}.valueFrom`, variable.valueFrom, variable.value ?? '', rules);
   }
 }
 
-function validateValueFrom(errors: Errors, at: string, source: EnvVarSource, value: string): void {
+function validateValueFrom(errors: Errors, at: string, source: EnvVarSource, value: string, rules: WriteRules): void {
   let sources = 0;
   if (source.fieldRef !== undefined) {
     sources++;
@@ -58,8 +62,13 @@ function validateValueFrom(errors: Errors, at: string, source: EnvVarSource, val
     sources++;
     validateKeyRef(errors, `${at}.secretKeyRef`, source.secretKeyRef);
   }
+  if (source.fileKeyRef !== undefined) {
+    sources++;
+    validateFileKeyRef(errors, `${at}.fileKeyRef`, source.fileKeyRef);
+  }
   if (sources === 0) {
-    errors.push(invalid(at, '', 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`'));
+    const last = allows(rules, 'EnvFiles') ? ', `secretKeyRef` or `fileKeyRef`' : ' or `secretKeyRef`';
+    errors.push(invalid(at, '', `must specify one of: \`fieldRef\`, \`resourceFieldRef\`, \`configMapKeyRef\`${last}`));
   } else if (value !== '') {
     errors.push(invalid(at, '', 'may not be specified when `value` is not empty'));
   } else if (sources > 1) {
@@ -142,6 +151,30 @@ function validateKeyRef(errors: Errors, at: string, { name = '', key = '' }: Key
   follow(errors, `${at}.name`, name, dns1123Subdomain);
   if (key === '') errors.push(required(`${at}.key`));
   else follow(errors, `${at}.key`, key, configMapKey);
+}
+
+function validateFileKeyRef(errors: Errors, at: string, { key = '', volumeName = '', path = '' }: FileKeySelector): void {
+  if (key === '') errors.push(required(`${at}.key`));
+  else follow(errors, `${at}.key`, key, environmentVariableName);
+  if (volumeName === '') errors.push(required(`${at}.volumeName`));
+  else follow(errors, `${at}.volumeName`, volumeName, dns1123Label);
+  if (path === '') errors.push(required(`${at}.path`));
+  else validateNoBacksteps(errors, `${at}.path`, path);
+}
+
+/** The files with variables must be in emptyDir volumes. `at` is the path of the pod's spec. */
+export function validateEnvFileVolumes(errors: Errors, at: string, spec: PodSpec): void {
+  if (!usesFeature(spec, 'EnvFiles')) return;
+  const volumes = new Map(spec.volumes?.map((volume) => [volume.name ?? '', volume]));
+  for (const [{ env = [] }, path] of placedContainers(at, spec))
+    for (const [index, { valueFrom }] of env.entries()) {
+      if (valueFrom?.fileKeyRef === undefined) continue;
+      const { volumeName = '' } = valueFrom.fileKeyRef;
+      const here = `${path}.env[${index}].valueFrom.fileKeyRef.volumeName`;
+      const volume = volumes.get(volumeName);
+      if (volume === undefined) errors.push(notFound(here, volumeName));
+      else if (volume.emptyDir === undefined) errors.push(invalid(here, volumeName, 'referenced volume must be of type emptyDir'));
+    }
 }
 
 export function validateEnvFrom(errors: Errors, at: string, sources: readonly EnvFromSource[]): void {

@@ -10,7 +10,17 @@ import type { PodContext } from './pod-context.ts';
 const NOT_ALLOWED = 'cannot be set for an Ephemeral Container';
 
 /** The fields that an ephemeral container must not have, in Go's order. */
-const FORBIDDEN_FIELDS = ['ports', 'resources', 'resizePolicy', 'livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle'] as const;
+const FORBIDDEN_FIELDS = [
+  'ports',
+  'resources',
+  'resizePolicy',
+  'restartPolicy',
+  'restartPolicyRules',
+  'livenessProbe',
+  'readinessProbe',
+  'startupProbe',
+  'lifecycle',
+] as const;
 
 export function validateEphemeralContainers(errors: Errors, at: string, spec: PodSpec, podContext: PodContext): void {
   const others = new Set([...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name));

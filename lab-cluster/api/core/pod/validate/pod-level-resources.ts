@@ -1,6 +1,6 @@
 // Validates the resources of a pod as a whole, against those of its containers.
 // Models pkg/apis/core/validation validatePodResources and validatePodResourceConsistency.
-import { invalid } from '../../../shared/errors/field-errors.ts';
+import { invalid, forbidden } from '../../../shared/errors/field-errors.ts';
 import { compareQuantities, milliValue, spellMilli } from '../../../shared/quantities/quantity.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
 import { containerRequests } from '../pod-resources.ts';
@@ -9,10 +9,11 @@ import { validatePodLevelResources } from './container-resources.ts';
 
 export function validatePodResources(errors: Errors, at: string, spec: PodSpec): void {
   const { resources = {} } = spec;
+  if (spec.os?.name === 'windows') return void errors.push(forbidden(at, 'may not be set for a windows pod'));
   validatePodLevelResources(errors, at, resources);
   for (const [resource, milli] of Object.entries(containerRequests(spec))) {
-    const asked = resources.requests?.[resource] ?? '0';
-    if (milli <= milliValue(asked)) continue;
+    const asked = resources.requests?.[resource];
+    if (asked === undefined || milli <= milliValue(asked)) continue;
     const rule = `must be greater than or equal to aggregate container requests of ${spellMilli(resource, milli)}`;
     errors.push(invalid(`${at}.requests[${resource}]`, asked, rule));
   }

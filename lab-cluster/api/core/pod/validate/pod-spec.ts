@@ -1,15 +1,17 @@
 // Validates a pod's spec in upstream's order: volumes, containers, then the fields of the pod as a whole.
 // Models pkg/apis/core/validation ValidatePodSpec.
 import { legacyIp } from '../../../shared/addresses/ip.ts';
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
+import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, qualifiedName, subdomainWithUnderscore } from '../../../shared/names/names.ts';
 import { type Errors, follow, validateLabels } from '../../../shared/validation/common-rules.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodDNSConfig, PodSpec } from '../spec/pod-spec.ts';
+import { placedContainers } from '../warnings/pod-warnings.ts';
 import { validateResourceList } from './container-resources.ts';
 import { validateContainers, validateInitContainers } from './container.ts';
+import { validateEnvFileVolumes } from './environment.ts';
 import { validateEphemeralContainers } from './ephemeral-containers.ts';
-import { podContextOf } from './pod-context.ts';
+import { podContextOf, type SpecOwner } from './pod-context.ts';
 import { validatePodResources } from './pod-level-resources.ts';
 import { validateResourceClaims } from './resource-claims.ts';
 import { validateAffinity, validateSpread, validateTolerations } from './scheduling.ts';
@@ -21,22 +23,15 @@ const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 const PREEMPTION_POLICIES = ['PreemptLowerPriority', 'Never'];
 const MAX_INT32 = 2_147_483_647;
+const MAX_HOSTNAME = 64;
 const MAX_NAMESERVERS = 3;
 const MAX_SEARCHES = 32;
 const MAX_SEARCH_LENGTH = 2048;
 
-/** Whether the spec belongs to a pod or to a template, whose pods get more defaults later. */
-export interface SpecOwner {
-  readonly isPod: boolean;
-  readonly podName: string | undefined;
-}
-
-export const TEMPLATE: SpecOwner = { isPod: false, podName: undefined };
-
 export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner: SpecOwner): void {
   if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${at}.terminationGracePeriodSeconds`));
-  const volumes = validateVolumes(errors, `${at}.volumes`, spec.volumes ?? [], owner.podName);
-  const podContext = podContextOf(spec, volumes);
+  const volumes = validateVolumes(errors, `${at}.volumes`, spec.volumes ?? [], owner);
+  const podContext = podContextOf(spec, volumes, owner);
   if (spec.resourceClaims !== undefined) validateResourceClaims(errors, `${at}.resourceClaims`, spec.resourceClaims);
   validateContainers(errors, `${at}.containers`, spec.containers, podContext);
   if (spec.initContainers !== undefined)
@@ -50,7 +45,7 @@ export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner
   if (dnsPolicy === '') errors.push(required(`${at}.dnsPolicy`));
   else if (!DNS_POLICIES.includes(dnsPolicy)) errors.push(notSupported(`${at}.dnsPolicy`, dnsPolicy, DNS_POLICIES));
   if (spec.nodeSelector !== undefined) validateLabels(errors, `${at}.nodeSelector`, spec.nodeSelector);
-  validatePodSecurityContext(errors, `${at}.securityContext`, spec);
+  validatePodSecurityContext(errors, `${at}.securityContext`, spec, owner);
   if (spec.affinity !== undefined) validateAffinity(errors, `${at}.affinity`, spec.affinity);
   validateDnsConfig(errors, `${at}.dnsConfig`, spec.dnsConfig, dnsPolicy);
   validateGates(errors, at, spec);
@@ -59,9 +54,11 @@ export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner
   }
   validateHostProcess(errors, at, spec);
   if (spec.hostUsers === false) validateUserNamespace(errors, at, spec);
+  if (spec.hostnameOverride !== undefined) validateHostnameOverride(errors, `${at}.hostnameOverride`, spec);
   validateNames(errors, at, spec);
-  if (spec.tolerations !== undefined) validateTolerations(errors, `${at}.tolerations`, spec.tolerations);
+  if (spec.tolerations !== undefined) validateTolerations(errors, `${at}.tolerations`, spec.tolerations, owner.release);
   validateRest(errors, at, spec);
+  validateEnvFileVolumes(errors, at, spec);
 }
 
 function validateGates(errors: Errors, at: string, { readinessGates = [], schedulingGates = [] }: PodSpec): void {
@@ -77,11 +74,22 @@ function validateGates(errors: Errors, at: string, { readinessGates = [], schedu
 }
 
 /** A pod with its own user namespace cannot use the node's other namespaces. */
-function validateUserNamespace(errors: Errors, at: string, { hostNetwork, hostPID, hostIPC }: PodSpec): void {
-  const rule = 'when `pod.Spec.HostUsers` is false';
+function validateUserNamespace(errors: Errors, at: string, spec: PodSpec): void {
+  const { hostNetwork, hostPID, hostIPC } = spec;
+  const rule = 'when `hostUsers` is false';
   if (hostNetwork === true) errors.push(forbidden(`${at}.hostNetwork`, rule));
   if (hostPID === true) errors.push(forbidden(`${at}.HostPID`, rule));
   if (hostIPC === true) errors.push(forbidden(`${at}.HostIPC`, rule));
+  for (const [{ volumeDevices = [] }, here] of placedContainers(at, spec))
+    if (volumeDevices.length > 0) errors.push(forbidden(`${here}.volumeDevices`, rule));
+}
+
+function validateHostnameOverride(errors: Errors, at: string, spec: PodSpec): void {
+  const { hostnameOverride = '' } = spec;
+  for (const field of ['setHostnameAsFQDN', 'hostNetwork'] as const)
+    if (spec[field] === true) errors.push(forbidden(at, `may not be specified when ${field} is true`));
+  if (hostnameOverride.length > MAX_HOSTNAME) errors.push(tooLong(at, MAX_HOSTNAME));
+  follow(errors, at, hostnameOverride, dns1123Subdomain);
 }
 
 function validateNames(errors: Errors, at: string, spec: PodSpec): void {

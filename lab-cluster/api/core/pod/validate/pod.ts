@@ -1,16 +1,17 @@
 // Validates pods and pod templates.
 // Models pkg/apis/core/validation ValidatePodCreate and ValidatePodTemplateSpec.
 import { type FieldError, forbidden, invalid } from '../../../shared/errors/field-errors.ts';
+import { type Release, BASE_RELEASE } from '../../../shared/releases/release.ts';
 import { type Errors, validateAnnotations, validateLabels } from '../../../shared/validation/common-rules.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
 import type { Pod } from '../types.ts';
 import { validatePodAnnotations, validateProfilesAgree } from './annotations.ts';
-import { TEMPLATE, validatePodSpec } from './pod-spec.ts';
+import { validatePodSpec } from './pod-spec.ts';
 
-export function validatePod(pod: Pod): readonly FieldError[] {
+export function validatePod(pod: Pod, release: Release): readonly FieldError[] {
   const errors: Errors = [];
-  validatePodItself(errors, pod);
+  validatePodItself(errors, pod, release);
   const { ephemeralContainers, nodeName, schedulingGates = [] } = pod.spec;
   if (ephemeralContainers !== undefined && ephemeralContainers.length > 0) {
     errors.push(forbidden('spec.ephemeralContainers', 'cannot be set on create'));
@@ -23,9 +24,9 @@ export function validatePod(pod: Pod): readonly FieldError[] {
 }
 
 /** The rules for new and changed pods. Models validatePodMetadataAndSpec without the metadata rules of all kinds. */
-export function validatePodItself(errors: Errors, { metadata, spec }: Pod): void {
+export function validatePodItself(errors: Errors, { metadata, spec }: Pod, release: Release, stored?: Pod): void {
   validatePodAnnotations(errors, 'metadata.annotations', metadata.annotations, spec);
-  validatePodSpec(errors, 'spec', spec, { isPod: true, podName: metadata.name });
+  validatePodSpec(errors, 'spec', spec, { isPod: true, podName: metadata.name, release, stored: stored?.spec });
   if (!spec.serviceAccountName) validateNoTokens(errors, spec.volumes ?? []);
   validateImageNames(errors, 'spec.containers', spec.containers);
   if (spec.initContainers !== undefined) validateImageNames(errors, 'spec.initContainers', spec.initContainers);
@@ -49,10 +50,16 @@ function validateImageNames(errors: Errors, at: string, containers: readonly Con
 }
 
 /** Error paths name the template's labels without `metadata`, as upstream does. */
-export function validatePodTemplate(errors: Errors, at: string, template: PodTemplateSpec): void {
+export function validatePodTemplate(
+  errors: Errors,
+  at: string,
+  template: PodTemplateSpec,
+  release = BASE_RELEASE,
+  stored?: PodTemplateSpec,
+): void {
   const { metadata, spec } = template;
   validateTemplateMetadata(errors, at, template);
-  validatePodSpec(errors, `${at}.spec`, spec, TEMPLATE);
+  validatePodSpec(errors, `${at}.spec`, spec, { isPod: false, podName: undefined, release, stored: stored?.spec });
   validateProfilesAgree(errors, `${at}.spec`, metadata ?? {}, spec);
   if ((spec.ephemeralContainers ?? []).length > 0) {
     errors.push(forbidden(`${at}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'));

@@ -2,6 +2,7 @@
 // Models pkg/apis/core/validation validateProjectionSources and the functions it uses.
 import { forbidden, invalid, required } from '../../../shared/errors/field-errors.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
+import { validateBundleChoice, validateCertificateSettings } from './certificate-projections.ts';
 import { VOLUME_FIELDS, validateFieldRef, validateResourceFieldRef } from './environment.ts';
 import { type Source, listOf, sourceOf, textOf, validateLocalPath } from './volume-source-fields.ts';
 
@@ -98,7 +99,28 @@ const PROJECTIONS: readonly Projection[] = [
   { field: 'configMap', check: validateObjectProjection },
   { field: 'downwardAPI', check: validateDownwardProjection },
   { field: 'serviceAccountToken', check: validateTokenProjection },
+  { field: 'clusterTrustBundle', check: validateBundleProjection },
+  { field: 'podCertificate', check: validateCertificateProjection },
 ];
+
+function validateBundleProjection(errors: Errors, at: string, source: Source, context: ProjectionContext): void {
+  const path = textOf(source, 'path');
+  validateBundleChoice(errors, at, source);
+  if (path === '') errors.push(required(`${at}.path`));
+  validateLocalPath(errors, `${at}.path`, path);
+  takePath(errors, context, path, path);
+}
+
+function validateCertificateProjection(errors: Errors, at: string, source: Source, context: ProjectionContext): void {
+  validateCertificateSettings(errors, at, source);
+  const fields = ['credentialBundlePath', 'keyPath', 'certificateChainPath'].filter((field) => textOf(source, field) !== '');
+  for (const field of fields) {
+    const path = textOf(source, field);
+    validateLocalPath(errors, `${at}.${field}`, path);
+    takePath(errors, context, path, path);
+  }
+  if (fields.length === 0) errors.push(required(at, 'specify at least one of credentialBundlePath, keyPath, and certificateChainPath'));
+}
 
 function validateObjectProjection(errors: Errors, at: string, source: Source, context: ProjectionContext): void {
   const name = textOf(source, 'name');

@@ -4,9 +4,10 @@ import { type FieldError, forbidden, invalid } from '../../../shared/errors/fiel
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { diffOfValues } from '../../../shared/go/line-diff.ts';
 import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
-import type { ResourceList, ResourceRequirements } from '../../../shared/quantities/resource-list.ts';
+import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
-import { qosClassOf } from '../pod-resources.ts';
+import { qosClassOf, hasPodResources } from '../pod-resources.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodSpec } from '../spec/pod-spec.ts';
 import type { Pod } from '../types.ts';
@@ -15,11 +16,13 @@ import { validatePodItself } from './pod.ts';
 import { validateAnnotationsAnew } from './update.ts';
 
 const ONLY_THESE = 'only cpu and memory resources are mutable';
+const GATE_IS_OFF =
+  'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
 
-export function validateEphemeralUpdate(next: Pod, previous: Pod): readonly FieldError[] {
+export function validateEphemeralUpdate(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
   if (previous.metadata.annotations?.[MIRROR] !== undefined) return [forbidden('', 'static pods do not support ephemeral containers')];
   const errors: Errors = [];
-  validatePodItself(errors, next);
+  validatePodItself(errors, next, release, previous);
   if (next.metadata.annotations !== previous.metadata.annotations) validateAnnotationsAnew(errors, next, previous);
   const at = 'spec.ephemeralContainers';
   const now = new Map((next.spec.ephemeralContainers ?? []).map((container) => [container.name, container]));
@@ -35,19 +38,19 @@ export function validateEphemeralUpdate(next: Pod, previous: Pod): readonly Fiel
   return errors;
 }
 
-export function validateResize(next: Pod, previous: Pod): readonly FieldError[] {
-  const whole = [next, previous].some(
-    ({ spec: { resources } }) => Object.keys({ ...resources?.requests, ...resources?.limits }).length > 0,
-  );
-  if (whole) return [forbidden('', 'pods with pod-level resources cannot be resized')];
+export function validateResize(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
+  const whole = hasPodResources(next.spec) || hasPodResources(previous.spec);
+  if (whole && !release.has('ResizeChecksPodLevelResources')) return [forbidden('', 'pods with pod-level resources cannot be resized')];
   if (previous.metadata.annotations?.[MIRROR] !== undefined) return [forbidden('', 'static pods cannot be resized')];
   if (previous.spec.os?.name === 'windows') return [forbidden('', 'windows pods cannot be resized')];
   const errors: Errors = [];
-  validatePodItself(errors, next);
+  validatePodItself(errors, next, release, previous);
   const class_ = previous.status.qosClass ?? qosClassOf(previous.spec);
-  if (class_ !== qosClassOf(next.spec))
+  if (class_ !== qosClassOf(next.spec, release))
     errors.push(invalid('spec', next.status.qosClass ?? '', 'Pod QOS Class may not change as a result of resizing'));
   if (!canResize(previous)) errors.push(forbidden('spec', 'Pod running on node without support for resize'));
+  if (whole && !release.has('InPlacePodLevelResourcesVerticalScaling')) return [...errors, forbidden('', GATE_IS_OFF)];
+  if (whole) validateWholeResize(errors, next.spec, previous.spec, release);
   const order = [...orderProblems('containers', next, previous), ...orderProblems('initContainers', next, previous)];
   if (order.length > 0) return [...errors, ...order];
   const pairs = (field: 'initContainers' | 'containers') =>
@@ -56,18 +59,35 @@ export function validateResize(next: Pod, previous: Pod): readonly FieldError[] 
       after: next.spec[field]?.[index] ?? before,
       at: `spec.${field}[${index}]`,
     }));
-  for (const { before, after, at } of pairs('initContainers')) if (isSidecar(before)) validateNoneRemoved(errors, at, after, before);
+  for (const { before, after, at } of pairs('initContainers'))
+    if (isResizable(before, release)) validateNoneRemoved(errors, at, after, before);
   for (const { before, after, at } of pairs('containers')) validateNoneRemoved(errors, at, after, before);
   for (const { before, after } of pairs('containers'))
-    if (!deepEqual(withoutResize(after, before), before)) errors.push(forbidden('spec', ONLY_THESE));
-  for (const { before, after } of pairs('initContainers')) {
-    if (isSidecar(after)) {
-      if (!deepEqual(withoutResize(after, before), before))
-        errors.push(forbidden('spec', 'only cpu and memory resources for sidecar containers are mutable'));
-    } else if (!deepEqual(after, before)) errors.push(forbidden('spec', 'resources for non-sidecar init containers are immutable'));
-  }
-  if (errors.length === 0 && !deepEqual(othersOf(next.spec), othersOf(previous.spec))) errors.push(forbidden('spec', ONLY_THESE));
+    if (!isOnlyResized(after, before, release)) errors.push(forbidden('spec', ONLY_THESE));
+  for (const { before, after, at } of pairs('initContainers')) validateInitResize(errors, at, after, before, release);
+  const rest = { ...othersOf(next.spec), ...(whole && { resources: previous.spec.resources }) };
+  if (errors.length === 0 && !deepEqual(rest, othersOf(previous.spec))) errors.push(forbidden('spec', ONLY_THESE));
   return errors;
+}
+
+function validateWholeResize(errors: Errors, next: PodSpec, previous: PodSpec, release: Release): void {
+  if (next.resources === undefined) return void errors.push(forbidden('spec.resources', 'pod-level resources cannot be removed'));
+  validateNoneRemoved(errors, 'spec', next, previous, 'pod-level resource');
+  if (next.resources.claims !== undefined || !hasSameOtherResources(next, previous, release))
+    errors.push(forbidden('spec', `${ONLY_THESE} at pod-level`));
+}
+
+function validateInitResize(errors: Errors, at: string, next: Container, previous: Container, release: Release): void {
+  const isChanged = !deepEqual(next, previous);
+  if (!isResizable(next, release)) {
+    if (isChanged) errors.push(forbidden('spec', 'resources for non-sidecar init containers are immutable'));
+    return;
+  }
+  const [field, which] = release.has('InitContainerResizePolicyChecked') ? [at, 'init or sidecar'] : ['spec', 'sidecar'];
+  if (!isOnlyResized(next, previous, release))
+    errors.push(forbidden(field, `only cpu and memory resources for ${which} containers are mutable`));
+  if (isChanged && next.restartPolicy !== 'Always' && next.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer'))
+    errors.push(forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'));
 }
 
 /** A resize must keep the order of the containers. Models validatePodResizeContainerOrdering. */
@@ -86,37 +106,38 @@ function canResize({ status }: Pod): boolean {
   return running === undefined || running.resources !== undefined;
 }
 
-function isSidecar({ restartPolicy }: Container): boolean {
-  return restartPolicy === 'Always';
+function isResizable(init: Container, release: Release): boolean {
+  return init.restartPolicy === 'Always' || release.has('InPlacePodVerticalScalingInitContainers');
 }
 
-function validateNoneRemoved(errors: Errors, at: string, next: Container, previous: Container): void {
-  for (const [list, words] of [
-    ['requests', 'resource requests'],
-    ['limits', 'resource limits'],
-  ] as const) {
+/** A container or a whole pod. */
+type Sized = Pick<Container, 'resources'>;
+
+const LISTS = ['requests', 'limits'] as const;
+
+function validateNoneRemoved(errors: Errors, at: string, next: Sized, previous: Sized, what = 'resource'): void {
+  for (const list of LISTS) {
     const after = next.resources?.[list] ?? {};
     const before = Object.keys(previous.resources?.[list] ?? {});
     if (before.some((resource) => after[resource] === undefined))
-      errors.push(forbidden(`${at}.resources.${list}`, `${words} cannot be removed`));
+      errors.push(forbidden(`${at}.resources.${list}`, `${what} ${list} cannot be removed`));
   }
 }
 
-/** The new container with the old values of cpu and memory. */
-function withoutResize(next: Container, previous: Container): Container {
-  const resources: Record<string, unknown> = {};
-  for (const list of ['limits', 'requests'] as const) {
-    const restored = withOldValues(next.resources?.[list], previous.resources?.[list]);
-    if (restored !== undefined) resources[list] = restored;
-  }
-  return { ...next, resources: resources as ResourceRequirements };
+/** Upstream compares the new container without its claims, so a container that has claims never passes. */
+function isOnlyResized(next: Container, previous: Container, release: Release): boolean {
+  const { resources } = previous;
+  return resources?.claims === undefined && hasSameOtherResources(next, previous, release) && deepEqual({ ...next, resources }, previous);
 }
 
-function withOldValues(next: ResourceList | undefined, previous: ResourceList | undefined): ResourceList | undefined {
-  if (previous === undefined) return undefined;
-  const { cpu: _cpu, memory: _memory, ...others } = next ?? {};
-  const { cpu, memory } = previous;
-  return { ...others, ...(cpu === undefined ? {} : { cpu }), ...(memory === undefined ? {} : { memory }) };
+function hasSameOtherResources(next: Sized, previous: Sized, release: Release): boolean {
+  const others = ({ cpu: _cpu, memory: _memory, ...rest }: ResourceList = {}): ResourceList => rest;
+  return LISTS.every((list) => {
+    const before = previous.resources?.[list];
+    return (
+      (before === undefined && !release.has('ResizeChecksPodLevelResources')) || deepEqual(others(next.resources?.[list]), others(before))
+    );
+  });
 }
 
 function othersOf({ containers: _containers, initContainers: _inits, ...others }: PodSpec): object {

@@ -2,16 +2,18 @@
 // Models pkg/apis/core/validation ValidateTolerations, validateAffinity and validateTopologySpreadConstraints.
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../../shared/names/names.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
 import { type Errors, follow, validateSelector } from '../../../shared/validation/common-rules.ts';
 import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodAffinity, PodAffinityTerm } from '../spec/affinity.ts';
 import type { Toleration, TopologySpreadConstraint } from '../spec/pod-spec.ts';
 
+const COMPARISONS = ['Lt', 'Gt'];
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const UNSATISFIABLE = ['DoNotSchedule', 'ScheduleAnyway'];
 const INCLUSION = ['Honor', 'Ignore'];
 
-export function validateTolerations(errors: Errors, at: string, tolerations: readonly Toleration[]): void {
+export function validateTolerations(errors: Errors, at: string, tolerations: readonly Toleration[], release: Release): void {
   for (let index = 0; index < tolerations.length; index++) {
     const toleration = tolerations[index] as Toleration;
     const { key = '', operator = '', value = '', effect = '', tolerationSeconds } = toleration;
@@ -29,7 +31,11 @@ export function validateTolerations(errors: Errors, at: string, tolerations: rea
       if (problems.length > 0) errors.push(invalid(`${here}.operator`, value, problems.join(';')));
     } else if (operator === 'Exists') {
       if (value !== '') errors.push(invalid(`${here}.operator`, value, "value must be empty when `operator` is 'Exists'"));
-    } else errors.push(notSupported(`${here}.operator`, operator, ['Equal', 'Exists']));
+    } else {
+      // Upstream lists Lt and Gt as supported while it rejects them, because their gate is off.
+      const more = COMPARISONS.includes(operator) && release.has('TolerationErrorNamesLtAndGt') ? COMPARISONS : [];
+      errors.push(notSupported(`${here}.operator`, operator, ['Equal', 'Exists', ...more]));
+    }
     if (effect !== '' && !EFFECTS.includes(effect)) errors.push(notSupported(`${here}.effect`, effect, EFFECTS));
   }
 }

@@ -6,6 +6,7 @@ import { utf8Length } from '../../../../base/text/utf8.ts';
 import type { Errors } from '../../../shared/validation/common-rules.ts';
 import type { SecurityContext } from '../spec/container.ts';
 import type { PodSpec } from '../spec/pod-spec.ts';
+import { allows, type WriteRules } from '../spec/used-features.ts';
 import { type Source, sourceOf, textOf, validateDescendingPath } from './volume-source-fields.ts';
 import { validateWindowsOptions } from './windows.ts';
 
@@ -20,8 +21,8 @@ const SYSCTL_FORM = new RegExp(SYSCTL);
 const MAX_SYSCTL = 253;
 const IPC_SYSCTL = /^(kernel\.sem|kernel\.shm(all|max|mni|_rmid_forced)?|kernel\.msg(max|mnb|mni)?)$|^fs\.mqueue\./;
 
-export function validateId(errors: Errors, at: string, id: number | undefined): void {
-  if (id !== undefined && (id < 0 || id > MAX_ID)) errors.push(invalid(at, id, `must be between 0 and ${MAX_ID}, inclusive`));
+export function validateId(errors: Errors, at: string, id: number | undefined, max = MAX_ID): void {
+  if (id !== undefined && (id < 0 || id > max)) errors.push(invalid(at, id, `must be between 0 and ${max}, inclusive`));
 }
 
 export function validateSecurityContext(errors: Errors, at: string, context: SecurityContext, hostUsers: boolean): void {
@@ -46,7 +47,7 @@ export function validateSecurityContext(errors: Errors, at: string, context: Sec
   validateAppArmor(errors, `${at}.appArmorProfile`, context.appArmorProfile as Source | undefined);
 }
 
-export function validatePodSecurityContext(errors: Errors, at: string, spec: PodSpec): void {
+export function validatePodSecurityContext(errors: Errors, at: string, spec: PodSpec, rules: WriteRules): void {
   const context = spec.securityContext ?? {};
   validateId(errors, `${at}.fsGroup`, context.fsGroup);
   validateId(errors, `${at}.runAsUser`, context.runAsUser);
@@ -64,12 +65,10 @@ export function validatePodSecurityContext(errors: Errors, at: string, spec: Pod
   validateAppArmor(errors, `${at}.appArmorProfile`, context.appArmorProfile as Source | undefined);
   if (supplementalGroupsPolicy !== undefined && !SUPPLEMENTAL_POLICIES.includes(supplementalGroupsPolicy))
     errors.push(notSupported(`${at}.supplementalGroupsPolicy`, supplementalGroupsPolicy, SUPPLEMENTAL_POLICIES));
-  if (seLinuxChangePolicy !== undefined && !SE_LINUX_POLICIES.includes(seLinuxChangePolicy))
-    errors.push(notSupported(`${at}.seLinuxChangePolicy`, seLinuxChangePolicy, SE_LINUX_POLICIES));
+  if (seLinuxChangePolicy === undefined) return;
+  const policies = allows(rules, 'SELinuxMount') ? ['MountOption', 'Recursive'] : ['Recursive'];
+  if (!policies.includes(seLinuxChangePolicy)) errors.push(notSupported(`${at}.seLinuxChangePolicy`, seLinuxChangePolicy, policies));
 }
-
-/** MountOption needs the feature SELinuxMount, which is off in 1.34. */
-const SE_LINUX_POLICIES = ['Recursive'];
 
 function validateSysctls(
   errors: Errors,

@@ -5,25 +5,36 @@ import { type FieldError, duplicate, forbidden, invalid } from '../../../shared/
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { dns1123Subdomain, qualifiedName } from '../../../shared/names/names.ts';
 import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
+import type { Condition } from '../../../shared/object/object.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import { type Errors, IMMUTABLE, follow } from '../../../shared/validation/common-rules.ts';
+import { canRestartAll, restartsAfter } from '../spec/restart-rules.ts';
+import { allContainers } from '../spec/used-features.ts';
 import type { ContainerStatus, Pod } from '../types.ts';
+import { validateExtendedClaimStatus, validateResourceHealth } from './device-status.ts';
 import { validateId } from './security-context.ts';
 import { validateAnnotationsAnew } from './update.ts';
 
 /** Every running pod has these. Their names are valid. */
 const USUAL_CONDITIONS = new Set(['PodScheduled', 'Ready', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers']);
 
-export function validatePodStatus(next: Pod, previous: Pod): readonly FieldError[] {
+export function validatePodStatus(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   if (next.metadata.annotations !== previous.metadata.annotations) validateAnnotationsAnew(errors, next, previous);
   const { status } = next;
-  if (status.conditions?.some(({ type }) => !USUAL_CONDITIONS.has(type))) validateConditionTypes(errors, status.conditions);
+  if (status.conditions?.some(({ type, observedGeneration = 0 }) => observedGeneration < 0 || !USUAL_CONDITIONS.has(type)))
+    validateConditions(errors, status.conditions);
   const { nominatedNodeName } = status;
-  if (nominatedNodeName && nominatedNodeName !== previous.status.nominatedNodeName)
+  if (nominatedNodeName && nominatedNodeName !== previous.status.nominatedNodeName) {
     follow(errors, 'status.nominatedNodeName', nominatedNodeName, dns1123Subdomain);
+    if (previous.spec.nodeName && release.has('ClearingNominatedNodeNameAfterBinding'))
+      errors.push(forbidden('status.nominatedNodeName', 'may not be set on pods that are already bound to a node'));
+  }
+  validateGeneration(errors, 'status', status.observedGeneration);
   if (status.qosClass !== previous.status.qosClass) errors.push(invalid('status.qosClass', status.qosClass ?? '', IMMUTABLE));
   validateTransitions(errors, next, previous);
-  validateClaimStatuses(errors, next);
+  validateClaimStatuses(errors, next, release);
+  validateExtendedClaimStatus(errors, next);
   // An unchanged list was validated before.
   if (status.podIPs !== previous.status.podIPs) validateAddresses(errors, 'PodIP', 'status.podIPs', status.podIPs ?? []);
   const [first] = status.hostIPs ?? [];
@@ -32,16 +43,24 @@ export function validatePodStatus(next: Pod, previous: Pod): readonly FieldError
   if (status.hostIPs !== previous.status.hostIPs) validateAddresses(errors, 'HostIP', 'status.hostIPs', status.hostIPs ?? []);
   for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const)
     if (status[list]?.some(({ user }) => user !== undefined))
-      validateUsers(errors, `status.${list}`, status[list], next.spec.os?.name ?? 'linux');
+      validateUsers(errors, `status.${list}`, status[list], next.spec.os?.name ?? 'linux', release);
+  validateResourceHealth(errors, next);
   return errors;
 }
 
-function validateConditionTypes(errors: Errors, conditions: readonly { readonly type?: string }[]): void {
-  for (const [index, { type = '' }] of conditions.entries()) follow(errors, `metadata.conditions[${index}].Type`, type, qualifiedName);
+function validateConditions(errors: Errors, conditions: readonly Condition[]): void {
+  for (const [index, { type = '', observedGeneration }] of conditions.entries()) {
+    validateGeneration(errors, `status.conditions[${index}]`, observedGeneration);
+    follow(errors, `status.conditions[${index}].Type`, type, qualifiedName);
+  }
+}
+
+function validateGeneration(errors: Errors, at: string, generation = 0): void {
+  if (generation < 0) errors.push(invalid(`${at}.observedGeneration`, generation, 'must be a non-negative integer'));
 }
 
 /** The status has one entry for each claim, with the claim's name in the pod. */
-function validateClaimStatuses(errors: Errors, { spec, status }: Pod): void {
+function validateClaimStatuses(errors: Errors, { spec, status }: Pod, release: Release): void {
   const { resourceClaimStatuses = [] } = status;
   if (resourceClaimStatuses.length === 0) return;
   const claims = new Set(((spec.resourceClaims ?? []) as readonly { readonly name?: string }[]).map(({ name }) => name));
@@ -51,28 +70,22 @@ function validateClaimStatuses(errors: Errors, { spec, status }: Pod): void {
     if (!claims.has(name)) errors.push(invalid(at, name, 'must match the name of an entry in `spec.resourceClaims`'));
     if (seen.has(name)) errors.push(duplicate(at, name));
     seen.add(name);
-    if (resourceClaimName !== undefined) follow(errors, at, resourceClaimName, dns1123Subdomain);
+    const field = release.has('ClaimStatusErrorNamesClaim') ? 'resourceClaimName' : 'name';
+    if (resourceClaimName !== undefined)
+      follow(errors, `status.resourceClaimStatuses[${index}].${field}`, resourceClaimName, dns1123Subdomain);
   }
 }
 
 /** A container that has exited for good must not be running again. */
 function validateTransitions(errors: Errors, next: Pod, previous: Pod): void {
-  const { restartPolicy, initContainers = [] } = previous.spec;
-  if (restartPolicy === 'Always' && previous.status.ephemeralContainerStatuses === undefined) return;
-  const mayRestart = ({ exitCode }: { readonly exitCode: number }): boolean => exitCode !== 0 && restartPolicy === 'OnFailure';
-  const sidecars = new Set(initContainers.filter((one) => one.restartPolicy === 'Always').map(({ name }) => name));
+  const { spec, status: before } = previous;
   const { status } = next;
-  const before = previous.status;
-  if (restartPolicy !== 'Always') {
-    compareStates(errors, 'status.containerStatuses', status.containerStatuses, before.containerStatuses, (one, end) => mayRestart(end));
-    compareStates(
-      errors,
-      'status.initContainerStatuses',
-      status.initContainerStatuses,
-      before.initContainerStatuses,
-      (one, end) => mayRestart(end) || sidecars.has(one.name),
-    );
-  }
+  const mayRestart = ({ name }: ContainerStatus, { exitCode }: { readonly exitCode: number }): boolean => {
+    const container = allContainers(spec).find((each) => each.name === name);
+    return restartsAfter(spec, container, exitCode) || canRestartAll(spec);
+  };
+  compareStates(errors, 'status.containerStatuses', status.containerStatuses, before.containerStatuses, mayRestart);
+  compareStates(errors, 'status.initContainerStatuses', status.initContainerStatuses, before.initContainerStatuses, mayRestart);
   // Ephemeral containers never restart.
   const { ephemeralContainerStatuses: debuggers } = status;
   compareStates(errors, 'status.ephemeralContainerStatuses', debuggers, before.ephemeralContainerStatuses, () => false);
@@ -113,7 +126,7 @@ function validateAddresses(errors: Errors, type: string, at: string, addresses: 
 }
 
 /** Models validateContainerStatusUsers. */
-function validateUsers(errors: Errors, at: string, statuses: readonly ContainerStatus[], os: string): void {
+function validateUsers(errors: Errors, at: string, statuses: readonly ContainerStatus[], os: string, release: Release): void {
   for (const [index, { user }] of statuses.entries()) {
     const linux = user?.linux;
     if (linux === undefined) continue;
@@ -122,7 +135,7 @@ function validateUsers(errors: Errors, at: string, statuses: readonly ContainerS
       errors.push(forbidden(here, 'cannot be set for a windows pod'));
       continue;
     }
-    validateId(errors, `${here}.uid`, linux.uid);
+    validateId(errors, `${here}.uid`, linux.uid, release.has('PodStatusAllowsLargeUids') ? 2 ** 32 - 1 : undefined);
     validateId(errors, `${here}.gid`, linux.gid);
     for (const [place, group] of (linux.supplementalGroups ?? []).entries())
       validateId(errors, `${here}.supplementalGroups[${place}]`, group);

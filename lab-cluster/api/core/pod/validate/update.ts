@@ -3,6 +3,7 @@ import { type FieldError, forbidden, invalid, required } from '../../../shared/e
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { diffOfValues } from '../../../shared/go/line-diff.ts';
 import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import { type Errors, sortedMap } from '../../../shared/validation/common-rules.ts';
 import type { NodeAffinity, NodeSelectorTerm } from '../spec/affinity.ts';
 import type { Container } from '../spec/container.ts';
@@ -18,17 +19,17 @@ const MAX_INT32 = 2_147_483_647;
 
 type Draft = { -readonly [Key in keyof PodSpec]: PodSpec[Key] };
 
-export function validatePodUpdate(next: Pod, previous: Pod): readonly FieldError[] {
+export function validatePodUpdate(next: Pod, previous: Pod, release: Release): readonly FieldError[] {
   const sameAnnotations = next.metadata.annotations === previous.metadata.annotations;
   // An update of only labels or finalizers keeps the stored spec, which is already valid.
   if (next.spec === previous.spec && sameAnnotations) return [];
   const errors: Errors = [];
-  validatePodItself(errors, next);
+  validatePodItself(errors, next, release, previous);
   if (!sameAnnotations) validateAnnotationsAnew(errors, next, previous);
   if (!validateImages(errors, 'spec.containers', next.spec.containers, previous.spec.containers)) return errors;
   if (!validateImages(errors, 'spec.initContainers', next.spec.initContainers ?? [], previous.spec.initContainers ?? [])) return errors;
   if (!validateDeadline(errors, next.spec, previous.spec)) return errors;
-  validateAddedTolerations(errors, next.spec.tolerations ?? [], previous.spec.tolerations ?? []);
+  validateAddedTolerations(errors, next.spec.tolerations ?? [], previous.spec.tolerations ?? [], release);
   validateGates(errors, next.spec, previous.spec);
   if (deepEqual(next.spec, previous.spec)) return errors;
   const comparable = withAllowedChanges(errors, next.spec, previous.spec);
@@ -71,10 +72,10 @@ function validateDeadline(errors: Errors, next: PodSpec, previous: PodSpec): boo
   return false;
 }
 
-function validateAddedTolerations(errors: Errors, next: readonly Toleration[], previous: readonly Toleration[]): void {
+function validateAddedTolerations(errors: Errors, next: readonly Toleration[], previous: readonly Toleration[], release: Release): void {
   const kept = previous.every((toleration) => next.some((other) => deepEqual(other, { ...toleration, ...seconds(other) })));
   if (!kept) errors.push(forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds'));
-  else validateTolerations(errors, 'spec.tolerations', next);
+  else validateTolerations(errors, 'spec.tolerations', next, release);
 }
 
 function seconds({ tolerationSeconds }: Toleration): { readonly tolerationSeconds: number | undefined } {

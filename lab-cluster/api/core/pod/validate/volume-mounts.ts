@@ -4,7 +4,7 @@ import { forbidden, invalid, notFound, notSupported, required } from '../../../s
 import type { Errors } from '../../../shared/validation/common-rules.ts';
 import type { Container, VolumeMount } from '../spec/container.ts';
 import { hasBackstep, validateDescendingPath } from './volume-source-fields.ts';
-import type { Volumes } from './volumes.ts';
+import type { Volumes } from './pod-context.ts';
 
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None'];
 const RECURSIVE = ['Disabled', 'Enabled', 'IfPossible'];

@@ -6,17 +6,16 @@ import { milliValue } from '../../../shared/quantities/quantity.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
 import { validateClaimTemplate } from '../../persistent-volume-claim/validate-spec.ts';
 import type { Volume } from '../spec/volume.ts';
+import { validatePullPolicy } from './container.ts';
+import type { SpecOwner, Volumes } from './pod-context.ts';
 import { validateConfigMapSource, validateDownwardSource, validateProjected, validateSecretSource } from './projected-volumes.ts';
 import { type Source, type SourceRule, needTexts, sourceOf, textOf, validateDescendingPath } from './volume-source-fields.ts';
 import * as shared from './volume-sources.ts';
 
 const NO_VOLUMES: Volumes = new Map();
 
-/** The valid volumes by name. Containers can mount only these. */
-export type Volumes = ReadonlyMap<string, Volume>;
-
-/** `podName` is undefined for templates, because their pods have no names yet. */
-export function validateVolumes(errors: Errors, at: string, volumes: readonly Volume[], podName: string | undefined): Volumes {
+export function validateVolumes(errors: Errors, at: string, volumes: readonly Volume[], owner: SpecOwner): Volumes {
+  const { podName } = owner;
   if (volumes.length === 0) return NO_VOLUMES;
   const valid = new Map<string, Volume>();
   const ephemeral = podName ? volumes.filter((volume) => volume['ephemeral'] !== undefined) : [];
@@ -25,7 +24,7 @@ export function validateVolumes(errors: Errors, at: string, volumes: readonly Vo
     const here = `${at}[${index}]`;
     const before = errors.length;
     const { name = '' } = volume;
-    validateSource(errors, here, volume, podName);
+    validateSource(errors, here, volume, owner);
     if (name === '') errors.push(required(`${here}.name`));
     else follow(errors, `${here}.name`, name, dns1123Label);
     if (valid.has(name)) errors.push(duplicate(`${here}.name`, name));
@@ -39,7 +38,7 @@ export function validateVolumes(errors: Errors, at: string, volumes: readonly Vo
   return valid;
 }
 
-function validateSource(errors: Errors, at: string, volume: Volume, podName: string | undefined): void {
+function validateSource(errors: Errors, at: string, volume: Volume, { isPod, podName, release }: SpecOwner): void {
   const { name = '' } = volume;
   let sources = 0;
   for (const rule of rulesFor(volume)) {
@@ -47,6 +46,8 @@ function validateSource(errors: Errors, at: string, volume: Volume, podName: str
     if (source === undefined) continue;
     if (++sources > 1) shared.secondSource(errors, `${at}.${rule.forbiddenAt ?? rule.field}`);
     else {
+      if (rule.field === 'image' && (isPod || release.has('TemplateImageVolumeNeedsReference')))
+        needTexts(errors, `${at}.image`, source, 'reference');
       rule.check(errors, `${at}.${rule.at ?? rule.field}`, source, name);
       if (rule.field === 'ephemeral' && podName && name !== '') validateClaimName(errors, at, name, `${podName}-${name}`);
     }
@@ -100,6 +101,7 @@ const RULES: readonly SourceRule[] = [
   { field: 'scaleIO', check: (errors, at, source) => needTexts(errors, at, source, 'gateway', 'system', 'volumeName') },
   { field: 'csi', check: validateCsi },
   { field: 'ephemeral', check: validateEphemeral },
+  { field: 'image', check: (errors, at, source) => validatePullPolicy(errors, `${at}.pullPolicy`, textOf(source, 'pullPolicy')) },
 ];
 
 const RULES_BY_FIELD = new Map(RULES.map((rule) => [rule.field, rule]));

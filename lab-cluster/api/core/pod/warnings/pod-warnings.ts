@@ -56,7 +56,7 @@ export function warningsOfPod(prefix: string, { metadata, spec }: PodTemplateSpe
 }
 
 /** Models VisitContainersWithPath. */
-function placedContainers(at: string, { initContainers, containers, ephemeralContainers }: PodSpec): readonly PlacedContainer[] {
+export function placedContainers(at: string, { initContainers, containers, ephemeralContainers }: PodSpec): readonly PlacedContainer[] {
   const placed: PlacedContainer[] = [];
   const add = (list: string, ones: readonly Container[] | undefined): void => {
     for (const [index, one] of (ones ?? []).entries()) placed.push([one, `${at}.${list}[${index}]`]);

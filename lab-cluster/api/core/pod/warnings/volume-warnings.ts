@@ -4,7 +4,7 @@ import { append } from '../../../shared/append.ts';
 import { goQuote } from '../../../shared/errors/field-errors.ts';
 import { warningsOfClaimSpec } from '../../persistent-volume-claim/size-warnings.ts';
 import type { PersistentVolumeClaimSpec } from '../../persistent-volume-claim/types.ts';
-import type { DownwardAPIItem, KeyToPath, Volume, VolumeProjection } from '../spec/volume.ts';
+import type { Volume, VolumeProjection } from '../spec/volume.ts';
 
 /** The warning for each deprecated driver, by the field of its volume source, in upstream's order. */
 const OLD_DRIVERS: readonly (readonly [string, string])[] = [
@@ -71,14 +71,21 @@ function overlapsIn({ name = '', configMap, secret, downwardAPI, projected }: Vo
   return warnings;
 }
 
-function filesOfSource({ configMap, secret, downwardAPI, serviceAccountToken }: VolumeProjection): readonly PlacedFile[] | undefined {
+function filesOfSource(source: VolumeProjection): readonly PlacedFile[] | undefined {
+  const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle: bundle, podCertificate } = source;
   if (configMap?.items !== undefined) return filesOf(configMap.items, `ConfigMap ${goQuote(configMap.name ?? '')}`);
   if (secret?.items !== undefined) return filesOf(secret.items, `Secret ${goQuote(secret.name ?? '')}`);
   if (downwardAPI?.items !== undefined) return filesOf(downwardAPI.items, 'DownwardAPI');
+  if (bundle !== undefined) return filesOf([bundle], `ClusterTrustBundle ${goQuote(bundle.name ?? bundle.signerName ?? '')}`);
+  if (podCertificate !== undefined) {
+    const { certificateChainPath: chain, keyPath: key, credentialBundlePath } = podCertificate;
+    const paths = Object.entries({ chain, key, 'credential bundle': credentialBundlePath });
+    return paths.flatMap(([what, path = '']) => filesOf([{ path }], `PodCertificate ${what}`));
+  }
   return serviceAccountToken === undefined ? undefined : filesOf([serviceAccountToken], 'ServiceAccountToken');
 }
 
-function filesOf(items: readonly Pick<KeyToPath | DownwardAPIItem, 'path'>[], source: string): readonly PlacedFile[] {
+function filesOf(items: readonly { readonly path?: string }[], source: string): readonly PlacedFile[] {
   return items.map(({ path = '' }) => ({ path: withoutSlashes(path), source }));
 }
 

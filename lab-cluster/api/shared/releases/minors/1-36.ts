@@ -56,6 +56,9 @@ export const minor36 = defineMinor({
     'DefaultIngressClassInTable',
     'CustomNumberFormats', // CRDs enforce the ranges of int32, int64 and float.
     // pods and nodes
+    'ClaimStatusErrorNamesClaim',
+    'InitContainerResizePolicyChecked',
+    'RestartRuleErrorsReworded',
     // controllers and scheduler
     // devices
     // kubeadm and flags

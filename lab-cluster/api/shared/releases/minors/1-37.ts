@@ -49,6 +49,10 @@ export const minor37 = defineMinor({
     'DefinitionColumns',
     'OneDefaultStorageClassInTable',
     // pods and nodes
+    'EmptyPodResourcesIgnoredForQos',
+    'PodStatusKeepsClaims', // A status update that omits the claims of devices keeps them.
+    'PodStatusAllowsLargeUids',
+    'TemplateImageVolumeNeedsReference',
     // controllers and scheduler
     // devices
     // kubeadm and flags
