@@ -55,7 +55,7 @@ export function describedServer({
   if (page === undefined) return (process) => serveConnections(process, { ports, loopbackPorts, serve: listenOnly, exitCode });
   let count = 0;
   const handle = function* handle(request: HttpRequest, worker: Process): Task<HttpResponse> {
-    const route = routes.find(({ path }) => path === request.path);
+    const route = routes.find(({ path }) => path === request.path || (path.endsWith('/*') && request.path.startsWith(path.slice(0, -1))));
     yield* worker.compute(requestMs);
     const line = logLine?.().replaceAll('{count}', String(++count));
     if (line !== undefined) yield* worker.print(`${line.replaceAll('{path}', () => request.path)}\n`);

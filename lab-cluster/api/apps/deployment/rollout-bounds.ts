@@ -19,3 +19,8 @@ export function podsOf(value: IntOrString | undefined, total: number): number {
   if (typeof value === 'number') return value;
   return (Number.parseInt(value, 10) * total) / 100;
 }
+
+/** How many pods of a StatefulSet may be unavailable. The controller rounds down, although the field's description says up. */
+export function statefulSetMaxUnavailable(value: IntOrString | undefined, replicas: number): number {
+  return Math.max(1, Math.floor(podsOf(value, replicas)));
+}

@@ -35,6 +35,7 @@ export const SIMULATED_GATES = [
   'ImageVolume',
   // controllers and scheduler
   'HPAConfigurableTolerance',
+  'PersistentVolumeClaimUnusedSinceTime',
   // devices
   'DynamicResourceAllocation',
 ] as const;

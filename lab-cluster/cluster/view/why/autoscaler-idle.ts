@@ -15,7 +15,7 @@ export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
     const { kind, name } = spec.scaleTargetRef;
     const targets = source.list<Deployment>(findKind(kind.toLowerCase())?.plural ?? '', autoscaler.metadata.namespace);
     const target = targets.find(({ metadata }) => metadata.name === name);
-    if (target?.spec.replicas === 0) {
+    if (target?.spec.replicas === 0 && !wakesTarget(autoscaler)) {
       return {
         state,
         because: 'its target has 0 replicas, which turns autoscaling off',
@@ -32,6 +32,13 @@ export const autoscalerIdle = defineQuestion<HorizontalPodAutoscaler>({
   },
 });
 
+/** The autoscaler itself has removed all pods, and adds some when a metric rises. */
+function wakesTarget({ spec, status: { conditions = [] } }: HorizontalPodAutoscaler): boolean {
+  if (conditions.some(({ reason }) => reason === 'ScalingDisabled')) return false;
+  const scaled = conditions.find(({ type }) => type === 'ScaledToZero');
+  return scaled === undefined ? spec.minReplicas === 0 : scaled.status === 'True';
+}
+
 function metricsAdvice({ spec }: HorizontalPodAutoscaler, target: Deployment | undefined): Pick<Finding, 'steps' | 'next'> {
   const measured = (spec.metrics ?? []).flatMap(({ resource }) => (resource?.target.type === 'Utilization' ? [resource.name] : []));
   for (const name of measured) {
@@ -42,6 +49,8 @@ function metricsAdvice({ spec }: HorizontalPodAutoscaler, target: Deployment | u
       next: `Set resources.requests.${name} of container ${bare.name} in the template of ${target.kind} ${target.metadata.name}`,
     };
   }
+  if (spec.metrics?.every(({ type }) => !type.endsWith('Resource')) === true)
+    return { next: 'Check that a metrics adapter serves this metric: kubectl get apiservices | grep metrics' };
   return { next: 'Check that the metrics exist: kubectl top pods' };
 }
 

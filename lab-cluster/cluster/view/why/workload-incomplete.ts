@@ -1,4 +1,5 @@
 // Why does a workload not have its pods? They fail, the API server refuses them, the rollout is paused, or its controller is gone.
+import { statefulSetMaxUnavailable } from '../../../api/apps/deployment/rollout-bounds.ts';
 import type { DaemonSet } from '../../../api/apps/daemon-set/types.ts';
 import type { HorizontalPodAutoscaler } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
@@ -99,10 +100,20 @@ function failingPod(workload: Workload, state: string, source: WhySource, ask: A
       ...found,
       state,
       because: `pod ${pod.metadata.name} ${found.state}: ${found.because}`,
-      steps: [...(found.steps ?? []), ...order, ...deadline],
+      steps: [...(found.steps ?? []), ...order, ...updateLimit(workload), ...deadline],
     };
   }
   return undefined;
+}
+
+/** An ordered StatefulSet waits for any unready pod, whatever its limit. */
+function updateLimit(workload: Workload): readonly string[] {
+  if (workload.kind !== 'StatefulSet' || workload.spec.podManagementPolicy !== 'Parallel') return [];
+  const written = workload.spec.updateStrategy?.rollingUpdate?.maxUnavailable;
+  const { wanted, ready, updated, toUpdate } = workloadCounts(workload);
+  const limit = statefulSetMaxUnavailable(written, wanted);
+  if (written === undefined || updated >= toUpdate || wanted - ready < limit) return [];
+  return [`Its update replaces no more ready pods, because maxUnavailable allows only ${counted(limit, 'unavailable pod')}`];
 }
 
 function pausedRollout(workload: Workload): Finding | undefined {

@@ -1,5 +1,6 @@
 // Changes the properties of a disk when its claim names another VolumeAttributesClass. Models kubernetes-csi/external-resizer/pkg/modifycontroller.
 // Simplified: the parameters of a class have no effect on the simulated disks.
+import { operationConditions } from '../../../api/core/persistent-volume-claim/operation-conditions.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
@@ -27,7 +28,7 @@ export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Ta
   }
   const condition = { type: 'ModifyingVolume', status: 'True', lastTransitionTime: sim.clock.timestamp };
   const modifyVolumeStatus = { status: 'InProgress', targetVolumeAttributesClassName: wanted };
-  const begun = yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus, conditions: [condition] });
+  const begun = yield* writeStatus(tools, ctx, claim, { modifyVolumeStatus, conditions: operationConditions(claim.status, condition) });
   if (!begun.ok) return retry(begun.status, report);
   const about = `${claim.metadata.name} with vac ${wanted}`;
   recorder.event(ctx, claim, 'Normal', 'VolumeModify', `external resizer is modifying volume ${about}`);
@@ -36,7 +37,7 @@ export function* modifyVolume(tools: DriverTools, ctx: Context, key: string): Ta
   const ended = yield* writeStatus(tools, ctx, claim, {
     currentVolumeAttributesClassName: wanted,
     modifyVolumeStatus: null,
-    conditions: null,
+    conditions: operationConditions(claim.status),
   });
   if (!ended.ok) return retry(ended.status, report);
   recorder.event(ctx, claim, 'Normal', 'VolumeModifySuccessful', `external resizer modified volume ${about} successfully`);

@@ -1,6 +1,7 @@
 // Expands the disk of a claim that asks for more space. The kubelet then grows the file system. Models kubernetes-csi/external-resizer.
+import { operationConditions } from '../../../api/core/persistent-volume-claim/operation-conditions.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
-import type { PersistentVolumeClaim, PersistentVolumeClaimStatus } from '../../../api/core/persistent-volume-claim/types.ts';
+import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { Result } from '../../../api/shared/errors/status.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
@@ -50,14 +51,14 @@ export function* expandVolume(tools: DriverTools, ctx: Context, key: string): Ta
 function reportState(
   { client }: DriverTools,
   ctx: Context,
-  { metadata, spec }: PersistentVolumeClaim,
+  { metadata, spec, status: before }: PersistentVolumeClaim,
   state: string,
   condition: Condition,
 ): Task<Result<PersistentVolumeClaim>> {
-  const status: PersistentVolumeClaimStatus = {
+  const status = {
     allocatedResources: { storage: spec.resources?.requests?.['storage'] ?? '0' },
     allocatedResourceStatuses: { storage: state },
-    conditions: [condition],
+    conditions: operationConditions(before, condition),
   };
   return client.patch(ctx, persistentVolumeClaims, metadata.namespace, metadata.name, { status }, 'merge', 'status');
 }

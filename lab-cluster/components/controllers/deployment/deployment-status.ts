@@ -1,5 +1,6 @@
 // Calculates and writes a Deployment's status: counts, availability and progress.
 // Models pkg/controller/deployment/progress.go and sync.go (calculateStatus).
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Deployment, DeploymentStatus } from '../../../api/apps/deployment/types.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
@@ -74,9 +75,20 @@ function calculateStatus(pass: DeploymentPass, rollout: Rollout): DeploymentStat
     ...(ready > 0 ? { readyReplicas: ready } : {}),
     ...(available > 0 ? { availableReplicas: available } : {}),
     ...(unavailable > 0 ? { unavailableReplicas: unavailable } : {}),
+    ...(releaseOf(pass.tools.sim).has('DeploymentReplicaSetTerminatingReplicas') && terminatingOf(rollout)),
     conditions: withCondition(deployment.status.conditions, condition),
     ...(collisionCount === undefined ? {} : { collisionCount }),
   };
+}
+
+/** The sum is unknown while a ReplicaSet has a status from a controller that did not count them. */
+function terminatingOf(rollout: Rollout): Pick<DeploymentStatus, 'terminatingReplicas'> {
+  let terminatingReplicas = 0;
+  for (const { status } of allOf(rollout)) {
+    if (status.terminatingReplicas === undefined && status.observedGeneration !== undefined) return {};
+    terminatingReplicas += status.terminatingReplicas ?? 0;
+  }
+  return { terminatingReplicas };
 }
 
 function withProgress(

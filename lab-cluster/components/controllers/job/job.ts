@@ -1,5 +1,6 @@
 // The Job controller: runs pods until enough of them have succeeded, or too many have failed.
 // Models syncJob of pkg/controller/job/job_controller.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { isJobFinished } from '../../../api/batch/job/finished.ts';
 import { jobs } from '../../../api/batch/job/kind.ts';
 import type { Job } from '../../../api/batch/job/types.ts';
@@ -156,6 +157,10 @@ function writeSuspension(pass: JobPass): boolean {
   tools.recorder.event(ctx, pass.job, 'Normal', isSuspended ? 'Suspended' : 'Resumed', text.message);
   // The deadline counts from the last start.
   if (!isSuspended) setStatus(pass, { startTime: tools.sim.clock.timestamp });
+  else if (releaseOf(tools.sim).has('MutableSchedulingDirectivesForSuspendedJobs')) {
+    const { startTime: _, ...status } = pass.job.status;
+    pass.job = { ...pass.job, status };
+  }
   return true;
 }
 

@@ -96,15 +96,21 @@ function* measureExternal(adapters: Adapters, source: NonNullable<MetricSpec['ex
 }
 
 /** For a metric that belongs to no pod. Its target is a total, or a value for each pod. */
-function proposalFor(values: Values, wanted: MetricTarget, { current, pods }: Target): { replicas: number; current: MetricTarget } {
+function proposalFor(
+  values: Values,
+  wanted: MetricTarget,
+  { current, pods, tolerances }: Target,
+): { replicas: number; current: MetricTarget } {
   const milli = values.reduce((sum, value) => sum + value.milli, 0);
   if (wanted.averageValue === undefined) {
     const ratio = milli / milliValue(wanted.value);
     const ready = pods.filter((pod) => pod.status.phase === 'Running' && isPodReady(pod)).length;
-    return { replicas: isTolerated(ratio) ? current : Math.ceil(ratio * ready), current: { value: quantityOf(milli) } };
+    const replicas = current === 0 ? Math.ceil(ratio) : isTolerated(ratio, tolerances) ? current : Math.ceil(ratio * ready);
+    return { replicas, current: { value: quantityOf(milli) } };
   }
   const needed = milli / milliValue(wanted.averageValue);
-  const replicas = isTolerated(needed / current) ? current : Math.ceil(needed);
+  const replicas = isTolerated(needed / current, tolerances) ? current : Math.ceil(needed);
+  // Simplified: without pods, the average is the total. Upstream divides by zero.
   return { replicas, current: { averageValue: quantityOf(Math.ceil(milli / Math.max(1, current))) } };
 }
 

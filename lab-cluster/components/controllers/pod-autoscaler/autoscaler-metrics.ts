@@ -71,8 +71,7 @@ function* measureResource(
     return `${unread}: unable to fetch metrics from resource metrics API: ${clientError(answer.status, 'pods.metrics.k8s.io')}`;
   const items = wellFormed(answer.value);
   if (items.length === 0) return `${unread}: no metrics returned from resource metrics API`;
-  const { pods, current, now } = target;
-  const question = { pods, samples: samplesOf(items, name, container, now.calendar), resource: name, current, now };
+  const question = { ...target, samples: samplesOf(items, name, container, target.now.calendar), resource: name };
   const proposed =
     averageValue === undefined
       ? replicasForUtilization(question, averageUtilization ?? 0, container)

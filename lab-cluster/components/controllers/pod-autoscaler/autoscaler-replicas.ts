@@ -14,7 +14,14 @@ export interface Target {
   readonly selector: string;
   readonly pods: readonly Pod[];
   readonly current: number;
+  readonly tolerances: Tolerances;
   readonly now: Now;
+}
+
+/** How far the load may be above and below the target, as a part of it, before the number of pods changes. */
+export interface Tolerances {
+  readonly up?: number | undefined;
+  readonly down?: number | undefined;
 }
 
 export type Measured =
@@ -38,6 +45,7 @@ export interface Question {
   /** `cpu` or `memory`. CPU samples of pods that are starting do not count. */
   readonly resource: string;
   readonly current: number;
+  readonly tolerances?: Tolerances;
   readonly now: Now;
 }
 
@@ -51,8 +59,7 @@ export interface Proposal {
 
 export type Proposed = Proposal | { readonly problem: string };
 
-/** Smaller differences between target and load change nothing. */
-const TOLERANCE = 0.1;
+const DEFAULT_TOLERANCE = 0.1;
 const CPU_START_US = 300_000_000;
 const FIRST_READY_US = 30_000_000;
 
@@ -105,7 +112,7 @@ function propose(
   measure: (amounts: Amounts) => Load | { readonly problem: string },
   full: (pod: string) => number,
 ): Proposed {
-  const { current, samples, pods } = question;
+  const { current, samples, pods, tolerances = {} } = question;
   if (pods.length === 0) return { problem: 'no pods returned by selector while calculating replica count' };
   const { ready, unready, missing, ignored } = groupPods(question);
   const amounts: Amounts = new Map();
@@ -116,7 +123,8 @@ function propose(
   const { ratio, ...seen } = load;
   const keep: Proposal = { replicas: current, ...seen };
   const growsWithUnready = unready.length > 0 && ratio > 1;
-  if (!growsWithUnready && missing.length === 0) return isTolerated(ratio) ? keep : { replicas: Math.ceil(ratio * ready), ...seen };
+  if (!growsWithUnready && missing.length === 0)
+    return isTolerated(ratio, tolerances) ? keep : { replicas: Math.ceil(ratio * ready), ...seen };
   // Unknown pods are assumed to be idle before pods are added, and busy before pods are removed. So both happen carefully.
   if (ratio !== 1) for (const pod of missing) amounts.set(pod, ratio < 1 ? full(pod) : 0);
   if (growsWithUnready) for (const pod of unready) amounts.set(pod, 0);
@@ -125,11 +133,11 @@ function propose(
   const replicas = Math.ceil(careful.ratio * amounts.size);
   const turned = (ratio < 1 && careful.ratio > 1) || (ratio > 1 && careful.ratio < 1);
   const contradicts = (careful.ratio < 1 && replicas > current) || (careful.ratio > 1 && replicas < current);
-  return isTolerated(careful.ratio) || turned || contradicts ? keep : { replicas, ...seen };
+  return isTolerated(careful.ratio, tolerances) || turned || contradicts ? keep : { replicas, ...seen };
 }
 
-export function isTolerated(ratio: number): boolean {
-  return ratio >= 1 - TOLERANCE && ratio <= 1 + TOLERANCE;
+export function isTolerated(ratio: number, { up = DEFAULT_TOLERANCE, down = DEFAULT_TOLERANCE }: Tolerances): boolean {
+  return ratio >= 1 - down && ratio <= 1 + up;
 }
 
 interface Groups {

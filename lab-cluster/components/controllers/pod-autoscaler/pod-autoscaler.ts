@@ -1,5 +1,8 @@
 // The horizontal pod autoscaler: looks at the load of a workload every 15 s, and changes the number of its pods.
 // Models reconcileAutoscaler of pkg/controller/podautoscaler/horizontal.go.
+import { mayScaleFromZero, measuresWithoutPods, tolerancesOf } from './autoscaler-features.ts';
+import { withoutCondition } from '../shared/conditions.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Scale } from '../../../api/autoscaling/scale/types.ts';
 import { horizontalPodAutoscalers } from '../../../api/autoscaling/horizontal-pod-autoscaler/kind.ts';
 import type { AutoscalerStatus, HorizontalPodAutoscaler, MetricStatus } from '../../../api/autoscaling/horizontal-pod-autoscaler/types.ts';
@@ -18,6 +21,7 @@ import { defineController, type Tools, watchWith } from '../define-controller.ts
 import { counted } from '../../../base/text/phrases.ts';
 
 const PERIOD_MS = 15_000;
+const BELOW_MINIMUM = 'Current number of replicas below Spec.MinReplicas';
 
 /** All maps are by the autoscaler's key. */
 interface Memory {
@@ -59,7 +63,8 @@ function handlers(tools: Tools<Memory>) {
   const see = (autoscaler: HorizontalPodAutoscaler, ctx: Context): void => {
     const key = keyOf(autoscaler);
     memory.causes.set(key, { span: ctx.span, background: true });
-    queue.addAfter(key, PERIOD_MS, ctx, 'background');
+    if (releaseOf(tools.sim).has('HPAGeneration')) queue.add(key, ctx);
+    else queue.addAfter(key, PERIOD_MS, ctx, 'background');
   };
   return {
     add: see,
@@ -111,7 +116,8 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   setCondition(pass, 'AbleToScale', 'True', 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
   const current = found.scale.spec.replicas ?? 0;
   const history = historyOf(pass, current);
-  if (current === 0 && minReplicas !== 0) {
+  if (current === 0 && !mayScaleFromZero(stored, releaseOf(tools.sim))) {
+    dropDisabledCondition(pass);
     setCondition(pass, 'ScalingActive', 'False', 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
     pass.decided = `leave ${scaleTargetRef.name} alone, because it is scaled to zero`;
     setCounts(pass, current, current, null);
@@ -119,8 +125,7 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   }
   if (current > maxReplicas)
     return yield* rescale(pass, found, maxReplicas, { reason: 'Current number of replicas above Spec.MaxReplicas' });
-  if (current < minReplicas)
-    return yield* rescale(pass, found, minReplicas, { reason: 'Current number of replicas below Spec.MinReplicas' });
+  if (current > 0 && current < minReplicas) return yield* rescale(pass, found, minReplicas, { reason: BELOW_MINIMUM });
   const wish = yield* replicasByMetrics(pass, found.scale);
   if ('problem' in wish) {
     setCounts(pass, current, pass.status.desiredReplicas, wish.statuses);
@@ -130,6 +135,8 @@ function* scaleTarget(pass: Pass): Task<Scaled> {
   const limited = limitReplicas({ spec: stored.spec, history, nowUs: tools.sim.clock.nowUs, current, desired: wish.replicas });
   for (const { type, status, reason, message } of limited.conditions) setCondition(pass, type, status, reason, message);
   const reason = wish.replicas > current ? `${wish.metric} above target` : wish.replicas < current ? 'All metrics below target' : '';
+  if (current === 0 && limited.replicas < minReplicas)
+    return yield* rescale(pass, found, minReplicas, { reason: reason || BELOW_MINIMUM, statuses: wish.statuses });
   if (limited.replicas !== current) return yield* rescale(pass, found, limited.replicas, { reason, statuses: wish.statuses });
   setCounts(pass, current, current, wish.statuses);
   return nothingLater;
@@ -185,11 +192,25 @@ function* rescale(pass: Pass, { kind, scale }: FoundScale, replicas: number, { r
   setCondition(pass, 'AbleToScale', 'True', 'SucceededRescale', text);
   tools.recorder.event(visible, stored, 'Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
   noteChange(historyOf(pass, current), stored.spec, { atUs: tools.sim.clock.nowUs, replicas: replicas - current });
+  noteScaledToZero(pass, replicas);
   setCounts(pass, current, replicas, statuses ?? null);
   pass.status = { ...pass.status, lastScaleTime: tools.sim.clock.timestamp };
   pass.did = `scaled ${scale.metadata.name} from ${current} to ${replicas}: ${reason}`;
   pass.decided = `scale to ${replicas}`;
   return nothingLater;
+}
+
+function noteScaledToZero(pass: Pass, replicas: number): void {
+  const release = releaseOf(pass.tools.sim);
+  if (!release.has('ScaledToZeroCondition') || !release.has('HPAScaleToZero')) dropDisabledCondition(pass);
+  else if (replicas === 0 && measuresWithoutPods(pass.stored.spec))
+    setCondition(pass, 'ScaledToZero', 'True', 'ScaledToZero', 'the HPA controller scaled the workload to zero');
+  else setCondition(pass, 'ScaledToZero', 'False', 'NotScaledToZero', 'the HPA controller did not scale the workload to zero');
+}
+
+function dropDisabledCondition(pass: Pass): void {
+  if (releaseOf(pass.tools.sim).has('HPAScaleToZero')) return;
+  pass.status = { ...pass.status, conditions: withoutCondition(pass.status.conditions, 'ScaledToZero') };
 }
 
 type Wished =
@@ -203,7 +224,8 @@ function* replicasByMetrics(pass: Pass, { spec, status }: Scale): Task<Wished> {
   if ('problem' in selected) return { problem: selected.problem, statuses: null };
   const { namespace = '' } = stored.metadata;
   const current = spec.replicas ?? 0;
-  const target = { namespace, selector: status.selector ?? '', pods: selected.pods, current, now: tools.sim.clock };
+  const tolerances = tolerancesOf(stored.spec, releaseOf(tools.sim));
+  const target = { namespace, selector: status.selector ?? '', pods: selected.pods, current, tolerances, now: tools.sim.clock };
   const metrics = stored.spec.metrics ?? [];
   const statuses: MetricStatus[] = [];
   const failures: { readonly reason: string; readonly problem: string; readonly whole: string }[] = [];
@@ -267,6 +289,7 @@ function selectPods(pass: Pass, selector: string): { readonly pods: readonly Pod
 function setCounts(pass: Pass, current: number, desired: number, metrics: readonly MetricStatus[] | null): void {
   const { lastScaleTime, conditions } = pass.status;
   pass.status = {
+    ...(releaseOf(pass.tools.sim).has('HPAGeneration') && { observedGeneration: pass.stored.metadata.generation ?? 0 }),
     ...(lastScaleTime === undefined ? {} : { lastScaleTime }),
     ...(conditions === undefined ? {} : { conditions }),
     ...(current === 0 ? {} : { currentReplicas: current }),

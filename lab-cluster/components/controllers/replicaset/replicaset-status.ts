@@ -27,6 +27,7 @@ export function replicaSetStatus(
   counts: PodCounts,
   failure: ReplicaFailure | undefined,
   now: string,
+  terminatingReplicas: number | undefined,
 ): ReplicaSetStatus {
   const before = replicaSet.status.conditions;
   const failed = conditionOf(before, 'ReplicaFailure');
@@ -49,6 +50,7 @@ export function replicaSetStatus(
     ...(counts.fullyLabeled > 0 ? { fullyLabeledReplicas: counts.fullyLabeled } : {}),
     ...(counts.ready > 0 ? { readyReplicas: counts.ready } : {}),
     ...(counts.available > 0 ? { availableReplicas: counts.available } : {}),
+    ...(terminatingReplicas === undefined ? {} : { terminatingReplicas }),
     ...(replicaSet.metadata.generation === undefined ? {} : { observedGeneration: replicaSet.metadata.generation }),
     ...(conditions === undefined || conditions.length === 0 ? {} : { conditions }),
   };

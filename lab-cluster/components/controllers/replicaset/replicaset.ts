@@ -1,11 +1,13 @@
 // The ReplicaSet controller: keeps exactly the wanted number of pods of one template.
 // Models pkg/controller/replicaset/replica_set.go.
+import { nextAvailability } from '../shared/next-availability.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { replicaSets } from '../../../api/apps/replica-set/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
-import { isPodActive, isPodAvailable, isPodReady, podCondition } from '../../../api/core/pod/readiness.ts';
+import { isPodActive, isPodAvailable, isPodReady } from '../../../api/core/pod/readiness.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { createExpectations, type Expectations } from '../../client/expectations.ts';
@@ -60,9 +62,10 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   const settled = memory.expectations.satisfied(key);
   const survey = yield* countPods(tools, ctx, replicaSet);
   if (survey.problem !== undefined) return retry(survey.problem, { saw: `${counted(survey.counts.active, 'active pod')}` });
+  const terminating = countTerminating(tools, replicaSet);
   const deleting = replicaSet.metadata.deletionTimestamp !== undefined;
   const act = settled && !deleting ? yield* manage(tools, ctx, replicaSet, survey) : undefined;
-  const status = replicaSetStatus(replicaSet, survey.counts, act?.failure, sim.clock.timestamp);
+  const status = replicaSetStatus(replicaSet, survey.counts, act?.failure, sim.clock.timestamp, terminating);
   const written = yield* writeReplicaSetStatus(ctx, client, memory.kind, replicaSet, status);
   const report = {
     ...(act?.did === undefined ? {} : { did: act.did }),
@@ -77,6 +80,15 @@ function* reconcile(tools: Tools<Memory>, ctx: Context, key: string): Task<Outco
   if (act?.failure !== undefined) return retry(act.failure.problem, report);
   if (written !== undefined && !written.ok) return written.status.reason === 'NotFound' ? done(report) : retry(written.status, report);
   return survey.nextAvailableMs === undefined ? done(report) : requeueAfter(survey.nextAvailableMs, report);
+}
+
+/** Undefined if the status has no such field. */
+function countTerminating({ sim, memory }: Tools<Memory>, replicaSet: Replicated): number | undefined {
+  if (memory.kind.kind !== 'ReplicaSet' || !releaseOf(sim).has('DeploymentReplicaSetTerminatingReplicas')) return undefined;
+  let terminating = 0;
+  for (const { labels, count } of memory.tally.terminatingSets(replicaSet.metadata.uid))
+    if (matchesSelector(selectorOf(replicaSet), labels)) terminating += count;
+  return terminating;
 }
 
 function sawText(replicaSet: Replicated, counts: PodCounts): string {
@@ -122,7 +134,7 @@ function* countPods(tools: Tools<Memory>, ctx: Context, replicaSet: Replicated):
     owned: podInformer,
     filter: isPodActive,
   });
-  const nextAvailableMs = nextAvailability(replicaSet, objects, tools.sim.clock);
+  const nextAvailableMs = nextAvailability(replicaSet.spec.minReadySeconds ?? 0, objects, tools.sim.clock);
   return {
     counts: countOneByOne(replicaSet, objects, tools.sim.clock),
     pods: () => objects,
@@ -149,18 +161,6 @@ function carriesTemplateLabels(replicaSet: Replicated, labels: Readonly<Record<s
   const wanted = templateOf(replicaSet).metadata?.labels;
   for (const key in wanted) if (labels?.[key] !== wanted[key]) return false;
   return true;
-}
-
-function nextAvailability(replicaSet: Replicated, active: readonly Pod[], { nowUs, calendar }: Now): number | undefined {
-  const waitUs = (replicaSet.spec.minReadySeconds ?? 0) * 1_000_000;
-  let nextUs: number | undefined;
-  for (const pod of active) {
-    const since = isPodReady(pod) ? podCondition(pod, 'Ready')?.lastTransitionTime : undefined;
-    if (since === undefined) continue;
-    const atUs = calendar.instantOf(since) + waitUs;
-    if (atUs > nowUs && (nextUs === undefined || atUs < nextUs)) nextUs = atUs;
-  }
-  return nextUs === undefined ? undefined : Math.ceil((nextUs - nowUs) / 1000);
 }
 
 interface Act {

@@ -1,7 +1,7 @@
 // Counts the pods of each controller when they change, so that a pass over 1,000 pods does not have to count them.
 import { controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { isPodActive, isPodReady } from '../../../api/core/pod/readiness.ts';
+import { isPodReady, isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import type { InformerHandlers } from '../../client/informer-types.ts';
 
@@ -18,6 +18,8 @@ export interface PodTally extends Required<InformerHandlers<Pod>> {
   ready(owner: string): number;
   /** The number of those pods for each set of labels. Usually there is only one set. */
   labelSets(owner: string): Iterable<LabelSet>;
+  /** The same for its pods that are being deleted and have not finished. */
+  terminatingSets(owner: string): Iterable<LabelSet>;
 }
 
 interface Tally {
@@ -35,6 +37,8 @@ interface Share {
 }
 
 const noLabels: Labels = {};
+/** Terminating pods have a tally of their own, under the owner's uid with this suffix. */
+const TERMINATING = '/terminating';
 
 /** Counts only pods that an object of the kind controls. */
 export function createPodTally(ownerKind: string): PodTally {
@@ -64,16 +68,18 @@ export function createPodTally(ownerKind: string): PodTally {
     active: (owner) => tallies.get(owner)?.active ?? 0,
     ready: (owner) => tallies.get(owner)?.ready ?? 0,
     labelSets: (owner) => tallies.get(owner)?.sets.values() ?? [],
+    terminatingSets: (owner) => tallies.get(owner + TERMINATING)?.sets.values() ?? [],
   };
 }
 
 function shareOf(pod: Pod, previous: Share | undefined): Share | undefined {
-  const owner = controllerOf(pod);
-  if (owner === undefined || !isPodActive(pod)) return undefined;
+  const uid = controllerOf(pod)?.uid;
+  if (uid === undefined || isPodTerminal(pod)) return undefined;
+  const owner = pod.metadata.deletionTimestamp === undefined ? uid : uid + TERMINATING;
   const labels = pod.metadata.labels ?? noLabels;
   const ready = isPodReady(pod);
-  if (previous?.labels !== labels) return { owner: owner.uid, ready, labels, set: textOf(labels) };
-  return previous.owner === owner.uid && previous.ready === ready ? previous : { owner: owner.uid, ready, labels, set: previous.set };
+  if (previous?.labels !== labels) return { owner, ready, labels, set: textOf(labels) };
+  return previous.owner === owner && previous.ready === ready ? previous : { owner, ready, labels, set: previous.set };
 }
 
 /** The pods of a workload share their labels. */

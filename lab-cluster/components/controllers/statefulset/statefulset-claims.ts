@@ -5,7 +5,7 @@ import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-
 import { type Draft, keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
-import type { StatefulSetPass } from './statefulset-pass.ts';
+import { eventVerb, type StatefulSetPass } from './statefulset-pass.ts';
 import { claimName, podName } from './statefulset-pods.ts';
 import { hasOtherController, isClaimOfEarlierPod, ownersOfClaim } from './statefulset-retention.ts';
 
@@ -27,14 +27,14 @@ export function* createMissingClaims(pass: StatefulSetPass, ordinal: number): Ta
     const pod = podName(set, ordinal);
     if (created.ok) {
       pass.wrote.push(`PersistentVolumeClaim ${name}`);
-      const message = `create Claim ${name} Pod ${pod} in StatefulSet ${set.metadata.name} success`;
+      const message = `${eventVerb(tools, 'create')} Claim ${name} Pod ${pod} in StatefulSet ${set.metadata.name} success`;
       tools.recorder.event(ctx, set, 'Normal', 'SuccessfulCreate', message);
       continue;
     }
     const why = created.status.message ?? '';
     problems.push(`failed to create PVC ${name}: ${why}`);
     if (created.status.reason === 'AlreadyExists') continue;
-    const message = `create Claim ${name} for Pod ${pod} in StatefulSet ${set.metadata.name} failed error: ${why}`;
+    const message = `${eventVerb(tools, 'create')} Claim ${name} for Pod ${pod} in StatefulSet ${set.metadata.name} failed error: ${why}`;
     tools.recorder.event(ctx, set, 'Warning', 'FailedCreate', message);
   }
   return problems.length <= 1 ? problems[0] : `[${problems.join(', ')}]`;

@@ -1,5 +1,8 @@
 // Creates, deletes and updates the pods of a StatefulSet in order: each one waits for the one before it.
 // Models updateStatefulSet of pkg/controller/statefulset/stateful_set_control.go.
+import { counted } from '../../../base/text/phrases.ts';
+import { statefulSetMaxUnavailable } from '../../../api/apps/deployment/rollout-bounds.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { inParallel } from '../shared/parallel.ts';
@@ -24,7 +27,7 @@ export function* takeStep(pass: StatefulSetPass, members: Members): Task<Step> {
   if (progress === 'next') progress = yield* forEach(pass, surplus, (pod) => releaseClaims(pass, pod));
   if (progress === 'next') progress = yield* forEach(pass, surplus, (pod) => removeSurplus(pass, pod, firstUnavailable));
   if (progress !== 'next' || pass.set.spec.updateStrategy?.type === 'OnDelete') return { progress, replaced: 0 };
-  return yield* replaceOne(pass, slots);
+  return yield* releaseOf(pass.tools.sim).has('MaxUnavailableStatefulSet') ? replaceSeveral(pass, slots) : replaceOne(pass, slots);
 }
 
 function isOrdered({ set }: StatefulSetPass): boolean {
@@ -118,4 +121,29 @@ function* replaceOne(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> 
     }
   }
   return { progress: 'next', replaced: 0 };
+}
+
+/** Deletes the highest pods of an old template, until `maxUnavailable` pods are unavailable. Those below the partition count too. */
+function* replaceSeveral(pass: StatefulSetPass, slots: readonly Slot[]): Task<Step> {
+  const { partition = 0, maxUnavailable } = pass.set.spec.updateStrategy?.rollingUpdate ?? {};
+  const outdated = slots
+    .slice(partition)
+    .reverse()
+    .flatMap(({ pod, revision }) =>
+      pod === undefined || isTerminating(pod) || revision === pass.revisions.update.metadata.name ? [] : [pod],
+    );
+  if (outdated.length === 0) return { progress: 'next', replaced: 0 };
+  const limit = statefulSetMaxUnavailable(maxUnavailable, slots.length);
+  const unavailable = slots.filter(({ pod }) => isUnavailable(pass, pod)).length;
+  // Replacing a broken pod costs no availability. An ordered set gets here only if it has none.
+  const replacesBroken = releaseOf(pass.tools.sim).has('StatefulSetReplacesBrokenPodsFirst');
+  const isFree = (pod: Pod): boolean => replacesBroken && isUnavailable(pass, pod);
+  const chosen = [...outdated.filter(isFree), ...outdated.filter((pod) => !isFree(pod)).slice(0, Math.max(0, limit - unavailable))];
+  if (chosen.length === 0)
+    pass.decided.push(`wait, because it has ${counted(unavailable, 'unavailable pod')} and maxUnavailable is ${limit}`);
+  for (const [replaced, pod] of chosen.entries()) {
+    const progress = yield* deletePod(pass, pod, 'the template changed');
+    if (progress !== 'next') return { progress, replaced };
+  }
+  return { progress: 'wait', replaced: chosen.length };
 }

@@ -1,4 +1,6 @@
 // The data of one reconcile pass over a StatefulSet: its pods by ordinal, and the revisions for new ones.
+import { upperFirst } from '../../../base/text/phrases.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { ControllerRevision } from '../../../api/apps/controller-revision/kind.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
 import type { PodTemplateSpec } from '../../../api/core/pod/spec/pod-spec.ts';
@@ -80,4 +82,9 @@ export function templateOf({ data }: ControllerRevision): PodTemplateSpec {
 /** Whether the slot's pod is missing, terminating or not available. */
 export function isUnavailable({ set, tools }: StatefulSetPass, pod: Pod | undefined): boolean {
   return pod === undefined || isTerminating(pod) || !isAvailable(set, pod, tools.sim.clock);
+}
+
+/** The first word of an event's message. */
+export function eventVerb(tools: Tools, verb: string): string {
+  return releaseOf(tools.sim).has('CapitalStatefulSetEvents') ? upperFirst(verb) : verb;
 }

@@ -1,5 +1,6 @@
 // Calculates and writes a StatefulSet's status.
 // Models updateStatus and completeRollingUpdate of pkg/controller/statefulset, and stateful_set_status_updater.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { statefulSets } from '../../../api/apps/stateful-set/kind.ts';
 import type { StatefulSet, StatefulSetStatus } from '../../../api/apps/stateful-set/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -31,8 +32,8 @@ export function statusOf({ set, revisions, tools }: StatefulSetPass, pods: reado
   const readyReplicas = count(isRunningAndReady);
   const updatedReplicas = ofRevision(update.metadata.name);
   const wanted = replicasOf(set);
-  const isComplete =
-    set.spec.updateStrategy?.type === 'RollingUpdate' && [updatedReplicas, readyReplicas, replicas].every((number) => number === wanted);
+  const canComplete = set.spec.updateStrategy?.type === 'RollingUpdate' || releaseOf(tools.sim).has('OnDeleteCompletesRevision');
+  const isComplete = canComplete && [updatedReplicas, readyReplicas, replicas].every((number) => number === wanted);
   const currentReplicas = isComplete ? updatedReplicas : Math.max(0, ofRevision(current.metadata.name) - replaced);
   return {
     ...(set.metadata.generation === undefined ? {} : { observedGeneration: set.metadata.generation }),

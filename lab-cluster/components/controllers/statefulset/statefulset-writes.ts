@@ -1,11 +1,12 @@
 // Creates, corrects and deletes pods of a StatefulSet, and records events about it.
 // Models pkg/controller/statefulset/stateful_pod_control.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { createMissingClaims, hasRightOwners, hasStaleClaim, updateOwners } from './statefulset-claims.ts';
-import { type Progress, type Slot, type StatefulSetPass, templateOf } from './statefulset-pass.ts';
+import { eventVerb, type Progress, type Slot, type StatefulSetPass, templateOf } from './statefulset-pass.ts';
 import { podDraft, podName, withIdentity } from './statefulset-pods.ts';
 
 /** Creates the slot's pod, after its claims. */
@@ -69,13 +70,14 @@ export function* deletePod(pass: StatefulSetPass, pod: Pod, why: string): Task<P
     pass.did.push(`deleted ${name}, because ${why}`);
     pass.wrote.push(`deleted ${name}`);
   }
-  return report(pass, 'delete', name, deleted.ok ? undefined : (deleted.status.message ?? ''));
+  const isGone = deleted.ok || (deleted.status.reason === 'NotFound' && releaseOf(pass.tools.sim).has('StatefulSetIgnoresGonePod'));
+  return report(pass, 'delete', name, isGone ? undefined : (deleted.status.message ?? ''));
 }
 
 /** Records an event about the pod, and returns the problem if there is one. */
 function report({ tools, ctx, set }: StatefulSetPass, verb: 'create' | 'update' | 'delete', name: string, problem?: string): Progress {
   const title = `${verb[0]?.toUpperCase()}${verb.slice(1)}`;
-  const what = `${verb} Pod ${name} in StatefulSet ${set.metadata.name}`;
+  const what = `${eventVerb(tools, verb)} Pod ${name} in StatefulSet ${set.metadata.name}`;
   if (problem === undefined) {
     tools.recorder.event(ctx, set, 'Normal', `Successful${title}`, `${what} successful`);
     return 'next';

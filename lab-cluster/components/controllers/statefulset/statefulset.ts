@@ -1,5 +1,7 @@
 // The StatefulSet controller: runs pods with stable names and volumes, and changes them one after the other.
 // Models pkg/controller/statefulset/stateful_set.go.
+import { nextAvailability } from '../shared/next-availability.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { controllerRevisions } from '../../../api/apps/controller-revision/kind.ts';
 import { statefulSets } from '../../../api/apps/stateful-set/kind.ts';
 import type { StatefulSet } from '../../../api/apps/stateful-set/types.ts';
@@ -51,6 +53,8 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   if (!revisions.ok) return retry(revisions.status);
 
   const pass: StatefulSetPass = { tools, ctx, set, revisions: revisions.value, did: [], decided: [], wrote: [] };
+  // A pod that becomes available during this pass needs another one.
+  const passStart = { nowUs: tools.sim.clock.nowUs, calendar: tools.sim.clock.calendar };
   const isDeleted = set.metadata.deletionTimestamp !== undefined;
   const step: Step = isDeleted ? { progress: 'wait', replaced: 0 } : yield* takeStep(pass, membersOf(set, objects, revisions.value));
   const status = statusOf(pass, objects, step.replaced);
@@ -61,6 +65,10 @@ function* reconcile(tools: Tools, ctx: Context, key: string): Task<Outcome> {
   if (unwritten !== undefined) return unwritten.reason === 'NotFound' ? done(report) : retry(unwritten, report);
   if (untidied !== undefined) return retry(untidied, report);
   const { minReadySeconds = 0 } = set.spec;
+  if (minReadySeconds > 0 && releaseOf(tools.sim).has('ExactStatefulSetAvailability')) {
+    const nextMs = nextAvailability(minReadySeconds, objects, passStart);
+    return nextMs === undefined ? done(report) : requeueAfter(nextMs, report);
+  }
   const waits = minReadySeconds > 0 && status.availableReplicas !== replicasOf(set);
   return waits ? requeueAfter(minReadySeconds * 1000, report) : done(report);
 }

@@ -1,5 +1,6 @@
 // One pass over a claim: finds a volume and binds the two, asks for a new volume, or says why the claim waits.
 // Models syncClaim of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated at the next resync.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import {
   BIND_COMPLETED,
@@ -14,7 +15,7 @@ import type { Result } from '../../../api/shared/errors/status.ts';
 import { newestOf } from '../../../api/shared/object/newest.ts';
 import { BETA_CLASS, storageClassOf } from '../../../api/storage/storage-class-name.ts';
 import { isDefaultClass, storageClasses } from '../../../api/storage/storage-class/kind.ts';
-import { done, type Outcome, type PassReport } from '../../client/reconcile-loop.ts';
+import { done, type Outcome, type PassReport, retry } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { type BinderTools, candidatesFor, podsOfClaim } from './binder-memory.ts';
 import { bind, saveClaim, setClaimPhase } from './binder-writes.ts';
@@ -38,6 +39,7 @@ export function* syncClaim(tools: BinderTools, ctx: Context, key: string): Task<
   const { report, written } = yield* isBound ? syncBoundClaim(tools, ctx, claim) : syncUnboundClaim(tools, ctx, claim);
   if (written?.ok === false) {
     memory.resync.add(key, ctx);
+    if (releaseOf(tools.sim).has('BinderRetriesClaims') && written.status.reason !== 'Conflict') return retry(written.status, report);
     return done({ ...report, decided: `${report.decided ?? ''}; try again at the next resync, because ${written.status.message ?? ''}` });
   }
   const bound = memory.claims.get(key)?.status.phase;

@@ -1,4 +1,5 @@
 // Finds the claims that a pod refers to, and whether it still uses them. Models podUsesPVC of pkg/controller/volume/pvcprotection.
+import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
@@ -31,6 +32,15 @@ export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
     if (claimNameOf(pod, volume) !== claim.metadata.name) return false;
     return volume.persistentVolumeClaim !== undefined || (!isShutDown(pod) && controllerOf(claim)?.uid === pod.metadata.uid);
   });
+}
+
+/** For the condition Unused, a pod counts from its creation until it has finished. */
+export function needsClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
+  if (isPodTerminal(pod)) return false;
+  const isOwner = controllerOf(claim)?.uid === pod.metadata.uid;
+  return (pod.spec.volumes ?? []).some(
+    (volume) => claimNameOf(pod, volume) === claim.metadata.name && (volume.persistentVolumeClaim !== undefined || isOwner),
+  );
 }
 
 /** The kubelet has stopped the pod, and only finalizers keep it. Its ephemeral claims must not wait for those. */

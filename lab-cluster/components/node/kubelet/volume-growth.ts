@@ -1,5 +1,6 @@
 // Grows the file system of a volume whose disk was expanded, and reports the new size of the claim.
 // Models NodeExpandVolume of pkg/volume/util/operationexecutor.
+import { operationConditions } from '../../../api/core/persistent-volume-claim/operation-conditions.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
@@ -22,7 +23,7 @@ export function* growFileSystem(
   const disk = options.storageDrivers?.find((one) => one.name === driver)?.find(sim.machine, volumeHandle);
   if (disk === undefined) return;
   diskFiles(disk);
-  const next = { capacity: spec.capacity ?? {}, conditions: null, allocatedResourceStatuses: null };
+  const next = { capacity: spec.capacity ?? {}, conditions: operationConditions(status), allocatedResourceStatuses: null };
   const written = yield* client.patch(ctx, persistentVolumeClaims, metadata.namespace, metadata.name, { status: next }, 'merge', 'status');
   if (!written.ok) return;
   const message = `MountVolume.NodeExpandVolume succeeded for volume ${JSON.stringify(name)} ${options.nodeName}`;

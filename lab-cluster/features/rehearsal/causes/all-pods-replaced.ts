@@ -8,6 +8,8 @@ export const allPodsReplaced = defineCause({
   verdict: 'finding',
   explain(symptom, run) {
     if (!isLoss(symptom, 'no-pods') || run.disturbance !== 'update') return undefined;
+    // No limit can keep the only pod of a StatefulSet.
+    if (symptom.object.kind === 'StatefulSet' && wantedPods(symptom) === 1) return undefined;
     const strategy = ['spec', symptom.object.kind === 'Deployment' ? 'strategy' : 'updateStrategy'];
     if (valueAt(symptom.object, [...strategy, 'type']) === 'Recreate')
       return { field: [...strategy, 'type'], because: 'the strategy Recreate stops all pods before it starts new ones' };

@@ -1,9 +1,13 @@
-// Starts each new pod of a Deployment before an old one stops.
+// Starts each new pod of a Deployment before an old one stops. A StatefulSet replaces one pod at a time.
 import { defineRepair, editing } from './repair.ts';
 
 export const rollingUpdate = defineRepair({
   causes: ['all-pods-replaced'],
   plan({ symptom: { object } }) {
+    if (object?.kind === 'StatefulSet')
+      return editing(object, 'Set maxUnavailable to 1', [
+        { op: 'set', path: ['spec', 'updateStrategy', 'rollingUpdate', 'maxUnavailable'], value: 1 },
+      ]);
     if (object?.kind !== 'Deployment') return undefined;
     const value = { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } };
     return editing(object, 'Use a RollingUpdate with maxUnavailable: 0, if two versions can run together', [

@@ -55,6 +55,8 @@ export const minor35 = defineMinor({
     'ResizeChecksPodLevelResources', // New texts, and a resize cannot add other resources than cpu and memory.
     'TolerationErrorNamesLtAndGt',
     // controllers and scheduler
+    'CapitalStatefulSetEvents',
+    'ExactStatefulSetAvailability', // checked when minReadySeconds are over, and not that long after a pass
     // devices
     // kubeadm and flags
     // kubectl

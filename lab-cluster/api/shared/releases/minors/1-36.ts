@@ -60,6 +60,9 @@ export const minor36 = defineMinor({
     'InitContainerResizePolicyChecked',
     'RestartRuleErrorsReworded',
     // controllers and scheduler
+    'ScaledToZeroCondition', // an autoscaler wakes only a workload that it scaled to zero itself
+    'StatefulSetIgnoresGonePod',
+    'BinderRetriesClaims',
     // devices
     // kubeadm and flags
     // kubectl

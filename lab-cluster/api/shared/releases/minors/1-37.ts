@@ -54,6 +54,9 @@ export const minor37 = defineMinor({
     'PodStatusAllowsLargeUids',
     'TemplateImageVolumeNeedsReference',
     // controllers and scheduler
+    'StatefulSetReplacesBrokenPodsFirst', // with the policy Parallel
+    'OnDeleteCompletesRevision',
+    'UnusedOnlyWhenBound',
     // devices
     // kubeadm and flags
     // kubectl
