@@ -1,5 +1,5 @@
 // Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
-import { type ComputerLink, handshakeOfComputer, withUser } from '../features/computer/computer-link.ts';
+import { type ComputerLink, handshakeOfComputer, releaseOfComputer, withUser } from '../features/computer/computer-link.ts';
 import { type ClientMessage, CONNECTION_STREAM, type RealForward, type SessionLink } from '../index.ts';
 import type { Lab } from './lab.ts';
 import { LocalPorts } from './local-ports.ts';
@@ -13,6 +13,9 @@ export function createTerminalLink(lab: Lab): ComputerLink {
     },
     get dateMs() {
       return gateway.dateMs;
+    },
+    get release() {
+      return releaseOfComputer(this);
     },
     handshake(credentials) {
       return handshakeOfComputer(this, credentials);

@@ -36,11 +36,15 @@ export function withoutVersion(manifest: object): object {
   return { ...manifest, metadata };
 }
 
-/** `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`. `annotate` makes the object to send from the manifest. */
+/**
+ * `query` has the parameters of the write. Without it nothing is written, as with `--dry-run=client`, and an existing object changes only
+ * through `patchLocally`. `annotate` makes the object to send from the manifest.
+ */
 export function* applyObject(
   target: ApplyTarget,
   query: Readonly<Record<string, string>> | undefined,
   annotate: (manifest: JsonMap) => JsonMap = withLastApplied,
+  patchLocally?: (object: JsonMap, type: 'merge' | 'strategic-merge', patch: JsonMap) => object,
 ): ApplySteps {
   const { resource, namespace, name } = target;
   const path = objectPath(resource, namespace, name);
@@ -57,7 +61,7 @@ export function* applyObject(
   if (isFailure(present)) return { change: 'failed', doing: 'retrieving current configuration of', status: present.body };
 
   const before = present.body as KubeObject;
-  if (query === undefined) return { change: 'configured', before, after: before };
+  if (query === undefined && patchLocally === undefined) return { change: 'configured', before, after: before };
   const annotation = before.metadata.annotations?.[lastApplied];
   if (annotation === undefined) yield missingAnnotationWarning(resource, name);
   const states = [parsed(annotation), wanted, before as unknown as JsonMap] as const;
@@ -65,7 +69,9 @@ export function* applyObject(
   const isStrategic = resourceByKind(apiVersionOf(resource), resource.kind) !== undefined;
   const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : threeWayMergePatch(...states);
   if (Object.keys(patch).length === 0) return { change: 'unchanged', before, after: before };
-  const headers = { 'content-type': `application/${isStrategic ? 'strategic-' : ''}merge-patch+json` };
+  const type = isStrategic ? 'strategic-merge' : 'merge';
+  if (query === undefined) return { change: 'configured', before, after: patchLocally?.(states[2], type, patch) as KubeObject };
+  const headers = { 'content-type': `application/${type}-patch+json` };
   const patched = (yield { method: 'PATCH', path, query, headers, body: patch }) as ApiResponse;
   if (isFailure(patched)) return { change: 'failed', doing: 'applying patch of', status: patched.body, patch };
   return { change: 'configured', before, after: patched.body as KubeObject };

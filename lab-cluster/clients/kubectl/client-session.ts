@@ -104,7 +104,12 @@ export function* copyStreams(session: ClientSession, { input, output, errors }: 
 }
 
 /** Connects a remote command with the standard streams of a process. With `tty`, every key goes to the command, also Ctrl-C. */
-export function* joinProcess(process: Process, session: ClientSession, { stdin, tty }: Record<'stdin' | 'tty', boolean>): Task<void> {
+export function* joinProcess(
+  process: Process,
+  session: ClientSession,
+  { stdin, tty }: Record<'stdin' | 'tty', boolean>,
+  read = (): Task<Bytes> => process.read(),
+): Task<void> {
   const terminal = tty ? process.descriptors.get(0)?.terminal : undefined;
   const restore = atExit(process, () => void (terminal !== undefined && (terminal.isRaw = false)));
   if (terminal !== undefined) {
@@ -114,7 +119,7 @@ export function* joinProcess(process: Process, session: ClientSession, { stdin, 
     process.onSignal('WINCH', sendSize);
   }
   yield* copyStreams(session, {
-    input: stdin ? () => process.read() : undefined,
+    input: stdin ? read : undefined,
     output: (bytes) => process.print(bytes),
     errors: (bytes) => process.complain(bytes),
   });

@@ -1,4 +1,5 @@
 // How a program on the user's computer reaches the API server. Requests without credentials are those of the cluster's administrator.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
 import type { ClientMessage, ServerMessage } from '../../api/shared/requests/session.ts';
 import type { NetFault, Task } from '../../base/sim/sim.ts';
@@ -45,8 +46,8 @@ export interface ClusterLink {
   dial?(server: string): Task<string | undefined>;
   /** Checks address and certificates as a TLS connection would. Undefined while no cluster runs. */
   handshake(credentials: Credentials): Checked<Connected> | undefined;
-  /** The version of the installed kubectl, if it can be another than the cluster's. */
-  readonly clientVersion?: string | undefined;
+  /** The release of the kubectl at this end. The default is the oldest. */
+  readonly release?: Release | undefined;
   /** Sends a request. It cannot be cancelled. */
   send(request: ApiRequest, done: (result: RequestResult) => void): void;
   /** Sends a request that may open a stream. The returned function closes the stream. */

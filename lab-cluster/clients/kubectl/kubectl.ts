@@ -1,9 +1,12 @@
 // The program `kubectl` of the user's computer: finds the command, parses its flags, runs it and prints its error.
+import { loadPreferences } from './config/preferences.ts';
+import { expandAlias, findPreferredCommand } from './config/apply-preferences.ts';
+import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
-import { type Command, findCommand, firstArgumentAt, flagsOf, type FoundCommand, suggestions } from './cli/command.ts';
+import { type Command, firstArgumentAt, flagsOf, type FoundCommand, suggestions } from './cli/command.ts';
 import { completionText } from './cli/completion.ts';
 import { Context } from './cli/context.ts';
 import { caught, errorOutput, fail } from './cli/errors.ts';
@@ -13,8 +16,6 @@ import { helpText } from './cli/help.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import { commands } from './commands/registry.ts';
 import { initialKubeconfig } from './config/kubeconfig.ts';
-
-const root: Command = { name: 'kubectl', summary: 'kubectl controls the Kubernetes cluster manager', subcommands: commands };
 
 export function createKubectl(link: ClusterLink): Tool {
   return defineTool({
@@ -34,22 +35,33 @@ export function createKubectl(link: ClusterLink): Tool {
 }
 
 function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[]): Task<number> {
+  const { release = BASE_RELEASE } = link;
+  const subcommands = commands.filter(({ isIn }) => isIn?.(release) !== false);
+  const root: Command = { name: 'kubectl', summary: 'kubectl controls the Kubernetes cluster manager', subcommands };
+  const preferences = yield* loadPreferences(process, words, release);
   if (words[0] === '__complete') {
-    yield* process.print(toBytes(yield* completionText(process, link, root, words.slice(1))));
+    const typed = [...expandAlias(preferences, root, words.slice(1, -1)).words, ...words.slice(1).slice(-1)];
+    yield* process.print(toBytes(yield* completionText(process, link, root, typed)));
     return 0;
   }
-  const found = findCommand(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words);
+  const found = yield* findPreferredCommand(
+    process,
+    preferences,
+    root,
+    words[0] === 'help' ? [...words.slice(1), '--help'] : words,
+    release,
+  );
   const { command, path } = found;
   const typed = found.words[firstArgumentAt(globalFlags, found.words)];
   if (command === root && typed !== undefined) {
-    const meant = suggestions(root, typed).map((name) => `\t${name}\n`);
+    const meant = suggestions(root, typed, release).map((name) => `\t${name}\n`);
     fail(`unknown command "${typed}" for "kubectl"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}`);
   }
-  const line = parseCommandLine(found);
+  const line = parseCommandLine(found, release);
   const ctx = new Context(process, link, globalsOf(command, line), path);
   if (ctx.globals.help || command.run === undefined) {
     if (!ctx.globals.help && line.args.length > 0) throw ctx.usageError(`unknown command "${line.args.join(' ')}"`);
-    yield* ctx.print(helpText(command, path));
+    yield* ctx.print(helpText(command, path, release));
     return ctx.globals.help || command === root ? 0 : 1;
   }
   const exitCode = (yield* command.run(ctx, line)) ?? 0;
@@ -58,9 +70,11 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   return exitCode;
 }
 
-function parseCommandLine({ command, path, words }: FoundCommand): CommandLine {
+/** A flag that the release lacks has its default. */
+function parseCommandLine({ command, path, words }: FoundCommand, release: Release): CommandLine {
   try {
-    return parseFlags(flagsOf(command), words);
+    const line = parseFlags(flagsOf(command, release), words);
+    return { ...line, flags: { ...parseFlags(command.flags ?? {}, []).flags, ...line.flags } };
   } catch (error) {
     return fail(`${caught(error).message}\nSee '${path} --help' for usage.`);
   }

@@ -1,4 +1,6 @@
 // Connects the kubectl of a container or a node with the API server. Its requests have only the credentials that it sends itself.
+import { installedRelease, releaseOfProcess } from '../../api/shared/releases/process-release.ts';
+import { releaseNamed } from '../../api/shared/releases/release.ts';
 import { loadHelm } from '../../clients/helm/load-helm.ts';
 import { loadKubectlOfPods } from '../../clients/kubectl/load-in-cluster.ts';
 import type { ClusterLink } from '../../clients/kubectl/cluster-link.ts';
@@ -30,7 +32,11 @@ export function runNodeKubectl(process: Process, sim: Sim, cause: () => Context,
     request.headers?.['authorization'] === undefined ? { user: ADMIN, ...request } : request;
   const link = linkOf(sim, cause, (credentials) => credentials, asUser);
   if (program === 'helm') return loadHelm().runHelmOnNode(process, link);
-  return loadKubectlOfPods()(process, Object.assign(link, { clientVersion: installedVersion(sim.machine, 'kubectl') }), 'node');
+  return loadKubectlOfPods()(
+    process,
+    Object.assign(link, { release: releaseNamed(installedVersion(sim.machine, 'kubectl') ?? '') }),
+    'node',
+  );
 }
 
 function linkOf(
@@ -42,6 +48,7 @@ function linkOf(
   const transport = createNetTransport(sim);
   const dateMs = (): number => Math.floor(sim.clock.calendar.dateUs(sim.clock.nowUs) / 1000);
   return {
+    release: releaseOfProcess(sim, 'kube-apiserver') ?? releaseOfProcess(sim, 'kube-apiserver/control-plane') ?? installedRelease(sim),
     get dateMs() {
       return dateMs();
     },

@@ -1,4 +1,6 @@
 // How the user's computer reaches a cluster: its API server, its Services, its nodes, and the switches of its machines.
+import { NEWEST_RELEASE, type Release } from '../../api/shared/releases/release.ts';
+import { presentRelease } from '../../cluster/observe/versions.ts';
 import type { ClusterLink, SessionLink, SessionReceiver } from '../../clients/kubectl/cluster-link.ts';
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -42,6 +44,15 @@ export function handshakeOfComputer(
     return undefined;
   }
   return handshake(laptop, credentials, link.dateMs);
+}
+
+/** The computer's kubectl follows the API server. While no cluster runs, it is the newest. */
+export function releaseOfComputer(link: Pick<ComputerLink, 'cluster'>): Release {
+  try {
+    return presentRelease(link.cluster.parts);
+  } catch {
+    return NEWEST_RELEASE;
+  }
 }
 
 /** A request without credentials is one of the administrator. */

@@ -1,4 +1,5 @@
 // Connects programs with a cluster that the caller runs itself, without a worker and without real time.
+import { presentRelease } from '../../cluster/observe/versions.ts';
 import type { SessionLink, SessionReceiver } from '../../clients/kubectl/cluster-link.ts';
 import type { Cluster, Input } from '../../cluster/cluster-types.ts';
 import { type ComputerLink, handshakeOfComputer, withUser } from './computer-link.ts';
@@ -28,6 +29,9 @@ export function createDirectLink(cluster: Cluster): ComputerLink {
     cluster,
     get dateMs() {
       return cluster.dateMs;
+    },
+    get release() {
+      return presentRelease(cluster.parts);
     },
     handshake: (credentials) => handshakeOfComputer({ cluster, dateMs: cluster.dateMs }, credentials),
     send(request, done) {

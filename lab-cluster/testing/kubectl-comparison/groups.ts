@@ -1,14 +1,17 @@
 // Reads the groups of kubectl commands in this folder, and the answers of a stock kubectl in testdata/.
 //
 // To add commands, write them into a file `GROUP.yaml` here. Then run `npm run kubectl -- --record --only GROUP`, which needs a stock
-// kubectl 1.34 and bash. It writes `testdata/GROUP.txt` and prints where our kubectl differs. The tests compare with that file, so they
+// kubectl of its minor and bash. It writes `testdata/GROUP.txt` and prints where our kubectl differs. The tests compare with that file, so they
 // need no kubectl. Record again after a change of the cluster's history, too, because the answers hold its random names.
 // A command may reach no server but the group's cluster.
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 
 export interface Group {
+  /** The minor release of the cluster and of both programs. A file without it means the oldest. */
+  readonly kubernetes: string;
   /** After each command the cluster runs until it is idle, for at most this long. */
   readonly settleSeconds: number;
   /** False for a cluster without CoreDNS, kube-proxy and metrics, which is cheaper. */
@@ -40,7 +43,7 @@ export interface RecordedAnswer {
 }
 
 const FOLDER = 'lab-cluster/testing/kubectl-comparison';
-const HEADER = `# Answers of a stock kubectl 1.34, written by \`npm run kubectl -- --record\`.
+const headerOf = (minor: string): string => `# Answers of a stock kubectl ${minor}, written by \`npm run kubectl -- --record\`.
 # $ command, ~ masked parts, | standard output, ! standard error, \\ the line above has no line break, ? exit code`;
 
 export function listGroups(): readonly string[] {
@@ -51,9 +54,15 @@ export function listGroups(): readonly string[] {
 }
 
 export function readGroup(name: string): Group {
-  const written = parse(readFileSync(path.join(FOLDER, `${name}.yaml`), 'utf8')) as Omit<Group, 'commands'> & { commands: string };
+  const written = parse(readFileSync(path.join(FOLDER, `${name}.yaml`), 'utf8')) as Omit<Group, 'commands' | 'kubernetes'> & {
+    commands: string;
+  };
   const lines = written.commands.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('#'));
-  return { ...written, commands: lines.map((line) => line.split(' # differs: ')).map(([text = '', reason]) => ({ text, reason })) };
+  return {
+    kubernetes: BASE_RELEASE.minor,
+    ...written,
+    commands: lines.map((line) => line.split(' # differs: ')).map(([text = '', reason]) => ({ text, reason })),
+  };
 }
 
 export function readRecording(name: string): Recording {
@@ -70,7 +79,10 @@ export function writeRecording(name: string, { dateMs, answers }: Recording): vo
   const sections = answers.map(({ command, masks, transcript }) =>
     [`$ ${command}`, masks.length === 0 ? '' : `~ ${masks.join(' ')}`, transcript].filter((part) => part !== '').join('\n'),
   );
-  writeFileSync(recordingFile(name), `${[`${HEADER}\ndate: ${new Date(dateMs).toISOString()}`, ...sections].join('\n\n')}\n`);
+  writeFileSync(
+    recordingFile(name),
+    `${[`${headerOf(readGroup(name).kubernetes)}\ndate: ${new Date(dateMs).toISOString()}`, ...sections].join('\n\n')}\n`,
+  );
 }
 
 function recordingFile(name: string): string {

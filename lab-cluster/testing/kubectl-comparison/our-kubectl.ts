@@ -40,8 +40,8 @@ export function runOurKubectl(group: Group, dateMs: number): readonly OurAnswer[
 }
 
 /** The cluster as the first command finds it. */
-export function preparedCluster({ addons = true, files = {}, setup }: Group): Cluster {
-  const cluster = bootedCluster({ addons });
+export function preparedCluster({ kubernetes, addons = true, files = {}, setup }: Group): Cluster {
+  const cluster = bootedCluster({ kubernetes, addons });
   if (setup !== undefined) {
     const { exitCode, stderr } = new ScriptRunner(cluster, { files }).run(`set -e\n${setup}`);
     invariant(exitCode === 0, () => `the setup failed: ${stderr}`);

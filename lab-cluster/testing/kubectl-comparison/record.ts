@@ -1,4 +1,4 @@
-// Records what a stock kubectl 1.34 answers to the groups of this folder, and prints where our kubectl differs.
+// Records what a stock kubectl answers to the groups of this folder, and prints where our kubectl differs.
 import { spawnSync } from 'node:child_process';
 import { findAnyKubectl, findKubectl } from '../clients/kubectl.ts';
 import { listGroups, type RecordedAnswer, readGroup, writeRecording } from './groups.ts';
@@ -10,21 +10,22 @@ const MAX_SHOWN_LINES = 12;
 
 /** `only` names groups, with commas between them. Without a name it records all. Returns the exit code. */
 export async function recordStock(only: string): Promise<number> {
-  const binary = [findKubectl('1.34'), findAnyKubectl()].find(
-    (file) => file !== undefined && spawnSync(file, ['version', '--client'], { encoding: 'utf8' }).stdout.includes('v1.34.'),
-  );
-  if (binary === undefined) {
-    console.error('There is no kubectl 1.34 in PATH, and no kubectl.1.34 in KUBECTL_DIR.');
-    return 1;
-  }
   let differences = 0;
-  for (const name of only === '' ? listGroups() : only.split(',')) differences += await recordGroup(binary, name);
+  for (const name of only === '' ? listGroups() : only.split(',')) differences += await recordGroup(name);
   return differences === 0 ? 0 : 1;
 }
 
 /** Returns the number of differences that have no known reason. */
-async function recordGroup(binary: string, name: string): Promise<number> {
+async function recordGroup(name: string): Promise<number> {
   const group = readGroup(name);
+  const minor = group.kubernetes;
+  const binary = [findKubectl(minor), findAnyKubectl()].find(
+    (file) => file !== undefined && spawnSync(file, ['version', '--client'], { encoding: 'utf8' }).stdout.includes(`v${minor}.`),
+  );
+  if (binary === undefined) {
+    console.error(`There is no kubectl ${minor} in PATH, and no kubectl.${minor} in KUBECTL_DIR.`);
+    return 1;
+  }
   const dateMs = Date.now();
   const stock = new StockKubectl(binary, group);
   const answers: RecordedAnswer[] = [];

@@ -41,6 +41,7 @@ export const setups: Readonly<Record<string, PageSetup>> = {
     files: { 'my-app.yaml': APP },
     instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },
   },
+  'autoscaling.md': { options: { kubernetes: '1.37' } },
   'command.md': { files: { 'app.yaml': APP }, script: server('shop') },
   'check.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP } },
   'try.md': { files: { 'deploy/prod/app.yaml': APP }, instead: { 'try .': 'try deploy' } },

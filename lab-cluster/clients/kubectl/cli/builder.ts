@@ -137,7 +137,7 @@ export function* selectedFiles(ctx: Context, selection: Selection): Task<readonl
   if (kustomize === '') return filename.length > 0 ? yield* readManifestFiles(ctx, filename, selection) : [];
   if (filename.length > 0) fail('only one of -f or -k can be specified');
   if (selection.recursive === true) fail("the -k flag can't be used with -f or -R");
-  return [{ source: kustomize, text: yield* kustomized(ctx.process, kustomize) }];
+  return [{ source: kustomize, text: yield* kustomized(ctx, kustomize) }];
 }
 
 /** The path of the object or collection. */

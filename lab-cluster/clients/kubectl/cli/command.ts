@@ -1,8 +1,9 @@
 // Defines a kubectl command, and finds the command that a command line names. Each command is listed in `commands/registry.ts`.
 // Models spf13/cobra.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Context } from './context.ts';
-import { bareValue, type CommandLine, flagNamed, type Flags, shortFlag } from './flags.ts';
+import { bareValue, type CommandLine, flagNamed, type Flags, flagsIn, shortFlag } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 
 /**
@@ -32,6 +33,8 @@ export interface Command<F extends Flags = Flags> {
   readonly completes?: Completes;
   readonly subcommands?: readonly Command[];
   readonly isHidden?: boolean;
+  /** For a command of the first level that only some releases have. */
+  readonly isIn?: (release: Release) => boolean;
   /** Returns the exit code, or nothing for 0. It fails by throwing a `KubectlError`. Without it, the command lists its subcommands. */
   run?(ctx: Context, line: CommandLine<F>): Task<number | void>;
 }
@@ -48,10 +51,10 @@ export interface FoundCommand {
   readonly words: readonly string[];
 }
 
-export function findCommand(root: Command, words: readonly string[]): FoundCommand {
+export function findCommand(root: Command, words: readonly string[], release: Release): FoundCommand {
   let found: FoundCommand = { command: root, path: root.name, words };
   for (;;) {
-    const at = firstArgumentAt(flagsOf(found.command), found.words);
+    const at = firstArgumentAt(flagsOf(found.command, release), found.words);
     const name = found.words[at] ?? '';
     const command = found.command.subcommands?.find((sub) => sub.name === name || sub.aliases?.includes(name));
     if (command === undefined) return found;
@@ -60,8 +63,8 @@ export function findCommand(root: Command, words: readonly string[]): FoundComma
 }
 
 /** A command's own flag replaces the global flag of the same name. */
-export function flagsOf(command: Command): Flags {
-  return { ...globalFlags, ...command.flags };
+export function flagsOf(command: Command, release: Release): Flags {
+  return flagsIn(release, { ...globalFlags, ...command.flags });
 }
 
 /** Returns -1 if there is no argument. An unknown flag is taken to have a value, because a subcommand may define it. */
@@ -84,9 +87,12 @@ export function takesNextWord(flags: Flags, word: string): boolean {
 export function suggestions(
   command: { readonly subcommands?: readonly Pick<Command, 'name' | 'isHidden'>[] },
   typed: string,
+  release?: Release,
 ): readonly string[] {
   const lower = typed.toLowerCase();
-  const meant: Readonly<Record<string, readonly string[]>> = { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
+  const meant: Readonly<Record<string, readonly string[]>> = release?.has('DockerCommandSuggestions')
+    ? { get: ['list', 'ls'], delete: ['rm', 'remove'], describe: ['inspect'], top: ['stats'] }
+    : { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
   return (command.subcommands ?? [])
     .filter(({ name, isHidden }) => !isHidden && (distance(lower, name) <= 2 || name.startsWith(lower) || meant[name]?.includes(lower)))
     .map(({ name }) => name);

@@ -1,5 +1,6 @@
 // Finds what may follow on a command line: commands, flags, types and the names of objects. `kubectl __complete` prints it.
 // Models the completions of spf13/cobra and kubectl/pkg/util/completion.
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../../unix/program.ts';
 import type { ClusterLink } from '../cluster-link.ts';
@@ -12,7 +13,7 @@ import { Context } from './context.ts';
 import { discover, preferredResources } from './discovery.ts';
 import { caught } from './errors.ts';
 import { flagNamed, parseFlags, shortFlag } from './flags.ts';
-import type { GlobalFlags } from './global-flags.ts';
+import { globalFlags } from './global-flags.ts';
 
 /** A word, perhaps with a tab and a description. `files` leaves the completion to the shell. */
 type Offers = readonly string[] | 'files';
@@ -29,6 +30,7 @@ const FLAG_VALUES: Readonly<Record<string, Completes>> = {
   filename: 'files',
   kustomize: 'files',
   kubeconfig: 'files',
+  kuberc: 'files',
   'from-file': 'files',
   'from-env-file': 'files',
   'patch-file': 'files',
@@ -49,8 +51,9 @@ export function* completionText(process: Process, link: ClusterLink, root: Comma
 }
 
 function* offersFor(process: Process, link: ClusterLink, root: Command, before: readonly string[], typed: string): Task<Offers> {
-  const { command, path, words } = findCommand(root, before[0] === 'help' ? before.slice(1) : before);
-  const known = flagsOf(command);
+  const { release = BASE_RELEASE } = link;
+  const { command, path, words } = findCommand(root, before[0] === 'help' ? before.slice(1) : before, release);
+  const known = flagsOf(command, release);
   const starting = (offers: Offers, start: string): Offers =>
     offers === 'files' ? offers : offers.filter((offer) => offer.startsWith(start));
   if (words.includes('--')) return [];
@@ -66,7 +69,7 @@ function* offersFor(process: Process, link: ClusterLink, root: Command, before: 
   const pending = attached === undefined && takesNextWord(known, previous) ? previous : undefined;
   const { args, flags } = parseFlags(known, pending === undefined ? words : words.slice(0, -1));
   // The terminal must not hang if the server does not answer.
-  const ctx = new Context(process, link, { ...flags, v: 0, 'request-timeout': '5s' } as unknown as GlobalFlags, path);
+  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, path);
   const written = attached ?? pending;
   if (written !== undefined) {
     const name = written.startsWith('--') ? written.slice(2) : (shortFlag(known, written.slice(1))?.[0] ?? '');

@@ -1,4 +1,5 @@
 // What a running kubectl command uses: its streams, its namespace and the API server. All texts here are Unicode, not bytes.
+import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { type FileMark, withFileMark } from '../../../api/shared/requests/file-mark.ts';
@@ -44,6 +45,7 @@ const UNVERIFIED =
 export class Context {
   readonly process: Process;
   readonly link: ClusterLink;
+  readonly release: Release;
   #file: FileMark | undefined;
   readonly globals: GlobalFlags;
   /** `kubectl create secret`. */
@@ -56,12 +58,13 @@ export class Context {
   constructor(process: Process, link: ClusterLink, globals: GlobalFlags, commandPath: string) {
     this.process = process;
     this.link = link;
+    this.release = link.release ?? BASE_RELEASE;
     this.globals = globals;
     this.commandPath = commandPath;
   }
 
   get config(): ClientConfig {
-    this.#config ??= clientConfig(this.process, this.globals);
+    this.#config ??= clientConfig(this.process, this.globals, this.release);
     return this.#config;
   }
 

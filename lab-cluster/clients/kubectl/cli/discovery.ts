@@ -101,7 +101,9 @@ export function* findResource(ctx: Context, typed: string): Task<ApiResource | u
 
 /** Like `findResource`, but fails if the server has no such resource. */
 export function* resolveResource(ctx: Context, typed: string): Task<ApiResource> {
-  return (yield* findResource(ctx, typed)) ?? fail(`the server doesn't have a resource type "${typed.split('.')[0]}"`);
+  const [type, ...group] = typed.split('.');
+  const where = group.join('') !== '' && ctx.release.has('UnknownTypeNamesGroup') ? ` in group "${group.join('.')}"` : '';
+  return (yield* findResource(ctx, typed)) ?? fail(`the server doesn't have a resource type "${type}"${where}`);
 }
 
 export function* resourceOfKind(ctx: Context, apiVersion: string, kind: string): Task<ApiResource | undefined> {

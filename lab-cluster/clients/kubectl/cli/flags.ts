@@ -1,5 +1,6 @@
 // Defines and parses the flags of a command line.
 // Models spf13/pflag.
+import type { Feature, Release } from '../../../api/shared/releases/release.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
 import { type FlagSyntax, pflagProblem, scanFlags } from '../../../base/text/flags.ts';
@@ -28,6 +29,10 @@ export interface Flag {
   /** The values that the terminal offers. */
   readonly values?: readonly string[];
   readonly isHidden?: boolean;
+  /** A kubectl without this feature does not know the flag. */
+  readonly needs?: Feature;
+  /** What differs in a kubectl with a feature. */
+  readonly since?: readonly [Feature, Partial<Flag>];
 }
 
 export type Flags = Readonly<Record<string, Flag>>;
@@ -44,6 +49,15 @@ export interface CommandLine<F extends Flags = Flags> {
 }
 
 const EMPTY: FlagTypes = { string: '', boolean: false, int: 0, duration: 0, strings: [], array: [] };
+
+/** The flags as a release of kubectl has them. */
+export function flagsIn(release: Release, flags: Flags): Flags {
+  return Object.fromEntries(
+    Object.entries(flags)
+      .filter(([, { needs }]) => needs === undefined || release.has(needs))
+      .map(([name, flag]) => [name, flag.since !== undefined && release.has(flag.since[0]) ? { ...flag, ...flag.since[1] } : flag]),
+  );
+}
 
 export function parseFlags<F extends Flags>(known: F, words: readonly string[]): CommandLine<F> {
   const values = new Map(Object.entries(known).map(([name, flag]) => [name, flag.default ?? EMPTY[flag.type]]));

@@ -1,13 +1,14 @@
 // Writes the help of a command, in kubectl's layout.
 // Simplified: the texts are shorter than those of a stock kubectl.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { Command } from './command.ts';
-import type { Flag, Flags } from './flags.ts';
+import { type Flag, type Flags, flagsIn } from './flags.ts';
 
-export function helpText(command: Command, path: string): string {
+export function helpText(command: Command, path: string, release: Release): string {
   const subcommands = (command.subcommands ?? []).filter(({ isHidden }) => !isHidden);
   const width = Math.max(15, ...subcommands.map(({ name }) => name.length));
-  const options = flagsText(command.flags ?? {});
+  const options = flagsText(flagsIn(release, command.flags ?? {}));
   const sections = [
     `${command.summary}.`,
     command.aliases && `Aliases:\n${[command.name, ...command.aliases].join(', ')}`,

@@ -1,11 +1,10 @@
 // `kubectl api-resources`: lists the resources of the server.
+import { createPrinter, kyamlFormat } from '../print/printer.ts';
 import { defineCommand } from '../cli/command.ts';
 import { type ApiResource, discoverAgain, preferredResources } from '../cli/discovery.ts';
 import { fail } from '../cli/errors.ts';
-import { structJsonText } from '../../../api/shared/go/go-values.ts';
 import { tableText } from '../print/tab-writer.ts';
 import { apiVersionOf, qualified } from '../resources.ts';
-import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 
 const HEADER = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', 'VERBS', 'CATEGORIES'];
 
@@ -20,15 +19,25 @@ kubectl api-resources --namespaced=false`,
     categories: { type: 'strings', help: 'Only the resources in these categories.' },
     namespaced: { type: 'boolean', default: true, help: 'Only the resources that are in namespaces, or only the others.' },
     'no-headers': { type: 'boolean', help: 'Omit the header.' },
-    output: { type: 'string', short: 'o', values: ['wide', 'name', 'json', 'yaml'], help: 'The output format: wide, name, json or yaml.' },
+    output: {
+      type: 'string',
+      short: 'o',
+      values: ['wide', 'name', 'json', 'yaml'],
+      help: 'The output format: wide, name, json or yaml.',
+      since: [
+        'KyamlByDefault',
+        { values: ['wide', 'name', 'json', 'yaml', 'kyaml'], help: 'The output format: wide, name, json, yaml or kyaml.' },
+      ],
+    },
     'sort-by': { type: 'string', values: ['name', 'kind'], help: 'Sort by name or by kind.' },
     verbs: { type: 'strings', help: 'Only the resources that support these verbs.' },
   },
   *run(ctx, { args, flags, given }) {
     const { output } = flags;
     if (args.length > 0) throw ctx.usageError(`unexpected arguments: [${args.join(' ')}]`);
-    if (!['', 'wide', 'name', 'json', 'yaml'].includes(output))
-      fail(`unable to match a printer suitable for the output format "${output}", allowed formats are: json,name,wide,yaml`);
+    const formats = ['json', ...kyamlFormat(ctx), 'name', 'wide', 'yaml'];
+    if (output !== '' && !formats.includes(output))
+      fail(`unable to match a printer suitable for the output format "${output}", allowed formats are: ${formats.join()}`);
     if (!['', 'name', 'kind'].includes(flags['sort-by'])) fail('--sort-by accepts only name or kind');
     const key = (one: ApiResource): string => `${{ name: '', kind: one.kind }[flags['sort-by']] ?? one.group} ${one.plural}`;
     const resources = preferredResources(yield* discoverAgain(ctx))
@@ -42,9 +51,9 @@ kubectl api-resources --namespaced=false`,
       )
       .sort((left, right) => Number(key(left) > key(right)) - Number(key(left) < key(right)));
     if (output === 'name') return yield* ctx.print(resources.map((one) => `${qualified(one.plural, one)}\n`).join(''));
-    if (output === 'json' || output === 'yaml') {
+    if (output !== '' && output !== 'wide') {
       const list = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources: resources.map(entryOf) };
-      return yield* ctx.print(output === 'json' ? `${structJsonText(list)}\n` : yamlText(list));
+      return yield* ctx.print(createPrinter(ctx, { output })(list, '', 'given'));
     }
     const rows = resources.map((one) => [
       one.plural,

@@ -1,4 +1,5 @@
 // `kubectl attach`: connects the terminal with the main process of a container.
+import { detachKeysFlag } from '../pods/detach-keys.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { attachToPod } from '../pods/attach-pod.ts';
@@ -12,7 +13,7 @@ export const attach = defineCommand({
   example: `# Return to the shell of a pod that "kubectl run -it" started
 kubectl attach -it tools`,
   completes: { namesOf: 'pods' },
-  flags: { ...containerFlag, ...streamFlags, ...podTimeoutFlag },
+  flags: { ...containerFlag, ...streamFlags, ...podTimeoutFlag, ...detachKeysFlag },
   *run(ctx, { args, flags }) {
     if (args.length === 0) fail('at least 1 argument is required for attach');
     if (args.length > 2) fail(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`);

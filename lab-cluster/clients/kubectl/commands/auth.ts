@@ -1,5 +1,7 @@
 // `kubectl auth`: asks the server who the user is, and what the user may do.
 // Models kubectl/pkg/cmd/auth.
+import type { JsonMap } from '../values.ts';
+import { typed } from '../write/typed-object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { allNamespacesFlag, asSent } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -69,6 +71,7 @@ const whoami = defineCommand({
   flags: printFlags,
   *run(ctx, { flags }) {
     const answer = yield* review(ctx, 'authentication', 'SelfSubjectReview', undefined);
+    if (flags.output === 'kyaml') return yield* ctx.print(createPrinter(ctx, flags)(typed(answer.value as JsonMap), '', 'given'));
     if (flags.output !== '') return yield* ctx.print(createPrinter(ctx, flags)(asSent(answer.value as object)));
     const user = answer.at('status.userInfo');
     const extra = user.entries('extra').map(([key, values]) => [`Extra: ${key}`, values]);

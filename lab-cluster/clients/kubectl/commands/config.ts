@@ -4,7 +4,6 @@ import { type Command, defineCommand } from '../cli/command.ts';
 import { fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { type Kubeconfig, kubeconfigObject, loadKubeconfig, type Section } from '../config/kubeconfig.ts';
 import { KubeconfigEditor } from '../config/kubeconfig-editor.ts';
-import { structJsonText } from '../../../api/shared/go/go-values.ts';
 import { createPrinter, printFlags } from '../print/printer.ts';
 import { tableText } from '../print/tab-writer.ts';
 import { type JsonMap, stringAt } from '../values.ts';
@@ -28,7 +27,7 @@ const view = defineCommand({
     for (const entries of [shown.clusters, shown.users])
       for (const [name, entry] of entries) entries.set(name, flags.flatten ? embedded(ctx, entry) : flags.raw ? entry : redacted(entry));
     const object = kubeconfigObject(shown);
-    yield* ctx.print(flags.output === 'json' ? `${structJsonText(object)}\n` : createPrinter(ctx, flags)(object));
+    yield* ctx.print(createPrinter(ctx, flags)(object, '', 'given'));
   },
 });
 

@@ -24,7 +24,13 @@ const debugFlags = {
   env: { type: 'strings', help: 'Variables of the debug container, as NAME=VALUE.' },
   attach: { type: 'boolean', help: 'Wait for the container and attach to it. The default with -i.' },
   'arguments-only': { type: 'boolean', help: 'The words after -- are arguments for the entry point of the image.' },
-  profile: { type: 'string', default: 'legacy', values: [...PROFILES.keys()], help: `The rights: ${[...PROFILES.keys()].join(', ')}.` },
+  profile: {
+    type: 'string',
+    default: 'legacy',
+    since: ['DebugProfileGeneral', { default: 'general' }],
+    values: [...PROFILES.keys()],
+    help: `The rights: ${[...PROFILES.keys()].join(', ')}.`,
+  },
   'copy-to': { type: 'string', help: 'Create a copy of the pod with this name.' },
   'set-image': { type: 'strings', help: 'Images of the copy, as CONTAINER=IMAGE. * stands for all containers.' },
   replace: { type: 'boolean', help: 'Delete the pod after it is copied.' },
@@ -54,6 +60,9 @@ interface Created {
 
 const LEGACY_NOTICE =
   '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n';
+
+const REMOVAL_NOTICE =
+  '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n';
 
 export const debug = defineCommand({
   name: 'debug',
@@ -108,7 +117,7 @@ function* checkFlags({ ctx, flags, command }: Order, names: readonly string[]): 
       `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     );
   if (flags.tty && !flags.stdin) fail('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.profile === 'legacy') yield* ctx.complain(LEGACY_NOTICE);
+  if (flags.profile === 'legacy') yield* ctx.complain(ctx.release.has('DebugProfileGeneral') ? REMOVAL_NOTICE : LEGACY_NOTICE);
 }
 
 function create(order: Order, object: KubeObject): Task<Created> {

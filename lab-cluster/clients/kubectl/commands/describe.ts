@@ -23,14 +23,21 @@ kubectl describe pods web`,
     ...selectorFlag,
     ...allNamespacesFlag,
     'chunk-size': { type: 'int', default: 500, help: 'Has no effect: lists are read in one request.' },
-    'show-events': { type: 'boolean', default: true, help: 'Also print the events of each object.' },
+    'show-events': {
+      type: 'boolean',
+      default: true,
+      help: 'Also print the events of each object.',
+      since: ['DescribeEventsOfOneOnly', { help: 'Also print events. Off by default for several objects and for a name prefix.' }],
+    },
   },
-  *run(ctx, { args, flags }) {
+  *run(ctx, { args, flags, given }) {
     if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '')
       fail('You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n');
-    const textOf = ({ object }: Target): Task<string> =>
-      read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents: flags['show-events'] }));
     const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
+    const { release } = ctx;
+    const omitsEvents = release.has('DescribeEventsOfOneOnly') && (errors.length > 0 || targets.length > 1);
+    const showsEvents = given.has('show-events') ? flags['show-events'] : !omitsEvents;
+    const textOf = ({ object }: Target): Task<string> => read(ctx, describeObject(object, { nowMs: ctx.dateMs, showsEvents, release }));
     const [type = '', prefix = ''] = args;
     if (args.length === 2 && !type.includes('/') && errors.length === 1 && errors[0]?.status?.reason === 'NotFound') {
       const all = yield* findObjects(ctx, { args: [type], listsByDefault: true });

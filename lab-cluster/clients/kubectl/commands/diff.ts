@@ -8,7 +8,7 @@ import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, errorOutput, fail, failIfAny } from '../cli/errors.ts';
 import { writeText } from '../cli/files.ts';
-import type { CommandLine } from '../cli/flags.ts';
+import type { CommandLine, FlagValues } from '../cli/flags.ts';
 import { printFlags } from '../print/printer.ts';
 import { type JsonMap, valueAt } from '../values.ts';
 import { applyManager, applyOnClient, applyOnServer, serverSideFlags } from '../write/apply-manifest.ts';
@@ -24,6 +24,7 @@ const diffFlags = {
   ...serverSideFlags,
   ...pruneFlags,
   'show-managed-fields': printFlags['show-managed-fields'],
+  'show-secrets': { type: 'boolean', needs: 'DiffShowSecrets', help: 'Show the values of Secrets.' },
 } as const;
 
 interface Pair {
@@ -67,14 +68,15 @@ function* previewPairs(ctx: Context, line: CommandLine<typeof diffFlags>): Task<
   return [...pairs, ...pruned.map((place) => ({ place, live: place.object, merged: undefined }))];
 }
 
-function* showDifferences({ process }: Context, pairs: readonly Pair[], flags: { readonly 'show-managed-fields': boolean }): Task<number> {
+function* showDifferences({ process }: Context, pairs: readonly Pair[], flags: FlagValues<typeof diffFlags>): Task<number> {
   const folders = [temporaryPath(process, 'LIVE-'), temporaryPath(process, 'MERGED-')];
   const paths: string[] = [];
   for (const folder of folders) process.files.makeFolder(toBytes(folder));
   for (const { place, live, merged } of pairs) {
     const { group, version, kind } = place.resource;
     const name = `${group && `${group}.`}${version}.${kind}.${place.namespace ?? ''}.${place.name}`;
-    for (const [side, object] of [masked(live, merged, 'before'), masked(merged, live, 'after')].entries()) {
+    const sides = flags['show-secrets'] ? [live, merged] : [masked(live, merged, 'before'), masked(merged, live, 'after')];
+    for (const [side, object] of sides.entries()) {
       const managedFields = flags['show-managed-fields'] ? object?.metadata.managedFields : undefined;
       const path = `${folders[side]}/${name}`;
       writeText(

@@ -126,6 +126,7 @@ function* planFor(ctx: Context, node: string, flags: DrainFlags): Task<DrainPlan
   return planDrain(
     items.filter((pod) => !isOverdue(ctx, pod, flags)),
     flags,
+    ctx.release,
   );
 }
 

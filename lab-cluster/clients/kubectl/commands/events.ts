@@ -1,5 +1,7 @@
 // `kubectl events`: lists events in the order of time.
 // Models kubectl/pkg/cmd/events.
+import type { JsonMap } from '../values.ts';
+import { typed } from '../write/typed-object.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -37,6 +39,8 @@ kubectl events -A --types=Warning`,
     const types = flags.types.map((type) => type.toLowerCase());
     if (types.some((type) => type !== 'normal' && type !== 'warning')) fail('valid --types are Normal or Warning');
     const printer = flags.output === '' ? undefined : createPrinter(ctx, flags);
+    const order = flags.output === 'kyaml' ? 'given' : 'sorted';
+    const shown = ({ value }: Fields): object => (order === 'given' ? typed(value as JsonMap) : (value as JsonMap));
     const isEverywhere = flags['all-namespaces'];
     const query = { resource: yield* resolveResource(ctx, 'events'), namespace: isEverywhere ? undefined : ctx.namespace, name: undefined };
     const selection = flags.for === '' ? {} : { fieldSelector: yield* selectorFor(ctx, flags.for) };
@@ -55,7 +59,7 @@ kubectl events -A --types=Warning`,
       const changes = yield* watchQuery(ctx, query, { query: selection });
       for (let change = yield* changes.next(); change !== undefined; change = yield* changes.next()) {
         const event = new Fields(change.object);
-        if (change.type !== 'DELETED' && isWanted(event)) yield* ctx.print(printer?.(change.object) ?? table([event]));
+        if (change.type !== 'DELETED' && isWanted(event)) yield* ctx.print(printer?.(shown(event), '', order) ?? table([event]));
       }
       return;
     }
@@ -69,7 +73,7 @@ kubectl events -A --types=Warning`,
     if (found.length === 0) yield* ctx.complain(isEverywhere ? 'No events found.\n' : `No events found in ${ctx.namespace} namespace.\n`);
     else
       yield* ctx.print(
-        printer?.({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(({ value }) => value) }) ?? table(found),
+        printer?.({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(shown) }, '', order) ?? table(found),
       );
   },
 });

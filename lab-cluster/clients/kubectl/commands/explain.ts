@@ -13,6 +13,7 @@ interface Schema {
   readonly allOf?: readonly Schema[];
   readonly type?: string;
   readonly description?: string;
+  readonly externalDocs?: { readonly description?: string; readonly url?: string };
   readonly enum?: readonly unknown[];
   readonly required?: readonly string[];
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -22,6 +23,13 @@ interface Schema {
 }
 
 type Schemas = Readonly<Record<string, Schema>>;
+
+interface Listing {
+  readonly schemas: Schemas;
+  /** 0 means no limit. */
+  readonly maxDepth: number;
+  readonly showsDocs: boolean;
+}
 
 const SHOWN_VALUES = 4;
 
@@ -38,7 +46,12 @@ kubectl explain deployment.spec.strategy --recursive`,
   flags: {
     'api-version': { type: 'string', help: 'The group and version of the resource, such as autoscaling/v1.' },
     output: { type: 'string', short: 'o', default: 'plaintext', help: 'The only format is plaintext.' },
-    recursive: { type: 'boolean', help: 'Print the fields of all fields, without descriptions.' },
+    recursive: {
+      type: 'boolean',
+      since: ['ExplainShortRecursive', { short: 'R' }],
+      help: 'Print the fields of all fields, without descriptions.',
+    },
+    'max-depth': { type: 'int', needs: 'ExplainMaxDepth', help: 'How many levels --recursive prints. 0 means all.' },
   },
   *run(ctx, { args, flags }) {
     const [typed] = args;
@@ -47,6 +60,9 @@ kubectl explain deployment.spec.strategy --recursive`,
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.\n',
       );
     if (args.length > 1) fail('We accept only this format: explain RESOURCE\n');
+    const maxDepth = flags['max-depth'];
+    if (maxDepth > 0 && !flags.recursive) fail('--max-depth requires --recursive');
+    if (maxDepth < 0) fail('--max-depth must be non-negative');
     if (flags.output !== 'plaintext') fail(`unrecognized format: ${flags.output}`);
     const [type = '', ...rest] = typed.replace(/\.$/, '').split('.');
     const unknown = `the server doesn't have a resource type "${type}"`;
@@ -77,8 +93,12 @@ kubectl explain deployment.spec.strategy --recursive`,
     const description = layersOf(schemas, schema)
       .map((layer) => (layer.description ? `${layer.description}\n` : ''))
       .join('');
-    const fields = fieldList(schemas, schema, flags.recursive ? [] : undefined);
-    return yield* ctx.print(`${title}DESCRIPTION:\n${paragraph(description || '<empty>')}\n${fields === '' ? '' : `FIELDS:\n${fields}`}\n`);
+    const showsDocs = ctx.release.has('ExplainExternalDocs');
+    const docs = showsDocs ? externalDocsText(schema, '', '    ') : '';
+    const fields = fieldList({ schemas, maxDepth, showsDocs }, schema, flags.recursive ? [] : undefined);
+    return yield* ctx.print(
+      `${title}DESCRIPTION:\n${paragraph(description || '<empty>')}\n${docs}${fields === '' ? '' : `FIELDS:\n${fields}`}\n`,
+    );
   },
 });
 
@@ -90,21 +110,27 @@ function layersOf(schemas: Schemas, schema: Schema): readonly Schema[] {
 }
 
 /** `above` holds the types around a field in a recursive list. Without it, each field gets its description. */
-function fieldList(schemas: Schemas, schema: Schema, above: readonly Schema[] | undefined): string {
+function fieldList(listing: Listing, schema: Schema, above: readonly Schema[] | undefined): string {
+  const { schemas, maxDepth, showsDocs } = listing;
   const type = layersOf(schemas, schema).at(-1) ?? schema;
-  if (above?.includes(type)) return '';
+  if (above?.includes(type) || (maxDepth > 0 && above?.length === maxDepth)) return '';
   const margin = '  '.repeat((above?.length ?? 0) + 1);
   return sortedEntries(type.properties)
     .map(([name, field]) => {
       const values = (field.enum ?? []).map(enumText);
       const shown = [...values.slice(0, SHOWN_VALUES), ...(values.length > SHOWN_VALUES ? ['....'] : [])];
       const head = `${margin}${name}\t<${typeOf(schemas, field)}>${type.required?.includes(name) ? ' -required-' : ''}\n${shown.length === 0 ? '' : `${margin}enum: ${shown.join(', ')}\n`}`;
-      return (
-        head +
-        (above === undefined ? `${paragraph(field.description || '<no description>')}\n\n` : fieldList(schemas, field, [...above, type]))
-      );
+      if (above !== undefined) return head + fieldList(listing, field, [...above, type]);
+      return `${head}${paragraph(field.description || '<no description>')}\n${showsDocs ? externalDocsText(field, '    ', '      ') : ''}\n`;
     })
     .join('');
+}
+
+function externalDocsText({ externalDocs }: Schema, titleMargin: string, margin: string): string {
+  if (externalDocs === undefined) return '';
+  const { description, url } = externalDocs;
+  const lines = [...(description ? wrapped(description, 80 - margin.length).split('\n') : []), ...(url ? [`URL: ${url}`] : [])];
+  return `\n${titleMargin}EXTERNAL DOCS:\n${lines.map((line) => `${margin}${line}\n`).join('')}`;
 }
 
 function typeOf(schemas: Schemas, schema: Schema): string {

@@ -40,6 +40,13 @@ const getFlags = {
     ...printFlags.output,
     values: ['wide', ...printFlags.output.values, 'custom-columns='],
     help: 'The output format: wide, json, yaml, name, jsonpath=…, go-template=… or custom-columns=….',
+    since: [
+      'KyamlByDefault',
+      {
+        values: ['wide', ...printFlags.output.since[1].values, 'custom-columns='],
+        help: 'The output format: wide, json, yaml, kyaml, name, jsonpath=…, go-template=… or custom-columns=….',
+      },
+    ],
   },
   'chunk-size': { type: 'int', default: 500, help: 'Has no effect: lists are read in one request.' },
   'ignore-not-found': { type: 'boolean', help: 'Print nothing and succeed if an object does not exist.' },
@@ -104,6 +111,12 @@ kubectl get pods -l app=web --watch`,
       );
     if (flags['show-labels'] && flags.output !== '' && flags.output !== 'wide')
       fail(`--show-labels option cannot be used with ${flags.output} printer`);
+    if (
+      flags['label-columns'].length > 0 &&
+      flags.output.startsWith('custom-columns') &&
+      ctx.release.has('GetRejectsLabelsInCustomColumns')
+    )
+      fail(`--label-columns option cannot be used with ${flags.output} printer`);
     if (flags['output-watch-events'] && !isWatch) fail('--output-watch-events option can only be used with --watch or --watch-only');
     const plan = yield* planQueries(ctx, { ...flags, args, listsByDefault: true });
     const printer = printerOf(ctx, flags);

@@ -15,7 +15,7 @@ export const kustomize = defineCommand({
     if (args.length > 1) fail('specify one path to kustomization.yaml');
     const chance = { random: ctx.process.system.rng, nowMs: ctx.dateMs };
     yield* ctx.print(
-      yield* kustomized(ctx.process, args[0] ?? '.', {
+      yield* kustomized(ctx, args[0] ?? '.', {
         ...flags,
         renderChart: (files, entry) => loadHelm().renderChartEntry(files, entry, chance),
       }),

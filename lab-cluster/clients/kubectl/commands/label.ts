@@ -58,8 +58,10 @@ function definePairCommand(name: string, noun: Noun): Command {
         if (flags.list) return yield* list(writer, target, after, targets.length > 1 ? noun : undefined);
         for (const [key, value] of noun === 'label' && !writer.isLocal ? changes : [])
           if (value === null && !Object.hasOwn(before, key)) yield* ctx.print(`label "${key}" not found.\n`);
-        const result = writer.isLocal ? changed : yield* writer.patch(target, 'merge', writer.annotated(patch));
-        yield* writer.report(result, noun === 'label' ? labelVerb(before, after) : 'annotated');
+        const isExact = noun === 'label' && ctx.release.has('LabelReportsModified');
+        const result =
+          writer.isLocal || (isExact && isEqual(before, after)) ? changed : yield* writer.patch(target, 'merge', writer.annotated(patch));
+        yield* writer.report(result, noun === 'label' ? (isExact ? exactLabelVerb : labelVerb)(before, after) : 'annotated');
       });
     },
   });
@@ -89,6 +91,12 @@ function checkOverwrites(present: Readonly<Record<string, string>>, changes: Cha
   if (conflicts.length === 0) return;
   if (noun === 'label') failIfAny(conflicts.map((text) => new KubectlError(`${text}, and --overwrite is false`)));
   fail(`--overwrite is false but found the following declared annotation(s): ${conflicts.join('; ')}`);
+}
+
+function exactLabelVerb(before: JsonMap, after: JsonMap): string {
+  const adds = Object.keys(after).some((key) => after[key] !== before[key]);
+  if (Object.keys(before).some((key) => !Object.hasOwn(after, key))) return adds ? 'modified' : 'unlabeled';
+  return adds ? 'labeled' : 'not labeled';
 }
 
 function labelVerb(before: JsonMap, after: JsonMap): string {

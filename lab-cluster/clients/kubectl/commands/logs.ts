@@ -11,11 +11,12 @@ import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
 import { caught, fail, failIfAny } from '../cli/errors.ts';
 import type { CommandLine, Flags, FlagValues } from '../cli/flags.ts';
-import { containerFlag, containersOf, defaultContainer, podsOf, podTimeoutFlag, withPodType } from '../pods/find-pods.ts';
+import { checkContainer, containerFlag, containersOf, defaultContainer, podsOf, podTimeoutFlag, withPodType } from '../pods/find-pods.ts';
 import { type LogSource, printLog } from '../pods/pod-log.ts';
 
 const USAGE = '[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]';
 const SELECTOR_TAIL = 10;
+const RETRY_MS = 1000;
 
 const logFlags = {
   ...containerFlag,
@@ -111,16 +112,19 @@ function* chooseContainers(ctx: Context, pod: Pod, container: string, flags: Log
   const names = containersOf(pod).map(({ name }) => name);
   if (flags['all-containers']) return names;
   if (container === '') return [yield* defaultContainer(ctx, pod, { isQuiet: flags['all-pods'], isForLogs: true })];
+  checkContainer(ctx, pod, container);
   return names.includes(container) ? [container] : fail(`container ${container} is not valid for pod ${pod.metadata.name}`);
 }
 
 function* printLogs(ctx: Context, sources: readonly LogSource[], query: Parameters, flags: LogFlags): Task<void> {
   const isParallel = flags.follow && sources.length > 1;
+  const retries = flags.follow && !flags['ignore-errors'] && ctx.release.has('LogsFollowRetries');
   const hasPrefix = flags.prefix || flags['all-pods'];
   function* print(source: LogSource): Task<void> {
     const prefix = hasPrefix ? `[pod/${source.pod.metadata.name}/${source.container}] ` : isParallel ? '' : undefined;
     try {
-      yield* printLog(ctx, source, query, prefix);
+      const attempt = (): Task<void> => printLog(ctx, source, query, prefix);
+      yield* retries ? retryWhileRejected(ctx, flags['pod-running-timeout'], attempt) : attempt();
     } catch (error) {
       if (!flags['ignore-errors']) throw error;
       yield* ctx.print(`error: ${caught(error).message}\n`);
@@ -143,4 +147,19 @@ function* printLogs(ctx: Context, sources: readonly LogSource[], query: Paramete
   }
   for (const source of sources) group.spawn(follow(source));
   yield* group.run(haveEnded.wait());
+}
+
+/** The server rejects the request until the container has started. */
+function* retryWhileRejected(ctx: Context, timeoutMs: number, attempt: () => Task<void>): Task<void> {
+  const deadlineMs = ctx.dateMs + timeoutMs;
+  do {
+    try {
+      return yield* attempt();
+    } catch (error) {
+      yield* ctx.complain(`${caught(error).message}\n`);
+      if (caught(error).status === undefined) throw error;
+    }
+    yield* ctx.process.sleep(RETRY_MS);
+  } while (ctx.dateMs < deadlineMs);
+  fail('context deadline exceeded');
 }

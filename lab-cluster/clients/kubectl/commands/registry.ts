@@ -23,6 +23,7 @@ import { exec } from './exec.ts';
 import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
+import { alpha, kuberc } from './kuberc.ts';
 import { kustomize } from './kustomize.ts';
 import { annotate, label } from './label.ts';
 import { logs } from './logs.ts';
@@ -91,9 +92,11 @@ export const commands: readonly Command[] = [
   completion,
 
   // Other commands
+  alpha,
   apiResources,
   apiVersions,
   config,
+  kuberc,
   version,
   options,
 ];

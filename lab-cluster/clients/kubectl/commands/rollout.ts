@@ -1,4 +1,5 @@
 // `kubectl rollout`: follows, lists, undoes, restarts and pauses the rollouts of Deployments, DaemonSets and StatefulSets.
+import { lastApplied } from '../apply-object.ts';
 import type { PodTemplateSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ObjectList } from '../../../api/shared/requests/request.ts';
@@ -69,7 +70,7 @@ const history = defineCommand({
       if (flags.output !== '') for (const revision of shown) yield* writer.reportTyped(objectAt(target.object, revision), '');
       else if (first === undefined) yield* writer.report(target.object, '\nNo rollout history found.');
       else if (flags.revision > 0)
-        yield* writer.report(target.object, `with revision #${first.number}\n${templateText(recordedTemplate(first))}`);
+        yield* writer.report(target.object, `with revision #${first.number}\n${templateText(writer, recordedTemplate(first))}`);
       else {
         const rows = shown.map(({ number, record }) => `${number}\t${record.metadata.annotations?.[CHANGE_CAUSE] ?? '<none>'}\n`);
         yield* writer.report(target.object, `\n${alignTabs(`REVISION\tCHANGE-CAUSE\n${rows.join('')}`, { padding: 2, minWidth: 0 })}`);
@@ -92,7 +93,12 @@ const undo = defineCommand({
     const writer = yield* createWriter(ctx, line);
     const { targets, errors } = yield* findWorkloads(ctx, { ...line.flags, args: line.args });
     yield* forEach(targets, errors, function* (target) {
-      yield* writer.report(target.object, yield* rollBack(writer, target, line.flags['to-revision']));
+      if (ctx.release.has('RolloutUndoWarning') && target.object.metadata.annotations?.[lastApplied] !== undefined)
+        yield* ctx.warn(
+          `resource ${target.resource.plural}/${target.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastApplied} annotation, ` +
+            "which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.",
+        );
+      yield* writer.reportTyped(target.object, yield* rollBack(writer, target, line.flags['to-revision']));
     });
   },
 });
@@ -198,7 +204,7 @@ function* rollBack(writer: Writer, target: Target, wanted: number): Task<string>
     fail(isDeployment ? `no rollout history found for deployment "${target.name}"` : 'no last revision to roll back to');
   if (writer.isLocal) {
     const template = isDeployment ? (valueAt(revision.record, ['spec', 'template']) as PodTemplateSpec) : revision.template;
-    return `${isDeployment ? '' : 'will roll back to '}${templateText(template)}`;
+    return `${isDeployment ? '' : 'will roll back to '}${templateText(writer, template)}`;
   }
   if (isPaused(object)) fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
   if (isEqual(revision.template, valueAt(object, ['spec', 'template'])))
@@ -211,6 +217,6 @@ function* rollBack(writer: Writer, target: Target, wanted: number): Task<string>
 }
 
 /** Unlike `kubectl describe`, this leaves the tabs in the text. */
-function templateText(template: PodTemplateSpec): string {
-  return `${podTemplateLines(new Fields(template)).join('\n')}\n`;
+function templateText({ ctx }: Writer, template: PodTemplateSpec): string {
+  return `${podTemplateLines(new Fields(template), ctx.release).join('\n')}\n`;
 }

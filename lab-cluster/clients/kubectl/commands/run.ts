@@ -1,4 +1,5 @@
 // `kubectl run`: creates a pod with one container, and attaches to it if the user asks.
+import { detachKeysFlag } from '../pods/detach-keys.ts';
 import { readImageTag } from '../../../api/core/pod/image-reference.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
@@ -28,6 +29,7 @@ const runFlags = {
   ...recordFlag,
   ...overrideFlags,
   ...streamFlags,
+  ...detachKeysFlag,
   ...deletionFlags,
   wait: { ...deletionFlags.wait, default: true },
   image: { type: 'string', help: 'The image of the container. Required.' },
@@ -59,13 +61,16 @@ export const run = defineCommand({
     const flags = { ...line.flags, attach: line.given.has('attach') ? line.flags.attach : line.flags.stdin };
     requireFlags(line, ['image']);
     const writer = yield* createWriter(ctx, line, 'kubectl-run');
-    if (name === undefined || line.dashAt === 0) throw ctx.usageError('NAME is required for run');
+    if (name === undefined || line.dashAt === 0) throw misuse(ctx, 'NAME is required for run');
     checkFlags(writer, flags);
     const labels = flags.labels === '' ? { run: name } : labelsOf(flags.labels);
     const change = (object: JsonMap): JsonMap => overridden(object, flags);
     const pod = (yield* createObject(writer, 'pods', podOf(name, labels, words, flags), { change })) as Pod;
+    const isPodFirst = ctx.release.has('RunWithoutGenerators');
+    if (isPodFirst && !flags.attach) yield* writer.reportTyped(pod, 'created');
     if (flags.expose) yield* expose(writer, name, labels, flags);
-    if (!flags.attach) return yield* writer.reportTyped(pod, 'created');
+    if (!isPodFirst && !flags.attach) yield* writer.reportTyped(pod, 'created');
+    if (!flags.attach) return;
     let failure: KubectlError | undefined;
     try {
       yield* attach(ctx, pod, flags);
@@ -79,16 +84,24 @@ export const run = defineCommand({
 });
 
 function checkFlags({ ctx, dryRun }: Writer, flags: RunFlags): void {
+  const isReworded = ctx.release.has('RunWithoutGenerators');
   if (flags.image === '') fail('--image is required');
-  if (readImageTag(flags.image) === undefined) fail(`Invalid image name ${JSON.stringify(flags.image)}: invalid reference format`);
-  if (flags.tty && !flags.stdin) throw ctx.usageError('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.expose && flags.port === '') throw ctx.usageError('--port must be set when exposing a service');
-  if (!RESTART_POLICIES.includes(flags.restart)) throw ctx.usageError(`invalid restart policy: ${flags.restart}`);
-  if (flags.rm && !flags.attach) throw ctx.usageError('--rm should only be used for attached containers');
+  if (readImageTag(flags.image) === undefined)
+    fail(`${isReworded ? 'invalid' : 'Invalid'} image name ${JSON.stringify(flags.image)}: invalid reference format`);
+  if (flags.tty && !flags.stdin) throw misuse(ctx, '-i/--stdin is required for containers with -t/--tty=true');
+  if (flags.expose && flags.port === '') throw misuse(ctx, '--port must be set when exposing a service');
+  if (isReworded && !/^(?:[-+]?\d+)?$/.test(flags.port)) fail('--port must be a number');
+  if (!RESTART_POLICIES.includes(flags.restart)) throw misuse(ctx, `invalid restart policy: ${flags.restart}`, RESTART_POLICIES);
+  if (flags.rm && !flags.attach) throw misuse(ctx, '--rm should only be used for attached containers');
   if (flags.attach && dryRun !== 'none')
-    throw ctx.usageError("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
+    throw misuse(ctx, "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
   const policy = flags['image-pull-policy'];
-  if (policy !== '' && !PULL_POLICIES.includes(policy)) throw ctx.usageError(`invalid image pull policy: ${policy}`);
+  if (policy !== '' && !PULL_POLICIES.includes(policy)) throw misuse(ctx, `invalid image pull policy: ${policy}`, PULL_POLICIES);
+}
+
+function misuse(ctx: Context, message: string, valid?: readonly string[]): KubectlError {
+  if (!ctx.release.has('RunWithoutGenerators')) return ctx.usageError(message);
+  return new KubectlError(valid === undefined ? message : `${message}, valid values are: ${valid.join(', ')}`);
 }
 
 function podOf(name: string, labels: Labels, words: readonly string[], flags: RunFlags): JsonMap {
@@ -124,8 +137,9 @@ function* expose(writer: Writer, name: string, selector: Labels, flags: RunFlags
     metadata,
     spec: { selector, ports: [{ port, targetPort: port, protocol: 'TCP' }] },
   });
-  yield* writer.reportTyped(service, 'created');
-  if (flags.output === 'yaml') yield* writer.ctx.print('---\n');
+  const isFirst = !writer.ctx.release.has('RunWithoutGenerators');
+  if (isFirst || !flags.attach) yield* writer.reportTyped(service, 'created');
+  if (isFirst && flags.output === 'yaml') yield* writer.ctx.print('---\n');
 }
 
 function* placeOf(ctx: Context, type: string, { metadata: { namespace, name } }: Pod): Task<Place> {
@@ -141,7 +155,7 @@ function* attach(ctx: Context, pod: Pod, flags: RunFlags): Task<void> {
     if (!(yield* followObject<Pod>(ctx, place, flags['pod-running-timeout'], check))) fail('timed out waiting for the condition');
   }
   yield* waitFor(({ phase }) => phase !== 'Pending');
-  yield* attachWhenStarted(ctx, latest, { ...flags, container: '' });
+  yield* attachWhenStarted(ctx, latest, { ...flags, container: '', printsEarlyLog: ctx.release.has('RunPrintsEarlyLogs') });
   if (flags['leave-stdin-open'] || flags.restart === 'Always') return;
   yield* waitFor(({ phase }) => phase === 'Succeeded' || (phase === 'Failed' && flags.restart === 'Never'));
   if (latest.status.phase === 'Succeeded') return;

@@ -1,4 +1,5 @@
 // `kubectl scale`: sets the number of replicas through the subresource `scale`.
+import { patchLocally } from '../write/local-patch.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { fileFlags, selectorFlag, type Target } from '../cli/builder.ts';
@@ -39,6 +40,7 @@ export const scale = defineCommand({
     if (current < -1) fail('The --current-replicas must specify an integer of -1 or greater');
     const { targets, errors } = yield* findTargets(ctx, { ...flags, args });
     if (version !== '' && targets.length > 1) fail('cannot use --resource-version with multiple resources');
+    if (targets.length === 0 && ctx.release.has('ScaleReportsServerError')) failIfAny(errors);
     const reasons = errors.map(({ message }) => message);
     if (targets.length === 0)
       fail(`no objects passed to scale${reasons.length > 1 ? ` [${reasons.join(', ')}]` : reasons.map((text) => ` ${text}`).join('')}`);
@@ -55,7 +57,8 @@ export const scale = defineCommand({
       };
       if (flags.timeout > 0 && writer.dryRun === 'none' && !(yield* followObject(ctx, target, flags.timeout, isScaled)))
         fail(`timed out waiting for "${target.name}" to be synced`);
-      yield* writer.report(target.object, 'scaled');
+      const showsResult = ctx.release.has('ScalePrintsNewReplicas') && ['', 'apps'].includes(target.resource.group);
+      yield* writer.report(showsResult ? patchLocally({ ...target.object }, 'merge', { spec: { replicas } }) : target.object, 'scaled');
     }
     failIfAny(errors);
   },

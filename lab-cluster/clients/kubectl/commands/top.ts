@@ -72,7 +72,7 @@ kubectl top pod -A --sort-by=memory`,
   },
   *run(ctx, { args, flags }) {
     check(ctx, 'pod [NAME | -l label]', args, flags);
-    const metrics = yield* read(ctx, 'pods.metrics.k8s.io', { ...flags, args });
+    const metrics = yield* readPodMetrics(ctx, { ...flags, args });
     const isEverywhere = flags['all-namespaces'];
     if (metrics.length === 0) {
       if ((yield* read(ctx, 'pods', { ...flags, args })).length > 0) fail('metrics not available yet');
@@ -108,6 +108,14 @@ function check(
   // The two subcommands of a stock kubectl spell the flag differently.
   const selector = usage.startsWith('node') ? '--selector' : 'selector';
   if (args.length > 0 && flags.selector !== '') fail(`only one of NAME or ${selector} can be provided`);
+}
+
+/** The metrics API knows only the names of pods, so a newer kubectl selects by other fields itself. */
+function* readPodMetrics(ctx: Context, selection: Selection): Task<readonly Fields[]> {
+  if (!selection['field-selector'] || !ctx.release.has('TopSelectsPodFields')) return yield* read(ctx, 'pods.metrics.k8s.io', selection);
+  const metrics = yield* read(ctx, 'pods.metrics.k8s.io', { ...selection, 'field-selector': '' });
+  const selected = new Set((yield* read(ctx, 'pods', { ...selection, args: [] })).map(({ namespace, name }) => `${namespace}/${name}`));
+  return metrics.filter(({ namespace, name }) => selected.has(`${namespace}/${name}`));
 }
 
 function* read(ctx: Context, type: string, selection: Selection): Task<readonly Fields[]> {

@@ -50,35 +50,40 @@ kubectl wait --for=jsonpath='{.status.loadBalancer.ingress}' service/web`,
       type: 'string',
       values: ['condition=Ready', 'condition=Available', 'condition=Complete', 'create', 'delete', 'jsonpath='],
       help: 'What to wait for.',
+      since: ['WaitForSeveral', { type: 'array', help: 'What to wait for. Repeat the flag to wait for each in turn.' }],
     },
     timeout: { type: 'duration', default: 30_000, help: 'How long to wait. 0 checks once, and a negative time waits for a week.' },
   },
   *run(ctx, { args, flags }) {
     const printer = createPrinter(ctx, flags);
-    const goal = goalOf(flags.for);
-    const word = flags.for.toLowerCase();
+    const written = [flags.for].flat();
+    if (written.length === 0) fail('unrecognized condition: []');
+    const goals = written.map(goalOf);
+    const [isForCreate, isForDelete] = ['create', 'delete'].map((word) => written.some((text) => text.toLowerCase() === word));
     const deadlineMs = ctx.dateMs + (flags.timeout < 0 ? WEEK_MS : flags.timeout);
     const isMissing = (error: KubectlError): boolean => error.status?.reason === 'NotFound';
     let found = yield* findObjects(ctx, { ...flags, args });
-    while (word === 'create' && found.errors.every(isMissing) && (found.errors.length > 0 || found.targets.length === 0)) {
+    while (isForCreate && found.errors.every(isMissing) && (found.errors.length > 0 || found.targets.length === 0)) {
       if (ctx.dateMs >= deadlineMs) fail('timed out waiting for the condition');
       yield* ctx.process.sleep(POLL_MS);
       found = yield* findObjects(ctx, { ...flags, args });
     }
-    const errors = found.errors.filter((error) => word !== 'delete' || !isMissing(error));
+    const errors = found.errors.filter((error) => !isForDelete || !isMissing(error));
     for (const target of found.targets) {
       try {
-        const last =
-          goal(target.object, target) && found.targets.length === 1
-            ? target.object
-            : yield* waitFor(ctx, target, goal, deadlineMs, flags.timeout);
-        yield* ctx.print(printer(last, 'condition met'));
+        for (const goal of goals) {
+          const last =
+            goal(target.object, target) && found.targets.length === 1 && goals.length === 1
+              ? target.object
+              : yield* waitFor(ctx, target, goal, deadlineMs, flags.timeout);
+          yield* ctx.print(printer(last, 'condition met'));
+        }
       } catch (error) {
         errors.push(caught(error));
       }
     }
     failIfAny(errors);
-    if (found.targets.length === 0 && word !== 'delete') fail('no matching resources found');
+    if (found.targets.length === 0 && !isForDelete) fail('no matching resources found');
   },
 });
 

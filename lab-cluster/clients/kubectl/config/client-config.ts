@@ -1,5 +1,7 @@
 // Decides the server, namespace and credentials of a command from the kubeconfig and the global flags.
 // Models client-go/tools/clientcmd/client_config.go.
+import { cut } from '../write/flag-values.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Parameters } from '../../../api/shared/requests/request.ts';
 import { API_HOST, parseServer, STAND_IN_AUTHORITY } from '../../../components/client/credentials/handshake.ts';
 import { type Credentials, credentialsOf, type Entry, tlsSetupProblem } from '../../../components/client/credentials/kubeconfig.ts';
@@ -27,7 +29,8 @@ export interface Security {
   readonly isUnverified: boolean;
 }
 
-export function clientConfig(process: Process, flags: GlobalFlags): ClientConfig {
+export function clientConfig(process: Process, flags: GlobalFlags, release: Release): ClientConfig {
+  if (flags['proxy-url'] !== '') fail('--proxy-url is not simulated: this kubectl connects to the API server directly');
   const config = loadKubeconfig(process, flags.kubeconfig);
   const contextName = flags.context || config.currentContext;
   const context = config.contexts.get(contextName);
@@ -48,7 +51,7 @@ export function clientConfig(process: Process, flags: GlobalFlags): ClientConfig
   const cluster = { name: clusterName, fields: clusterWithFlags({ ...trust, server }, flags) };
   const user = {
     name: userName,
-    fields: userWithFlags(config.users.get(userName) ?? (isInCluster ? { tokenFile: TOKEN_FILE } : {}), flags),
+    fields: userWithFlags(config.users.get(userName) ?? (isInCluster ? { tokenFile: TOKEN_FILE } : {}), flags, release),
   };
   return {
     server,
@@ -71,7 +74,13 @@ function inClusterConfig({ environment, files }: Process): Pick<ClientConfig, 's
 
 function impersonation(flags: GlobalFlags, { name, fields }: Entry): Parameters {
   const impersonated = flags.as || stringAt(fields, 'as');
+  const extras: Record<string, string[]> = {};
+  for (const [key, value] of flags['as-user-extra'].map((text) => cut(text, '='))) {
+    const escaped = toBytes(key).replace(/[^\w.~-]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`);
+    if (value !== undefined) (extras[`impersonate-extra-${escaped.toLowerCase()}`] ??= []).push(value);
+  }
   const headers = {
+    ...extras,
     ...(impersonated ? { 'impersonate-user': impersonated } : {}),
     ...(flags['as-group'].length > 0 ? { 'impersonate-group': flags['as-group'] } : {}),
     ...(flags['as-uid'] ? { 'impersonate-uid': flags['as-uid'] } : {}),
@@ -89,9 +98,12 @@ function clusterWithFlags(fields: JsonMap, flags: GlobalFlags): JsonMap {
   return { ...fields, ...((path !== '' || isInsecure) && trust), ...((name !== '' || flags.server !== '') && { 'tls-server-name': name }) };
 }
 
-function userWithFlags(fields: JsonMap, flags: GlobalFlags): JsonMap {
+function userWithFlags(fields: JsonMap, flags: GlobalFlags, release: Release): JsonMap {
   const given = (['client-certificate', 'client-key', 'token'] as const).filter((name) => flags[name] !== '');
-  return { ...fields, ...Object.fromEntries(given.map((name) => [name, flags[name]])) };
+  const replaced = release.has('CredentialFlagsReplaceData')
+    ? given.map((name) => [name === 'token' ? 'tokenFile' : `${name}-data`, ''])
+    : [];
+  return { ...fields, ...Object.fromEntries(replaced), ...Object.fromEntries(given.map((name) => [name, flags[name]])) };
 }
 
 function securityOf({ files }: Process, cluster: Entry, user: Entry): Security {

@@ -10,7 +10,9 @@ import { ruleRows } from './policy-rules.ts';
 export const accessDescribers: readonly Describer[] = [
   {
     kind: 'ServiceAccount',
-    *lines(account) {
+    *lines(account, _, release) {
+      const pullSecrets = account.list('imagePullSecrets').map((one) => one.text('name'));
+      if (release.has('DescribeAccountWithoutSecrets')) return [...head(account), ...column('Image pull secrets', pullSecrets)];
       const secrets = yield* readList('secrets', account.namespace);
       const listed = (path: string): Lines =>
         account

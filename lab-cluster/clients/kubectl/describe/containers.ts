@@ -1,17 +1,27 @@
 // Describes the containers of a pod or of a pod template.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { Lines } from './describer.ts';
 import type { Fields } from './fields.ts';
 import { dateText, entryLines, indented, optional, section } from './lines.ts';
 
 /** `pod` is undefined in a template, where kubectl indents the names by one more space. */
-export function containerLines(title: string, containers: readonly Fields[], statuses: readonly Fields[], pod: Fields | undefined): Lines {
+export function containerLines(
+  title: string,
+  containers: readonly Fields[],
+  statuses: readonly Fields[],
+  pod: Fields | undefined,
+  release: Release,
+): Lines {
   if (containers.length === 0) return [];
   return [
     `${pod === undefined ? '  ' : ''}${title}:`,
     ...containers.flatMap((container) => {
       const status = statuses.find((one) => one.text('name') === container.text('name'));
-      return [`${pod === undefined ? '   ' : '  '}${container.text('name')}:`, ...indented(oneContainer(container, status, pod), '    ')];
+      return [
+        `${pod === undefined ? '   ' : '  '}${container.text('name')}:`,
+        ...indented(oneContainer(container, status, pod, release), '    '),
+      ];
     }),
   ];
 }
@@ -20,7 +30,7 @@ export function resourceLines(resources: Fields): Lines {
   return [...section('Limits', entryLines(resources, 'limits')), ...section('Requests', entryLines(resources, 'requests'))];
 }
 
-function oneContainer(container: Fields, status: Fields | undefined, pod: Fields | undefined): Lines {
+function oneContainer(container: Fields, status: Fields | undefined, pod: Fields | undefined, release: Release): Lines {
   const words = (path: string): Lines => container.texts(path).flatMap((word) => word.split('\n'));
   const seccomp = container.at('securityContext.seccompProfile');
   return [
@@ -35,7 +45,9 @@ function oneContainer(container: Fields, status: Fields | undefined, pod: Fields
     ...section('Args', words('args')),
     ...(status === undefined ? [] : statusLines(status)),
     ...resourceLines(container.at('resources')),
-    ...['Liveness', 'Readiness', 'Startup'].flatMap((title) => optional(title, probeText(container.at(`${title.toLowerCase()}Probe`)))),
+    ...['Liveness', 'Readiness', 'Startup'].flatMap((title) =>
+      optional(title, probeText(container.at(`${title.toLowerCase()}Probe`), release)),
+    ),
     ...section('Environment Variables from', container.list('envFrom').map(environmentSource)),
     ...sectionOrNone(
       'Environment',
@@ -89,11 +101,12 @@ function stateLines(title: string, state: Fields): Lines {
   ];
 }
 
-function probeText(probe: Fields): string {
+function probeText(probe: Fields, release: Release): string {
   if (probe.value === undefined) return '';
+  const [success, failure] = release.has('DescribeProbeThresholds') ? ['successThreshold', 'failureThreshold'] : ['#success', '#failure'];
   const timing =
     `delay=${probe.number('initialDelaySeconds')}s timeout=${probe.number('timeoutSeconds')}s period=${probe.number('periodSeconds')}s ` +
-    `#success=${probe.number('successThreshold')} #failure=${probe.number('failureThreshold')}`;
+    `${success}=${probe.number('successThreshold')} ${failure}=${probe.number('failureThreshold')}`;
   if (probe.has('exec')) return `exec ${probe.text('exec.command', '[]')} ${timing}`;
   if (probe.has('tcpSocket')) return `tcp-socket ${probe.text('tcpSocket.host')}:${probe.text('tcpSocket.port')} ${timing}`;
   if (probe.has('grpc')) return `grpc <pod>:${probe.text('grpc.port')} ${probe.text('grpc.service')} ${timing}`;
@@ -129,6 +142,8 @@ function variableLines(variable: Fields, container: Fields, pod: Fields | undefi
     if (from.has(field))
       return [`${title}\t<set to the key '${key.text('key')}' ${where} '${key.text('name')}'>\tOptional: ${key.flag('optional')}`];
   }
+  // kubectl omits a variable from a file.
+  if (from.has('fileKeyRef')) return [];
   return variable
     .text('value')
     .split('\n')

@@ -1,5 +1,6 @@
 // Describes an object as `kubectl describe` prints it, for our kubectl and for the editor.
 // Models kubectl/pkg/describe.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { alignTabs, escapeTerminal } from '../print/tab-writer.ts';
 import { resourceByKind } from '../resources.ts';
@@ -27,19 +28,21 @@ const describers = [
 
 export interface DescribeOptions {
   readonly nowMs: number;
+  /** That of kubectl. */
+  readonly release: Release;
   readonly showsEvents: boolean;
   /** Lines to add at the end, aligned with the others. */
   readonly more?: Lines;
 }
 
-export function* describeObject(described: KubeObject, { nowMs, showsEvents, more = [] }: DescribeOptions): Reading<string> {
+export function* describeObject(described: KubeObject, { nowMs, release, showsEvents, more = [] }: DescribeOptions): Reading<string> {
   const object = new Fields(described);
   // A custom kind can have the name of a built-in one.
   const isBuiltIn = resourceByKind(described.apiVersion, described.kind) !== undefined;
   const describer = isBuiltIn ? describers.find(({ kind }) => kind === described.kind) : undefined;
-  const own = describer === undefined ? genericLines(object) : describer.lines(object, nowMs);
+  const own = describer === undefined ? genericLines(object, release) : describer.lines(object, nowMs, release);
   const lines = 'next' in own ? yield* own : own;
-  const events = showsEvents && describer?.omitsEvents !== true ? eventLines(yield* eventsOf(object), nowMs) : [];
+  const events = showsEvents && describer?.omitsEvents !== true ? eventLines(yield* eventsOf(object), nowMs, release) : [];
   return alignTabs(escapeTerminal(`${[...lines, ...events, ...more].join('\n')}\n`), { padding: 2, minWidth: 0 });
 }
 

@@ -1,4 +1,5 @@
 // What a describer of a kind is, and how it reads related objects. It yields its requests, so that kubectl and the editor can both run it.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { collectionPath, objectPath, resourceByPlural } from '../resources.ts';
 import { Fields } from './fields.ts';
@@ -12,7 +13,7 @@ export interface Describer {
   readonly kind: string;
   /** kubectl prints no events for this kind. */
   readonly omitsEvents?: true;
-  lines(object: Fields, nowMs: number): Lines | Reading<Lines>;
+  lines(object: Fields, nowMs: number, release: Release): Lines | Reading<Lines>;
 }
 
 /** The list is empty if the server refuses. An empty namespace means all. */

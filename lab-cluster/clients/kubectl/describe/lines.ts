@@ -1,4 +1,5 @@
 // The lines that the descriptions of many kinds share: names, labels, times, conditions and events.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { LabelSelector } from '../../../api/shared/selectors/label-selector.ts';
 import { printSelector } from '../../../api/shared/selectors/selector.ts';
 import { humanDuration } from '../../../api/shared/time/age.ts';
@@ -118,11 +119,12 @@ export function timedConditions(object: Fields, first: string): Lines {
     : section('Conditions', [header, '----\t------\t-----------------\t------------------\t------\t-------', ...rows]);
 }
 
-export function eventLines(events: readonly Fields[], nowMs: number): Lines {
+export function eventLines(events: readonly Fields[], nowMs: number, release: Release): Lines {
   if (events.length === 0) return ['Events:\t<none>'];
   const rows = goSorted(events, (left, right) => left.text('lastTimestamp') < right.text('lastTimestamp')).map((event) => {
     const source = event.text('source.component') || event.text('reportingComponent');
-    return `${event.text('type')}\t${event.text('reason')}\t${eventAge(event, nowMs)}\t${source}\t${event.text('message').trim()}`;
+    const part = release.has('DescribeEventFieldPath') ? event.text('involvedObject.fieldPath') : '';
+    return `${event.text('type')}\t${event.text('reason')}\t${eventAge(event, nowMs)}\t${source}\t${part && `${part}: `}${event.text('message').trim()}`;
   });
   return section('Events', ['Type\tReason\tAge\tFrom\tMessage', '----\t------\t----\t----\t-------', ...rows]);
 }

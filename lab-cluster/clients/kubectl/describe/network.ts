@@ -1,4 +1,5 @@
 // Describes Services, their endpoints, Ingresses and NetworkPolicies.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type Describer, type Lines, type Reading, readList, readObject } from './describer.ts';
 import type { Fields } from './fields.ts';
 import {
@@ -61,7 +62,7 @@ export const networkDescribers: readonly Describer[] = [
   },
 ];
 
-function* serviceLines(service: Fields): Reading<Lines> {
+function* serviceLines(service: Fields, _: number, release: Release): Reading<Lines> {
   const spec = service.at('spec');
   const slices = yield* slicesOf(service);
   const balancers = service
@@ -84,6 +85,7 @@ function* serviceLines(service: Fields): Reading<Lines> {
       return [
         `Port:\t${name}\t${port.text('port')}/${protocol}`,
         `TargetPort:\t${port.text('targetPort')}/${protocol}`,
+        ...(release.has('DescribeMoreFields') ? optional('AppProtocol', port.text('appProtocol')) : []),
         ...(port.has('nodePort') ? [`NodePort:\t${name}\t${port.text('nodePort')}/${protocol}`] : []),
         `Endpoints:\t${endpointsText(slices, port.text('name'))}`,
       ];

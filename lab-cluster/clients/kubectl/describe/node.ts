@@ -1,4 +1,5 @@
 // Describes a node, with its pods and the resources that they request.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { addQuantities, compareQuantities, milliValue } from '../../../api/shared/quantities/quantity.ts';
 import { type Describer, type Lines, readList, readObject } from './describer.ts';
 import type { Fields } from './fields.ts';
@@ -28,12 +29,13 @@ const SYSTEM_INFO = {
   Architecture: 'architecture',
   'Container Runtime Version': 'containerRuntimeVersion',
   'Kubelet Version': 'kubeletVersion',
-  'Kube-Proxy Version': 'kubeProxyVersion',
 };
+const SHOWN_POOLS = 10;
 
 export const nodeDescriber: Describer = {
   kind: 'Node',
-  *lines(node, nowMs) {
+  *lines(node, nowMs, release) {
+    const hasMore = release.has('DescribeMoreFields');
     const [spec, status] = [node.at('spec'), node.at('status')];
     const lease = yield* readObject('leases', 'kube-node-lease', node.name);
     const pods = yield* readList('pods', '', { fieldSelector: `spec.nodeName=${node.name},status.phase!=Failed,status.phase!=Succeeded` });
@@ -68,17 +70,30 @@ export const nodeDescriber: Describer = {
       ...status.list('addresses').map((address) => `  ${address.text('type')}:\t${address.text('address')}`),
       ...section('Capacity', entryLines(status, 'capacity')),
       ...section('Allocatable', entryLines(status, 'allocatable')),
+      ...(hasMore ? poolLines(yield* readList('resourceslices', '', { fieldSelector: `spec.nodeName=${node.name}` })) : []),
       ...section(
         'System Info',
         Object.entries(SYSTEM_INFO).map(([title, field]) => `${title}:\t${status.text(`nodeInfo.${field}`)}`),
       ),
+      ...(hasMore ? [] : [`  Kube-Proxy Version:\t${status.text('nodeInfo.kubeProxyVersion')}`]),
       ...optional('PodCIDR', spec.text('podCIDR')),
       ...optional('PodCIDRs', spec.texts('podCIDRs').join(',')),
       ...optional('ProviderID', spec.text('providerID')),
-      ...allocationLines(node, pods, nowMs),
+      ...allocationLines(node, pods, nowMs, release),
     ];
   },
 };
+
+function poolLines(slices: readonly Fields[]): Lines {
+  const poolOf = (slice: Fields): string => `${slice.text('spec.driver')}\t${slice.text('spec.pool.name')}`;
+  const pools = [...new Set(slices.map(poolOf))].sort();
+  const rows = pools.slice(0, SHOWN_POOLS).map((pool) => {
+    const own = slices.filter((slice) => poolOf(slice) === pool);
+    return `${pool}\t${own.length}\t${own.flatMap((slice) => slice.list('spec.devices')).length}`;
+  });
+  if (pools.length > SHOWN_POOLS) rows.push(`...and ${pools.length - SHOWN_POOLS} more pools`);
+  return rows.length === 0 ? [] : section('Node-Local ResourceSlices', table('Driver\tPool\tSlices\tDevices', rows));
+}
 
 function leaseLines(lease: Fields): Lines {
   const time = (path: string): string => (lease.has(path) ? dateText(lease.text(path)) : '<unset>');
@@ -89,14 +104,14 @@ function leaseLines(lease: Fields): Lines {
   ]);
 }
 
-function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number): Lines {
+function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number, release: Release): Lines {
   const allocatable = new Map(node.entries(node.has('status.allocatable') ? 'status.allocatable' : 'status.capacity'));
   const standard = ['cpu', 'memory', 'ephemeral-storage', ...[...allocatable.keys()].filter((name) => name.startsWith('hugepages-'))];
   const extended = [...allocatable.keys()].filter((name) => name !== 'pods' && !standard.includes(name));
   const cells = (some: readonly Fields[], resource: string): string =>
     (['requests', 'limits'] as const)
       .map((side) => {
-        const amount = some.map((pod) => amountOf(pod, side, resource)).reduce(sum, '0');
+        const amount = some.map((pod) => amountOf(pod, side, resource, release)).reduce(sum, '0');
         const whole = milliValue(allocatable.get(resource));
         return standard.includes(resource) ? `${amount} (${whole === 0 ? 0 : Math.trunc((milliValue(amount) / whole) * 100)}%)` : amount;
       })
@@ -124,9 +139,9 @@ function allocationLines(node: Fields, pods: readonly Fields[], nowMs: number): 
 
 /**
  * The most that a pod uses at once: its containers with the sidecars, or an init container with the sidecars before it.
- * Like kubectl 1.34, it ignores the resources of the pod as a whole.
+ * An older kubectl ignores the resources of the pod as a whole.
  */
-function amountOf(pod: Fields, side: Side, resource: string): string {
+function amountOf(pod: Fields, side: Side, resource: string, release: Release): string {
   const of = (owner: Fields): string => owner.entry(`resources.${side}`, resource) ?? '0';
   const larger = (left: string, right: string): string => (compareQuantities(left, right) < 0 ? right : left);
   let [sidecars, peak] = ['0', '0'];
@@ -135,7 +150,8 @@ function amountOf(pod: Fields, side: Side, resource: string): string {
     if (container.text('restartPolicy') === 'Always') sidecars = running;
     peak = larger(peak, running);
   }
-  const amount = larger(pod.list('spec.containers').map(of).reduce(sum, sidecars), peak);
+  const whole = release.has('DescribeMoreFields') ? pod.entry(`spec.resources.${side}`, resource) : undefined;
+  const amount = whole ?? larger(pod.list('spec.containers').map(of).reduce(sum, sidecars), peak);
   return side === 'limits' && amount === '0' ? amount : sum(amount, pod.entry('spec.overhead', resource) ?? '0');
 }
 

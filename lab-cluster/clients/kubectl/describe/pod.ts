@@ -1,4 +1,5 @@
 // Describes a pod, and the pod template of a workload.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { containerLines, resourceLines } from './containers.ts';
 import type { Describer, Lines } from './describer.ts';
 import type { Fields } from './fields.ts';
@@ -20,7 +21,7 @@ import { volumeLines } from './volumes.ts';
 
 export const podDescriber: Describer = {
   kind: 'Pod',
-  lines(pod, nowMs) {
+  lines(pod, nowMs, release) {
     const [spec, status] = [pod.at('spec'), pod.at('status')];
     const isTerminating = pod.has('metadata.deletionTimestamp') && !isFinished(pod);
     const addresses = status.list('podIPs').map((address) => `IP:\t${address.text('ip')}`);
@@ -48,9 +49,9 @@ export const podDescriber: Describer = {
       ...controlledBy(pod),
       ...optional('NominatedNodeName', status.text('nominatedNodeName')),
       ...section('Resources', resourceLines(spec.at('resources'))),
-      ...containerLines('Init Containers', spec.list('initContainers'), status.list('initContainerStatuses'), pod),
-      ...containerLines('Containers', spec.list('containers'), status.list('containerStatuses'), pod),
-      ...containerLines('Ephemeral Containers', spec.list('ephemeralContainers'), status.list('ephemeralContainerStatuses'), pod),
+      ...containerLines('Init Containers', spec.list('initContainers'), status.list('initContainerStatuses'), pod, release),
+      ...containerLines('Containers', spec.list('containers'), status.list('containerStatuses'), pod, release),
+      ...containerLines('Ephemeral Containers', spec.list('ephemeralContainers'), status.list('ephemeralContainerStatuses'), pod, release),
       ...states(
         'Readiness Gates',
         spec.list('readinessGates').map((gate) => gate.text('conditionType')),
@@ -68,15 +69,15 @@ function isFinished(pod: Fields): boolean {
   return ['Succeeded', 'Failed'].includes(pod.text('status.phase'));
 }
 
-export function podTemplateLines(template: Fields): Lines {
+export function podTemplateLines(template: Fields, release: Release): Lines {
   const spec = template.at('spec');
   return [
     'Pod Template:',
     ...column('  Labels', pairs(template, 'metadata.labels')),
     ...(template.entries('metadata.annotations').length > 0 ? indented(annotations(template)) : []),
     ...optional('  Service Account', spec.text('serviceAccountName')),
-    ...containerLines('Init Containers', spec.list('initContainers'), [], undefined),
-    ...containerLines('Containers', spec.list('containers'), [], undefined),
+    ...containerLines('Init Containers', spec.list('initContainers'), [], undefined, release),
+    ...containerLines('Containers', spec.list('containers'), [], undefined, release),
     ...volumeLines(spec, '  '),
     ...indented([...spreadLines(spec), ...optional('Priority Class Name', spec.text('priorityClassName')), ...placementLines(spec)]),
   ];

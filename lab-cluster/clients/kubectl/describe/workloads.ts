@@ -1,4 +1,5 @@
 // Describes the kinds that create pods.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { humanDuration } from '../../../api/shared/time/age.ts';
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { isEqual } from '../values.ts';
@@ -17,6 +18,7 @@ import {
   names,
   optional,
   pairs,
+  section,
   selectorOf,
 } from './lines.ts';
 import { podTemplateLines } from './pod.ts';
@@ -24,7 +26,7 @@ import { podTemplateLines } from './pod.ts';
 export const workloadDescribers: readonly Describer[] = [
   {
     kind: 'Deployment',
-    *lines(deployment) {
+    *lines(deployment, _, release) {
       const [spec, status] = [deployment.at('spec'), deployment.at('status')];
       const sets = yield* owned('replicasets', deployment);
       const current = sets.find((set) => hasTemplate(set, spec.at('template')));
@@ -41,7 +43,7 @@ export const workloadDescribers: readonly Describer[] = [
         ...(rolling.value === undefined
           ? []
           : [`RollingUpdateStrategy:\t${rolling.text('maxUnavailable')} max unavailable, ${rolling.text('maxSurge')} max surge`]),
-        ...podTemplateLines(spec.at('template')),
+        ...podTemplateLines(spec.at('template'), release),
         ...conditionReasons(deployment),
         ...(sets.length === 0
           ? []
@@ -52,30 +54,41 @@ export const workloadDescribers: readonly Describer[] = [
       ];
     },
   },
-  { kind: 'ReplicaSet', lines: (set) => replicaLines(set, selectorOf(set, 'spec.selector'), controlledBy(set)) },
-  { kind: 'ReplicationController', lines: (set) => replicaLines(set, pairs(set, 'spec.selector').join(',') || '<none>', []) },
+  { kind: 'ReplicaSet', lines: (set, _, release) => replicaLines(set, release, selectorOf(set, 'spec.selector'), controlledBy(set)) },
+  {
+    kind: 'ReplicationController',
+    lines: (set, _, release) => replicaLines(set, release, pairs(set, 'spec.selector').join(',') || '<none>', []),
+  },
   {
     kind: 'StatefulSet',
-    *lines(set) {
+    *lines(set, _, release) {
       const claims = set.list('spec.volumeClaimTemplates').flatMap(claimTemplateLines);
+      const policy = (title: string, path: string): Lines =>
+        release.has('DescribeStatefulSetPolicies') ? optional(title, set.text(`spec.${path}`)) : [];
       return [
         ...names(set),
         created(set),
         `Selector:\t${selectorOf(set, 'spec.selector')}`,
         ...labelsAndAnnotations(set),
+        ...policy('Service Name', 'serviceName'),
+        ...policy('Pod Management Policy', 'podManagementPolicy'),
         `Replicas:\t${set.number('spec.replicas')} desired | ${set.number('status.replicas')} total`,
         `Update Strategy:\t${set.text('spec.updateStrategy.type')}`,
         ...optional('  Partition', set.text('spec.updateStrategy.rollingUpdate.partition')),
         ...optional('  MaxUnavailable', set.text('spec.updateStrategy.rollingUpdate.maxUnavailable')),
+        ...section('Persistent Volume Claim Retention Policy', [
+          ...policy('WhenDeleted', 'persistentVolumeClaimRetentionPolicy.whenDeleted'),
+          ...policy('WhenScaled', 'persistentVolumeClaimRetentionPolicy.whenScaled'),
+        ]),
         yield* podPhases(set),
-        ...podTemplateLines(set.at('spec.template')),
+        ...podTemplateLines(set.at('spec.template'), release),
         ...(claims.length === 0 ? ['Volume Claims:\t<none>'] : ['Volume Claims:', ...indented(claims)]),
       ];
     },
   },
   {
     kind: 'DaemonSet',
-    *lines(set) {
+    *lines(set, _, release) {
       return [
         ...names(set),
         `Selector:\t${selectorOf(set, 'spec.selector')}`,
@@ -87,13 +100,13 @@ export const workloadDescribers: readonly Describer[] = [
         `Number of Nodes Scheduled with Available Pods: ${set.number('status.numberAvailable')}`,
         `Number of Nodes Misscheduled: ${set.number('status.numberMisscheduled')}`,
         yield* podPhases(set),
-        ...podTemplateLines(set.at('spec.template')),
+        ...podTemplateLines(set.at('spec.template'), release),
       ];
     },
   },
   {
     kind: 'Job',
-    lines(job) {
+    lines(job, _, release) {
       const [spec, status] = [job.at('spec'), job.at('status')];
       const [start, end] = [status.text('startTime'), status.text('completionTime')];
       const ready = status.has('ready') ? ` (${status.number('ready')} Ready)` : '';
@@ -114,13 +127,13 @@ export const workloadDescribers: readonly Describer[] = [
         ...optional('Active Deadline Seconds', seconds(spec, 'activeDeadlineSeconds')),
         `Pods Statuses:\t${status.number('active')} Active${ready} / ${status.number('succeeded')} Succeeded / ${status.number('failed')} Failed`,
         ...(spec.text('completionMode') === 'Indexed' ? [`Completed Indexes:\t${status.text('completedIndexes', '<none>')}`] : []),
-        ...podTemplateLines(spec.at('template')),
+        ...podTemplateLines(spec.at('template'), release),
       ];
     },
   },
   {
     kind: 'CronJob',
-    lines(cronJob) {
+    lines(cronJob, _, release) {
       const [spec, job] = [cronJob.at('spec'), cronJob.at('spec.jobTemplate.spec')];
       const last = cronJob.text('status.lastScheduleTime');
       return [
@@ -128,6 +141,7 @@ export const workloadDescribers: readonly Describer[] = [
         `Schedule:\t${spec.text('schedule')}`,
         `Concurrency Policy:\t${spec.text('concurrencyPolicy')}`,
         `Suspend:\t${spec.flag('suspend') ? 'True' : 'False'}`,
+        ...(release.has('DescribeMoreFields') ? [`Time Zone:\t${spec.text('timeZone', '<unset>')}`] : []),
         `Successful Job History Limit:\t${spec.text('successfulJobsHistoryLimit', '<unset>')}`,
         `Failed Job History Limit:\t${spec.text('failedJobsHistoryLimit', '<unset>')}`,
         `Starting Deadline Seconds:\t${seconds(spec, 'startingDeadlineSeconds') || '<unset>'}`,
@@ -135,7 +149,7 @@ export const workloadDescribers: readonly Describer[] = [
         `Parallelism:\t${job.text('parallelism', '<unset>')}`,
         `Completions:\t${job.text('completions', '<unset>')}`,
         ...optional('Active Deadline Seconds', seconds(job, 'activeDeadlineSeconds')),
-        ...podTemplateLines(job.at('template')),
+        ...podTemplateLines(job.at('template'), release),
         `Last Schedule Time:\t${last === '' ? '<unset>' : dateText(last)}`,
         `Active Jobs:\t${
           cronJob
@@ -148,7 +162,7 @@ export const workloadDescribers: readonly Describer[] = [
   },
 ];
 
-function* replicaLines(set: Fields, selector: string, owner: Lines): Reading<Lines> {
+function* replicaLines(set: Fields, release: Release, selector: string, owner: Lines): Reading<Lines> {
   return [
     ...names(set),
     `Selector:\t${selector}`,
@@ -156,7 +170,7 @@ function* replicaLines(set: Fields, selector: string, owner: Lines): Reading<Lin
     ...owner,
     `Replicas:\t${set.number('status.replicas')} current / ${set.number('spec.replicas')} desired`,
     yield* podPhases(set),
-    ...podTemplateLines(set.at('spec.template')),
+    ...podTemplateLines(set.at('spec.template'), release),
     ...conditionReasons(set),
   ];
 }

@@ -7,7 +7,7 @@ import type { Additions } from './reading/additions.ts';
 import type { Resource } from './resources.ts';
 
 export interface BuildOptions {
-  /** kubectl 1.34 contains kustomize 5.7. Default: 5.8. */
+  /** kubectl contains kustomize 5.7 up to its release 1.35. Default: 5.8. */
   readonly version?: '5.7' | '5.8';
   /** Like `--load-restrictor LoadRestrictionsNone`. */
   readonly readsAnyFile?: boolean;

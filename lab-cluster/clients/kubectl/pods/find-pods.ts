@@ -101,6 +101,12 @@ function containerNames({ spec }: Pod): string {
   return [...names(spec.containers), ...names(spec.ephemeralContainers, ' (ephem)'), ...names(spec.initContainers, ' (init)')].join(', ');
 }
 
+/** Fails with the names of the pod's containers if it lacks this one. An older kubectl has other checks, or none. */
+export function checkContainer({ release }: Context, pod: Pod, container: string, prefix = ''): void {
+  if (container === '' || !release.has('ContainerErrorsListNames') || containersOf(pod).some(({ name }) => name === container)) return;
+  fail(`${prefix}container ${container} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`);
+}
+
 /** The container that the pod's annotation names, or its first one. Says which one it chose, unless `isQuiet`. */
 export function* defaultContainer(
   ctx: Context,
@@ -110,6 +116,7 @@ export function* defaultContainer(
   const containers = containersOf(pod);
   const annotated = pod.metadata.annotations?.[DEFAULT_CONTAINER] ?? '';
   if (containers.some(({ name }) => name === annotated)) return annotated;
+  if (!isForLogs) checkContainer(ctx, pod, annotated);
   const name = pod.spec.containers[0]?.name ?? '';
   if (annotated !== '' && !isQuiet && isForLogs)
     yield* ctx.complain(`Default container name "${annotated}" not found in pod ${pod.metadata.name}\n`);

@@ -1,6 +1,6 @@
 // Prints the log of one container.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { Parameters } from '../../../api/shared/requests/request.ts';
+import type { Parameters, ApiRequest } from '../../../api/shared/requests/request.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { accepted, type Context } from '../cli/context.ts';
 import { podPath } from './find-pods.ts';
@@ -11,12 +11,7 @@ export interface LogSource {
 }
 
 /** With a `prefix`, it prints whole lines only, so that the lines of several logs do not mix. */
-export function* printLog(ctx: Context, { pod, container }: LogSource, query: Parameters, prefix?: string): Task<void> {
-  const request = {
-    method: 'GET',
-    path: podPath(pod.metadata.namespace, pod.metadata.name, 'log'),
-    query: { container, ...query },
-  } as const;
+export function* printLog(ctx: Context, source: LogSource, query: Parameters, prefix?: string): Task<void> {
   let unfinished = '';
   function* print(text: string): Task<void> {
     if (prefix === undefined) return yield* ctx.print(text);
@@ -24,12 +19,20 @@ export function* printLog(ctx: Context, { pod, container }: LogSource, query: Pa
     unfinished = lines.pop() ?? '';
     yield* ctx.print(lines.map((line) => `${prefix}${line}\n`).join(''));
   }
-  if (query['follow'] === undefined) yield* print(accepted(yield* ctx.send(request)).raw?.text ?? '');
+  if (query['follow'] === undefined) yield* print(yield* readLog(ctx, source, query));
   else {
-    const stream = yield* ctx.stream(request);
+    const stream = yield* ctx.stream(logRequest(source, query));
     yield* print(stream.response.raw?.text ?? '');
     for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next()) if ('text' in frame) yield* print(frame.text);
     stream.close();
   }
   if (unfinished !== '') yield* ctx.print(`${prefix}${unfinished}`);
+}
+
+export function* readLog(ctx: Context, source: LogSource, query: Parameters = {}): Task<string> {
+  return accepted(yield* ctx.send(logRequest(source, query))).raw?.text ?? '';
+}
+
+function logRequest({ pod, container }: LogSource, query: Parameters): ApiRequest {
+  return { method: 'GET', path: podPath(pod.metadata.namespace, pod.metadata.name, 'log'), query: { container, ...query } };
 }

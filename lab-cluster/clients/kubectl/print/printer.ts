@@ -1,5 +1,6 @@
 // Turns objects into the text that `-o` asks for.
 // Models cli-runtime/pkg/genericclioptions/print_flags.go.
+import { type KeyOrder, kyamlText } from './kyaml.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { toText } from '../../../unix/bytes.ts';
 import type { Context } from '../cli/context.ts';
@@ -7,7 +8,7 @@ import { fail } from '../cli/errors.ts';
 import { readBytes } from '../cli/files.ts';
 import type { Flags, FlagValues } from '../cli/flags.ts';
 import { isMap, type JsonMap, stringAt } from '../values.ts';
-import { jsonText } from '../../../api/shared/go/go-values.ts';
+import { jsonText, structJsonText } from '../../../api/shared/go/go-values.ts';
 import { goTemplatePrinter } from './go-template-printer.ts';
 import { jsonPathPrinter } from './template-printers.ts';
 
@@ -31,6 +32,13 @@ export const printFlags = {
     short: 'o',
     values: ['json', 'yaml', 'name', 'jsonpath=', 'go-template='],
     help: 'The output format: json, yaml, name, jsonpath=… or go-template=….',
+    since: [
+      'KyamlByDefault',
+      {
+        values: ['json', 'yaml', 'kyaml', 'name', 'jsonpath=', 'go-template='],
+        help: 'The output format: json, yaml, kyaml, name, jsonpath=… or go-template=….',
+      },
+    ],
   },
   template: { type: 'string', help: 'The template for -o jsonpath or -o go-template.' },
   'allow-missing-template-keys': { type: 'boolean', default: true, help: 'Ignore fields that a template names and the object lacks.' },
@@ -40,7 +48,7 @@ export const printFlags = {
 export type PrintOptions = Partial<FlagValues<typeof printFlags>>;
 
 /** Returns the text for one object. Without `-o` that is `deployment.apps/web OPERATION`. */
-export type Printer = (object: object, operation?: string) => string;
+export type Printer = (object: object, operation?: string, order?: KeyOrder) => string;
 
 /** Fails if the format is unknown. `moreFormats` are those that the command handles itself, for the error message. */
 export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: readonly string[] = []): Printer {
@@ -49,7 +57,8 @@ export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: 
   const format = output.toLowerCase();
   if (format === '') return (object, operation) => nameLines(object as JsonMap, operation);
   if (format === 'name') return (object) => nameLines(object as JsonMap);
-  if (format === 'json') return (object) => `${jsonText(shown(object))}\n`;
+  if (format === 'json') return (object, _, order) => `${(order === 'given' ? structJsonText : jsonText)(shown(object))}\n`;
+  if (kyamlFormat(ctx).includes(format)) return (object, _, order = 'sorted') => kyamlText(shown(object), order);
   if (format === 'yaml') {
     let count = 0;
     return (object) => `${count++ > 0 ? '---\n' : ''}${yamlText(shown(object))}`;
@@ -62,8 +71,14 @@ export function createPrinter(ctx: Context, options: PrintOptions, moreFormats: 
     if (!name.startsWith('jsonpath')) return goTemplatePrinter(template, missing);
     return jsonPathPrinter(template, missing, name === 'jsonpath-as-json' ? 'json' : 'text');
   }
-  const allowed = [...FORMATS, ...moreFormats].sort().join(',');
+  const allowed = [...FORMATS, ...kyamlFormat(ctx), ...moreFormats].sort().join(',');
   return fail(`unable to match a printer suitable for the output format "${output}", allowed formats are: ${allowed}`);
+}
+
+/** Empty if the format is turned off. */
+export function kyamlFormat({ release, process }: Context): readonly string[] {
+  const variable = process.environment.get('KUBECTL_KYAML')?.toLowerCase();
+  return release.has('KyamlAlways') || (release.has('KyamlByDefault') ? variable !== 'false' : variable === 'true') ? ['kyaml'] : [];
 }
 
 /** The List in which kubectl prints several objects. */

@@ -1,4 +1,5 @@
 // Applies one manifest from the command line, on the client's or the server's side. apply and diff use it.
+import { patchLocally } from './local-patch.ts';
 import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -39,7 +40,12 @@ export function* applyOnClient(
   purpose: 'apply' | 'preview',
 ): Task<Exclude<Applied, { change: 'failed' }>> {
   checkName(target);
-  const steps = applyObject(target, isLocal ? undefined : query, purpose === 'apply' ? withLastApplied : withAnnotations);
+  const steps = applyObject(
+    target,
+    isLocal ? undefined : query,
+    purpose === 'apply' ? withLastApplied : withAnnotations,
+    ctx.release.has('ApplyDryRunMerges') ? patchLocally : undefined,
+  );
   let step = steps.next();
   while (step.done !== true) {
     if (typeof step.value === 'string') {

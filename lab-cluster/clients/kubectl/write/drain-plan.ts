@@ -1,5 +1,6 @@
 // Decides which pods of a node `kubectl drain` removes, which it leaves, and which keep it from starting. Pure.
 // Models kubectl/pkg/drain/filters.go.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { controllerOf, keyOf } from '../../../api/shared/object/object.ts';
 
@@ -20,8 +21,8 @@ interface Verdict {
   readonly why?: string;
 }
 
-export function planDrain(pods: readonly Pod[], rules: DrainRules): DrainPlan {
-  const judged = pods.map((pod) => ({ pod, ...verdictOf(pod, rules) }));
+export function planDrain(pods: readonly Pod[], rules: DrainRules, release: Release): DrainPlan {
+  const judged = pods.map((pod) => ({ pod, ...verdictOf(pod, rules, release) }));
   const sentences = (some: typeof judged): readonly string[] =>
     [...new Set(some.flatMap(({ why }) => why ?? []))].map(
       (why) => `${why}: ${some.flatMap((one) => (one.why === why ? [keyOf(one.pod)] : [])).join(', ')}`,
@@ -33,7 +34,7 @@ export function planDrain(pods: readonly Pod[], rules: DrainRules): DrainPlan {
   };
 }
 
-function verdictOf(pod: Pod, rules: DrainRules): Verdict {
+function verdictOf(pod: Pod, rules: DrainRules, release: Release): Verdict {
   const owner = controllerOf(pod);
   const isFinished = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed';
   if (owner?.kind === 'DaemonSet' && !isFinished) {
@@ -47,5 +48,6 @@ function verdictOf(pod: Pod, rules: DrainRules): Verdict {
     return { action: 'refuse', why: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return { action: 'remove' };
   if (rules.force) return { action: 'remove', why: 'deleting Pods that declare no controller' };
-  return { action: 'refuse', why: 'cannot delete Pods that declare no controller (use --force to override)' };
+  const repeated = release.has('DrainErrorSaidOnce') ? '' : 'cannot delete ';
+  return { action: 'refuse', why: `${repeated}Pods that declare no controller (use --force to override)` };
 }

@@ -1,5 +1,4 @@
 // What all writing commands share: the flags for dry runs and validation, the requests that carry them, and the printed result.
-import { escapedForHtml } from '../../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { withLastApplied, withoutVersion } from '../apply-object.ts';
@@ -122,12 +121,11 @@ export class Writer {
     return this.ctx.print(this.#printer(object, `${operation}${this.suffix}`));
   }
 
-  /** Like `report`, for commands that use Go's types. Their JSON has the fields in the order of the type. */
+  /** Like `report`, for commands that use Go's types. Their JSON and KYAML have the fields in the order of the type. */
   reportTyped(object: object, operation: string): Task<void> {
-    const { flags } = this.#line;
-    if (flags['output'] !== 'json') return this.report(object, operation);
-    const shown = (key: string, value: unknown): unknown => (key === 'managedFields' && !flags['show-managed-fields'] ? undefined : value);
-    return this.ctx.print(`${escapedForHtml(JSON.stringify(typed(object as JsonMap), shown, 4))}\n`);
+    const { output } = this.#line.flags;
+    if (output !== 'json' && output !== 'kyaml') return this.report(object, operation);
+    return this.ctx.print(this.#printer(typed(object as JsonMap), operation, 'given'));
   }
 
   /** Adds the annotations that `--save-config` and `--record` ask for. `encode` writes the saved text. */

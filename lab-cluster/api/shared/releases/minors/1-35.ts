@@ -60,5 +60,13 @@ export const minor35 = defineMinor({
     // devices
     // kubeadm and flags
     // kubectl
+    'KyamlByDefault',
+    'KubercCommand', // at first as `kubectl alpha kuberc`
+    'AsUserExtraFlag',
+    'CredentialFlagsReplaceData',
+    'ScaleReportsServerError',
+    'DescribeEventFieldPath',
+    'DescribeAccountWithoutSecrets',
+    'DescribeLowersAcronyms',
   ],
 });

@@ -66,5 +66,25 @@ export const minor36 = defineMinor({
     // devices
     // kubeadm and flags
     // kubectl
+    'KubercLeavesAlpha', // it also sets the policy for credential plugins
+    'Kustomize58',
+    'ApplyDryRunMerges',
+    'AttachDetachKeys',
+    'ContainerErrorsListNames',
+    'DebugProfileGeneral',
+    'DescribeEventsOfOneOnly',
+    'DescribeKeepsAcronyms',
+    'DescribeMoreFields', // time zone, appProtocol, and on a node its devices and the resources of whole pods
+    'DiffShowSecrets',
+    'DockerCommandSuggestions',
+    'DrainErrorSaidOnce',
+    'ExplainExternalDocs',
+    'ExplainShortRecursive',
+    'LabelReportsModified',
+    'LogsFollowRetries',
+    'RolloutUndoWarning',
+    'RunPrintsEarlyLogs',
+    'ScalePrintsNewReplicas',
+    'WaitForSeveral',
   ],
 });

@@ -60,5 +60,16 @@ export const minor37 = defineMinor({
     // devices
     // kubeadm and flags
     // kubectl
+    'KyamlAlways',
+    'DescribeProbeThresholds',
+    'DescribeStatefulSetPolicies',
+    'ExecRejectsExtraArguments',
+    'ExplainMaxDepth',
+    'GetRejectsLabelsInCustomColumns',
+    'ProxyUrlFlag',
+    'RunPrintsLogsOnce',
+    'RunWithoutGenerators', // other errors, and the pod is printed before its Service
+    'TopSelectsPodFields',
+    'UnknownTypeNamesGroup',
   ],
 });
