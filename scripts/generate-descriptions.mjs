@@ -92,7 +92,7 @@ function describeTypes() {
 
 /** Most changes of a text are cosmetic. So it gets a newer form, under `KEY newer`, only if it names a stage, a gate or a deprecation. */
 function addNewer(found, name, fields, newer) {
-  found[name] ||= newer.description || (NEWER_FIELDS[name] ?? '');
+  found[name] ||= newer.description;
   for (const field of fields) {
     const key = `${name}.${field.name}`;
     const text = newer.fields.get(field.name) ?? '';

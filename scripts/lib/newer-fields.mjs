@@ -1,4 +1,8 @@
-// Describes fields that hold objects and are newer than kubernetes-types, so that no package describes them.
+// Describes fields that no package describes as Kubernetes 1.34 has them, and those of 1.37 that manifests can have.
+
+const gated = (text, gate) => `${text} This field needs the feature gate ${gate}.`;
+const FILE_OWNER = gated('The ID of the user who owns the file.', 'AtomicWriteVolumeUserFields');
+const DEFAULT_OWNER = gated('The ID of the user who owns the files, unless an item names another.', 'AtomicWriteVolumeUserFields');
 
 /** By type.field. */
 export const NEWER_FIELDS = {
@@ -18,4 +22,33 @@ export const NEWER_FIELDS = {
     'A container image or another OCI artifact, whose files the containers can read. The kubelet pulls it when the pod starts.',
   'VolumeProjection.podCertificate':
     'A private key and a certificate chain for the pod. The kubelet requests the certificate from a signer, and renews it in time.',
+  'ClusterTrustBundleProjection.user': FILE_OWNER,
+  'DownwardAPIVolumeFile.user': FILE_OWNER,
+  'KeyToPath.user': FILE_OWNER,
+  'PodCertificateProjection.user': FILE_OWNER,
+  'ServiceAccountTokenProjection.user': FILE_OWNER,
+  'ConfigMapVolumeSource.defaultUser': DEFAULT_OWNER,
+  'DownwardAPIVolumeSource.defaultUser': DEFAULT_OWNER,
+  'ProjectedVolumeSource.defaultUser': DEFAULT_OWNER,
+  'SecretVolumeSource.defaultUser': DEFAULT_OWNER,
+  'DeviceTaintRule.spec': 'The devices to taint, and their taint.',
+  'DeviceTaintRule.status': 'What the rule has caused so far.',
+  'DeviceTaintRuleSpec.deviceSelector': 'Selects the devices. An empty selector matches all devices, and an absent one matches none.',
+  'DeviceTaintRuleSpec.taint': 'The taint that the selected devices get.',
+  'DeviceTaintRuleStatus.conditions': 'The state of the rule, such as whether pods are still being evicted.',
+  'EmptyDirVolumeSource.mode': gated('The permission bits of the directory.', 'EmptyDirVolumeMode'),
+  'GRPCAction.mode': gated('Whether the probe uses TLS.', 'GRPCContainerProbeTLS'),
+  'GroupResource.group': 'The API group. It is empty for the core group.',
+  'GroupResource.resource': 'The plural name of the resource.',
+  'HTTPGetAction.protocol': gated('The version of HTTP that the probe uses.', 'H2CContainerProbe'),
+  'JobSpec.scheduling': gated('How the pods of the Job are scheduled as a group.', 'WorkloadWithJob'),
+  'PodCertificateRequest.spec': 'The pod that needs a certificate, and its signer.',
+  'PodCertificateRequest.status': 'The issued certificate, or the reason why there is none.',
+  'PodCertificateRequestSpec.stubPKCS10Request': "A certificate signing request in DER, which the kubelet makes with the pod's key.",
+  'PodCertificateRequestSpec.unverifiedUserAnnotations':
+    "Values that the pod's author passes to the signer. Kubernetes does not verify them.",
+  'PodSpec.evictionResponders': gated('The controllers that respond to a request to evict the pod.', 'EvictionRequestAPI'),
+  'PodSpec.workloadRef': gated('The Workload that the pod belongs to.', 'GenericWorkload'),
+  'VolumeMount.bindMountOptions': gated('Further options of the mount, such as noexec.', 'VolumeBindMountOptions'),
+  'v2.HorizontalPodAutoscalerCondition.observedGeneration': 'The generation of the autoscaler for which the condition was set.',
 };

@@ -32,7 +32,7 @@ const NAMED_SCALARS: Partial<Record<Scalar, string>> = {
   any: 'io.k8s.apimachinery.pkg.runtime.RawExtension',
 };
 
-/** Enumerations that the schemas of 1.34 do not list. */
+/** Enumerations that upstream's schemas do not list. */
 const UNLISTED_ENUMS = new Set(['ReinvocationPolicyType', 'ScopeType']);
 
 export interface GroupVersionKind {
@@ -84,7 +84,7 @@ export class SchemaCollector {
       apiVersion: text('apiVersion'),
       items: { ...described(`${list}.items`), type: 'array', items: this.#reference(item, '', true) },
       kind: text('kind'),
-      metadata: this.#reference(this.addStandard(`${META}.ListMeta`), prose(`${list}.metadata`), true),
+      metadata: this.#reference(this.addType('ListMeta'), prose(`${list}.metadata`), true),
     };
     this.#schemas.set(name, {
       ...described(list),
@@ -104,7 +104,7 @@ export class SchemaCollector {
       const references = {
         dialect: this.#dialect,
         objectMeta: this.addType('ObjectMeta'),
-        listMeta: this.addStandard(`${META}.ListMeta`),
+        listMeta: this.addType('ListMeta'),
         refTo: (other: string) => this.refTo(other),
       };
       this.#schemas.set(name, customSchema(kind, custom, references)).set(list, customListSchema(kind, custom, references));
@@ -114,6 +114,7 @@ export class SchemaCollector {
 
   /** Adds a type that every API has, such as Status, Patch or Time. */
   addStandard(name: string): string {
+    if (name === definitionName('ListMeta')) return this.addType('ListMeta');
     if (this.#schemas.has(name)) return name;
     const schema = (STANDARD_SCHEMAS[name] ?? DISCOVERY_SCHEMAS[name])?.(this.#dialect, (other) => this.refTo(this.addStandard(other)));
     this.#schemas.set(

@@ -23,15 +23,6 @@ export const STANDARD_SCHEMAS: Readonly<Record<string, Describe>> = {
   [`${META}.FieldsV1`]: () => ({ type: 'object' }),
   'io.k8s.apimachinery.pkg.runtime.RawExtension': () => ({ type: 'object' }),
   [`${META}.Patch`]: () => ({ type: 'object' }),
-  [`${META}.ListMeta`]: () => ({
-    type: 'object',
-    properties: {
-      continue: TEXT,
-      remainingItemCount: count('int64'),
-      resourceVersion: TEXT,
-      selfLink: TEXT,
-    },
-  }),
   [`${META}.Status`]: (dialect, ref) => ({
     type: 'object',
     properties: {
