@@ -222,7 +222,7 @@ export function isAboutOtherErrors(message: string): boolean {
 }
 
 function warningProblem(text: string): ManifestProblem {
-  const match = /^([\w.[\]/-]+): (.*)$/s.exec(text);
+  const match = /^([\w.[\]/-]+): (.*)$/s.exec(text) ?? /^(spec\.\w+) is deprecated/.exec(text);
   const path = match === null ? [] : parsePath(match[1] ?? '');
   return { ...problem(path, match?.[2] ?? text, 'Warning'), severity: 'warning' };
 }

@@ -3,14 +3,18 @@ import type { Path } from '../shared/schema/field-path.ts';
 
 type Parts = Readonly<Record<string, unknown>>;
 
-/** The server owns the status and parts of the metadata. Empty values do not count. */
+/** The server replaces a request's user, and keeps only the names of an account's secrets. Manifests lose nothing by that. */
+const REWRITTEN: readonly unknown[] = ['CertificateSigningRequest', 'ServiceAccount'];
+
+/** The server owns the status and parts of the metadata. Null, false and empty texts do not count. */
 export function lostFields({ metadata: _, status: __, ...written }: Parts, stored: object): readonly Path[] {
+  if (REWRITTEN.includes(written['kind'])) return [];
   const lost: Path[] = [];
   const path: (string | number)[] = [];
   const visit = (step: string | number, before: unknown, after: unknown): void => {
-    if (after === undefined ? isEmpty(before) : typeof before !== 'object') return;
+    if (after === undefined ? !before && before !== 0 : typeof before !== 'object') return;
     path.push(step);
-    if (after === undefined) lost.push([...path, ...onlyPart(before)]);
+    if (after === undefined) lost.push([...path, ...causeIn(step, before)]);
     else if (after !== null) compare(before as Parts | null, after as Parts);
     path.pop();
   };
@@ -33,13 +37,8 @@ function nameOf(item: unknown): unknown {
   return (item as Parts | null)?.['name'];
 }
 
-/** The server also removes what has become empty. So `lifecycle` is lost because of its only field, and `volumes` because of its items. */
-function onlyPart(value: unknown): Path {
-  if (Array.isArray(value)) return nameOf(value[0]) === undefined ? [] : [0];
-  const keys = typeof value === 'object' ? Object.keys(value ?? {}) : [];
-  return keys.length === 1 && keys[0] !== 'name' ? keys : [];
-}
-
-function isEmpty(value: unknown): boolean {
-  return !value || (typeof value === 'object' && Object.keys(value).length === 0);
+/** The server removes these when they have become empty. So the cause is what they held. */
+function causeIn(step: string | number, value: unknown): Path {
+  if (step === 'volumes' || step === 'volumeMounts') return [0];
+  return step === 'lifecycle' ? Object.keys(value ?? {}).slice(0, 1) : [];
 }

@@ -11,11 +11,20 @@ interface Run {
   readonly problems: readonly ManifestProblem[];
 }
 
+/** These are asked for with each error or warning, and change only its words. */
+const WORDING: readonly Feature[] = [
+  'DeclarativeErrors',
+  'DeclarativeValidationBeta',
+  'EmptyDriverNameIsOneError',
+  'InvalidAddressWarning',
+  'LabelKeyWording',
+];
+
 class RecordingRelease extends Release {
   readonly asked = new Set<Feature>();
 
   override has(feature: Feature): boolean {
-    this.asked.add(feature);
+    if (!WORDING.includes(feature)) this.asked.add(feature);
     return super.has(feature);
   }
 }

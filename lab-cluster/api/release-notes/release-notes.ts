@@ -49,7 +49,11 @@ class Comparison {
     const causes = new Map(own.filter((one) => isError(one) && this.#accepting(one).length > 0).map((one) => [one, causeOf(one, own)]));
     return own.flatMap((one) => {
       const cause = causes.get(one);
-      if (cause !== undefined) return ofOtherVersion(one, `${this.#dropSentence(cause)}, and the rest is invalid. ${this.#remedy(cause)}`);
+      if (cause !== undefined)
+        return ofOtherVersion(
+          one,
+          `${this.#dropSentence(cause)}, so ${subjectOf(one.path).replace('This', 'this')} is rejected. ${this.#remedy(cause)}`,
+        );
       if (!isDrop(one)) return isError(one) ? this.#withHint(one) : one;
       return [...causes.values()].includes(one) ? [] : ofOtherVersion(one, `${this.#dropSentence(one)}. ${this.#remedy(one)}`);
     });
@@ -63,7 +67,10 @@ class Comparison {
     const all = this.#releases.flatMap((release) => this.#problems(release));
     // A drop names the field better than the error that follows from it.
     for (const found of [...all.filter(isDrop), ...all.filter(isError)].slice(0, MAX_COMPARED)) {
-      if (found.path[0] === 'status' || [...notes, ...this.#own.filter(isDrop)].some((other) => overlaps(found, other))) continue;
+      // What is dropped today may be invalid once it is kept.
+      const isLaterError = isError(found) && !found.isOfOtherVersion && later.some((release) => this.#problems(release).includes(found));
+      const known = isLaterError ? notes : [...notes, ...this.#own.filter(isDrop)];
+      if (found.path[0] === 'status' || known.some((other) => overlaps(found, other))) continue;
       notes.push(noteAt(found.path, this.#noteOn(found, later)));
     }
     for (const found of later.flatMap((release) => this.#problems(release).filter(isWarning)).slice(0, MAX_COMPARED)) {
@@ -85,6 +92,8 @@ class Comparison {
 
   /** A release with an error at a new place may only report the same mistake differently. */
   #accepting(found: ManifestProblem): readonly Release[] {
+    // Most kinds discard the status of a new object, so nothing in it works.
+    if (found.path[0] === 'status') return [];
     const known = new Set(this.#own.map(({ field }) => field));
     const isInTheWay = (one: ManifestProblem): boolean =>
       ((isError(one) || isDrop(one)) && overlaps(one, found)) || (isError(one) && !known.has(one.field));
@@ -131,15 +140,15 @@ class Comparison {
   /** For what the chosen release accepts. */
   #noteOn(found: ManifestProblem, later: readonly Release[]): string {
     const rejecting = this.#finding(isError, found);
-    const dropping = this.#finding(isDrop, found).filter((release) => !rejecting.includes(release));
+    const dropping = this.#finding(isDrop, found).filter((release) => isDrop(found) && !rejecting.includes(release));
     const working = this.#releases.filter((release) => !rejecting.includes(release) && !dropping.includes(release));
     const fates = Object.entries({ rejected: rejecting, dropped: dropping }).filter(([, releases]) => releases.length > 0);
     const fate = (product?: string): string => fates.map(([verb, releases]) => `${verb} ${during(releases, product)}`).join(', and ');
     const isField = isDrop(found) || found.reason === 'UnknownField';
-    const subject = isField ? subjectOf(found.path) : 'This value';
+    const subject = isField ? subjectOf(found.path) : 'This';
     if (later.every((release) => working.includes(release))) return `${subject} works ${during(working, KUBERNETES)}. It is ${fate()}.`;
-    if (found.reason === 'FieldValueRequired') return `Without \`${found.path.at(-1)}\`, this is ${fate(KUBERNETES)}.`;
-    const why = isField ? '' : `: ${found.message.replace(/^Invalid value: (?:".*?"|\S+): |\.$/g, '')}`;
+    const rule = found.message.replace(/^[\w ]+: (?:(?:".*?"|\S+): )?|\.$/g, '');
+    const why = isField ? '' : `: ${rule === 'Required value' ? `${subjectOf(found.path)} is required` : rule}`;
     return `${subject} is ${fate(KUBERNETES)}${why}.`;
   }
 }

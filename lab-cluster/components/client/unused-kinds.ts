@@ -1,7 +1,9 @@
 // Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and so save the
 // requests about it. Saved histories from before the lab had the kind stay valid, too.
 // Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a message.
+import { isServedBy } from '../../api/catalog.ts';
 import type { Kind } from '../../api/kind.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 
 interface Sleeper {
@@ -19,6 +21,11 @@ const SLOT = 'used kinds';
 
 export function isUnused(sim: Pick<Sim, 'surroundings'>, { needs, resource }: Kind): boolean {
   return needs !== undefined && !usageIn(sim).used.has(resource);
+}
+
+/** Whether the API server probably lacks the kind. During an upgrade it can be newer than this process, and then an object shows that. */
+export function isUnknown(sim: Sim, kind: Kind): boolean {
+  return isUnused(sim, kind) && !isServedBy(kind, releaseOf(sim));
 }
 
 /** `wake` runs in the API server's turn, even after its own process has ended. So it should only spawn a task. */

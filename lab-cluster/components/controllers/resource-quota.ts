@@ -12,6 +12,7 @@ import { addLists, equalLists, maskList } from '../../api/shared/quantities/reso
 import type { Informer, InformerHandlers } from '../client/informer-types.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
 import type { Context } from '../../base/sim/sim.ts';
+import { isUnknown } from '../client/unused-kinds.ts';
 import { defineController, type Tools, type Watch, watchWith } from './define-controller.ts';
 
 const BY_NAMESPACE = 'namespace';
@@ -123,7 +124,7 @@ function usageOf(tools: Tools<QuotasByNamespace>, quota: ResourceQuota): Resourc
   let usage: ResourceList = {};
   for (const { kind, evaluator } of [...counted, ...countedCustom(tools, names)]) {
     const own = [...names].filter((name) => evaluator.counts(name));
-    if (own.length === 0) continue;
+    if (own.length === 0 || isUnknown(tools.sim, kind)) continue;
     usage = addLists(Object.fromEntries(own.map((name) => [name, '0'])), usage);
     for (const object of objectsIn(tools, kind, namespace)) {
       if (!quotaMatches(quota, hard, evaluator, object)) continue;

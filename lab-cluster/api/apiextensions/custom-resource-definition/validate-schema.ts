@@ -1,6 +1,6 @@
 // Validates the schema of a version. Models validateCustomResourceDefinitionValidation of apiextensions-apiserver.
 import { compileErrors, ruleFieldErrors } from '../../custom/rules/check-rules.ts';
-import { isKnownFormat } from '../../custom/schema/formats.ts';
+import { isKnownFormat, isNumberFormat } from '../../custom/schema/formats.ts';
 import { isResourceField } from '../../custom/schema/schema-node.ts';
 import { append } from '../../shared/append.ts';
 import { type FieldError, forbidden, goQuote, invalid, notSupported } from '../../shared/errors/field-errors.ts';
@@ -123,8 +123,9 @@ function unknownFormats({ spec }: CustomResourceDefinition, release: Release): R
   const formats = new Set<string>();
   for (const { schema } of spec.versions ?? []) {
     findInSchema(schema?.openAPIV3Schema ?? {}, ({ type = '', format }) => {
+      if (format === undefined || isNumberFormat(type, format)) return;
       const isChecked = type === 'string' || release.has('CustomNumberFormats');
-      if (isChecked && format !== undefined && !isKnownFormat(type, format, release)) formats.add(format);
+      if (isChecked && !isKnownFormat(type, format, release)) formats.add(format);
     });
   }
   return formats;

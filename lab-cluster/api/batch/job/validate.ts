@@ -186,9 +186,9 @@ function validateTemplateChange(errors: Errors, { spec: { template } }: Job, { s
   const canMove = release.has('MutableSchedulingDirectivesForSuspendedJobs') ? isIdle : spec.suspend === true && isUnstarted;
   const allowed = canMove ? withPlacementOf(spec.template, template) : spec.template;
   if (!isIdle || !release.has('MutablePodResourcesForSuspendedJobs')) {
-    if (!deepEqual(template, allowed)) errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template), IMMUTABLE));
+    if (!deepEqual(template, allowed)) errors.push(invalid('spec.template', internalForm('PodTemplateSpec', template, release), IMMUTABLE));
   } else if (!deepEqual(withoutResources(template), withoutResources(allowed)))
-    errors.push(invalid('spec.template.spec', internalForm('PodSpec', template.spec), IMMUTABLE));
+    errors.push(invalid('spec.template.spec', internalForm('PodSpec', template.spec, release), IMMUTABLE));
 }
 
 function withoutResources({ spec }: PodTemplateSpec): object {

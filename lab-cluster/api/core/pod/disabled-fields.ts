@@ -34,17 +34,16 @@ function drop(part: object | undefined, field: string): void {
 }
 
 function dropFromSpec(spec: PodSpec, rules: WriteRules): void {
-  if (!allows(rules, 'HostnameOverride')) drop(spec, 'hostnameOverride');
+  if (spec.hostnameOverride !== undefined && !allows(rules, 'HostnameOverride')) drop(spec, 'hostnameOverride');
   // GenericWorkload, EvictionRequestAPI
   for (const field of ['workloadRef', 'schedulingGroup', 'evictionResponders']) drop(spec, field);
   if (usesFeature(spec, 'ImageVolume') && !allows(rules, 'ImageVolume')) dropImageVolumes(spec);
   for (const volume of spec.volumes ?? []) dropFromVolume(volume, rules);
-  const hasRestartRules = allows(rules, 'ContainerRestartRules');
-  const hasEnvFiles = allows(rules, 'EnvFiles');
   for (const container of allContainers(spec)) {
     dropFromContainer(container);
-    if (!hasEnvFiles) for (const { valueFrom } of container.env ?? []) drop(valueFrom, 'fileKeyRef');
-    if (hasRestartRules) continue;
+    for (const { valueFrom } of container.env ?? [])
+      if (valueFrom?.fileKeyRef !== undefined && !allows(rules, 'EnvFiles')) drop(valueFrom, 'fileKeyRef');
+    if ((container.restartPolicy ?? container.restartPolicyRules) === undefined || allows(rules, 'ContainerRestartRules')) continue;
     drop(container, 'restartPolicyRules');
     const isSidecar = container.restartPolicy === 'Always' && spec.initContainers?.includes(container) === true;
     if (!isSidecar) drop(container, 'restartPolicy');

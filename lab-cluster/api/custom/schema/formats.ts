@@ -16,9 +16,13 @@ export function formatOf(name: string): Format | undefined {
   return FORMATS.get(name.replaceAll('-', ''));
 }
 
+export function isNumberFormat(type: string, name: string): boolean {
+  return NUMBER_FORMATS.get(name) === type;
+}
+
 /** Whether the release applies the format to objects. `type` is empty if the schema has none. */
 export function isKnownFormat(type: string, name: string, release: Release): boolean {
-  if (type !== '' && type !== 'string' && release.has('CustomNumberFormats')) return NUMBER_FORMATS.get(name) === type;
+  if (type !== '' && type !== 'string' && release.has('CustomNumberFormats')) return isNumberFormat(type, name);
   return formatOf(name) !== undefined && (!name.startsWith('k8s') || release.has('CustomNameFormats'));
 }
 

@@ -54,6 +54,7 @@ function otherReleaseSentence(mistake: Mistake, project: string): string {
 
 function warningSentence({ path, finding: { message } }: Mistake): string {
   const words = message
+    .replace(/^spec\.\w+ is (?=deprecated)/, '')
     .replace(/\bspec\.(?:\w+\.)*?(?=\w+\[)/g, '')
     .replace(/,? *regex used for validation is '.*?'\)/g, ')')
     .replace(/\.?$/, '.');

@@ -1,18 +1,16 @@
 // The garbage collector: deletes objects whose last owner was deleted, and carries out foreground and orphaning deletes.
 // Models pkg/controller/garbagecollector/garbagecollector.go.
-import { isServedBy } from '../../../api/catalog.ts';
 import { events } from '../../../api/core/event/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { kindOf, kinds } from '../../../api/registry.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject, OwnerReference } from '../../../api/shared/object/object.ts';
-import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { isStored } from '../../../api/stored-version.ts';
 import type { DeleteOptions } from '../../client/client.ts';
 import type { InformerHandlers } from '../../client/informer-types.ts';
 import { done, retry, type Outcome } from '../../client/reconcile-loop.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
-import { isUnused } from '../../client/unused-kinds.ts';
+import { isUnknown } from '../../client/unused-kinds.ts';
 import { ownerRemoval } from '../shared/adoption.ts';
 import { defineController, watchWith, type Tools } from '../define-controller.ts';
 import { OwnerGraph, foregroundFinalizer, orphanFinalizer, type GraphNode, type Touched } from './owner-graph.ts';
@@ -74,7 +72,7 @@ function kindNamed(
     custom.kinds.find((one) => isNamed(one) && apiVersion.startsWith(`${one.group}/`)) ??
     kinds.find((one) => isNamed(one) && one.apiVersion === apiVersion);
   // A server without the kind would answer that the owner does not exist.
-  return found !== undefined && isUnused(sim, found) && !isServedBy(found, releaseOf(sim)) ? undefined : found;
+  return found !== undefined && isUnknown(sim, found) ? undefined : found;
 }
 
 function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<Outcome> {

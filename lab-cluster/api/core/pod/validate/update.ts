@@ -34,7 +34,7 @@ export function validatePodUpdate(next: Pod, previous: Pod, release: Release): r
   if (deepEqual(next.spec, previous.spec)) return errors;
   const comparable = withAllowedChanges(errors, next.spec, previous.spec);
   if (!deepEqual(comparable, previous.spec)) {
-    const diff = diffOfValues(internalForm('PodSpec', previous.spec), internalForm('PodSpec', comparable));
+    const diff = diffOfValues(internalForm('PodSpec', previous.spec, release), internalForm('PodSpec', comparable, release));
     errors.push(forbidden('spec', `${FIXED}\n${diff}`));
   }
   return errors;
