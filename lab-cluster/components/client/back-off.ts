@@ -1,4 +1,4 @@
-// Exponential back-off for each key. An entry expires after twice the maximum delay. The caller passes the current time.
+// Exponential back-off for each key. The caller passes the current time.
 // Models staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 import type { Micros } from '../../base/sim/sim.ts';
 
@@ -10,9 +10,11 @@ interface Entry {
 export class BackOff {
   readonly #firstMs: number;
   readonly #maxMs: number;
+  readonly #expiryMs: number;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(firstMs: number, maxMs: number) {
+  constructor(firstMs: number, maxMs: number, expiryMs = maxMs * 2) {
+    this.#expiryMs = expiryMs;
     this.#firstMs = firstMs;
     this.#maxMs = maxMs;
   }
@@ -51,6 +53,6 @@ export class BackOff {
   }
 
   #expired(entry: Entry, eventUs: Micros): boolean {
-    return eventUs - entry.updatedUs > this.#maxMs * 2 * 1000;
+    return eventUs - entry.updatedUs > this.#expiryMs * 1000;
   }
 }

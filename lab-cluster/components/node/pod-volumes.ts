@@ -21,6 +21,8 @@ export interface PodVolume {
   /** As `mount` prints them. */
   readonly source: Bytes;
   readonly type: Bytes;
+  /** It shows an image, and the real image may have files that are missing here. */
+  readonly hasUnknownFiles?: boolean;
   /** The name of an attached volume in the node's status. */
   readonly uniqueName?: string;
 }

@@ -170,7 +170,9 @@ describe('a probe', () => {
       const value = left.shift();
       return value === undefined ? { ok: false, error: 'ECONNREFUSED' } : { ok: true, value };
     };
-    const result = resultOf(probeHttp(connect, { scheme: 'http', host: 'pod', port: 80, path: 'a', headers: [], ...options }));
+    const result = resultOf(
+      probeHttp(connect, { scheme: 'http', host: 'pod', port: 80, path: 'a', userAgent: 'kube-probe/1.34', headers: [], ...options }),
+    );
     expect(connections.filter(({ isClosed }) => !isClosed)).toEqual([]);
     return { ...result, sent: connections.at(-1)?.sent, tcp: resultOf(probeTcp(connect, 'pod', 80)) };
   }

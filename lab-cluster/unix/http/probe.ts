@@ -19,6 +19,8 @@ export interface HttpProbe {
   readonly host: string;
   readonly port: number;
   readonly path: string;
+  /** Unless `headers` has one. */
+  readonly userAgent: string;
   readonly headers: Headers;
 }
 
@@ -27,7 +29,6 @@ export type Connect = (port: number) => Task<Attempt<Connection>>;
 
 const MAX_REDIRECTS = 10;
 const MAX_BODY_BYTES = 10_240;
-const VERSION = '1.34';
 
 export function* probeTcp(connect: Connect, address: string, port: number): Task<ProbeResult> {
   const opened = yield* connect(port);
@@ -36,13 +37,14 @@ export function* probeTcp(connect: Connect, address: string, port: number): Task
   return { success: true, output: '' };
 }
 
-export function* probeHttp(connect: Connect, { scheme, host, port, path, headers }: HttpProbe): Task<ProbeResult> {
+export function* probeHttp(connect: Connect, probe: HttpProbe): Task<ProbeResult> {
+  const { scheme, host, port, path } = probe;
   const first = `${scheme}://${host}:${port}${path.startsWith('/') ? '' : '/'}${path}`;
   let text = first;
   for (let redirects = 0; ; redirects++) {
     const url = parseUrl(text);
     if (url === undefined) return { success: false, output: `Get "${text}": invalid URL` };
-    const asked = yield* ask(connect, url, headers, text);
+    const asked = yield* ask(connect, url, probe, text);
     if ('output' in asked) return asked;
     const { status, location, body } = asked;
     if (location !== undefined && status >= 301 && status <= 308 && status !== 304) {
@@ -63,7 +65,7 @@ export function* probeHttp(connect: Connect, { scheme, host, port, path, headers
 function* ask(
   connect: Connect,
   url: Url,
-  headers: Headers,
+  { headers, userAgent }: HttpProbe,
   text: Bytes,
 ): Task<ProbeResult | { readonly status: number; readonly location: Bytes | undefined; readonly body: Bytes }> {
   const fail = (why: string): ProbeResult => ({ success: false, output: `Get "${text}": ${why}` });
@@ -77,7 +79,7 @@ function* ask(
   const given = (name: string): boolean => headerOf(headers, name) !== undefined;
   const defaults = [
     ['Host', `${url.host}:${url.port}`],
-    ['User-Agent', `kube-probe/${VERSION}`],
+    ['User-Agent', userAgent],
     ['Accept', '*/*'],
     ['Connection', 'close'],
   ] as const;

@@ -19,6 +19,11 @@ export const SIMULATED_GATES = [
   // admission and rights
   'MutatingAdmissionPolicy',
   // pods and nodes
+  'ChangeContainerStatusOnKubeletRestart',
+  'ExtendWebSocketsToKubelet',
+  'KubeletCrashLoopBackOffMax',
+  'KubeletEnsureSecretPulledImages',
+  'PreventStaticPodAPIReferences',
   'ClearingNominatedNodeNameAfterBinding',
   'ClusterTrustBundleProjection',
   'ContainerRestartRules',

@@ -37,6 +37,8 @@ test.each([
   [AGNHOST, {}, 'Running: Paused'],
   [AGNHOST, { command: ['/bin/bash', '-c', 'echo {a,b}'] }, 'Succeeded: a b'],
   [BUSYBOX, { ...sh('cat /sys/fs/cgroup/cpu.max'), resources: { limits: { cpu: '5m' } } }, 'Succeeded: 1000 100000'],
+  ['agnhost:2.63.0', sh('ls /localhost.crt'), 'Succeeded: /localhost.crt'],
+  ['glibc-dns-testing:2.0.0', sh('dig +short +search kubernetes'), 'Succeeded: 10.96.0.1'],
   [AGNHOST, { args: ['nope'] }, 'Failed: kubelab does not simulate `agnhost nope`'],
   [AGNHOST, { command: ['/agnhost-2'], args: ['entrypoint-tester', 'a'] }, 'Succeeded: [/agnhost-2 entrypoint-tester a]'],
   [AGNHOST, { args: ['mounttest', '--fs_type=/dev/shm'] }, 'Succeeded: mount type of "/dev/shm": tmpfs'],

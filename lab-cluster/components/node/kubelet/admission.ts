@@ -1,17 +1,33 @@
 // The kubelet's check before it starts a pod: a pod that the scheduler did not place may not fit on the node.
 // Models pkg/kubelet/lifecycle/predicate.go.
+import { featuresNeededBy } from '../../../api/core/pod/declared-features.ts';
 import { collide, type HostPort, hostPortsOf } from '../../../api/core/pod/host-ports.ts';
 import { mayRunOn, toleratesAny } from '../../../api/core/pod/placement.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
+import { declaredFeaturesOf } from './kubelet-features.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 import type { Refusal } from './refusals.ts';
 
 export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | undefined {
   const refusal = kubelet.refuse(worker.pod) ?? appArmorMissing(kubelet, worker.pod) ?? forbiddenSysctl(kubelet, worker.pod);
-  return refusal ?? otherSystem(worker.pod) ?? resourcesShort(kubelet, worker, worker.pod) ?? misplaced(kubelet, worker);
+  return (
+    refusal ??
+    otherSystem(worker.pod) ??
+    resourcesShort(kubelet, worker, worker.pod) ??
+    misplaced(kubelet, worker) ??
+    missingFeature(kubelet, worker.pod)
+  );
+}
+
+function missingFeature({ release }: Kubelet, { spec }: Pod): Refusal | undefined {
+  const missing = featuresNeededBy(spec).filter(
+    (feature) => release.has('NodeDeclaredFeatures') && !declaredFeaturesOf(release).includes(feature),
+  );
+  if (missing.length === 0) return undefined;
+  return { reason: 'PodFeatureUnsupported', message: `Pod requires node features that are not available: ${missing.join(', ')}` };
 }
 
 function otherSystem({ metadata, spec }: Pod): Refusal | undefined {
@@ -49,10 +65,12 @@ const SAFE_SYSCTLS = new Set([
     'net.ipv4.tcp_wmem',
   ],
 ]);
+const TCP_TUNING_SYSCTLS = ['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'];
 
-function forbiddenSysctl({ settings }: Kubelet, { spec }: Pod): Refusal | undefined {
+function forbiddenSysctl({ settings, release }: Kubelet, { spec }: Pod): Refusal | undefined {
   const isAllowed = (name: string): boolean =>
     SAFE_SYSCTLS.has(name) ||
+    (TCP_TUNING_SYSCTLS.includes(name) && release.has('TcpTuningSysctlsAreSafe')) ||
     settings.allowedUnsafeSysctls.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
   const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !isAllowed(name.replaceAll('/', '.')));
   return forbidden && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${forbidden.name}" not allowlisted` };

@@ -1,6 +1,7 @@
 // Translates a container of a pod's spec into the configuration for the container runtime.
 // Models generateContainerConfig of pkg/kubelet/kuberuntime/kuberuntime_container.go, and security_context.go.
 import type { Container, VolumeMount } from '../../../api/core/pod/spec/container.ts';
+import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import type { ContainerConfig, ContainerResources, CriImage, CriMount, CriUser } from '../runtime/cri.ts';
@@ -20,7 +21,7 @@ export function containerConfig(
 ): ContainerConfig {
   const declared = (container.ports ?? []).filter((port) => port.protocol !== 'UDP').map((port) => port.containerPort);
   const ports = [...new Set(declared.concat(probedPorts(container)))];
-  const isJob = (pod.spec.restartPolicy ?? 'Always') !== 'Always' && ports.length === 0;
+  const isJob = restartPolicyOf(pod.spec, container) !== 'Always' && ports.length === 0;
   const expand = referenceExpander(env);
   const user = userOf(pod, container);
   const security = containerSecurity(pod, container);
@@ -39,7 +40,7 @@ export function containerConfig(
     env: variablesOf(env),
     ports,
     runsToEnd: init ? container.restartPolicy !== 'Always' : isJob,
-    mounts: container.volumeMounts?.map((mount) => mountOf(mount, expand)) ?? NONE,
+    mounts: container.volumeMounts?.map((mount) => mountOf(pod, mount, expand)) ?? NONE,
     tty: container.tty === true,
     stdin: container.stdin === true,
     stdinOnce: container.stdinOnce === true,
@@ -88,11 +89,17 @@ function cpuShares(request: string | undefined): number {
   return Math.max(2, Math.floor((milliValue(request) * 1024) / 1000));
 }
 
-function mountOf({ name, mountPath, subPath, subPathExpr, readOnly }: VolumeMount, expand: (text: string) => string): CriMount {
+function mountOf(
+  { spec }: Pod,
+  { name, mountPath, subPath, subPathExpr, readOnly }: VolumeMount,
+  expand: (text: string) => string,
+): CriMount {
   const inside = subPathExpr === undefined ? subPath : expand(subPathExpr);
+  const image = spec.volumes?.find((volume) => volume.name === name)?.image?.reference;
   return {
     volume: name,
     path: mountPath,
+    ...(image === undefined ? {} : { image }),
     ...(inside === undefined || inside === '' ? {} : { subPath: inside }),
     ...(readOnly === true ? { isReadOnly: true } : {}),
   };

@@ -1,6 +1,7 @@
 // Runs the probes of one container and counts their results. It reports when a probe starts to succeed or fail.
 // Models pkg/kubelet/prober/worker.go.
 import type { Container, Probe } from '../../../api/core/pod/spec/container.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Sim, Task, Timer } from '../../../base/sim/sim.ts';
 import type { CriContainer, ProbeAction, ProbeResult } from '../runtime/cri.ts';
 import type { RuntimeClient } from './runtime-client.ts';
@@ -8,6 +9,8 @@ import type { RuntimeClient } from './runtime-client.ts';
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 
 export interface ProbeHooks {
+  /** Whether the probe begins with a success, from before a restart of the kubelet. */
+  hasPassed(kind: ProbeKind): boolean;
   /** A probe failed once. Upstream records an event for each failure. */
   failed(kind: ProbeKind, output: string, ctx: Context): void;
   /** A probe counts as a success, although it may not have tested anything. */
@@ -55,7 +58,10 @@ export class ContainerProbes {
       stateOf('readiness', spec.readinessProbe),
       stateOf('liveness', spec.livenessProbe),
     ].filter((state) => state !== undefined);
-    for (const state of this.#states) this.#arm(state, this.#firstDelayUs(state.probe));
+    for (const state of this.#states) {
+      if (hooks.hasPassed(state.kind)) state.verdict = true;
+      if (state.kind !== 'startup' || state.verdict !== true) this.#arm(state, this.#firstDelayUs(state.probe));
+    }
   }
 
   get isStarted(): boolean {
@@ -130,7 +136,8 @@ export class ContainerProbes {
     if (probe.exec !== undefined) return yield* this.#run(probe.exec.command ?? [], probe.timeoutSeconds ?? 1, ctx);
     const problem = portProblem(probe, this.#spec);
     if (problem !== undefined) return { error: problem };
-    const answered = yield* this.#runtime.call(ctx, 'Probe', { containerId, action: actionOf(probe, this.#spec) });
+    const action = actionOf(probe, this.#spec, `kube-probe/${releaseOf(this.#sim).minor}`);
+    const answered = yield* this.#runtime.call(ctx, 'Probe', { containerId, action });
     return answered.ok ? answered.value : { error: answered.message };
   }
 
@@ -163,7 +170,7 @@ function stateOf(kind: ProbeKind, probe: Probe | undefined): ProbeState | undefi
 }
 
 /** For a probe or lifecycle hook that connects to a port. */
-export function actionOf(probe: Probe, container: Container): ProbeAction {
+export function actionOf(probe: Probe, container: Container, userAgent: string): ProbeAction {
   const { httpGet, grpc, tcpSocket } = probe;
   if (grpc !== undefined) return { kind: 'grpc', port: grpc.port, service: grpc.service ?? '', timeoutSeconds: probe.timeoutSeconds ?? 1 };
   if (httpGet === undefined) {
@@ -175,6 +182,7 @@ export function actionOf(probe: Probe, container: Container): ProbeAction {
     kind: 'http',
     port: portNumber(port, container),
     path,
+    userAgent,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     ...(httpHeaders === undefined ? {} : { headers: httpHeaders }),
     scheme: scheme === 'HTTPS' ? 'https' : 'http',

@@ -1,6 +1,8 @@
 // Computes the status of one container from its state in the runtime, the kubelet's last start attempt and the probe results.
 // Models pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import type { RestartPolicy } from '../../../api/core/pod/spec/pod-spec.ts';
+import { restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerState, ContainerStatus } from '../../../api/core/pod/types.ts';
 import type { Calendar } from '../../../base/sim/calendar.ts';
 import type { CriContainer } from '../runtime/cri.ts';
@@ -30,7 +32,7 @@ export interface StatusInputs {
   /** The waiting reason of a container without errors: ContainerCreating or PodInitializing. */
   readonly waitingFor: string;
   /** Absent: Always. */
-  readonly restartPolicy?: string;
+  readonly restartPolicy?: RestartPolicy;
 }
 
 export function containerStatus(container: Container, inputs: StatusInputs, init: boolean): ContainerStatus {
@@ -57,7 +59,8 @@ export function containerStatus(container: Container, inputs: StatusInputs, init
   const started = running && inputs.verdicts.isStarted(newest);
   const sidecar = init && container.restartPolicy === 'Always';
   const ready = init && !sidecar ? newest.state === 'exited' && newest.exitCode === 0 : started && inputs.verdicts.isReady(newest);
-  const why = running || isOver(newest, sidecar ? 'Always' : inputs.restartPolicy) ? undefined : inputs.waiting.get(container.name);
+  const isOver = newest.state === 'exited' && !restartsAfter(inputs, container, newest.exitCode);
+  const why = running || isOver ? undefined : inputs.waiting.get(container.name);
   const previous = previousContainer(runtime, container.name, newest.attempt);
   const requests = container.resources?.requests;
   return {
@@ -75,11 +78,6 @@ export function containerStatus(container: Container, inputs: StatusInputs, init
     state: why === undefined ? stateOf(newest, inputs) : { waiting: withMessage(why) },
     ...mounts,
   };
-}
-
-/** Whether a container has ended and will not restart, so it does not wait. Models ShouldContainerBeRestarted. */
-function isOver({ state, exitCode }: CriContainer, restartPolicy = 'Always'): boolean {
-  return state === 'exited' && (restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && exitCode === 0));
 }
 
 function stateOf(container: CriContainer, { calendar, runtimeName, waitingFor }: StatusInputs): ContainerState {

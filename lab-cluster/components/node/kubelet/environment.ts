@@ -1,11 +1,13 @@
-// Builds a container's environment from values, fields of the pod, ConfigMaps, Secrets and Services. Required entries must exist before
-// it starts. Models pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
+// Builds a container's environment from values, fields of the pod, ConfigMaps, Secrets, files and Services. Required entries must exist
+// before it starts. Models pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
 import type { Container, EnvVar } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { goQuote } from '../../../api/shared/errors/field-errors.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
+import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
+import { variableFromFile } from './env-files.ts';
 import { type ObjectReader, type ReadKind, textData } from './object-reader.ts';
 import { machineResources } from './settings.ts';
 
@@ -21,6 +23,8 @@ interface EnvironmentInputs {
   /** The pod's status does not have its addresses yet. */
   readonly podIP: string;
   readonly hostIP: string;
+  /** Has the pod's volumes. */
+  readonly machine: Machine;
 }
 
 export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs): Task<EnvironmentResult> {
@@ -38,6 +42,12 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     else if (!optional) return read;
   }
   for (const variable of container.env ?? []) {
+    if (variable.valueFrom?.fileKeyRef !== undefined) {
+      const found = variableFromFile(inputs.machine, pod, variable.valueFrom.fileKeyRef);
+      if (!found.ok) return found;
+      if (found.value !== '') env.set(variable.name, found.value);
+      continue;
+    }
     const reference = referenceOf(variable);
     if (reference === undefined) {
       env.set(variable.name, expand(variable.value ?? '') || fieldValue(pod, container, variable));

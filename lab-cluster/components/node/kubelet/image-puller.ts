@@ -1,10 +1,12 @@
-// Pulls a container's image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records events.
+// Pulls an image to the node. Follows the pull policy, pulls one image at a time, backs off after failures, records events.
 // Models pkg/kubelet/images/image_manager.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { imageNameProblem, readImageTag } from '../../../api/core/pod/image-reference.ts';
+import { slot } from '../../../base/sim/machine.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
@@ -15,6 +17,7 @@ import type { RuntimeClient } from './runtime-client.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const MAX_BACK_OFF_MS = 300_000;
+const ANONYMOUS = '';
 
 export type ImageResult =
   | { readonly ok: true; readonly image: CriImage; readonly pulled: boolean }
@@ -22,9 +25,12 @@ export type ImageResult =
 
 export interface ImageRequest {
   readonly pod: Pod;
-  readonly container: Container;
-  /** `spec.containers{web}`: the part of the pod that events refer to. */
-  readonly fieldPath: string;
+  readonly wanted: {
+    readonly image: string;
+    readonly policy: Container['imagePullPolicy'];
+    /** `spec.containers{web}`: the part of the pod that events refer to. Absent for a volume. */
+    readonly fieldPath?: string;
+  };
   readonly credentials: Omit<PullRequest, 'image'>;
 }
 
@@ -47,8 +53,7 @@ export class ImagePuller {
   }
 
   *ensure(ctx: Context, request: ImageRequest): Task<ImageResult> {
-    const name = request.container.image ?? '';
-    const policy = request.container.imagePullPolicy ?? 'IfNotPresent';
+    const { image: name, policy = 'IfNotPresent' } = request.wanted;
     if (readImageTag(name) === undefined) {
       const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": ${imageNameProblem(name)}`;
       this.#recordEvent(ctx, request, 'Warning', 'InspectFailed', message);
@@ -57,8 +62,9 @@ export class ImagePuller {
     const status = yield* this.#runtime.call(ctx, 'ImageStatus', { image: name });
     if (!status.ok) return { ok: false, reason: 'ImageInspectError', message: `Failed to inspect image "${name}": ${status.message}` };
     const present = status.value;
-    if (present !== undefined && policy !== 'Always') {
-      this.#recordEvent(ctx, request, 'Normal', 'Pulled', `Container image "${name}" already present on machine`);
+    if (present !== undefined && policy !== 'Always' && this.#mayUse(present, request)) {
+      const access = this.#checksLogins ? ' and can be accessed by the pod' : '';
+      this.#recordEvent(ctx, request, 'Normal', 'Pulled', `Container image "${name}" already present on machine${access}`);
       return { ok: true, image: present, pulled: false };
     }
     if (policy === 'Never') {
@@ -76,6 +82,21 @@ export class ImagePuller {
     return yield* this.#pull(ctx, request, name, key);
   }
 
+  get #checksLogins(): boolean {
+    return releaseOf(this.#sim).has('KubeletEnsureSecretPulledImages');
+  }
+
+  /** By image: the logins with which it was pulled. They outlast the kubelet. */
+  get #pullRecords(): Map<string, Set<string>> {
+    return slot(this.#sim.machine.disk, 'pullRecords', () => new Map());
+  }
+
+  /** If only pods with a login have pulled an image, other pods must ask the registry themselves. Models MustAttemptImagePull. */
+  #mayUse({ ref }: CriImage, request: ImageRequest): boolean {
+    const logins = this.#checksLogins ? this.#pullRecords.get(ref) : undefined;
+    return logins === undefined || logins.has(ANONYMOUS) || logins.has(loginsOf(request));
+  }
+
   *#pull(ctx: Context, request: ImageRequest, name: string, key: string): Task<ImageResult> {
     const requestedUs = this.#sim.clock.nowUs;
     yield* this.#takeTurn();
@@ -91,6 +112,8 @@ export class ImagePuller {
       this.#recordEvent(ctx, request, 'Warning', 'Failed', `Failed to pull image "${name}": ${pulled.message}`);
       return { ok: false, reason: 'ErrImagePull', message: pulled.message };
     }
+    const { ref } = pulled.value;
+    if (this.#checksLogins) this.#pullRecords.set(ref, new Set(this.#pullRecords.get(ref)).add(loginsOf(request)));
     this.#backOff.forget(key);
     this.#lastErrors.delete(key);
     const took = goDuration((nowUs - beganUs) / 1000);
@@ -119,7 +142,17 @@ export class ImagePuller {
     else next(undefined);
   }
 
-  #recordEvent(ctx: Context, { pod, fieldPath }: ImageRequest, type: 'Normal' | 'Warning', reason: string, message: string): void {
-    this.#recorder.event(ctx, pod, type, reason, message, { fieldPath });
+  #recordEvent(
+    ctx: Context,
+    { pod, wanted: { fieldPath } }: ImageRequest,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void {
+    this.#recorder.event(ctx, pod, type, reason, message, fieldPath === undefined ? {} : { fieldPath });
   }
+}
+
+function loginsOf({ credentials: { logins } }: ImageRequest): string {
+  return logins === undefined ? ANONYMOUS : JSON.stringify(logins);
 }

@@ -1,6 +1,7 @@
 // The state of one running kubelet: its clients, its cache of the runtime's state, and a worker for each pod.
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod, PodStatus } from '../../../api/core/pod/types.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Client } from '../../client/client.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Micros, Sim, Timer } from '../../../base/sim/sim.ts';
@@ -23,6 +24,8 @@ import { hasStorageLimit } from './eviction/victims.ts';
 
 export interface Kubelet {
   readonly sim: Sim;
+  readonly release: Release;
+  readonly startedAtUs: Micros;
   readonly options: KubeletOptions;
   readonly settings: KubeletConfiguration;
   /** What the node has for its pods. */

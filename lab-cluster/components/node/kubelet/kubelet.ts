@@ -1,6 +1,7 @@
 // The kubelet: the agent that runs the pods of one node and reports their status. It keeps no lasting state:
 // the API server and the container runtime have it, so the kubelet can be killed at any moment.
 // Models pkg/kubelet/kubelet.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { withResult } from '../../../base/sim/task.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
@@ -14,10 +15,10 @@ import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { writeJournal } from '../journal.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import type { CriEvent } from '../runtime/cri.ts';
-import { BackOff } from '../../client/back-off.ts';
 import { registerDrivers } from './csi-node.ts';
 import { EvictionManager } from './eviction/manager.ts';
 import { ImagePuller } from './image-puller.ts';
+import { withoutIgnoredFields } from './kubelet-features.ts';
 import { type Kubelet, newWorker } from './kubelet-state.ts';
 import { startKubeletServer } from './kubelet-server.ts';
 import { LifecycleEvents } from './lifecycle-events.ts';
@@ -26,7 +27,7 @@ import { networkNotReady } from './node-status.ts';
 import { ObjectReader } from './object-reader.ts';
 import type { KubeletOptions } from './options.ts';
 import { PodCache } from './pod-cache.ts';
-import { CRASH_FIRST_MS, CRASH_MAX_MS } from './pod-containers.ts';
+import { createCrashBackOff } from './pod-containers.ts';
 import { PodNetworkState } from './pod-network.ts';
 import { allocate, resumeResize } from './pod-resize.ts';
 import { requestSync } from './pod-worker.ts';
@@ -83,6 +84,8 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
   });
   const kubelet: Kubelet = {
     sim,
+    release: releaseOf(sim),
+    startedAtUs: sim.clock.nowUs,
     options,
     settings,
     allocatable,
@@ -94,7 +97,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
     serviceVariables: new ServiceVariables(sim, client),
     puller: new ImagePuller(sim, runtime, recorder, () => agent.markImages()),
     lifecycle: new LifecycleEvents(sim, (uid, ctx) => syncByUid(kubelet, uid, ctx)),
-    crashBackOff: new BackOff(CRASH_FIRST_MS, CRASH_MAX_MS),
+    crashBackOff: createCrashBackOff(settings),
     workers: new Map(),
     hostIp: sim.machine.address,
     refuse: (pod) => eviction.refuse(pod),
@@ -246,8 +249,8 @@ function* removeOrphansAfter(synced: Task<void>, kubelet: Kubelet, start: Contex
 
 function addPod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   logPod(kubelet, 'ADD', pod);
-  const worker = newWorker(pod, ctx);
-  resumeResize(kubelet, worker);
+  const worker = newWorker(withoutIgnoredFields(pod, kubelet.release), ctx);
+  resumeResize(kubelet, worker, ctx);
   kubelet.workers.set(worker.uid, worker);
   requestSync(kubelet, worker, ctx);
 }
@@ -257,7 +260,7 @@ function updatePod(kubelet: Kubelet, pod: Pod, ctx: Context): void {
   if (worker === undefined) return addPod(kubelet, pod, ctx);
   recordWatched(kubelet, worker, pod, ctx);
   const previous = worker.pod;
-  worker.pod = allocate(kubelet, worker, pod);
+  worker.pod = allocate(kubelet, worker, withoutIgnoredFields(pod, kubelet.release), ctx);
   volumesFollowPod(kubelet, worker, previous, ctx);
   // Most updates only contain a status that this kubelet wrote.
   if (pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp) logPod(kubelet, 'DELETE', pod);

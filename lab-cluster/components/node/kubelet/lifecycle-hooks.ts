@@ -30,17 +30,11 @@ export function* runHook(
     const { exitCode, output } = ended.value;
     return exitCode === 0 ? undefined : `command '${command.join(' ')}' exited with ${exitCode}: ${output}`;
   }
-  const answered = yield* kubelet.runtime.call(ctx, 'Probe', { containerId: id, action: actionOf(withUserAgent(handler), spec) });
+  const action = actionOf(handler, spec, `kube-lifecycle/${kubelet.release.minor}`);
+  const answered = yield* kubelet.runtime.call(ctx, 'Probe', { containerId: id, action });
   if (!answered.ok) return answered.message;
   // Any answer of the server counts, whatever its status.
   return answered.value.success || answered.value.output.startsWith('HTTP') ? undefined : answered.value.output;
-}
-
-function withUserAgent(handler: LifecycleHandler): LifecycleHandler {
-  const { httpGet } = handler;
-  const given = httpGet?.httpHeaders ?? [];
-  if (httpGet === undefined || given.some(({ name }) => name.toLowerCase() === 'user-agent')) return handler;
-  return { httpGet: { ...httpGet, httpHeaders: [{ name: 'User-Agent', value: 'kube-lifecycle/1.34' }, ...given] } };
 }
 
 /** Runs the preStop hook, for as long as the grace period allows. Returns what is left of the grace period. */

@@ -3,12 +3,14 @@
 import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import type { KubeNode, NodeStatus } from '../../../api/core/node/types.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Client } from '../../client/client.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import type { Pressure } from './eviction/signals.ts';
+import { declaredFeaturesOf } from './kubelet-features.ts';
 import { machineIdentity } from './machine-identity.ts';
 import { changedPressures, extendedChanges, hasPressures, nodeDraft, type NodeFacts, nodeStatus, nodeStatusPatch } from './node-status.ts';
 import type { KubeletOptions } from './options.ts';
@@ -289,6 +291,7 @@ export class NodeAgent {
       port: settings.port,
       identity: machineIdentity(sim.machine),
       runtimeVersion: this.#runtimeVersion,
+      declaredFeatures: declaredFeaturesOf(releaseOf(sim)),
       images: this.#images,
       problems: this.#problems(),
       pressures: this.#parts.pressures(),

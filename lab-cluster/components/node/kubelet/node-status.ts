@@ -24,6 +24,7 @@ export interface NodeFacts {
   readonly port: number;
   readonly identity: MachineIdentity;
   readonly runtimeVersion: string;
+  readonly declaredFeatures: readonly string[];
   readonly images: readonly CriImage[];
   /** The reasons why the node is not ready. Empty if it is ready. */
   readonly problems: readonly string[];
@@ -70,6 +71,7 @@ export function nodeStatus(facts: NodeFacts, previous: readonly NodeCondition[])
     capacity,
     conditions: nodeConditions(facts, previous),
     daemonEndpoints: { kubeletEndpoint: { Port: facts.port } },
+    ...(facts.declaredFeatures.length > 0 && { declaredFeatures: facts.declaredFeatures }),
     images: facts.images.slice(0, MAX_IMAGES).map(({ name, ref, sizeBytes }) => ({ names: [ref, name], sizeBytes })),
     nodeInfo: {
       architecture: 'amd64',
@@ -174,6 +176,7 @@ export function nodeStatusPatch(next: NodeStatus, previous: NodeStatus, imagesCh
     status: {
       '$setElementOrder/conditions': conditions.map(({ type }) => ({ type })),
       conditions,
+      ...(!deepEqual(next.declaredFeatures, previous.declaredFeatures) && { declaredFeatures: next.declaredFeatures ?? null }),
       ...(imagesChanged ? { images: next.images } : {}),
       ...(sameCapacity ? {} : { capacity: next.capacity }),
       ...(sameCapacity && extended === undefined ? {} : { allocatable: { ...(sameCapacity ? {} : next.allocatable), ...extended } }),

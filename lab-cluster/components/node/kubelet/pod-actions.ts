@@ -2,6 +2,7 @@
 // Models pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions.
 import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { restartPolicyOf, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { newEphemeralContainers } from './ephemeral-containers.ts';
@@ -106,7 +107,7 @@ function nextInit(inputs: ActionInputs): InitPlan {
     }
     if (newest?.state === 'exited' && newest.exitCode === 0) continue;
     if (newest?.state === 'running' || newest?.state === 'created') return { start: restarts, done: false, failed: false };
-    if (newest !== undefined && pod.spec.restartPolicy === 'Never') return { start: [], done: false, failed: true };
+    if (newest !== undefined && !restartsAfter(pod.spec, container, newest.exitCode)) return { start: [], done: false, failed: true };
     return { start: [...restarts, container], done: false, failed: false };
   }
   return { start: restarts, done: true, failed: false };
@@ -120,7 +121,7 @@ function beginAgain({ pod, runtime }: ActionInputs): Pick<PodActions, 'start' | 
     const newest = newestContainer(runtime, name);
     return newest?.state === 'exited' && newest.exitCode === 0;
   };
-  const due = restartPolicy === 'OnFailure' ? containers.filter((container) => !hasSucceeded(container)) : containers;
+  const due = containers.filter((container) => restartPolicyOf(pod.spec, container) !== 'OnFailure' || !hasSucceeded(container));
   if (due.length === 0) return { start: [], ended: true };
   const start = first === undefined ? due.map((container) => ({ container, init: false })) : [{ container: first, init: true }];
   return { start, ended: false };
@@ -146,6 +147,5 @@ function isDue({ pod, runtime }: ActionInputs, container: Container): boolean {
   // The kubelet or the runtime may have died before it started a created container. Models ShouldContainerBeRestarted.
   if (newest === undefined || newest.state === 'created') return true;
   if (newest.state === 'running') return false;
-  const policy = pod.spec.restartPolicy ?? 'Always';
-  return policy === 'Always' || (policy === 'OnFailure' && newest.exitCode !== 0);
+  return restartsAfter(pod.spec, container, newest.exitCode);
 }

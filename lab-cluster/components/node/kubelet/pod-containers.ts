@@ -1,5 +1,9 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
+import { canRestartAll } from '../../../api/core/pod/spec/restart-rules.ts';
+import { BackOff } from '../../client/back-off.ts';
+import { pullImage, type UnpulledVolume } from './pod-images.ts';
+import { withPodLimits } from './pod-level-resources.ts';
 import { takeRestartCount } from './restart-counts.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
@@ -15,27 +19,32 @@ import type { StartAction } from './pod-actions.ts';
 import { oomScoreAdjust } from './oom-score.ts';
 import { newestContainer, previousContainer } from './pod-cache.ts';
 import { withoutEntry } from './rare-map.ts';
-import { capacityOf } from './settings.ts';
+import { capacityOf, type KubeletConfiguration, maxRestartPeriodMs } from './settings.ts';
 import { subPathProblem } from './sub-paths.ts';
-import { pullCredentials } from './pull-secrets.ts';
 
 export type StartResult = { readonly ok: true; readonly text: string } | ({ readonly ok: false } & WaitingReason);
 
-/** The first restart happens at once. Then the delay doubles with each failure, from the first to the maximum value. */
-export const CRASH_FIRST_MS = 10_000;
-export const CRASH_MAX_MS = 300_000;
+const CRASH_FIRST_MS = 10_000;
+const CRASH_EXPIRY_MS = 600_000;
 /** The number of earlier instances to keep, because the pod's status and `kubectl logs --previous` show them. */
 const MAX_EARLIER_INSTANCES = 1;
+
+/** The first restart happens at once. Then the delay doubles with each failure, from the first to the maximum value. */
+export function createCrashBackOff(settings: KubeletConfiguration): BackOff {
+  const maxMs = maxRestartPeriodMs(settings);
+  return new BackOff(Math.min(CRASH_FIRST_MS, maxMs), maxMs, CRASH_EXPIRY_MS);
+}
 
 export function* startContainer(
   kubelet: Kubelet,
   worker: PodWorker,
-  sandbox: CriSandbox,
+  { sandbox, unpulled }: { readonly sandbox: CriSandbox; readonly unpulled: UnpulledVolume | undefined },
   action: StartAction,
   ctx: Context,
 ): Task<StartResult> {
-  const { container, init } = action;
+  const { init } = action;
   const { pod } = worker;
+  const container = withPodLimits(action.container, pod.spec, kubelet.release);
   const fieldPath = fieldPathOf(pod, container.name);
   const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
     kubelet.recorder.event(ctx, pod, type, reason, message, { fieldPath });
@@ -43,18 +52,16 @@ export function* startContainer(
   const waiting = crashBackOff(kubelet, worker, action, ctx);
   if (waiting !== undefined) return waiting;
 
-  const epoch = worker.epoch;
-  worker.interruptible = true;
-  const credentials = pod.spec.imagePullSecrets === undefined ? {} : yield* pullCredentials(kubelet, pod, container.image ?? '', ctx);
-  const image = yield* kubelet.puller.ensure(ctx, { pod, container, fieldPath, credentials });
-  if (worker.epoch !== epoch) return { ok: false, reason: '', message: '' };
-  worker.interruptible = false;
+  const wanted = { image: container.image ?? '', policy: container.imagePullPolicy, fieldPath };
+  const image = unpulled?.failure ?? (yield* pullImage(kubelet, worker, wanted, ctx));
+  if (image === undefined) return { ok: false, reason: '', message: '' };
   if (!image.ok) {
     recordEvent('Warning', 'Failed', `Error: ${image.reason}`);
     return image;
   }
   const services = yield* kubelet.serviceVariables.of(pod);
-  const environment = yield* makeEnvironment(ctx, kubelet.reader, { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp });
+  const inputs = { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp, machine: kubelet.sim.machine };
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs);
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
   const problem = environment.ok
@@ -66,7 +73,7 @@ export function* startContainer(
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
-  const config = Object.assign(containerConfig(pod, action, environment.env, attempt), target, {
+  const config = Object.assign(containerConfig(pod, { container, init }, environment.env, attempt), target, {
     oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
   });
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
@@ -75,14 +82,15 @@ export function* startContainer(
     return { ok: false, reason: 'CreateContainerError', message: created.description };
   }
   kubelet.cache.putContainer(created.value);
-  recordEvent('Normal', 'Created', `Created container: ${container.name}`);
+  const omitsName = kubelet.release.has('ContainerEventsOmitName');
+  recordEvent('Normal', 'Created', omitsName ? 'Container created' : `Created container: ${container.name}`);
   const started = yield* kubelet.runtime.call(ctx, 'StartContainer', { containerId: created.value.id });
   if (!started.ok) {
     recordEvent('Warning', 'Failed', `Error: ${started.description}`);
     return { ok: false, reason: 'RunContainerError', message: started.description };
   }
   kubelet.cache.putContainer(started.value);
-  recordEvent('Normal', 'Started', `Started container ${container.name}`);
+  recordEvent('Normal', 'Started', omitsName ? 'Container started' : `Started container ${container.name}`);
   const { postStart } = container.lifecycle ?? {};
   const hookError = postStart === undefined ? undefined : yield* runHook(kubelet, started.value, container, postStart, ctx);
   if (hookError !== undefined) {
@@ -130,10 +138,15 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
 }
 
 /** Continues the restart count from the pod's status, because the runtime no longer has the container. */
-function attemptAfterReboot({ sim }: Kubelet, { uid, reported }: PodWorker, { container, init }: StartAction): number {
-  const statuses = (init ? reported.initContainerStatuses : reported.containerStatuses) ?? [];
+function attemptAfterReboot(
+  { sim }: Kubelet,
+  { uid, pod, reported, wanted = reported }: PodWorker,
+  { container, init }: StartAction,
+): number {
+  const known = canRestartAll(pod.spec) ? wanted : reported;
+  const statuses = (init ? known.initContainerStatuses : known.containerStatuses) ?? [];
   const status = statuses.find((each) => each.name === container.name);
-  return takeRestartCount(sim.machine, uid, container.name) ?? (status?.containerID === undefined ? 0 : status.restartCount + 1);
+  return takeRestartCount(sim.machine, uid, container.name) ?? (status?.restartCount ?? 0) + (status?.containerID === undefined ? 0 : 1);
 }
 
 function* removeOldInstances(kubelet: Kubelet, worker: PodWorker, name: string, ctx: Context): Task<void> {

@@ -1,4 +1,5 @@
 // Tests what a kubelet concludes from the containers of a pod: which to start, and the pod's status.
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { expect, test } from 'vitest';
 import { nowAt, plainPod, timestampAt } from '../../../testing/fixtures/plain-objects.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
@@ -45,7 +46,17 @@ const isStarted = ({ name }: CriContainer): boolean => name !== 'side-slow';
 function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partial<PodStatusInputs> = {}) {
   const rest = { previous: {}, waiting: new Map(), terminal: false, evicted: undefined, resize: undefined, resizing: false };
   const verdicts = { isStarted, isReady: () => true };
-  return generatePodStatus({ pod, runtime, verdicts, hostIp: '10.0.0.1', runtimeName: 'containerd', now: nowAt(9), ...rest, ...more });
+  return generatePodStatus({
+    release: BASE_RELEASE,
+    pod,
+    runtime,
+    verdicts,
+    hostIp: '10.0.0.1',
+    runtimeName: 'containerd',
+    now: nowAt(9),
+    ...rest,
+    ...more,
+  });
 }
 
 function actionsOf(pod: PodStatusInputs['pod'], runtime: RuntimePod): string {

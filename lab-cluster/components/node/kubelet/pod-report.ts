@@ -1,5 +1,7 @@
 // Reports a pod's status when it changes, and starts and stops the probes of its containers.
+import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerState, PodStatus } from '../../../api/core/pod/types.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { CriContainer } from '../runtime/cri.ts';
@@ -17,6 +19,7 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
   const previous = worker.wanted ?? worker.reported;
   const status = generatePodStatus({
     pod: worker.pod,
+    release: kubelet.release,
     previous,
     runtime: kubelet.cache.get(worker.uid),
     waiting: worker.waiting,
@@ -78,18 +81,30 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
   const complain = (cause: Context, message: string, reason = 'Unhealthy'): void =>
     kubelet.recorder.event(cause, worker.pod, 'Warning', reason, message, { fieldPath });
   return new ContainerProbes(kubelet.sim, kubelet.runtime, container, spec, ctx, {
+    hasPassed: (kind) => hasPassedBefore(kubelet, worker, container, kind),
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
     warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),
     errored: (kind, error, cause) => complain(cause, `${titles[kind]} probe errored and resulted in unknown state: ${error}`),
     changed: (kind, success, cause) => {
       if (!success && kind !== 'readiness') {
-        const outlook = worker.pod.spec.restartPolicy === 'Never' ? '' : ', will be restarted';
+        const outlook = restartPolicyOf(worker.pod.spec, spec) === 'Never' ? '' : ', will be restarted';
         worker.unhealthy = withEntry(worker.unhealthy, container.id, `Container ${spec.name} failed ${kind} probe${outlook}`);
       }
       if (worker.stage === 'stopping') reportStatus(kubelet, worker, cause);
       else if (!(success && kind === 'liveness')) kubelet.sync(worker, cause);
     },
   });
+}
+
+const KUBELET_RESTART_GRACE_US = 10_000_000;
+
+/** A restarted kubelet trusts what it reported about a container before. Models setReadyStateOnKubeletRestart. */
+function hasPassedBefore({ release, startedAtUs }: Kubelet, { pod }: PodWorker, container: CriContainer, kind: ProbeKind): boolean {
+  if (!release.has('ProbeResultsSurviveKubeletRestart') || release.has('ChangeContainerStatusOnKubeletRestart')) return false;
+  if (container.startedAtUs >= startedAtUs - KUBELET_RESTART_GRACE_US) return false;
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ containerID }) => containerID?.endsWith(container.id));
+  return status?.started === true && (kind === 'startup' || isPodReady(pod));
 }
 
 const titles: Readonly<Record<ProbeKind, string>> = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' };

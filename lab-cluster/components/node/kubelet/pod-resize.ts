@@ -8,38 +8,51 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { ResourceRequirements } from '../../../api/shared/quantities/resource-list.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { resourcesShort } from './admission.ts';
 import { containerResources } from './container-config.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
+import { withPodLimits } from './pod-level-resources.ts';
 import type { PendingResize } from './refusals.ts';
 
 /** Returns the pod with the resources that the node gives it now. Records in the worker what is still pending. */
-export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod): Pod {
-  const present = worker.pod;
-  const sinceUs = worker.resize?.sinceUs ?? kubelet.sim.clock.nowUs;
+export function allocate(kubelet: Kubelet, worker: PodWorker, wanted: Pod, ctx: Context): Pod {
+  const { pod: present, resize: before } = worker;
+  const { release } = kubelet;
   worker.resize = undefined;
-  if (wanted.spec === present.spec || !worker.admitted || hasSameResources(wanted, present)) return wanted;
+  if (wanted.spec === present.spec || !worker.admitted || hasSameResources(wanted, present, release)) return wanted;
   const pending = pendingOf(kubelet, worker, wanted);
+  const isNew = pending?.reason !== before?.pending.reason || wanted.metadata.generation !== before?.wanted.metadata.generation;
+  if (isNew && release.has('ResizeProgressEvents')) {
+    const message = resizeMessage(pending?.reason ?? 'started', wanted, release, pending?.message);
+    kubelet.recorder.event(ctx, wanted, pending === undefined ? 'Normal' : 'Warning', `Resize${pending?.reason ?? 'Started'}`, message);
+  }
   if (pending === undefined) {
     worker.resizing = true;
     return wanted;
   }
-  worker.resize = { wanted, pending, sinceUs };
-  return withResources(wanted, lastingContainers(present));
+  worker.resize = { wanted, pending, sinceUs: before?.sinceUs ?? kubelet.sim.clock.nowUs };
+  return withResources(wanted, resizableContainers(present, release), present.spec.resources);
+}
+
+function resizableContainers(pod: Pod, release: Release): readonly Container[] {
+  const { containers, initContainers = [] } = pod.spec;
+  return release.has('InPlacePodVerticalScalingInitContainers') ? containers.concat(initContainers) : lastingContainers(pod);
 }
 
 /** A new kubelet learns from the pod's status which resources its containers have. */
-export function resumeResize(kubelet: Kubelet, worker: PodWorker): void {
+export function resumeResize(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
   const { pod } = worker;
   if (pod.status.conditions?.some(({ type }) => type.startsWith('PodResize')) !== true) return;
   const statuses = [...(pod.status.containerStatuses ?? []), ...(pod.status.initContainerStatuses ?? [])];
   worker.pod = withResources(
     pod,
     statuses.flatMap(({ name, resources }) => (resources === undefined ? [] : [{ name, resources: resources as ResourceRequirements }])),
+    pod.spec.resources && (pod.status.resources ?? pod.spec.resources),
   );
-  worker.pod = allocate(kubelet, worker, pod);
+  worker.pod = allocate(kubelet, worker, pod, ctx);
 }
 
 /**
@@ -51,7 +64,7 @@ export function retryResizes(kubelet: Kubelet, ctx: Context): void {
   const rank = ({ pod }: PodWorker): number => 2 * (pod.spec.priority ?? 0) + Number(pod.status.qosClass === 'Guaranteed');
   for (const worker of deferred.sort((a, b) => rank(b) - rank(a) || (a.resize?.sinceUs ?? 0) - (b.resize?.sinceUs ?? 0))) {
     if (worker.resize === undefined) continue;
-    worker.pod = allocate(kubelet, worker, worker.resize.wanted);
+    worker.pod = allocate(kubelet, worker, worker.resize.wanted, ctx);
     if (worker.resize === undefined) kubelet.sync(worker, ctx);
   }
 }
@@ -75,21 +88,27 @@ function pendingOf(kubelet: Kubelet, worker: PodWorker, wanted: Pod): PendingRes
   return short && { reason: 'Deferred', message: short.message };
 }
 
-function hasSameResources(next: Pod, previous: Pod): boolean {
-  const before = lastingContainers(previous);
-  return lastingContainers(next).every(({ resources }, index) => deepEqual(resources, before[index]?.resources));
+function hasSameResources(next: Pod, previous: Pod, release: Release): boolean {
+  if (!deepEqual(next.spec.resources, previous.spec.resources)) return false;
+  const before = resizableContainers(previous, release);
+  return resizableContainers(next, release).every(({ resources }, index) => deepEqual(resources, before[index]?.resources));
 }
 
-function withResources(pod: Pod, sources: readonly Pick<Container, 'name' | 'resources'>[]): Pod {
+function withResources(pod: Pod, sources: readonly Pick<Container, 'name' | 'resources'>[], ofPod: ResourceRequirements | undefined): Pod {
   const change = (container: Container): Container => {
     const { resources: _, ...rest } = container;
     const { resources } = sources.find(({ name }) => name === container.name) ?? container;
     return resources === undefined ? rest : { ...rest, resources };
   };
-  const { containers, initContainers } = pod.spec;
+  const { containers, initContainers, resources: _, ...spec } = pod.spec;
   return {
     ...pod,
-    spec: { ...pod.spec, containers: containers.map(change), ...(initContainers && { initContainers: initContainers.map(change) }) },
+    spec: {
+      ...spec,
+      ...(ofPod && { resources: ofPod }),
+      containers: containers.map(change),
+      ...(initContainers && { initContainers: initContainers.map(change) }),
+    },
   };
 }
 
@@ -111,7 +130,8 @@ export function resizeOf(container: Container, running: CriContainer): { readonl
 export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
   let isComplete = true;
   for (const running of kubelet.cache.get(worker.uid).containers) {
-    const container = lastingContainers(worker.pod).find(({ name }) => name === running.name);
+    const own = resizableContainers(worker.pod, kubelet.release).find(({ name }) => name === running.name);
+    const container = own && withPodLimits(own, worker.pod.spec, kubelet.release);
     const change = container && running.state === 'running' ? resizeOf(container, running) : undefined;
     if (change === undefined || container === undefined) continue;
     if (change.restarts) {
@@ -125,12 +145,15 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
   }
   if (!isComplete) return;
   worker.resizing = false;
-  kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeCompleted(worker.pod));
+  kubelet.recorder.event(ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', worker.pod, kubelet.release));
   kubelet.lifecycle.mark(worker.uid, ctx);
   retryResizes(kubelet, ctx);
 }
 
-function resizeCompleted({ spec }: Pod): string {
-  const summary = spec.containers.map(({ name, resources }) => ({ name, resources: resources ?? {} }));
-  return `Pod resize completed: ${JSON.stringify({ containers: summary })}`;
+function resizeMessage(state: string, { metadata: { generation }, spec }: Pod, release: Release, error?: string): string {
+  const summary = ({ name, resources = {} }: Container): object => ({ name, resources });
+  const containers = spec.containers.map(summary);
+  const initContainers = spec.initContainers?.map(summary);
+  const facts = release.has('ResizeProgressEvents') ? { initContainers, containers, generation, error } : { containers };
+  return `Pod resize ${state}: ${JSON.stringify(facts)}`;
 }

@@ -2,10 +2,11 @@
 // after failures. Level-based: each pass reads the current state of the pod and the runtime.
 // Models pkg/kubelet/kubelet.go SyncPod and kuberuntime_manager.go SyncPod.
 // Passes follow only changes, without the additional pass each minute.
+import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
 import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { writeJournal } from '../journal.ts';
-import type { CriSandbox } from '../runtime/cri.ts';
+import type { CriSandbox, CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline, watchDeadline } from './active-deadline.ts';
 import { checkAdmission } from './admission.ts';
 import { fieldPathOf, type Kubelet, type PodWorker, mustStop, retryLater } from './kubelet-state.ts';
@@ -14,12 +15,16 @@ import { networkNotReady } from './node-status.ts';
 import { computePodActions, type PodActions } from './pod-actions.ts';
 import { newestContainer, newestSandbox } from './pod-cache.ts';
 import { startContainer } from './pod-containers.ts';
-import { isStarted, reportStatus, updateProbes } from './pod-report.ts';
+import { pullVolumeImages } from './pod-images.ts';
+import { withPodLimits } from './pod-level-resources.ts';
+import { isStarted, reportStatus, updateProbes, stopProbes } from './pod-report.ts';
 import { resizeContainers, resizeOf } from './pod-resize.ts';
 import { rejectedPodStatus } from './pod-status.ts';
-import { withEntry, withoutEntry } from './rare-map.ts';
+import { withEntry, withoutEntry, emptyMap } from './rare-map.ts';
+import { containersToRemove } from './restart-all.ts';
 import { findHandler } from './runtime-handler.ts';
 import { sandboxConfig } from './sandbox-config.ts';
+import { maxRestartPeriodMs } from './settings.ts';
 import { setPodStatus } from './status-manager.ts';
 import { keepVolumesFresh } from './volume-refresh.ts';
 import { mountVolumes } from './volumes.ts';
@@ -30,8 +35,10 @@ const MOUNT_RETRY_FIRST_MS = 500;
 const MOUNT_RETRY_MAX_MS = 122_000;
 /** The first retries run in the foreground, because the missing object may be created soon. */
 const URGENT_MOUNTS = 3;
-/** The kubelet repeats a failed pass after 10 to 15 s. */
+/** The kubelet repeats a failed pass after 10 to 15 s. Simplified: from 1.35 on, upstream sleeps up to a minute during a back-off. */
 const RETRY_MS = 10_000;
+/** Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the time. */
+const RESTART_ALL_MS = 1_000;
 
 /** Returns the texts of the pass's span. */
 export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<SpanEnd> {
@@ -58,12 +65,15 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
     if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
     if (failed !== undefined) return { saw, decided: failed, wrote };
   }
+  const removed = containersToRemove(worker.pod, kubelet.cache.get(worker.uid), worker.wanted ?? worker.reported);
+  if (removed.length > 0) return { saw, ...(yield* restartAll(kubelet, worker, removed, ctx)) };
   const actions = computePodActions({
     pod: worker.pod,
     runtime: kubelet.cache.get(worker.uid),
     unhealthy: worker.unhealthy,
     isStarted: (container) => isStarted(worker, container),
-    restartsToResize: (container, running) => worker.resizing && resizeOf(container, running)?.restarts === true,
+    restartsToResize: (container, running) =>
+      worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec, kubelet.release), running)?.restarts === true,
   });
   if (actions.ended) {
     worker.ended = true;
@@ -73,17 +83,31 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
   if (actions.kill.length > 0) yield* killContainers(kubelet, worker, actions, ctx);
   if (worker.resizing && actions.kill.length === 0) yield* resizeContainers(kubelet, worker, ctx);
   if (actions.start.length === 0) return { saw, decided: 'All containers that should run are running', wrote };
+  return yield* startContainers(kubelet, worker, actions, { saw, wrote, isInterrupted }, ctx);
+}
+
+interface Pass {
+  readonly saw: string;
+  readonly wrote: string;
+  readonly isInterrupted: () => boolean;
+}
+
+function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, pass: Pass, ctx: Context): Task<SpanEnd> {
+  const { saw, wrote, isInterrupted } = pass;
   const sandbox = actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx));
   if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
   if (sandbox === undefined) {
-    retry(kubelet, worker, ctx);
+    retry(kubelet, worker, RETRY_MS, ctx);
     return { saw, decided: 'Could not create a sandbox; retry in 10 to 15 s', wrote };
   }
+  const unpulled = usesFeature(worker.pod.spec, 'ImageVolume') ? yield* pullVolumeImages(kubelet, worker, ctx) : undefined;
+  if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
   const done: string[] = [];
   const problems: string[] = [];
   const failures: string[] = [];
   for (const action of actions.start) {
-    const result = yield* startContainer(kubelet, worker, sandbox, action, ctx);
+    const volume = unpulled?.findLast(({ name }) => action.container.volumeMounts?.some((mount) => mount.name === name));
+    const result = yield* startContainer(kubelet, worker, { sandbox, unpulled: volume }, action, ctx);
     if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
     if (result.ok) {
       worker.waiting = withoutEntry(worker.waiting, action.container.name);
@@ -92,16 +116,48 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
       worker.waiting = withEntry(worker.waiting, action.container.name, { reason: result.reason, message: result.message });
       problems.push(`${action.container.name}: ${result.reason}`);
       const isPull = result.reason.includes('ImagePull');
-      failures.push(isPull ? `image ${action.container.image} cannot be pulled` : `${action.container.name}: ${result.reason}`);
+      failures.push(isPull ? `image ${(volume ?? action.container).image} cannot be pulled` : `${action.container.name}: ${result.reason}`);
       if (action.init) break;
     }
   }
-  if (problems.length > 0) retry(kubelet, worker, ctx);
+  const isBackOff = problems.some((problem) => problem.endsWith('CrashLoopBackOff'));
+  const retryMs = isBackOff ? Math.min(RETRY_MS, maxRestartPeriodMs(kubelet.settings)) : RETRY_MS;
+  if (problems.length > 0) retry(kubelet, worker, retryMs, ctx);
   const did =
     problems.length > 0
       ? `could not start ${worker.pod.metadata.name}: ${failures.join(', ')}`
       : `started ${containers(done.length)} of ${worker.pod.metadata.name}`;
-  return { did, saw, decided: decision(actions, problems), wrote: [...done, wrote].filter((text) => text !== '').join('; ') };
+  return {
+    did,
+    saw,
+    decided: decision(actions, problems, retryMs / 1000),
+    wrote: [...done, wrote].filter((text) => text !== '').join('; '),
+  };
+}
+
+/** Removes the containers without a grace period. The next pass starts them again. */
+function* restartAll(kubelet: Kubelet, worker: PodWorker, all: readonly CriContainer[], ctx: Context): Task<SpanEnd> {
+  stopProbes(worker);
+  for (const container of all) {
+    const { id: containerId, name, state } = container;
+    if (state === 'running') {
+      kubelet.recorder.event(ctx, worker.pod, 'Normal', 'Killing', 'killing', { fieldPath: fieldPathOf(worker.pod, name) });
+      yield* kubelet.runtime.insist(ctx, 'StopContainer', { containerId, timeoutMs: 0 });
+    }
+    yield* kubelet.runtime.insist(ctx, 'RemoveContainer', { containerId });
+    kubelet.cache.removeContainer(container);
+  }
+  worker.waiting = emptyMap();
+  worker.unhealthy = emptyMap();
+  const wrote = reportStatus(kubelet, worker, ctx);
+  const isRepeated = all.some(({ attempt }) => attempt > 0);
+  worker.interruptible = true;
+  const { epoch } = worker;
+  if (!mustStop(worker)) yield* sleep(kubelet.sim, RESTART_ALL_MS, ctx.background || isRepeated);
+  if (worker.epoch === epoch) worker.interruptible = false;
+  kubelet.lifecycle.mark(worker.uid, ctx);
+  const decided = 'A restart rule with the action RestartAllContainers matches: remove all containers, then start them again';
+  return { did: `removed all containers of ${worker.pod.metadata.name}`, decided, wrote };
 }
 
 /** The line of the kubelet's log that names each container which could not start. */
@@ -194,10 +250,10 @@ function* killContainers(kubelet: Kubelet, worker: PodWorker, actions: PodAction
   }
 }
 
-/** Repeats the pass in 10 to 15 s. It waits in the background, so that a cluster with a failing pod still counts as idle. */
-function retry(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+/** Repeats the pass later. It waits in the background, so that a cluster with a failing pod still counts as idle. */
+function retry(kubelet: Kubelet, worker: PodWorker, afterMs: number, ctx: Context): void {
   logFailures(kubelet, worker);
-  const delayUs = RETRY_MS * (1000 + kubelet.sim.rng.below(500));
+  const delayUs = afterMs * (1000 + kubelet.sim.rng.below(500));
   retryLater(kubelet, worker, delayUs, true, () => kubelet.sync(worker, ctx));
 }
 
@@ -214,8 +270,10 @@ function describe(kubelet: Kubelet, worker: PodWorker): string {
   return `The runtime says: ${texts.join(', ')}`;
 }
 
-function decision(actions: PodActions, problems: readonly string[]): string {
+function decision(actions: PodActions, problems: readonly string[], retrySeconds: number): string {
   const names = actions.start.map(({ container }) => container.name).join(', ');
   const plan = actions.sandbox === undefined ? `Create a sandbox and start ${names}` : `Start ${names}`;
-  return problems.length === 0 ? plan : `${plan}; that failed (${problems.join(', ')}), retry in 10 to 15 s`;
+  return problems.length === 0
+    ? plan
+    : `${plan}; that failed (${problems.join(', ')}), retry in ${retrySeconds} to ${Math.ceil(retrySeconds * 1.5)} s`;
 }

@@ -248,13 +248,13 @@ test.each([
     { grpc: { port: 9 }, timeoutSeconds: 3 },
     { kind: 'grpc', port: 9, service: '', timeoutSeconds: 3 },
   ],
-  [{ httpGet: { port: 81, host: '' } }, { kind: 'http', port: 81, path: '/', scheme: 'http', timeoutSeconds: 1 }],
+  [{ httpGet: { port: 81, host: '' } }, { kind: 'http', userAgent: 'probe', port: 81, path: '/', scheme: 'http', timeoutSeconds: 1 }],
   [
     { httpGet: { port: 81, host: 'h', path: '/up', scheme: 'HTTPS', httpHeaders: [] } },
-    { kind: 'http', port: 81, path: '/up', scheme: 'https', host: 'h', headers: [], timeoutSeconds: 1 },
+    { kind: 'http', userAgent: 'probe', port: 81, path: '/up', scheme: 'https', host: 'h', headers: [], timeoutSeconds: 1 },
   ],
 ])('the probe %j asks the runtime for %j', (probe, expected) => {
-  expect(actionOf(probe as never, { name: 'c', ports } as Container)).toStrictEqual(expected);
+  expect(actionOf(probe as never, { name: 'c', ports } as Container, 'probe')).toStrictEqual(expected);
 });
 
 test.each([

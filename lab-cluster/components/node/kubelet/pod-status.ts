@@ -1,18 +1,24 @@
 // Computes a pod's status, with its phase and conditions, from the statuses of its containers. Pure functions.
 // Models pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
-import type { ContainerStatus, Pod, PodPhase, PodStatus } from '../../../api/core/pod/types.ts';
+import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { canRestartAll, RESTARTING_ALL, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
+import type { ContainerStatus, Pod, PodPhase, PodStatus, ContainerStateTerminated } from '../../../api/core/pod/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Now } from '../../../base/sim/sim.ts';
 import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
 import { containerStatus, type ContainerVerdicts, type WaitingReason } from './container-status.ts';
 import { ephemeralStatuses } from './ephemeral-containers.ts';
+import { resourceSums } from './pod-level-resources.ts';
 import type { PendingResize } from './refusals.ts';
 import { newestSandbox, readySandbox, type RuntimePod } from './pod-cache.ts';
+import { containersToRemove, withRemovedInstance } from './restart-all.ts';
 import { withEndedContainers } from './terminated-status.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';
 
 export interface PodStatusInputs {
   readonly pod: Pod;
+  readonly release: Release;
   /** The last reported status. Unchanged conditions keep their transition times. */
   readonly previous: PodStatus;
   readonly runtime: RuntimePod;
@@ -43,8 +49,12 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
     waitingFor,
     restartPolicy: spec.restartPolicy ?? 'Always',
   };
-  const initStatuses = spec.initContainers?.map((container) => containerStatus(container, common, true)) ?? [];
-  const statuses = spec.containers.map((container) => containerStatus(container, common, false));
+  const statusOf = (container: Container, init: boolean): ContainerStatus => {
+    const found = containerStatus(container, common, init);
+    return canRestartAll(spec) ? withRemovedInstance(found, previous) : found;
+  };
+  const initStatuses = spec.initContainers?.map((container) => statusOf(container, true)) ?? [];
+  const statuses = spec.containers.map((container) => statusOf(container, false));
   const isLate = isPastDeadline(pod, previous, now);
   const { evicted } = inputs;
   const computed = isLate || evicted !== undefined ? 'Failed' : phaseOf(pod, initStatuses, statuses, inputs.terminal);
@@ -61,7 +71,8 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
       initStatuses,
       statuses,
       previous,
-      hasNetwork: readySandbox(runtime) !== undefined,
+      runtime,
+      release: inputs.release,
       now,
       evicted,
       resize: inputs.resize,
@@ -80,14 +91,21 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   if (initStatuses.length > 0) status.initContainerStatuses = initStatuses;
   const debuggers = ephemeralStatuses(pod, common);
   if (debuggers !== undefined) status.ephemeralContainerStatuses = debuggers;
-  // Fields that other components write, or that never change. The nominated node has no use once the pod has its node.
-  if (previous.qosClass !== undefined) status.qosClass = previous.qosClass;
-  if (previous.reason !== undefined) status.reason = previous.reason;
-  if (previous.message !== undefined) status.message = previous.message;
+  if (inputs.release.has('InPlacePodLevelResourcesVerticalScaling')) Object.assign(status, resourceSums(spec));
+  keepOtherFields(status, previous);
   if (inputs.terminal) Object.assign(status, withEndedContainers(status));
   if (isLate && inputs.terminal) Object.assign(status, deadlineExceeded);
   if (evicted !== undefined && inputs.terminal) Object.assign(status, { reason: 'Evicted', message: evicted });
   return status;
+}
+
+/** Fields that other components write, or that never change. The nominated node has no use once the pod has its node. */
+function keepOtherFields(status: Editable<PodStatus>, previous: PodStatus): void {
+  if (previous.qosClass !== undefined) status.qosClass = previous.qosClass;
+  if (previous.reason !== undefined) status.reason = previous.reason;
+  if (previous.message !== undefined) status.message = previous.message;
+  if (previous.resourceClaimStatuses !== undefined) status.resourceClaimStatuses = previous.resourceClaimStatuses;
+  if (previous.extendedResourceClaimStatus !== undefined) status.extendedResourceClaimStatus = previous.extendedResourceClaimStatus;
 }
 
 /** The status of a pod that the kubelet rejects before it starts. Models rejectPod. */
@@ -109,7 +127,8 @@ function sameIps(previous: readonly { readonly ip: string }[] | undefined, ip: s
 }
 
 function phaseOf(pod: Pod, init: readonly ContainerStatus[], statuses: readonly ContainerStatus[], terminal: boolean): PodPhase {
-  const restartPolicy = pod.spec.restartPolicy ?? 'Always';
+  const restarts = (container: Container | undefined, { exitCode, reason }: ContainerStateTerminated): boolean =>
+    reason === RESTARTING_ALL || restartsAfter(pod.spec, container, exitCode);
   for (const [index, status] of init.entries()) {
     if (pod.spec.initContainers?.[index]?.restartPolicy === 'Always') {
       if (status.started !== true && !terminal && status.state?.terminated === undefined) return 'Pending';
@@ -117,25 +136,26 @@ function phaseOf(pod: Pod, init: readonly ContainerStatus[], statuses: readonly 
     }
     const ended = status.state?.terminated ?? status.lastState?.terminated;
     if (ended === undefined) return terminal ? 'Failed' : 'Pending';
-    if (ended.exitCode !== 0) return terminal || restartPolicy === 'Never' ? 'Failed' : 'Pending';
+    if (ended.exitCode !== 0) return terminal || !restarts(pod.spec.initContainers?.[index], ended) ? 'Failed' : 'Pending';
   }
   let running = 0;
   let stopped = 0;
   let succeeded = 0;
-  for (const { state, lastState } of statuses) {
+  let willRestart = false;
+  for (const [index, { state, lastState }] of statuses.entries()) {
     const ended = state?.terminated ?? (state?.waiting === undefined ? undefined : lastState?.terminated);
     if (state?.running !== undefined) running += 1;
     else if (ended !== undefined) {
       stopped += 1;
+      willRestart ||= restarts(pod.spec.containers[index], ended);
       if (ended.exitCode === 0) succeeded += 1;
     } else if (!terminal) return 'Pending';
   }
   if (running > 0) return 'Running';
   if (stopped === 0) return terminal ? 'Failed' : 'Pending';
   if (terminal) return succeeded === statuses.length ? 'Succeeded' : 'Failed';
-  if (restartPolicy === 'Always') return 'Running';
-  if (succeeded === stopped) return 'Succeeded';
-  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+  if (willRestart) return 'Running';
+  return succeeded === stopped ? 'Succeeded' : 'Failed';
 }
 
 interface ConditionInputs {
@@ -144,7 +164,8 @@ interface ConditionInputs {
   readonly initStatuses: readonly ContainerStatus[];
   readonly statuses: readonly ContainerStatus[];
   readonly previous: PodStatus;
-  readonly hasNetwork: boolean;
+  readonly runtime: RuntimePod;
+  readonly release: Release;
   readonly now: Now;
   readonly evicted: string | undefined;
   readonly resize: PendingResize | undefined;
@@ -164,13 +185,14 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
     if (message !== undefined) condition.message = message;
     made.push(condition);
   };
-  add('PodReadyToStartContainers', inputs.hasNetwork);
+  addSandboxReady(inputs, add);
   addInitialized(inputs, add);
   addReady(inputs, add);
   const scheduled = previous.conditions?.find((condition) => condition.type === 'PodScheduled');
   if (scheduled !== undefined)
     made.push(scheduled.observedGeneration === observedGeneration ? scheduled : Object.assign({}, scheduled, { observedGeneration }));
   else add('PodScheduled', true);
+  if (canRestartAll(pod.spec)) addRestartingAll(inputs, add);
   if (inputs.evicted !== undefined) add('DisruptionTarget', true, 'TerminationByKubelet', inputs.evicted);
   if (inputs.resize !== undefined) add('PodResizePending', true, inputs.resize.reason, inputs.resize.message);
   if (inputs.resizing) add('PodResizeInProgress', true);
@@ -184,7 +206,21 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
 
 type AddCondition = (type: string, yes: boolean, reason?: string, message?: string) => void;
 
-function addInitialized({ pod, computed, initStatuses, statuses }: ConditionInputs, add: AddCondition): void {
+function addSandboxReady({ runtime, release }: ConditionInputs, add: AddCondition): void {
+  const isReady = readySandbox(runtime) !== undefined;
+  if (isReady || !release.has('SandboxConditionHasMessage')) return add('PodReadyToStartContainers', isReady);
+  const message = runtime.sandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready';
+  add('PodReadyToStartContainers', false, 'PodSandboxNotReady', message);
+}
+
+function addRestartingAll({ pod, runtime, previous, computed }: ConditionInputs, add: AddCondition): void {
+  const type = 'AllContainersRestarting';
+  if (computed === 'Succeeded' || computed === 'Failed') add(type, false, computed === 'Failed' ? 'PodFailed' : 'PodCompleted');
+  else if (containersToRemove(pod, runtime, previous).length === 0) add(type, false);
+  else add(type, true, 'RestartAllContainersStarted', 'container exited with restart policy rule');
+}
+
+function addInitialized({ pod, computed, initStatuses, statuses, previous, release }: ConditionInputs, add: AddCondition): void {
   if (computed === 'Succeeded') return add('Initialized', true, 'PodCompleted');
   if (initStatuses.length === 0) return add('Initialized', true);
   const incomplete = initStatuses
@@ -192,7 +228,10 @@ function addInitialized({ pod, computed, initStatuses, statuses }: ConditionInpu
     .map((status) => status.name);
   // Sidecars stop with their pod, which stays initialized once one of its containers has started.
   const hasEndedLater = computed === 'Failed' && statuses.some(({ containerID }) => containerID !== undefined);
-  if (incomplete.length === 0 || hasEndedLater) return add('Initialized', true);
+  const staysInitialized =
+    release.has('RestartAllContainersOnContainerExits') &&
+    previous.conditions?.some(({ type, status }) => type === 'Initialized' && status === 'True');
+  if (incomplete.length === 0 || hasEndedLater || staysInitialized) return add('Initialized', true);
   add('Initialized', false, 'ContainersNotInitialized', `containers with incomplete status: [${incomplete.join(' ')}]`);
 }
 

@@ -11,8 +11,14 @@ import type { Kubelet } from './kubelet-state.ts';
 
 const CREDENTIAL_KEYS = ['.dockerconfigjson', '.dockercfg'];
 
-/** What the pull secrets of a pod have for an image. Records an event for those that are missing. */
-export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image: string, ctx: Context): Task<Omit<PullRequest, 'image'>> {
+interface PullSecrets {
+  readonly credentials: Omit<PullRequest, 'image'>;
+  /** Records an event if some Secrets do not exist. */
+  warnOfMissing(): void;
+}
+
+/** What the pull secrets of a pod have for an image. */
+export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image: string, ctx: Context): Task<PullSecrets> {
   const reference = parseImageReference(image);
   const logins: RegistryLogin[] = [];
   const names = (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || []);
@@ -25,8 +31,12 @@ export function* pullCredentials({ reader, recorder }: Kubelet, pod: Pod, image:
     if (read.ok && reference !== undefined && isOnRegistry(reference)) logins.push(...loginsIn(authsOf(read.object), reference));
   }
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
-  if (missing.length > 0) recorder.event(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
-  return { ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }), ...(logins.length > 0 && { logins }) };
+  return {
+    credentials: { ...(names.length > 0 && !hasCredentials && { lacksCredentials: true }), ...(logins.length > 0 && { logins }) },
+    warnOfMissing() {
+      if (missing.length > 0) recorder.event(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
+    },
+  };
 }
 
 /** The kubelet ignores Secrets of other types, whatever keys they have. */

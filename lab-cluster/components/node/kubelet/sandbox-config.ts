@@ -26,7 +26,8 @@ export function sandboxConfig(
   const { name, namespace = '', uid } = metadata;
   const hostNetwork = spec.hostNetwork === true;
   const sysctls = spec.securityContext?.sysctls?.map((each) => [each.name.replaceAll('/', '.'), each.value.replaceAll(' ', '\t')] as const);
-  const { hostname = '', subdomain = '', hostAliases } = spec;
+  const { hostnameOverride, hostAliases } = spec;
+  const { hostname = '', subdomain = '' } = hostnameOverride === undefined ? spec : { hostname: hostnameOverride, subdomain: '' };
   // Models GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go.
   const own = (hostname === '' ? name : hostname).slice(0, MAX_HOSTNAME).replace(/[-.]+$/, '');
   const memoryLimitBytes = memoryLimitOf(spec);

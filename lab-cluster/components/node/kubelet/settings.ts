@@ -52,6 +52,7 @@ export interface KubeletConfiguration {
   readonly imageGCHighThresholdPercent: number;
   readonly imageGCLowThresholdPercent: number;
   readonly imageMinimumGCAge: string;
+  readonly crashLoopBackOff: { readonly maxContainerRestartPeriod?: string | null };
 }
 
 export const defaultSettings: KubeletConfiguration = {
@@ -99,6 +100,7 @@ export const defaultSettings: KubeletConfiguration = {
   imageGCHighThresholdPercent: 85,
   imageGCLowThresholdPercent: 80,
   imageMinimumGCAge: '2m0s',
+  crashLoopBackOff: {},
 };
 
 /** Quantities, as in the status of a Node. */
@@ -168,4 +170,9 @@ const MAX_MS = 2 ** 35;
 /** The time between two rounds of a loop. Simplified: at least a second, because each round is an event of the simulation. */
 export function periodMs(text: string): number {
   return Math.min(Math.max(MIN_MS, Math.round(durationUs(text) / 1000)), MAX_MS);
+}
+
+/** The longest time that a container waits for its restart. */
+export function maxRestartPeriodMs({ crashLoopBackOff }: KubeletConfiguration): number {
+  return periodMs(crashLoopBackOff.maxContainerRestartPeriod ?? '5m0s');
 }

@@ -16,6 +16,7 @@ import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
 import { type Kubelet, newWorker } from './kubelet-state.ts';
+import { referencedResource } from './static-pod-references.ts';
 import { recordWatched } from './status-manager.ts';
 
 const HASH = 'kubernetes.io/config.hash';
@@ -195,6 +196,8 @@ function podOf(manifest: unknown, { uid, node, source, sim }: Place): Pod | stri
   const conformed = conformToKind(pods, cloneValue(value), releaseOf(sim));
   if (!conformed.ok) return conformed.problem;
   const { metadata, spec } = conformed.value.object as Pod;
+  const referenced = releaseOf(sim).has('PreventStaticPodAPIReferences') ? referencedResource(spec) : undefined;
+  if (referenced !== undefined) return `static pods may not reference ${referenced}`;
   const annotations = {
     ...metadata.annotations,
     [HASH]: uid,

@@ -8,6 +8,7 @@ import { usedVolumes } from '../../../api/core/pod/used-volumes.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Volume, VolumeProjection } from '../../../api/core/pod/spec/volume.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Client } from '../../client/client.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
@@ -30,6 +31,11 @@ type TokenSource = NonNullable<VolumeProjection['serviceAccountToken']>;
 export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, maxAgeUs?: number): Task<readonly MountFailure[]> {
   const failures: MountFailure[] = [];
   for (const volume of usedVolumes(pod)) {
+    if (volume.image !== undefined) {
+      // The container runtime mounts it.
+      if (!releaseOf(readers.sim).has('ImageVolume')) failures.push(unknownVolume(volume.name));
+      continue;
+    }
     const claimName = claimNameOf(pod, volume);
     if (claimName !== undefined) {
       const failure = yield* claimVolume(ctx, readers, pod, volume, claimName);
@@ -45,6 +51,12 @@ export function* mountVolumes(ctx: Context, readers: VolumeReaders, pod: Pod, ma
     });
   }
   return failures;
+}
+
+function unknownVolume(volume: string): MountFailure {
+  const message = `failed to get Plugin from volumeSpec for volume "${volume}" err=no volume plugin matched`;
+  const lists = `unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]`;
+  return { volume, message, event: `Unable to attach or mount volumes: ${lists}: ${message}` };
 }
 
 /** Mounts the volume of a claim. If it is mounted already, looks whether it has grown. */

@@ -10,6 +10,7 @@ import type { ContainerConfig, ContainerResources, CriReply, CriSandbox } from '
 import { aboutUs, type Daemon, emit, putContainer } from './daemon.ts';
 import { hexIdentifier } from './identifier.ts';
 import { definitionOnNode, imageStatus } from './image-service.ts';
+import { mountImages } from './image-volumes.ts';
 import { lifetimeUs, type Program } from './program.ts';
 import { lateProfileProblem, profileProblem } from './security-profiles.ts';
 import { startObstacle } from './start-obstacles.ts';
@@ -51,6 +52,8 @@ export function createContainer(
     return done({ ok: false, error: { code: 'NotFound', message: `image "${asked.image}": not found` } }, ctx);
   }
   const config = withImageSettings(found, asked);
+  const unmounted = mountImages(daemon, sandbox, config);
+  if (unmounted !== undefined) return done({ ok: false, error: { code: 'Unknown', message: unmounted } }, ctx);
   const span = sim.trace.start('runtime', ctx, { verb: 'create', object: nameOf(sandbox, config.name) });
   const definition = definitionFor(daemon, found, sandbox, config);
   const rivals = serversOnSamePort(daemon, sandbox, definition);

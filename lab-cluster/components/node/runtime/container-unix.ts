@@ -33,6 +33,7 @@ import {
 import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
 import type { ContainerResources, CriSandbox } from './cri.ts';
 import { machineOf } from './handlers.ts';
+import { expectMountedFiles } from './image-volumes.ts';
 import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
 import { kernelSettingsOf } from './isolation/kernel-settings.ts';
 import { MainStreams } from './main-streams.ts';
@@ -231,6 +232,7 @@ export class ContainerUnix extends ContainerSystem {
    * what the pod's manifest names must exist.
    */
   expectPrograms(command: readonly string[]): void {
+    expectMountedFiles(this.options.sim.machine, this.options.sandbox, this.options.config, command);
     if (this.options.image.contents !== 'any') return;
     expectPrograms(this.root.volume, possibleCommands(this.options.image, namedCommands(command)), CLIENT_PROGRAM, this.#folder);
   }

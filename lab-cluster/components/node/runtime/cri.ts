@@ -102,6 +102,8 @@ export interface ContainerConfig extends ContainerResources {
 export interface CriMount {
   readonly volume: string;
   readonly path: string;
+  /** The image of an image volume. The runtime makes such a volume itself. */
+  readonly image?: string;
   readonly subPath?: string;
   readonly isReadOnly?: boolean;
 }
@@ -194,6 +196,7 @@ export type ProbeAction =
       readonly kind: 'http';
       readonly port: number;
       readonly path: string;
+      readonly userAgent: string;
       readonly scheme: 'http' | 'https';
       readonly host?: string;
       readonly headers?: readonly HttpHeader[];

@@ -12,7 +12,7 @@ const COPY = /(?:^|[\s;&|(/])cp((?:[ \t]+[^\s;&|]+)+)/g;
 const COPIED_PATH = /^(\/[\w.+-]+(?:\/[\w+-][\w.+-]*)*)(\/[.*]?)?$/;
 /** Images bring no files here. */
 const RUNTIME_FOLDERS = /^\/(?:dev|proc|run|sys|tmp|var\/run)(?:\/|$)/;
-const PLACEHOLDER = 'kubelab simulates this image and does not know its files.\n';
+export const PLACEHOLDER = 'kubelab simulates this image and does not know its files.\n';
 
 /** The libraries that a script loads with `.` or `source`, and that it neither creates nor looks for. */
 export function loadedLibraries(words: readonly string[]): readonly string[] {

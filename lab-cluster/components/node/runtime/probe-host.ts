@@ -25,7 +25,7 @@ export function* probeHost({ sim, nodeNetwork }: Daemon, host: string, action: H
     const connect = (toPort: number): ReturnType<Network['connect']> => network.connect(address, toPort);
     if (action.kind === 'tcp') return yield* probeTcp(connect, address, port);
     const headers = (action.headers ?? []).map(({ name, value }) => [name, value] as const);
-    return yield* probeHttp(connect, { scheme: action.scheme, host, port, path: action.path, headers });
+    return yield* probeHttp(connect, { scheme: action.scheme, host, port, path: action.path, userAgent: action.userAgent, headers });
   };
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, ctx.background, act) };
   const result = yield* withDeadline(timers, timeoutSeconds * 1000, send());

@@ -42,10 +42,14 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   if (reachesPod && !container.isProcess && isListening(container, port, sim.clock.nowUs) && container.definition.server === undefined) {
     return computedAnswer(container, ip, action);
   }
-  const { scheme, path, headers = [], timeoutSeconds = 1 } = action;
+  const { scheme, path, userAgent, headers = [], timeoutSeconds = 1 } = action;
   const given = headers.map(({ name, value }) => [name, value] as const);
   const timers = { after: (ms: number, act: () => void) => sim.clock.after(ms * 1000, ctx.background, act) };
-  const result = yield* withDeadline(timers, timeoutSeconds * 1000, probeHttp(connect, { scheme, host, port, path, headers: given }));
+  const result = yield* withDeadline(
+    timers,
+    timeoutSeconds * 1000,
+    probeHttp(connect, { scheme, host, port, path, userAgent, headers: given }),
+  );
   return result ?? { success: false, output: `Get "${urlOf(ip, action)}": ${HTTP_TIMED_OUT}` };
 }
 

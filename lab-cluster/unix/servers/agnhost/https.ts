@@ -13,9 +13,12 @@ export const TLS_FLAGS = { 'tls-cert-file': '', 'tls-private-key-file': '' };
 export function* runHttpsServer(process: Process, flags: typeof TLS_FLAGS, program: HttpProgram): Task<number> {
   const paths = [flags['tls-cert-file'], flags['tls-private-key-file']];
   const secured = { tlsPorts: program.ports, ...program };
-  // Simplified: the image's own pair has no files, and clients see no certificate for it.
-  if (paths.every((path) => /^\/?localhost\.(?:crt|key)$/.test(path) && !process.files.facts(path).ok))
-    return yield* runHttpServer(process, secured);
+  // Simplified: the files of the image's own pair are placeholders, and clients see no certificate for it.
+  const isOwn = (path: Bytes): boolean => {
+    const content = process.files.readFile(path);
+    return /^\/?localhost\.(?:crt|key)$/.test(path) && !(content.ok && content.value.includes('-----BEGIN'));
+  };
+  if (paths.every(isOwn)) return yield* runHttpServer(process, secured);
   const contents: Bytes[] = [];
   for (const path of paths) {
     const content = process.files.readFile(path);

@@ -3,6 +3,9 @@
 import type { Container, RestartRule } from './container.ts';
 import type { PodSpec, RestartPolicy } from './pod-spec.ts';
 
+/** The reason in the status of a container that a rule with the action RestartAllContainers has removed. */
+export const RESTARTING_ALL = 'RestartingAllContainers';
+
 type PodPolicy = Pick<PodSpec, 'restartPolicy'>;
 
 export function restartPolicyOf(pod: PodPolicy, container: Container | undefined): RestartPolicy {
@@ -25,6 +28,6 @@ export function canRestartAll({ containers, initContainers }: PodSpec): boolean 
   return containers.some(hasRuleForAll) || initContainers?.some(hasRuleForAll) === true;
 }
 
-function hasRuleForAll({ restartPolicyRules }: Container): boolean {
+export function hasRuleForAll({ restartPolicyRules }: Container): boolean {
   return restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') === true;
 }

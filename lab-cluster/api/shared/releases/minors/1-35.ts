@@ -50,6 +50,10 @@ export const minor35 = defineMinor({
     'CustomNameFormats', // CRDs enforce k8s-short-name and k8s-long-name.
     'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     // pods and nodes
+    'ContainerEventsOmitName', // `Container created`, `Container started`
+    'ContainersInheritPodLimits', // Simplified: upstream has it in 1.34, too.
+    'ProbeResultsSurviveKubeletRestart',
+    'ResizeProgressEvents',
     'InitRestartRulesNeedPolicy',
     'PodStatusColumnShowsFailure', // A container that failed wins over one that completed.
     'ResizeChecksPodLevelResources', // New texts, and a resize cannot add other resources than cpu and memory.

@@ -49,6 +49,10 @@ export const minor37 = defineMinor({
     'DefinitionColumns',
     'OneDefaultStorageClassInTable',
     // pods and nodes
+    'PullSecretEventOnlyAfterFailure',
+    'SandboxConditionHasMessage',
+    'SidecarStorageLimitsEnforced',
+    'TcpTuningSysctlsAreSafe',
     'EmptyPodResourcesIgnoredForQos',
     'PodStatusKeepsClaims', // A status update that omits the claims of devices keeps them.
     'PodStatusAllowsLargeUids',

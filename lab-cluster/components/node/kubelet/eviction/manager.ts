@@ -139,7 +139,7 @@ export class EvictionManager {
     if (limited.length === 0) return undefined;
     for (const [index, use] of useOfPods(machine, limited).entries()) {
       const worker = limited[index];
-      const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume));
+      const problem = worker && storageLimitProblem(use, (volume) => volumeBytes(machine, worker.uid, volume), this.#kubelet.release);
       if (worker !== undefined && problem !== undefined && !isCritical(use.pod)) return this.#evict(worker, problem, ctx);
     }
     return undefined;

@@ -1,4 +1,5 @@
 // Tests the thresholds of evictions, and the limits of a pod's files.
+import { BASE_RELEASE } from '../../../../api/shared/releases/release.ts';
 import { expect, test } from 'vitest';
 import { namesOf, plainPod, requesting } from '../../../../testing/fixtures/plain-objects.ts';
 import { defaultSettings } from '../settings.ts';
@@ -66,5 +67,5 @@ test.each<[object, number, number, string | undefined]>([
   [{ containers: [limited('c'), limited('d')] }, 100, 101, 'Pod ephemeral local storage usage exceeds the total limit of containers 200. '],
   [{ containers: [limited('d'), limited('c')] }, 101, 0, 'Container c exceeded its local ephemeral storage limit "100". '],
 ])('a pod with %j, %d bytes in its container and %d in its volume has the problem: %s', (spec, own, inVolume, expected) => {
-  expect(storageLimitProblem(use('p', spec, own, inVolume), () => inVolume)).toBe(expected);
+  expect(storageLimitProblem(use('p', spec, own, inVolume), () => inVolume, BASE_RELEASE)).toBe(expected);
 });

@@ -1,8 +1,10 @@
 // Decides in which order pods are evicted, and with which message. Pure functions.
 // Models rankMemoryPressure, rankDiskPressure, rankPIDPressure and evictionMessage of pkg/kubelet/eviction/helpers.go.
+import { lastingContainers } from '../../../../api/core/pod/lasting-containers.ts';
 import { podRequests } from '../../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
 import { type Observations, type Scarce, spell, type Threshold, thresholdText } from './signals.ts';
 
 export interface ContainerUse {
@@ -61,18 +63,20 @@ export function evictionMessage({ pod, containers }: PodUse, threshold: Threshol
 export function storageLimitProblem(
   { pod: { spec }, containers, volumeBytes }: PodUse,
   sizeOf: (volume: string) => number,
+  release: Release,
 ): string | undefined {
+  const limited = release.has('SidecarStorageLimitsEnforced') ? lastingContainers({ spec }) : spec.containers;
   for (const { name, emptyDir } of spec.volumes ?? []) {
     const limit = emptyDir?.medium === 'Memory' ? undefined : emptyDir?.sizeLimit;
     if (milliValue(limit) > 0 && sizeOf(name) > milliValue(limit) / 1000)
       return `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `;
   }
   let total = 0;
-  for (const container of spec.containers) total += milliValue(container.resources?.limits?.['ephemeral-storage']) / 1000;
+  for (const container of limited) total += milliValue(container.resources?.limits?.['ephemeral-storage']) / 1000;
   const used = containers.reduce((sum, { amounts }) => sum + amounts['ephemeral-storage'], volumeBytes);
   if (total > 0 && used > total) return `Pod ephemeral local storage usage exceeds the total limit of containers ${spell(total)}. `;
   for (const { name, amounts } of containers) {
-    const limit = spec.containers.find((each) => each.name === name)?.resources?.limits?.['ephemeral-storage'];
+    const limit = limited.find((each) => each.name === name)?.resources?.limits?.['ephemeral-storage'];
     if (milliValue(limit) > 0 && amounts['ephemeral-storage'] > milliValue(limit) / 1000)
       return `Container ${name} exceeded its local ephemeral storage limit "${limit}". `;
   }
@@ -83,6 +87,6 @@ export function storageLimitProblem(
 export function hasStorageLimit({ spec }: Pod): boolean {
   return (
     spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) === true ||
-    spec.containers.some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined)
+    lastingContainers({ spec }).some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined)
   );
 }

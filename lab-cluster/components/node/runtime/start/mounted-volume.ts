@@ -42,12 +42,13 @@ export class MountedVolume implements MountFacts {
   }
 
   isReadOnly(): boolean {
-    return this.#mount.isReadOnly === true || this.#isFilledByKubelet;
+    return this.#mount.isReadOnly === true || this.#mount.image !== undefined || this.#isFilledByKubelet;
   }
 
   get #isFilledByKubelet(): boolean {
     const { sim, sandbox } = this.#container;
-    return podVolumes(sim.machine).get(`${sandbox.config.podUid}/${this.#mount.volume}`)?.isReadOnly === true;
+    const found = podVolumes(sim.machine).get(`${sandbox.config.podUid}/${this.#mount.volume}`);
+    return found?.isReadOnly === true && found.hasUnknownFiles !== true;
   }
 
   isDenied(path: string): boolean {
