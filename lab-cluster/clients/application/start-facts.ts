@@ -72,7 +72,7 @@ export function startFactsOf(
       // A path would appear in messages.
       if (setting !== undefined) return setting.isSecret && setting.text.startsWith('/') ? true : setting.text;
       const from = container.env?.findLast((each) => each.name === variable)?.valueFrom;
-      if (from !== undefined) return (from.secretKeyRef ?? from.configMapKeyRef)?.optional === true ? undefined : true;
+      if (from !== undefined) return (from.secretKeyRef ?? from.configMapKeyRef ?? from.fileKeyRef)?.optional === true ? undefined : true;
       const isComplete = settings.hasAllVariables || (container.envFrom ?? []).length === 0;
       return imageVariable(image, name, variable) ?? (isComplete ? '' : undefined);
     },
@@ -106,7 +106,8 @@ function mountOf(written: VolumeMount, index: number, place: Place): ManifestMou
     written,
     index,
     isClaim: template !== undefined || volume?.persistentVolumeClaim !== undefined,
-    isReadOnly: () => written.readOnly === true || isFilled || volume?.persistentVolumeClaim?.readOnly === true,
+    isReadOnly: () =>
+      written.readOnly === true || isFilled || volume?.image !== undefined || volume?.persistentVolumeClaim?.readOnly === true,
     isDenied: () => uid !== 0 && !isEmptyDir && (onNode() ?? (fsGroup === undefined && !isForOpenShift(place.around) && onDisk())),
     isForeign: (file) => uid !== 0 && file === path && (isEmptyDir ? !isPrepared : (onNode() ?? onDisk())),
     isShared: (file) => (isKnown ? settings.files.has(file) && (fsGroup !== undefined || hasSharedMode(volume)) : isOpenedToGroup(file)),

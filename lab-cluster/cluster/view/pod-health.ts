@@ -1,6 +1,7 @@
 // Decides whether a pod is ready, waiting, broken or ended, with Kubernetes' reason. All views use this result. Pure functions.
 import { printedStatus } from '../../api/core/pod/printed-status.ts';
 import { isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
+import { restartsAfter } from '../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import { dateOf } from '../../base/sim/calendar.ts';
 import { FAILED_PROBE, type FailedProbe } from './failed-probe.ts';
@@ -62,9 +63,15 @@ function failureOf({ status }: Pod): string | undefined {
 }
 
 /** A container that must always run has ended again, though without an error. `kubectl` prints Completed while the kubelet waits. */
-function keepsEnding({ spec, status }: Pod): boolean {
-  const hasEnded = ({ state, restartCount }: ContainerStatus): boolean => state?.terminated !== undefined && restartCount > 0;
-  return spec.restartPolicy === 'Always' && status.containerStatuses?.some(hasEnded) === true;
+function keepsEnding(pod: Pod): boolean {
+  return pod.status.containerStatuses?.some((status) => status.restartCount > 0 && awaitsRestart(pod, status)) === true;
+}
+
+/** For a main container. */
+export function awaitsRestart({ spec }: Pod, { name, state }: ContainerStatus): boolean {
+  if (state?.terminated === undefined) return false;
+  const container = spec.containers.find((each) => each.name === name);
+  return restartsAfter(spec, container, state.terminated.exitCode);
 }
 
 /** Undefined if the container runs, waits normally or has succeeded. */

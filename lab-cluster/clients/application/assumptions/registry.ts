@@ -2,6 +2,7 @@
 import type { Assumption } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
 import { assumedBackends } from './assumed-backends.ts';
+import { assumedFiles } from './assumed-files.ts';
 import { builtImage } from './built-image.ts';
 import { ignoredAnnotations } from './ignored-annotations.ts';
 import { ignoredSettings } from './ignored-settings.ts';
@@ -18,6 +19,7 @@ export const assumptionRules: readonly Rule<Assumption>[] = [
   builtImage,
   projectImage,
   unknownProgram,
+  assumedFiles,
   ignoredSettings,
   unsimulatedData,
   unsimulatedOperator,

@@ -1,5 +1,6 @@
 // An image without an image file runs a placeholder. This rule says what the placeholder does in each container.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { baseCommands } from '../../../components/node/images/base-commands.ts';
 import { evidentPorts } from '../../../components/node/images/evident-ports.ts';
@@ -42,7 +43,7 @@ function behaviourOf({ container, role }: PlacedContainer, { spec }: Workload, i
   const probed = probes.map(({ httpGet, tcpSocket, grpc }) => (httpGet ?? tcpSocket ?? grpc)?.port);
   const named = [...new Set([...declared, ...probed.filter((port) => typeof port === 'number')])];
   const options = [...command.slice(1), ...args];
-  const isJob = role === 'main' && (spec.restartPolicy ?? 'Always') !== 'Always' && named.length === 0;
+  const isJob = role === 'main' && restartPolicyOf(spec, container) !== 'Always' && named.length === 0;
   if ((role === 'init' || isJob) && !keepsRunning(image, options, role === 'init' ? 'init' : 'other'))
     return [starts, 'exits successfully'];
   const isAlone = spec.containers.length === 1 && spec.hostNetwork !== true;

@@ -16,7 +16,8 @@ export const unsimulatedData = defineRule<Assumption>({
       const folder = usualDataFolder(name);
       if (folder === undefined || definition === undefined || definition.data !== undefined) continue;
       if (placed.role !== 'main' || placed.container.command !== undefined) continue;
-      if (mountsOf(placed, workload).some(({ volume, isProjected }) => !isProjected && volume?.emptyDir === undefined)) continue;
+      if (mountsOf(placed, workload).some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
+        continue;
       const text = `kubelab does not simulate the data of ${name}, and assumes that it may be lost with the pod, because no claim holds it`;
       yield { about: 'setting', object, path: placed.path, text, next: `To keep the data, mount a PersistentVolumeClaim at ${folder}` };
     }

@@ -15,6 +15,8 @@ export const hazardNames = {
   'disk-blocks-update': 'In a rolling update, the new pod needs the disk that the old pod holds.',
   'disk-shared-by-replicas': 'Several pods use a claim that only one node or pod can mount.',
   'egress-blocks-dns': 'A NetworkPolicy limits egress, and no rule allows DNS.',
+  'env-file-not-written': 'A variable comes from a file in a volume that no earlier container can write to.',
+  'file-from-image-volume': 'The subPath of an image volume names a file instead of a folder.',
   'flag-and-value-in-one-item': 'An option and its value are one item, with a space between them.',
   'flag-as-command': 'The command of a container begins with an option.',
   'folder-in-place-of-file': 'A volume is mounted at the path of a file, without subPath.',

@@ -32,6 +32,7 @@ import { nginxPaths, nginxRewrite } from './ingress/nginx-paths.ts';
 import { tlsHosts } from './ingress/tls-hosts.ts';
 import { mistypedAnnotation } from './mistyped-annotation.ts';
 import { filePermissions } from './mounts/file-permissions.ts';
+import { imageSubPath } from './mounts/image-sub-path.ts';
 import { misplacedMount } from './mounts/misplaced-mount.ts';
 import { mountedProgram } from './mounts/mounted-program.ts';
 import { readOnlyWrite } from './mounts/read-only-write.ts';
@@ -55,6 +56,7 @@ import { damagedValue } from './variables/damaged-value.ts';
 import { damagedVariable } from './variables/damaged-variable.ts';
 import { serviceLinkClash } from './variables/service-link-clash.ts';
 import { unexpandedVariable } from './variables/unexpanded-variable.ts';
+import { unwrittenEnvFile } from './variables/unwritten-env-file.ts';
 import { withdrawnTag } from './withdrawn-tag.ts';
 
 /** For pods, in the order in which they would meet the mistakes: admission, scheduling, start, work, update. */
@@ -68,6 +70,8 @@ export const hazardRules: readonly Rule<Mistake>[] = [
   mistypedRegistry,
   unpullableImage,
   withdrawnTag,
+  unwrittenEnvFile,
+  imageSubPath,
   rootUser,
   resourceAmounts,
   flagAsCommand,

@@ -42,7 +42,10 @@ export function addressLink(workload: Workload, address: Address, around: Surrou
   const { object: from, spec, labels } = workload;
   if (host === 'localhost' || host === '127.0.0.1') return localhostLink(workload, address, around);
   const named = serviceHostOf(host, from.metadata.namespace, around);
-  const isOwnName = host === (spec.hostname ?? from.metadata.name) && from.kind === 'Pod';
+  const isOwnName =
+    spec.hostnameOverride === undefined
+      ? host === (spec.hostname ?? from.metadata.name) && from.kind === 'Pod'
+      : host === spec.hostnameOverride;
   if (named === undefined || isOwnName || spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) return undefined;
   const need: Need = { from, path: setting.path, role: 'calls', wants: named.wants, ...settingOf(address) };
   const services = around.named<Service>(named.wants);

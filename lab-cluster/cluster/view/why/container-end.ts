@@ -1,5 +1,7 @@
 // Says how a container ended: its exit code, what stopped it, and its last words.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { hasRuleForAll, matchingRule, RESTARTING_ALL, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
+import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { isAboutContainer, newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
@@ -20,7 +22,8 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((each) => each.name === name);
   const previous = restartCount > 0 ? ' --previous' : '';
   const logs = `kubectl logs ${pod.metadata.name} -c ${name}${previous}${inNamespace(pod.metadata)}`;
-  if (end.reason === 'OOMKilled') return outOfMemory(name, container);
+  if (end.reason === RESTARTING_ALL) return restartOfAll(pod);
+  if (end.reason === 'OOMKilled') return outOfMemory(name, container, pod);
   if (wasStoppedByProbe(pod, name, end, source)) return failedProbeEnd(pod, name, source);
   if (end.reason === 'StartError') {
     const error = startErrorOf(end.message ?? '');
@@ -32,9 +35,11 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   const symptom = { kind: 'crash', container: name, lines } as const;
   const meaning = MEANINGS[end.exitCode];
   const said = words === '' ? '' : `; its last output was ${quoted(words)}`;
-  if (end.exitCode === 0) {
+  const isByRule = matchingRule(container, end.exitCode) !== undefined;
+  if (end.exitCode === 0 && !isByRule) {
+    const whose = container?.restartPolicy === undefined ? "the pod's" : 'its';
     return {
-      because: `container ${name} exited normally, but the pod's restartPolicy is ${pod.spec.restartPolicy ?? 'Always'}${said}`,
+      because: `container ${name} exited normally, but ${whose} restartPolicy is ${restartPolicyOf(pod.spec, container)}${said}`,
       steps: ['A container of such a pod must keep running, as a server does'],
       next: 'Start a long-running program, or use a Job for one-off work',
       symptom: { ...symptom, lines: lines.slice(-1) },
@@ -43,8 +48,23 @@ export function containerEnd(pod: Pod, { name, restartCount }: ContainerStatus, 
   }
   return {
     because: `container ${name} ended with exit code ${end.exitCode}${meaning === undefined ? '' : `, which means that ${meaning}`}${said}`,
+    ...(isByRule && { steps: ['This exit code matches one of its restartPolicyRules, so the kubelet starts it again'] }),
     next: `Read its logs: ${logs}`,
     symptom,
+  };
+}
+
+function restartOfAll({ metadata, spec }: Pod): End {
+  const names = allContainers(spec)
+    .filter(hasRuleForAll)
+    .map(({ name }) => name);
+  return {
+    because: `container ${names.join(' or ')} ended with an exit code that matches its rule RestartAllContainers`,
+    steps: [
+      'The kubelet removes all containers and starts them again, beginning with the init containers. The pod keeps its address and volumes',
+    ],
+    next: `Follow its logs until it ends: kubectl logs -f ${metadata.name} -c ${names[0]}${inNamespace(metadata)}`,
+    hasCause: true,
   };
 }
 
@@ -69,11 +89,12 @@ function wasStoppedByProbe(pod: Pod, name: string, { exitCode }: ContainerStateT
   return STOPPED_CODES.has(exitCode) && /failed (?:liveness|startup) probe/.test(event?.message ?? '');
 }
 
-function outOfMemory(name: string, container: Container | undefined): End {
-  const limit = container?.resources?.limits?.['memory'];
+function outOfMemory(name: string, container: Container | undefined, { spec }: Pod): End {
+  const own = container?.resources?.limits?.['memory'];
+  const limit = own ?? spec.resources?.limits?.['memory'];
   return {
     because: `container ${name} was OOMKilled${limit === undefined ? '' : `: it needed more memory than its limit of ${limit}`}`,
-    next: 'Raise resources.limits.memory of the container, or make the program use less',
+    next: `Raise resources.limits.memory of the ${limit === own ? 'container' : 'pod'}, or make the program use less`,
     symptom: { kind: 'memory', container: name },
   };
 }

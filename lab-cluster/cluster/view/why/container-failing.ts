@@ -1,9 +1,11 @@
 // Why does a container not run? Its image cannot be pulled, its configuration is missing, or its program ends again and again.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
+import { RESTARTING_ALL } from '../../../api/core/pod/spec/restart-rules.ts';
+import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
 import { popularNameNear } from '../../../clients/application/hazards/commands/unpullable-image.ts';
 import { pullCause } from '../../../clients/application/unpulled-image.ts';
-import { containerFailure } from '../pod-health.ts';
+import { containerFailure, awaitsRestart } from '../pod-health.ts';
 import { containerEnd, startErrorOf } from './container-end.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
@@ -16,14 +18,21 @@ export const containerFailing = defineQuestion<Pod>({
     const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
     const failing =
       [...initContainerStatuses, ...containerStatuses].find((each) => containerFailure(each) !== undefined) ??
-      containerStatuses.find((each) => isRestarting(each, pod));
-    return failing === undefined ? undefined : failureOf(pod, failing, source);
+      containerStatuses.find((each) => pod.status.phase === 'Running' && awaitsRestart(pod, each));
+    return failing === undefined ? endedForGood(pod) : failureOf(pod, failing, source);
   },
 });
 
-/** A container that ended normally waits for its next start, for at most a few seconds. */
-function isRestarting({ state }: ContainerStatus, { spec, status }: Pod): boolean {
-  return state?.terminated !== undefined && (spec.restartPolicy ?? 'Always') === 'Always' && status.phase === 'Running';
+/** A pod is ready only while all its main containers run, even if one of them is meant to end. */
+function endedForGood({ spec, status }: Pod): Finding | undefined {
+  const ended = status.containerStatuses?.find(({ state }) => state?.terminated !== undefined);
+  if (ended === undefined || spec.restartPolicy !== 'Always' || status.phase !== 'Running') return undefined;
+  return {
+    state: 'is not ready',
+    because: `container ${ended.name} has ended, and its own restartPolicy does not restart it`,
+    steps: ['A pod is ready only while all its containers run'],
+    next: `For one-off work, move ${ended.name} to initContainers`,
+  };
 }
 
 /** The container never ran: its message says why. */
@@ -31,12 +40,15 @@ const START_ERROR = 'StartError';
 
 function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Finding {
   const { waiting, terminated } = status.state ?? {};
-  const end = terminated ?? (waiting?.reason === 'CrashLoopBackOff' ? status.lastState?.terminated : undefined);
+  const end =
+    terminated ?? (waiting?.reason === 'CrashLoopBackOff' || waiting?.reason === RESTARTING_ALL ? status.lastState?.terminated : undefined);
   if (end !== undefined) {
     const state = end.reason === START_ERROR ? 'cannot start' : status.restartCount > 0 ? 'keeps restarting' : 'fails';
     return { state, ...containerEnd(pod, status, end, source) };
   }
   const error = startErrorOf(waiting?.message ?? waiting?.reason ?? '');
+  const ofVolume = imageVolumeFinding(pod, status, source);
+  if (ofVolume !== undefined) return ofVolume;
   const ofOwnImage = /^(?:ErrImage|ImagePull)/.test(waiting?.reason ?? '') ? ownImageFinding(pod, status, source) : undefined;
   if (ofOwnImage !== undefined) return ofOwnImage;
   switch (waiting?.reason) {
@@ -51,7 +63,7 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
         next: 'Push the image to a registry and set imagePullPolicy to IfNotPresent, or load the image onto every node',
       };
     case 'CreateContainerConfigError':
-      return misconfigured(status, waiting.message ?? '');
+      return envFileFinding(pod, status) ?? misconfigured(status, waiting.message ?? '');
     default:
       return {
         state: 'cannot start',
@@ -60,6 +72,49 @@ function failureOf(pod: Pod, status: ContainerStatus, source: WhySource): Findin
         next: 'Correct the container in spec.containers, then create the pod again',
       };
   }
+}
+
+function imageVolumeFinding(pod: Pod, { name, state }: ContainerStatus, source: WhySource): Finding | undefined {
+  const { reason = '', message = '' } = state?.waiting ?? {};
+  const container = allContainers(pod.spec).find((each) => each.name === name);
+  const found = { state: 'cannot start', steps: [`The kubelet reports: ${message}`], hasCause: true } as const;
+  for (const { name: volume, subPath } of container?.volumeMounts ?? []) {
+    const image = pod.spec.volumes?.find((each) => each.name === volume)?.image?.reference;
+    if (image === undefined) continue;
+    const subject = `the image ${image} of volume ${volume}`;
+    if (message.includes(`image subpath "${subPath}"`)) {
+      if (message.includes('only directory'))
+        return {
+          ...found,
+          because: `${subPath} is a file in ${subject}, and subPath can mount only a folder`,
+          next: 'Mount the folder that contains it',
+        };
+      const next = 'Correct subPath. kubelab knows only the main files of public images, so the real image may have the folder';
+      return { ...found, because: `${subject} has no folder ${subPath}`, next };
+    }
+    if (!reason.includes('Image') || !message.includes(image)) continue;
+    const { because, next } = pullCause(pod, image, message, source.application().around) ?? {
+      because: `cannot be pulled: ${rootMessage(message.replace(/^Back-off.*?ErrImagePull: /, ''))}`,
+      next: reason === 'ErrImageNeverPull' ? 'Set pullPolicy of the volume to IfNotPresent' : pullAdvice(image, source),
+    };
+    return { ...found, because: `${subject} ${because}`, next };
+  }
+  return undefined;
+}
+
+function envFileFinding({ spec }: Pod, { name, state }: ContainerStatus): Finding | undefined {
+  const [isAboutFile, key] =
+    /^couldn't parse env file|^environment variable key "(.*)" not found/.exec(state?.waiting?.message ?? '') ?? [];
+  const { env = [] } = allContainers(spec).find((each) => each.name === name) ?? {};
+  const file = env.flatMap(({ valueFrom }) => valueFrom?.fileKeyRef ?? []).find((each) => each.key === (key ?? each.key));
+  if (isAboutFile === undefined || file === undefined) return undefined;
+  const problem = key === undefined ? 'is missing or has a malformed line' : `has no value for ${key}`;
+  return {
+    state: 'cannot start',
+    because: `container ${name} reads a variable from ${file.path} in volume ${file.volumeName}, and that file ${problem}`,
+    next: `Have an init container write the line ${file.key}='value' to it. The single quotes are required`,
+    hasCause: true,
+  };
 }
 
 /** For an image that the user has built. */

@@ -29,7 +29,8 @@ function temporaryData(object: KubeObject, around: Surroundings): readonly Note[
     const mounts = mountsOf(placed, workload);
     const held = folder === undefined ? undefined : mountAt(folder, mounts);
     // A setting may have moved the data to another volume.
-    if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && volume?.emptyDir === undefined)) return [];
+    if (held === undefined || mounts.some(({ volume, isProjected }) => !isProjected && (volume?.emptyDir ?? volume?.image) === undefined))
+      return [];
     if (held.isProjected) return [];
     const because = `the data folder of ${name} is on volume ${held.mount.name}, an emptyDir, which is deleted with the pod`;
     return [{ state: 'loses its data with its pod', because, next: 'To keep the data, replace the emptyDir with a PersistentVolumeClaim' }];

@@ -45,6 +45,12 @@ function lastWordsStep(source: WhySource, pod: Pod, container: string): string {
 function mountAdvice(message: string, { metadata, spec }: Pod): string {
   if (message.includes('hostPath type check failed'))
     return `hostPath names a path on ${spec.nodeName}, not on your computer. Create it there, or mount a ConfigMap instead`;
+  if (message.includes('no volume plugin matched'))
+    return `The kubelet of ${spec.nodeName} cannot mount image volumes. Upgrade it, or turn on its feature gate ImageVolume`;
+  if (/credential bundle|PodCertificateRequest/.test(message))
+    return `The controller of the signer must issue the certificate: kubectl get podcertificaterequests${inNamespace(metadata)}`;
+  if (message.includes('ClusterTrustBundle'))
+    return 'Create the bundle, or compare its name, signer and labels: kubectl get clustertrustbundles --show-labels';
   return `Compare the volume with its events: kubectl describe pod ${metadata.name}${inNamespace(metadata)}`;
 }
 

@@ -16,7 +16,7 @@ export const podRestarted = defineQuestion<Pod>({
     if (status === undefined || end === undefined) return undefined;
     const found = containerEnd(pod, status, end, source);
     const state = `is running again after ${counted(status.restartCount, 'restart')}`;
-    const isOver = source.dateMs - parseDateMs(end.finishedAt ?? '') > RECOVERED_MS;
+    const isOver = source.dateMs - parseDateMs(end.finishedAt ?? status.state?.running?.startedAt ?? '') > RECOVERED_MS;
     return { state, ...found, ...(isOver && { isHarmless: true, isExamined: true }) };
   },
 });

@@ -5,7 +5,7 @@ import { replacement } from '../../named-link.ts';
 import { hasPlaceholder } from '../../placeholders.ts';
 import { CANNOT_START } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
-import { forContainers } from '../reading/pod-rule.ts';
+import { forImages } from '../reading/pod-rule.ts';
 
 /** The usual slips, each with its correction. */
 const SLIPS: readonly (readonly [cause: string, corrected: (image: string) => string])[] = [
@@ -19,11 +19,10 @@ const SLIPS: readonly (readonly [cause: string, corrected: (image: string) => st
 ];
 
 export const invalidImage = defineRule<Mistake>(
-  forContainers(function* ({ container: { image = '' }, path: at }, _, { scope }) {
+  forImages(function* ({ image, path }, { scope }) {
     if (readImageTag(image) !== undefined) return;
     // ko replaces its own addresses, and OpenShift fills in a blank name.
     if (scope === 'files' && (hasPlaceholder(image) || /^ko:\/\/|^\s*$/.test(image))) return;
-    const path = [...at, 'image'];
     const [cause = otherCause(image), corrected] = SLIPS.find(([, correct]) => readImageTag(correct(image)) !== undefined) ?? [];
     yield {
       name: 'invalid-image-name',

@@ -2,7 +2,7 @@
 import { nearestName } from '../../../../api/shared/names/nearest-name.ts';
 import type { Mistake } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
-import { forContainers } from '../reading/pod-rule.ts';
+import { forImages } from '../reading/pod-rule.ts';
 import { rows } from '../../note-rows.ts';
 
 const POPULAR = 'nginx busybox alpine ubuntu debian redis postgres mysql mariadb mongo httpd python rabbitmq wordpress'.split(' ');
@@ -17,10 +17,9 @@ export function popularNameNear(written: string): string | undefined {
 }
 
 export const unpullableImage = defineRule<Mistake>(
-  forContainers(function* ({ container, path }, _, { images, scope }) {
-    const { image = '', imagePullPolicy } = container;
+  forImages(function* ({ image, path, policy, policyPath }, { images, scope }) {
     const found = images.find(image);
-    if (found === undefined || imagePullPolicy === 'Never') return;
+    if (found === undefined || policy === 'Never') return;
     // The simulated nodes can pull an image of the project under any name, but real ones cannot.
     const isOwn = 'definition' in found && found.definition.project !== undefined && scope === 'files';
     if (!isOwn && (!('missing' in found) || found.missing !== 'repository')) return;
@@ -32,7 +31,7 @@ export const unpullableImage = defineRule<Mistake>(
       outcome: 'may-fail',
       state: 'cannot pull its image',
       stopsPod: 'at-start',
-      path: [...path, 'image'],
+      path,
       note: rows(['Image', image]),
     } as const;
     if (near !== undefined) {
@@ -41,13 +40,13 @@ export const unpullableImage = defineRule<Mistake>(
       const repair = { text: `Write ${value}`, edits: [{ op: 'set', path: effect.path, value } as const] };
       yield { ...effect, because: `Docker Hub has no official image ${written}; ${near} exists`, repair, note };
       // Tools such as Kustomize and Skaffold replace names without a tag.
-    } else if (imagePullPolicy === 'Always' && found.digest === '' && image.includes(':') && image !== SCAFFOLD) {
+    } else if (policy === 'Always' && found.digest === '' && image.includes(':') && image !== SCAFFOLD) {
       yield {
         ...effect,
-        because: `Docker Hub has no official image ${written}, and with imagePullPolicy Always, the default for the tag latest, the node does not use its own copy`,
+        because: `Docker Hub has no official image ${written}, and with ${policyPath.at(-1)} Always, the default for the tag latest, the node does not use its own copy`,
         repair: {
-          text: 'Add the registry to the name, or for an image on the node, set imagePullPolicy to IfNotPresent',
-          edits: [{ op: 'set', path: [...path, 'imagePullPolicy'], value: 'IfNotPresent' }],
+          text: `Add the registry to the name, or for an image on the node, set ${policyPath.at(-1)} to IfNotPresent`,
+          edits: [{ op: 'set', path: policyPath, value: 'IfNotPresent' }],
         },
       };
     }

@@ -1,4 +1,5 @@
 // A container must keep running where Kubernetes restarts it, and must end where Kubernetes waits for it.
+import { restartPolicyOf, restartsAfter } from '../../../../api/core/pod/spec/restart-rules.ts';
 import type { Mistake } from '../../model-types.ts';
 import { KEEPS_RESTARTING } from '../../pod-failures.ts';
 import { defineRule } from '../../rule.ts';
@@ -24,12 +25,25 @@ export const wrongLifetime = defineRule<Mistake>(
         repair: { text: 'Move the command to a separate container' },
       };
     }
+    if (role === 'main' && object.kind.endsWith('Job') && restartsAfter(spec, container, 0)) {
+      const isByPolicy = container.restartPolicy === 'Always';
+      return yield {
+        name: 'container-never-ends',
+        outcome: 'fails',
+        state: 'never completes',
+        path: [...placed.path, isByPolicy ? 'restartPolicy' : 'restartPolicyRules'],
+        because: `container ${container.name} restarts even after exit code 0, and a Job is complete only when all its containers have ended`,
+        repair: {
+          text: isByPolicy ? 'Remove its restartPolicy, or move it to initContainers as a sidecar' : 'Exclude exit code 0 from its rules',
+        },
+      };
+    }
     const lifetime = lifetimeOf(placed, around);
     if (lifetime === undefined) return;
     const { is, path, reason } = lifetime;
-    const isRestarted = role === 'sidecar' || (role === 'main' && (container.restartPolicy ?? spec.restartPolicy ?? 'Always') === 'Always');
+    const isRestarted = role === 'sidecar' || (role === 'main' && restartPolicyOf(spec, container) === 'Always');
     if (is === 'short' && isRestarted) {
-      const once = object.kind === 'Pod' ? 'set restartPolicy to Never' : 'use a Job';
+      const once = object.kind === 'Pod' || (role === 'main' && container.restartPolicy) ? 'set restartPolicy to Never' : 'use a Job';
       yield {
         name: 'container-ends-at-once',
         outcome: 'fails',

@@ -17,17 +17,21 @@ export const readOnlyWrite = defineRule<Mistake>(
         .filter((file) => /^\/(?!dev\/|proc\/|sys\/|\$)/.test(file) && !file.includes('..'));
       for (const file of files) {
         const mount = mountAt(absolutePath(file), mounts);
+        const isImage = mount?.volume?.image !== undefined;
         const isReadOnly =
-          mount?.isProjected === true || mount?.mount.readOnly === true || mount?.volume?.persistentVolumeClaim?.readOnly === true;
+          isImage ||
+          mount?.isProjected === true ||
+          mount?.mount.readOnly === true ||
+          mount?.volume?.persistentVolumeClaim?.readOnly === true;
         // In most images /var/run is a link to /run.
         if (mount === undefined ? !isRootReadOnly || /^(?:\/var)?\/run\b|\$/.test(file) : !isReadOnly) continue;
         const [cause, text] =
           mount === undefined
             ? ['readOnlyRootFilesystem is true and no volume is mounted there', 'Mount an emptyDir at that folder']
-            : mount.isProjected
+            : mount.isProjected || isImage
               ? [
                   `${sourceName(mount)} is always mounted read-only`,
-                  'Copy the files to an emptyDir and change them there, or set defaultMode for permissions',
+                  `Copy the files to an emptyDir and change them there${isImage ? '' : ', or set defaultMode for permissions'}`,
                 ]
               : [`${sourceName(mount)} is mounted with readOnly`, 'Remove readOnly, or write to another folder'];
         yield {

@@ -21,6 +21,12 @@ export interface Mount {
   readonly hasSubPath: boolean;
 }
 
+interface ImageVolume {
+  readonly name: string;
+  readonly source: NonNullable<Volume['image']>;
+  readonly path: Path;
+}
+
 interface ProjectedFile {
   readonly mode: number;
   /** Undefined for a Secret and for binary data. */
@@ -53,6 +59,15 @@ export function mountsOf(placed: PlacedContainer, workload: Workload): readonly 
   });
   known.set(placed, mounts);
   return mounts;
+}
+
+/** The image volumes that a container mounts. `path` leads to the field `image`. */
+export function imageVolumesOf({ spec, path, containers }: Workload): readonly ImageVolume[] {
+  return (spec.volumes ?? []).flatMap(({ name, image: source }, index) =>
+    source !== undefined && containers.some(({ container }) => container.volumeMounts?.some((mount) => mount.name === name))
+      ? [{ name, source, path: [...path, 'spec', 'volumes', index, 'image'] }]
+      : [],
+  );
 }
 
 /** The innermost mount that contains the file. */

@@ -51,6 +51,11 @@ export function readOnlyWrite(line: string, failure: Failure): Cause | undefined
       because: `${mounted.mount.mountPath} is mounted from ${content.kind} ${content.name}, and such a volume is always read-only`,
       next: 'Mount single files with subPath, or copy them to an emptyDir in an init container',
     };
+  if (mounted?.volume.image !== undefined)
+    return {
+      because: `volume ${mounted.volume.name} is an image, and so always read-only`,
+      next: 'Copy its files to an emptyDir in an init container',
+    };
   if (mounted?.mount.readOnly === true || mounted?.volume.persistentVolumeClaim?.readOnly === true)
     return { because: `volume ${mounted.volume.name} is mounted with readOnly: true`, next: 'Remove readOnly from the mount' };
   if (mounted !== undefined || failure.container.securityContext?.readOnlyRootFilesystem !== true) return undefined;
@@ -83,6 +88,11 @@ function hiddenFile(path: string, mounted: Mounted, failure: Failure): Cause | u
   const name = path.slice(mount.mountPath.replace(/\/$/, '').length + 1);
   const files = filesOf(mounted, failure);
   if (name === '' || files?.includes(name) === true) return undefined;
+  if (volume.image !== undefined)
+    return {
+      because: `the image ${volume.image.reference} in volume ${volume.name} has no ${name}, as far as kubelab knows its files`,
+      next: 'Check the path. The volume shows the image from its root folder, unless subPath names another one',
+    };
   const content = files === undefined ? `has no ${name}` : `has only ${listed(files) || 'no files'}`;
   return {
     because: `volume ${volume.name} hides what the image has in ${mount.mountPath}, and ${content}`,

@@ -1,0 +1,28 @@
+// The kubelet reads the file of a `fileKeyRef` before it starts the container, so another container must have written it.
+import type { Mistake } from '../../model-types.ts';
+import { CANNOT_START } from '../../pod-failures.ts';
+import { defineRule } from '../../rule.ts';
+import type { PlacedContainer } from '../../workload.ts';
+import { forContainers } from '../reading/pod-rule.ts';
+
+export const unwrittenEnvFile = defineRule<Mistake>(
+  forContainers(function* (placed, { containers }) {
+    for (const [index, { name, valueFrom }] of (placed.container.env ?? []).entries()) {
+      if (valueFrom?.fileKeyRef === undefined) continue;
+      const { volumeName, path } = valueFrom.fileKeyRef;
+      const writes = (other: PlacedContainer): boolean =>
+        other !== placed &&
+        (placed.role === 'main' || other.role !== 'main') &&
+        other.container.volumeMounts?.some((mount) => mount.name === volumeName && mount.readOnly !== true) === true;
+      if (containers.some(writes)) continue;
+      return yield {
+        name: 'env-file-not-written',
+        outcome: 'fails',
+        ...CANNOT_START,
+        path: [...placed.path, 'env', index, 'valueFrom', 'fileKeyRef'],
+        because: `the variable ${name} comes from ${path} in volume ${volumeName}, and no earlier container can write to that volume`,
+        repair: { text: `Mount ${volumeName} in an init container that writes the file` },
+      };
+    }
+  }),
+);
