@@ -1,0 +1,97 @@
+// Tests in a whole cluster of the newest release what kubelets have learnt since 1.34, and how `kubelab why` explains it.
+import { beforeEach, expect, test } from 'vitest';
+import { ScriptRunner } from '../../../features/computer/script-runner.ts';
+import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+
+const runner = new ScriptRunner(bootedCluster({ workers: 1, kubernetes: '1.37' }));
+let transcript = '';
+
+beforeEach(() => {
+  runner.run('kubectl delete pods --all --now');
+  transcript = '';
+});
+
+function type(...commands: readonly string[]): void {
+  for (const command of commands) transcript += `$ ${command}\n${runner.run(command).output}`;
+}
+
+async function compare(name: string): Promise<void> {
+  await expect(transcript.replaceAll(/ +$/gm, '')).toMatchFileSnapshot(`${import.meta.dirname}/testdata/newer/${name}.txt`);
+}
+
+function sh(name: string, script: string, more: object = {}): object {
+  return { name, image: 'busybox:1.37', command: ['sh', '-c', script], volumeMounts: [{ name: 'v', mountPath: '/v' }], ...more };
+}
+
+function create(name: string, containers: readonly object[], more: object = {}): void {
+  const spec = { containers, volumes: [{ name: 'v', emptyDir: {} }], ...more };
+  runner.writeFile('pod.json', JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }));
+  expect(runner.run('kubectl create -f pod.json').stderr).toBe('');
+}
+
+const PODS = "kubectl get pods --no-headers | awk '{print $1, $2, $3, $4}'";
+const whyOf = (names: string): string => `for pod in ${names}; do kubelab why pod/$pod; done`;
+const eventsOf = (name: string): string =>
+  `kubectl get events --field-selector involvedObject.name=${name} -o custom-columns=:.message --no-headers`;
+const rule = (action: string): object => ({
+  restartPolicy: 'Never',
+  restartPolicyRules: [{ action, exitCodes: { operator: 'In', values: [42] } }],
+});
+
+test('an image volume has the files of its image, or placeholders if they are unknown', async () => {
+  const mount = (name: string, reference: string, script = '', subPath = ''): void =>
+    create(name, [sh('c', `${script} sleep 999`, { volumeMounts: [{ name: 'v', mountPath: '/v', subPath }] })], {
+      volumes: [{ name: 'v', image: { reference } }],
+    });
+  mount('whole', 'registry.k8s.io/e2e-test-images/kitten:1.8', 'cat /v/data.json; head -1 /v/etc/os-release; touch /v/new;');
+  mount('folder', 'nginx:1.27', 'ls /v;', 'usr/share/nginx/html');
+  mount('file', 'nginx:1.27', '', 'etc/passwd');
+  mount('no-folder', 'nginx:1.27', '', 'site');
+  mount('no-image', 'ngnix:1.27');
+  mount('unknown', 'ghcr.io/acme/models:1', 'cat /v/small/model.bin && cd /v/large && /v/bin/tool --version &&');
+  type('sleep 45', 'kubectl logs whole', 'kubectl logs folder', 'kubectl logs unknown', whyOf('folder file no-folder no-image unknown'));
+  await compare('image-volumes');
+});
+
+test('a container restarts by its rules, then by its own policy', async () => {
+  const once = 'test -f /v/ran || { touch /v/ran; exit 42; }';
+  const never = { restartPolicy: 'Never' };
+  create('matched', [sh('c', once, rule('Restart'))], never);
+  create('unmatched', [sh('c', 'exit 1', rule('Restart'))]);
+  create('init-retried', [sh('c', 'true')], { ...never, initContainers: [sh('i', once, { restartPolicy: 'OnFailure' })] });
+  create('init-once', [sh('c', 'true')], { initContainers: [sh('i', once, never)] });
+  create('one-ends', [sh('a', 'true', never), sh('b', 'sleep 999')]);
+  create('all', [sh('a', `sleep 5; ${once}; sleep 999`, rule('RestartAllContainers')), sh('b', 'sleep 999')], {
+    ...never,
+    initContainers: [sh('i', 'echo init >> /v/log')],
+  });
+  type('sleep 30', PODS, 'kubectl exec all -c b -- cat /v/log', eventsOf('matched'), whyOf('unmatched one-ends all'));
+  await compare('restart-rules');
+});
+
+test('a container gets a variable from a file, and the host name of its pod', async () => {
+  const read = (name: string, writer: object, optional = false): void => {
+    const env = [{ name: 'A', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'app.env', key: 'K', optional } } }];
+    const spec = { initContainers: [writer], hostnameOverride: 'till.shop.example' };
+    create(name, [sh('c', 'echo "[$A]" `hostname`; sleep 999', { env, volumeMounts: [] })], spec);
+  };
+  read('quoted', sh('i', `echo "K='blue'" > /v/app.env`));
+  read('bare', sh('i', 'echo K=blue > /v/app.env'));
+  read('missing', sh('i', 'touch /v/app.env'));
+  read('optional', sh('i', 'touch /v/app.env'), true);
+  read('assumed', sh('i', '', { image: 'ghcr.io/acme/setup:1', command: ['/setup'] }));
+  type('sleep 30', 'for pod in quoted optional assumed; do kubectl logs $pod -c c; done', whyOf('quoted bare missing assumed'));
+  await compare('env-files');
+});
+
+test('a whole pod and a running init container get new limits', async () => {
+  const size = (memory: string): object => ({ resources: { limits: { memory } } });
+  const resize = (name: string, spec: object): string => `kubectl patch pod ${name} --subresource resize -p '${JSON.stringify({ spec })}'`;
+  create('pod', [sh('c', 'sleep 999')], size('100M'));
+  create('init', [sh('main', 'sleep 999')], { initContainers: [sh('c', 'sleep 999', size('100M'))] });
+  const limits = 'sleep 10; for pod in pod init; do kubectl exec $pod -c c -- cat /sys/fs/cgroup/memory.max; done';
+  type(limits, resize('pod', size('200M')), resize('init', { initContainers: [{ name: 'c', ...size('300M') }] }), limits);
+  type(`${eventsOf('init')} | grep resize`, `kubectl get pod pod -o jsonpath='{.status.resources} {.status.allocatedResources}{"\\n"}'`);
+  type(`kubectl get node node-1 -o jsonpath='{.status.declaredFeatures}{"\\n"}'`);
+  await compare('resize');
+});
