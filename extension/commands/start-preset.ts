@@ -11,7 +11,7 @@ export const startPreset = defineCommand({
   title: 'New Cluster from a Preset…',
   picker: {
     name: 'cluster',
-    hint: 'managed cloud, kubeadm, high availability or another Kubernetes version',
+    hint: 'kubeadm, high availability, Kubernetes version',
     // It replaces the user's own cluster, which is out of sight during a lesson or a link's visit.
     when: ({ lab, keeper }) => lab.state === null || keeper.running?.shelf === 'cluster',
   },

@@ -82,11 +82,16 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   return applied && reached && written ? 0 : 1;
 }
 
-function startLine(cluster: Cluster, { nodes, seed }: RunArguments, { choice, definitions }: NamedProject, { terminal }: Output): string {
+function startLine(
+  cluster: Cluster,
+  { nodes, seed, showsAll }: RunArguments,
+  { choice, definitions }: NamedProject,
+  { terminal }: Output,
+): string {
   const { length } = cluster.parts.machines.controlPlanes;
   const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
   // Scripts that name no version may compare the whole line.
-  const version = terminal === undefined && choice.kubernetes === undefined ? '' : `, ${releaseTitle(definitions.release)}`;
+  const version = (terminal === undefined || showsAll) && choice.kubernetes === undefined ? '' : `, ${releaseTitle(definitions.release)}`;
   return `cluster ready at ${secondsText(cluster.nowUs)} virtual: ${controlPlane}, ${nodes} workers, seed ${seed}${version}`;
 }
 
