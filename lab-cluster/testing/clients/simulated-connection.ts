@@ -1,4 +1,5 @@
 // Connects to a simulated API server without HTTPS, in virtual time. Responses have the same headers as over HTTPS.
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../api/shared/requests/request.ts';
 import { responseHeaders } from '../../api/shared/requests/response-headers.ts';
 import { objectText } from '../../api/shared/go/json-text.ts';
@@ -14,8 +15,8 @@ const USERS: Readonly<Record<Caller, ApiRequest['user']>> = { admin: ADMIN, bob:
 /** A short history, so that versions that were compacted in the recording are compacted here too. */
 const HISTORY_LIMIT = 60;
 
-export function createSimulatedConnection(): Connection {
-  const lab = createApiLab({ historyLimit: HISTORY_LIMIT });
+export function createSimulatedConnection(release = BASE_RELEASE): Connection {
+  const lab = createApiLab({ historyLimit: HISTORY_LIMIT, release });
   return {
     send: (request) => Promise.resolve(toResponse(request, ask(lab, request))),
     wait: (ms) => Promise.resolve(lab.run(ms)),

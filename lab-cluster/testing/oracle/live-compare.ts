@@ -1,4 +1,5 @@
 // Sends the same random requests to a real cluster and to this API server, and reports where the responses differ.
+import type { Release } from '../../api/shared/releases/release.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import type { Kind } from '../../api/kind.ts';
 import { pathOf } from '../../api/kind.ts';
@@ -43,7 +44,7 @@ interface Target {
   readonly generations: readonly [number, number];
 }
 
-export async function compareLive(real: Connection, ours: Connection, seed: number, count: number): Promise<LiveReport> {
+export async function compareLive(real: Connection, ours: Connection, seed: number, count: number, release: Release): Promise<LiveReport> {
   const targets = await prepare(real, ours);
   const rng = createRng(seed, 'live');
   const found = new Map<string, { times: number; text: string }>();
@@ -51,7 +52,7 @@ export async function compareLive(real: Connection, ours: Connection, seed: numb
   let sameStatus = 0;
   for (let sent = 0; sent < count; sent++) {
     const target = targets[rng.below(targets.length)] as Target;
-    const request = liveRequest(rng, target.kind, target.object);
+    const request = liveRequest(rng, target.kind, target.object, release);
     const [there, here] = await Promise.all([real, ours].map((connection) => send(connection, target, request)));
     if (there === undefined || here === undefined) continue;
     if (there.status === here.status) sameStatus++;

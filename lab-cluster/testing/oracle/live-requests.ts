@@ -1,6 +1,7 @@
 // Generates random requests for existing objects, with typical user errors: updates, all patch types, applies, deletes, lists.
 // The same seed gives the same requests. All writes are dry runs.
 import type { Kind } from '../../api/kind.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { validValuesOf } from '../../api/shared/schema/schema-lookup.ts';
 import { type FieldSchema, type StructSchema, structOfKind, type ValueSchema } from '../../api/shared/schema/schema-types.ts';
 import type { Rng } from '../../base/sim/sim.ts';
@@ -44,10 +45,10 @@ const DELETIONS: readonly object[] = [
 ];
 const VALIDATION = ['', '&fieldValidation=Strict', '&fieldValidation=Ignore', '&fieldValidation=Sometimes'];
 
-export function liveRequest(rng: Rng, kind: Kind, object: Json): LiveRequest {
+export function liveRequest(rng: Rng, kind: Kind, object: Json, release: Release): LiveRequest {
   const dry = `?dryRun=All&fieldManager=live${pick(rng, VALIDATION)}`;
   const suffix = kind.subresources.includes('status') && rng.below(5) === 0 ? `/status${dry}` : dry;
-  const changed = change(rng, kind, object);
+  const changed = change(rng, kind, object, release);
   switch (rng.below(12)) {
     case 0:
       return { method: 'DELETE', suffix: '', contentType: 'application/json', body: { ...pick(rng, DELETIONS), dryRun: ['All'] } };
@@ -88,8 +89,8 @@ interface Changed {
 }
 
 /** Removes, replaces or adds one field. */
-function change(rng: Rng, kind: Kind, object: Json): Changed {
-  const struct = structOfKind(kind) as StructSchema;
+function change(rng: Rng, kind: Kind, object: Json, release: Release): Changed {
+  const struct = structOfKind(kind, release) as StructSchema;
   const path: (string | number)[] = [];
   let place: unknown = object;
   let schema: ValueSchema = { form: 'struct', struct, goType: '' };

@@ -7,7 +7,9 @@
 // --record KUBECONFIG asks that cluster again, and writes the committed archive of recordings.
 // --pack writes that archive from ORACLE_DIR and OPENAPI_DIR.
 // --live DIR [--seed N] [--count N] compares with a real cluster instead. DIR has its keys/admin.kubeconfig, and run/pid if the cluster
-// has its own network.
+// has its own network. --kubernetes MINOR names its version, and --renew records its answers in newer-answers.jsonl.
+import { BASE_RELEASE, releaseNamed } from '../../api/shared/releases/release.ts';
+import { renewAnswers } from './newer-answers.ts';
 import { join } from 'node:path';
 import process from 'node:process';
 import { readRecordings, type Recording } from '../extensions/recording.ts';
@@ -50,7 +52,19 @@ if (recorded !== undefined) {
 const live = flag('--live');
 if (live !== undefined) {
   const real = createKubeconfigConnection(join(live, 'keys/admin.kubeconfig'));
-  const report = await compareLive(real, createSimulatedConnection(), Number(flag('--seed') ?? 1), Number(flag('--count') ?? 1000));
+  const release = releaseNamed(flag('--kubernetes') ?? BASE_RELEASE.minor);
+  if (release === undefined) throw new Error('--kubernetes names a version that is not simulated');
+  if (process.argv.includes('--renew')) {
+    await renewAnswers(real, release.minor);
+    process.exit(0);
+  }
+  const report = await compareLive(
+    real,
+    createSimulatedConnection(release),
+    Number(flag('--seed') ?? 1),
+    Number(flag('--count') ?? 1000),
+    release,
+  );
   for (const { times, text } of report.differences.slice(0, Number(flag('--show') ?? 40))) console.log(`${times} × ${text}`);
   console.log(`live: exact ${report.equal}/${report.sent} status ${report.sameStatus}/${report.sent}`);
   process.exit(0);

@@ -12,7 +12,7 @@ const MIXED = 'letters, digits, `-`, `_` and `.`';
 const RULES: readonly NameRule[] = [
   [/prefix part a/, 'key', /[^a-z0-9./-]+/g, 'lowercase letters, digits, `-` and `.` before the `/`'],
   [/name part must consist/, 'key', /[^\w./-]+/g, MIXED],
-  [/a qualified name/, 'key', /[^\w./-]+|(?<=\/.*)\//g, `${MIXED}, with at most one \`/\``],
+  [/a qualified name|a valid label key/, 'key', /[^\w./-]+|(?<=\/.*)\//g, `${MIXED}, with at most one \`/\``],
   [/a valid label must/, 'label value', /[^\w.-]+/g, MIXED],
   [/a valid config key/, 'key', /[^\w.-]+/g, MIXED],
   [/a valid HTTP header/, 'header name', /[^A-Za-z0-9-]+/g, 'letters, digits and `-`'],
@@ -41,7 +41,7 @@ export function nameSentence(mistake: Mistake): string | undefined {
   const value = valueAt(mistake.object, mistake.path);
   const written =
     quotedValue(mistake)?.replace(/\\(.)/g, (_, sign: string) => (sign === 'n' ? '\n' : sign)) ?? (typeof value === 'string' ? value : '');
-  const limit = /must be no more than (\d+) characters/.exec(messages)?.[1];
+  const limit = /must be no more than (\d+) (?:characters|bytes)/.exec(messages)?.[1];
   if (limit !== undefined)
     return `Shorten ${code(written, 20)} to at most ${limit} characters${allowed ? `, using only ${allowed}` : `. It has ${written.length}`}.`;
   if (noun === undefined) return undefined;

@@ -1,6 +1,7 @@
 // Explains a value that breaks a rule of its kind. The table has the rules whose own words do not say what to do.
 import { fieldAt } from '../../../api/field-lookup.ts';
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import { parseIp, parseCidr, printCidr, printIp } from '../../../base/text/ip.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { isMap, stringAt, valueAt } from '../../kubectl/values.ts';
 import { dotted, entriesAt, itemPaths, nameOf } from '../assist/known-objects.ts';
@@ -70,6 +71,7 @@ const RULES: readonly (readonly [detail: RegExp, sentence: Sentence])[] = [
         /^(?:\d+\.){3}\d+$/.test(text) ? `Write ${code(`${text}/32`)}.` : 'Write one like `10.0.0.0/24`.',
       ),
   ],
+  [/^must not (?:have leading 0s|have bits set|\w+ an IPv4-mapped)/, addressSentence],
   [
     /^must be a valid IP address/,
     ({ text }) => (/^none$/i.test(text) ? 'For a headless Service, write `None` with a capital N.' : undefined),
@@ -296,4 +298,12 @@ function resourceSentence({ path, kind }: Broken): string {
   const written = lastKey(path);
   const near = written === 'gpu' ? 'nvidia.com/gpu' : nearestName(written, names);
   return faultAndRepair(`${code(written)} is not a resource here.`, `Write ${choices(near === undefined ? names : [near])}.`);
+}
+
+function addressSentence({ text }: Broken): string | undefined {
+  const [ip, range] = [parseIp(text), parseCidr(text)];
+  const plain = range === undefined ? ip && printIp(ip) : printCidr(range);
+  return (
+    plain && faultAndRepair(`${code(text)} is ambiguous.`, `Write ${code(plain)}${range === undefined ? '' : ' for the whole range'}.`)
+  );
 }

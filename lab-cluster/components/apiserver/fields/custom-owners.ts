@@ -3,6 +3,7 @@
 import type { CustomKind, Kind } from '../../../api/kind.ts';
 import type { ManagedFieldsList } from '../../../api/shared/object/managed-fields.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { ResourceCall } from '../call.ts';
 import { convertObjects } from '../webhooks/conversion.ts';
@@ -37,6 +38,7 @@ export function* ownersOfSent(
   sent: KubeObject,
   writer: Writer,
   versions: OwnerVersions | undefined,
+  release: Release,
 ): Task<ManagedFieldsList | undefined> {
   const type = mergeTypeOf(kind);
   const live = existing.metadata.managedFields;
@@ -46,7 +48,7 @@ export function* ownersOfSent(
   if (typeof entries === 'string') return undefined;
   const elsewhere = versions && (yield* versions.changes(entries, existing, sent));
   if (typeof elsewhere === 'string') return undefined;
-  const changes = withoutResetFields(compareObjects(type, existing, sent), resetFieldsOf(kind, writer.subresource));
+  const changes = withoutResetFields(compareObjects(type, existing, sent), resetFieldsOf(kind, writer.subresource, release));
   return updatedList(entries, live, changes, writer, elsewhere?.size === 0 ? undefined : elsewhere);
 }
 

@@ -187,7 +187,14 @@ function* appliedState(
     return { ok: false, status: plainFailure(`failed to create typed live object (${subjectOf(kind, { ...live })}): ${problem}`) };
   }
   const merge = (force: boolean): Task<ApplyOutcome | string> => {
-    const request: ApplyRequest = { type, live, config: config.value, writer, reset: resetFieldsOf(kind, subresource), force };
+    const request: ApplyRequest = {
+      type,
+      live,
+      config: config.value,
+      writer,
+      reset: resetFieldsOf(kind, subresource, call.release),
+      force,
+    };
     return kind.custom === undefined
       ? finished(applyConfiguration(request))
       : applyToCustom(request, ownerVersionsOf(call, server, kind.custom));

@@ -30,7 +30,14 @@ export function decideCustomOwners(write: Change): Task<undefined> | undefined {
 function* decide(write: Change): Task<undefined> {
   const { call, server, kind, query, object, oldObject, wanted } = write;
   const writer = writerOf(call, query, server.sim.clock.timestamp);
-  const owners = yield* ownersOfSent(kind, oldObject, object, writer, kind.custom && ownerVersionsOf(call, server, kind.custom));
+  const owners = yield* ownersOfSent(
+    kind,
+    oldObject,
+    object,
+    writer,
+    kind.custom && ownerVersionsOf(call, server, kind.custom),
+    call.release,
+  );
   write.wanted = { ...wanted, owners: owners ?? [] };
 }
 

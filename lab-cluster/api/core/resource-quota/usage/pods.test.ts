@@ -19,6 +19,10 @@ describe('a pod frees quota', () => {
     expect(releases(pod('1', 'Running'), pod('1', 'Pending'))).toBe(false);
   });
 
+  test('when a deadline moves it to another scope', () => {
+    expect(releases(pod('1', 'Running', { activeDeadlineSeconds: 9 }), pod('1'))).toBe(true);
+  });
+
   test('when its containers or the pod as a whole are resized', () => {
     expect(releases(pod('500m'), pod('1'))).toBe(true);
     expect(releases(pod('1', 'Running', { resources: { requests: { cpu: '2' } } }), pod('1'))).toBe(true);

@@ -45,6 +45,7 @@ export const minor36 = defineMinor({
   },
   changes: [
     // API server
+    'CustomStatusOwnsNoMetadata', // A writer of the status owns metadata of CRDs, and no longer of custom objects.
     'NewerFieldDescriptions',
     'AutoscalerV1OmitsZeroValue',
     'DeclarativeWording', // Errors say "Required value" and "field is immutable" where declarative validation would.
