@@ -61,7 +61,7 @@ function validateRuntimeClass({ handler = '', overhead, scheduling }: RuntimeCla
   validateLabels(errors, 'scheduling.nodeSelector', scheduling.nodeSelector);
   const { tolerations = [] } = scheduling;
   const at = release.has('RuntimeClassTolerationPath') ? 'scheduling.tolerations' : 'scheduling.tolerations.tolerations';
-  validateTolerations(errors, at, tolerations);
+  validateTolerations(errors, at, tolerations, release);
   const seen = new Set<string>();
   for (const [index, { key = '', operator = '', value = '', effect = '', ...more }] of tolerations.entries()) {
     const listKey = JSON.stringify([key, operator, value, effect]);

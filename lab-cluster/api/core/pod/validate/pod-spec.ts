@@ -3,6 +3,7 @@
 import { legacyIp } from '../../../shared/addresses/ip.ts';
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../../../shared/errors/field-errors.ts';
 import { dns1123Label, dns1123Subdomain, qualifiedName, subdomainWithUnderscore } from '../../../shared/names/names.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import { type Errors, follow, validateLabels } from '../../../shared/validation/common-rules.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodDNSConfig, PodSpec } from '../spec/pod-spec.ts';
@@ -47,7 +48,7 @@ export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner
   if (spec.nodeSelector !== undefined) validateLabels(errors, `${at}.nodeSelector`, spec.nodeSelector);
   validatePodSecurityContext(errors, `${at}.securityContext`, spec, owner);
   if (spec.affinity !== undefined) validateAffinity(errors, `${at}.affinity`, spec.affinity);
-  validateDnsConfig(errors, `${at}.dnsConfig`, spec.dnsConfig, dnsPolicy);
+  validateDnsConfig(errors, `${at}.dnsConfig`, spec.dnsConfig, dnsPolicy, owner.release);
   validateGates(errors, at, spec);
   if (spec.topologySpreadConstraints !== undefined) {
     validateSpread(errors, `${at}.topologySpreadConstraints`, spec.topologySpreadConstraints);
@@ -57,7 +58,7 @@ export function validatePodSpec(errors: Errors, at: string, spec: PodSpec, owner
   if (spec.hostnameOverride !== undefined) validateHostnameOverride(errors, `${at}.hostnameOverride`, spec);
   validateNames(errors, at, spec);
   if (spec.tolerations !== undefined) validateTolerations(errors, `${at}.tolerations`, spec.tolerations, owner.release);
-  validateRest(errors, at, spec);
+  validateRest(errors, at, spec, owner.release);
   validateEnvFileVolumes(errors, at, spec);
 }
 
@@ -103,10 +104,10 @@ function validateNames(errors: Errors, at: string, spec: PodSpec): void {
   if (subdomain) follow(errors, `${at}.subdomain`, subdomain, dns1123Label);
 }
 
-function validateRest(errors: Errors, at: string, spec: PodSpec): void {
+function validateRest(errors: Errors, at: string, spec: PodSpec, release: Release): void {
   for (const [index, { ip, hostnames = [] }] of (spec.hostAliases ?? []).entries()) {
     const here = `${at}.hostAliases[${index}]`;
-    follow(errors, `${here}.ip`, ip ?? '', legacyIp);
+    follow(errors, `${here}.ip`, ip ?? '', (text) => legacyIp(text, release));
     for (const [place, hostname] of hostnames.entries()) follow(errors, `${here}.hostnames[${place}]`, hostname, dns1123Subdomain);
   }
   if (spec.priorityClassName) follow(errors, `${at}.priorityClassName`, spec.priorityClassName, dns1123Subdomain);
@@ -132,7 +133,7 @@ function hostPortsMatch(errors: Errors, at: string, containers: readonly Contain
   }
 }
 
-function validateDnsConfig(errors: Errors, at: string, config: PodDNSConfig | undefined, policy: string): void {
+function validateDnsConfig(errors: Errors, at: string, config: PodDNSConfig | undefined, policy: string, release: Release): void {
   if (policy === 'None') {
     if (config === undefined) {
       errors.push(required(at, 'must provide `dnsConfig` when `dnsPolicy` is None'));
@@ -148,7 +149,8 @@ function validateDnsConfig(errors: Errors, at: string, config: PodDNSConfig | un
   if (nameservers.length > MAX_NAMESERVERS) {
     errors.push(invalid(`${at}.nameservers`, nameservers, `must not have more than ${MAX_NAMESERVERS} nameservers`));
   }
-  for (const [index, server] of nameservers.entries()) follow(errors, `${at}.nameservers[${index}]`, server, legacyIp);
+  for (const [index, server] of nameservers.entries())
+    follow(errors, `${at}.nameservers[${index}]`, server, (text) => legacyIp(text, release));
   if (searches.length > MAX_SEARCHES)
     errors.push(invalid(`${at}.searches`, searches, `must not have more than ${MAX_SEARCHES} search paths`));
   if (searches.join(' ').length > MAX_SEARCH_LENGTH) {

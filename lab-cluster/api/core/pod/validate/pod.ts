@@ -1,7 +1,7 @@
 // Validates pods and pod templates.
 // Models pkg/apis/core/validation ValidatePodCreate and ValidatePodTemplateSpec.
 import { type FieldError, forbidden, invalid } from '../../../shared/errors/field-errors.ts';
-import { type Release, BASE_RELEASE } from '../../../shared/releases/release.ts';
+import type { Release } from '../../../shared/releases/release.ts';
 import { type Errors, validateAnnotations, validateLabels } from '../../../shared/validation/common-rules.ts';
 import type { Container } from '../spec/container.ts';
 import type { PodTemplateSpec } from '../spec/pod-spec.ts';
@@ -54,7 +54,7 @@ export function validatePodTemplate(
   errors: Errors,
   at: string,
   template: PodTemplateSpec,
-  release = BASE_RELEASE,
+  release: Release,
   stored?: PodTemplateSpec,
 ): void {
   const { metadata, spec } = template;

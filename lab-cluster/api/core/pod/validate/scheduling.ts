@@ -4,7 +4,7 @@ import { duplicate, forbidden, invalid, notSupported, required } from '../../../
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName } from '../../../shared/names/names.ts';
 import type { Release } from '../../../shared/releases/release.ts';
 import type { LabelSelector } from '../../../shared/selectors/label-selector.ts';
-import { type Errors, follow, validateSelector } from '../../../shared/validation/common-rules.ts';
+import { type Errors, follow, validateSelector, validateTaintValue } from '../../../shared/validation/common-rules.ts';
 import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodAffinity, PodAffinityTerm } from '../spec/affinity.ts';
 import type { Toleration, TopologySpreadConstraint } from '../spec/pod-spec.ts';
 
@@ -27,8 +27,7 @@ export function validateTolerations(errors: Errors, at: string, tolerations: rea
       errors.push(invalid(`${here}.effect`, effect, "effect must be 'NoExecute' when `tolerationSeconds` is set"));
     }
     if (operator === 'Equal' || operator === '') {
-      const problems = labelValue(value);
-      if (problems.length > 0) errors.push(invalid(`${here}.operator`, value, problems.join(';')));
+      validateTaintValue(errors, `${here}.operator`, value);
     } else if (operator === 'Exists') {
       if (value !== '') errors.push(invalid(`${here}.operator`, value, "value must be empty when `operator` is 'Exists'"));
     } else {

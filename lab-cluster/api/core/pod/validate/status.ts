@@ -36,11 +36,13 @@ export function validatePodStatus(next: Pod, previous: Pod, release: Release): r
   validateClaimStatuses(errors, next, release);
   validateExtendedClaimStatus(errors, next);
   // An unchanged list was validated before.
-  if (status.podIPs !== previous.status.podIPs) validateAddresses(errors, 'PodIP', 'status.podIPs', status.podIPs ?? []);
+  if (status.podIPs !== previous.status.podIPs)
+    validateAddresses(errors, 'PodIP', status.podIPs ?? [], ipRule(previous.status.podIPs, release));
   const [first] = status.hostIPs ?? [];
   if (first !== undefined && first.ip !== status.hostIP)
     errors.push(invalid('status.hostIPs[0].ip', first.ip, 'must be equal to `hostIP`'));
-  if (status.hostIPs !== previous.status.hostIPs) validateAddresses(errors, 'HostIP', 'status.hostIPs', status.hostIPs ?? []);
+  if (status.hostIPs !== previous.status.hostIPs)
+    validateAddresses(errors, 'HostIP', status.hostIPs ?? [], ipRule(previous.status.hostIPs, release));
   for (const list of ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const)
     if (status[list]?.some(({ user }) => user !== undefined))
       validateUsers(errors, `status.${list}`, status[list], next.spec.os?.name ?? 'linux', release);
@@ -107,8 +109,17 @@ function compareStates(
   }
 }
 
-function validateAddresses(errors: Errors, type: string, at: string, addresses: readonly { readonly ip: string }[]): void {
-  for (const [index, { ip = '' }] of addresses.entries()) follow(errors, `${at}[${index}]`, ip, legacyIp);
+type Addresses = readonly { readonly ip: string }[];
+type IpRule = (text: string) => readonly string[];
+
+function ipRule(stored: Addresses | undefined, release: Release): IpRule {
+  const storedIps = stored?.map(({ ip }) => ip);
+  return (text) => legacyIp(text, release, storedIps);
+}
+
+function validateAddresses(errors: Errors, type: 'PodIP' | 'HostIP', addresses: Addresses, rule: IpRule): void {
+  const at = type === 'PodIP' ? 'status.podIPs' : 'status.hostIPs';
+  for (const [index, { ip = '' }] of addresses.entries()) follow(errors, `${at}[${index}]`, ip, rule);
   if (addresses.length < 2) return;
   const families = new Set(addresses.map(({ ip }) => parseIp(ip)?.family));
   if (families.size < 2 || addresses.length > 2)
