@@ -8,11 +8,13 @@ import { renderChart } from './render/render-chart.ts';
 import type { ChartOptions } from './render/render-types.ts';
 import { readUserValues, type UserValues } from './values/user-values.ts';
 import { ValuesError } from './values/values-file.ts';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 
 /** Without `chance`, random values and the time are those of a preview. */
 export function renderChartEntry(
   files: SourceFiles,
   entry: ChartEntry,
+  { minor } = BASE_RELEASE,
   chance: Pick<ChartOptions, 'random' | 'nowMs'> = { random: fixedRandom(), nowMs: PREVIEW_MS },
 ): Rendering {
   const loaded = loadChart(files, entry.folder);
@@ -29,7 +31,7 @@ export function renderChartEntry(
     };
   }
   const capabilities = {
-    kubeVersion: entry.kubeVersion?.replace(/^(?=\d)/, 'v') || DEFAULT_CAPABILITIES.kubeVersion,
+    kubeVersion: entry.kubeVersion?.replace(/^(?=\d)/, 'v') || `v${minor}.0`,
     apiVersions: [...DEFAULT_CAPABILITIES.apiVersions, ...entry.apiVersions],
   };
   const release = { name: entry.releaseName, namespace: entry.namespace };

@@ -36,17 +36,17 @@ export class SourceReader {
 
   render(source: Source, given: SourceFiles, options: RenderOptions = {}): RenderedSource {
     const { release = releaseNameOf(source), namespace = 'default', set, values, preparation, build, rewrite } = options;
-    const kubeVersion = `v${this.release.minor}.0`;
     const paths = new Set<string>();
     const files = remembering(given, paths);
     const common = { source, files, paths, namespace, check: this.#check, reader: this.#reader };
     if (source.type === 'overlay') {
       const built = loadKustomize().renderOverlay(files, source.path, {
         ...build,
-        renderChart: (own, entry) => loadHelm().renderChartEntry(own, { ...entry, kubeVersion: entry.kubeVersion || kubeVersion }),
+        renderChart: (own, entry) => loadHelm().renderChartEntry(own, entry, this.release),
       });
       return new CheckedSource({ ...common, rendering: rewrite?.(built) ?? built });
     }
+    const kubeVersion = `v${this.release.minor}.0`;
     const request = { chart: source.path, valueFiles: source.valueFiles, name: release, namespace, set, preparation };
     const { rendering, loaded } = loadHelm().previewChart(
       files,

@@ -17,7 +17,7 @@ export const kustomize = defineCommand({
     yield* ctx.print(
       yield* kustomized(ctx, args[0] ?? '.', {
         ...flags,
-        renderChart: (files, entry) => loadHelm().renderChartEntry(files, entry, chance),
+        renderChart: (files, entry) => loadHelm().renderChartEntry(files, entry, ctx.release, chance),
       }),
     );
   },

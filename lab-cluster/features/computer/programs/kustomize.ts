@@ -10,7 +10,7 @@ export function createKustomize(link: ComputerLink): Tool {
     folder: '/usr/local/bin',
     run: (process) =>
       loadKustomize().runKustomize(process, (files, entry) =>
-        loadHelm().renderChartEntry(files, entry, { random: process.system.rng, nowMs: link.dateMs }),
+        loadHelm().renderChartEntry(files, entry, link.release, { random: process.system.rng, nowMs: link.dateMs }),
       ),
   });
 }

@@ -29,7 +29,7 @@ export const lint = defineHelmCommand({
   },
   *run(ctx, { args, flags }) {
     const options = {
-      capabilities: capabilitiesOfFlags({ ...flags, 'api-versions': [] }),
+      capabilities: capabilitiesOfFlags({ ...flags, 'api-versions': [] }, ctx.kube.release),
       release: { name: 'test-release', namespace: ctx.kube.namespace },
       values: yield* valuesOfFlags(ctx, flags),
       random: ctx.process.system.rng,

@@ -15,6 +15,7 @@ import type { Capabilities, ChartDocument, ChartRendering } from '../../render/r
 import { checkExclusive } from './action-flags.ts';
 import { chartInput, chartOptions, nameAndChart, nameFlags, renderFlags } from './chart-command.ts';
 import { clientOf } from './connection.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
 
 const templateFlags = {
   'api-versions': { type: 'strings', short: 'a', help: 'More entries for .Capabilities.APIVersions.' },
@@ -53,7 +54,7 @@ helm template shop ./web --show-only templates/service.yaml`,
     checkExclusive(given, 'validate', 'dry-run');
     const options = yield* chartOptions(ctx, line);
     if (options.dryRun === 'none') fail(`invalid dry-run value ("${flags['dry-run']}"). Must be "server" or "client"`);
-    const capabilities = capabilitiesOfFlags(flags);
+    const capabilities = capabilitiesOfFlags(flags, ctx.kube.release);
     const [name, chart] = nameAndChart(ctx, args, flags, 'release-name');
     const input = yield* chartInput(ctx, chart, flags);
     const client = clientOf(ctx);
@@ -79,13 +80,13 @@ helm template shop ./web --show-only templates/service.yaml`,
   },
 });
 
-export function capabilitiesOfFlags({
-  'kube-version': typed,
-  'api-versions': more,
-}: Pick<Flags, 'kube-version' | 'api-versions'>): Capabilities {
+export function capabilitiesOfFlags(
+  { 'kube-version': typed, 'api-versions': more }: Pick<Flags, 'kube-version' | 'api-versions'>,
+  { minor }: Release,
+): Capabilities {
   if (typed !== '' && !/^\s*v?(0|[1-9]\d*)(\.\d+)+/.test(typed))
     fail(`invalid kube version '${typed}': could not parse ${JSON.stringify(typed)} as version`);
-  const kubeVersion = typed === '' ? DEFAULT_CAPABILITIES.kubeVersion : typed.replace(/^\s*v?/, 'v');
+  const kubeVersion = typed === '' ? `v${minor}.0` : typed.replace(/^\s*v?/, 'v');
   return { kubeVersion, apiVersions: [...DEFAULT_CAPABILITIES.apiVersions, ...more] };
 }
 
