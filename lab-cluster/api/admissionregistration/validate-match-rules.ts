@@ -9,6 +9,7 @@ const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
 const SCOPES = ['*', 'Cluster', 'Namespaced'];
 export const FAILURE_POLICIES = ['Fail', 'Ignore'];
 export const MATCH_POLICIES = ['Equivalent', 'Exact'];
+export const REINVOCATION_POLICIES = ['IfNeeded', 'Never'];
 const MAX_CONDITIONS = 64;
 
 export function validateRule(errors: Errors, at: string, rule: Rule): void {
@@ -58,14 +59,21 @@ function validateResources(errors: Errors, at: string, resources: readonly strin
 }
 
 export function validateMatchResources(errors: Errors, at: string, match: MatchResources): void {
+  if (match.matchPolicy !== undefined && !MATCH_POLICIES.includes(match.matchPolicy)) {
+    errors.push(notSupported(`${at}.matchPolicy`, match.matchPolicy, MATCH_POLICIES));
+  }
   validateSelector(errors, `${at}.namespaceSelector`, match.namespaceSelector);
   validateSelector(errors, `${at}.objectSelector`, match.objectSelector);
   for (const field of ['resourceRules', 'excludeResourceRules'] as const) {
     for (const [index, rule] of (match[field] ?? []).entries()) validateNamedRule(errors, `${at}.${field}[${index}]`, rule);
   }
-  if (match.matchPolicy !== undefined && !MATCH_POLICIES.includes(match.matchPolicy)) {
-    errors.push(notSupported(`${at}.matchPolicy`, match.matchPolicy, MATCH_POLICIES));
-  }
+}
+
+/** A deletion has no object to change. */
+export function validateMutatingOperations(errors: Errors, at: string, { resourceRules = [] }: MatchResources): void {
+  const supported = OPERATIONS.filter((operation) => operation !== 'DELETE');
+  for (const operation of resourceRules.flatMap(({ operations = [] }) => operations))
+    if (!supported.includes(operation)) errors.push(notSupported(`${at}.resourceRules.operations`, operation, supported));
 }
 
 function validateNamedRule(errors: Errors, at: string, rule: Rule): void {

@@ -13,7 +13,9 @@ import type { LabelSelector } from '../shared/selectors/label-selector.ts';
 import { type Errors, follow, validateSelector } from '../shared/validation/common-rules.ts';
 import { validateWebhookClient } from '../shared/validation/webhook-client.ts';
 import { completeRules, type MatchCondition, type Rule } from './match-rules.ts';
-import { FAILURE_POLICIES, MATCH_POLICIES, validateMatchConditions, validateRule } from './validate-match-rules.ts';
+import { FAILURE_POLICIES, MATCH_POLICIES, REINVOCATION_POLICIES, validateMatchConditions, validateRule } from './validate-match-rules.ts';
+import { withReservedNames } from './static-names.ts';
+import type { Release } from '../shared/releases/release.ts';
 
 export interface ClientConfig {
   readonly url?: string;
@@ -54,7 +56,7 @@ export const webhookConfiguration = {
   prepareForCreate: beginGeneration,
   prepareForUpdate: (next: Configuration, previous: Configuration) =>
     countGeneration(next, previous, !deepEqual(next.webhooks, previous.webhooks)),
-  validate: ({ webhooks = [] }: Configuration) => validateWebhooks(webhooks),
+  ...withReservedNames(validateWebhooks),
   columns: [
     nameColumn,
     integerColumn(
@@ -81,15 +83,14 @@ function completeWebhook(webhook: Webhook, mutates: boolean): void {
 
 const SIDE_EFFECTS = ['None', 'NoneOnDryRun'];
 const REVIEW_VERSIONS = ['v1', 'v1beta1'];
-const REINVOCATION_POLICIES = ['IfNeeded', 'Never'];
 const MAX_TIMEOUT_SECONDS = 30;
 
-function validateWebhooks(webhooks: readonly Webhook[]): readonly FieldError[] {
+function validateWebhooks({ webhooks = [] }: Configuration, release: Release): readonly FieldError[] {
   const errors: FieldError[] = [];
   const names = new Set<string>();
   for (const [index, webhook] of webhooks.entries()) {
     const at = `webhooks[${index}]`;
-    validateWebhook(errors, at, webhook);
+    validateWebhook(errors, at, webhook, release);
     validateReviewVersions(errors, `${at}.admissionReviewVersions`, webhook.admissionReviewVersions ?? []);
     const { name = '' } = webhook;
     if (name !== '' && names.has(name)) errors.push(duplicate(`${at}.name`, name));
@@ -98,7 +99,7 @@ function validateWebhooks(webhooks: readonly Webhook[]): readonly FieldError[] {
   return errors;
 }
 
-function validateWebhook(errors: Errors, at: string, webhook: Webhook): void {
+function validateWebhook(errors: Errors, at: string, webhook: Webhook, release: Release): void {
   const { failurePolicy, matchPolicy, sideEffects, timeoutSeconds, reinvocationPolicy } = webhook;
   validateFullName(errors, `${at}.name`, webhook.name ?? '');
   for (const [index, rule] of (webhook.rules ?? []).entries()) validateRule(errors, `${at}.rules[${index}]`, rule);
@@ -114,7 +115,7 @@ function validateWebhook(errors: Errors, at: string, webhook: Webhook): void {
   oneOf(errors, `${at}.reinvocationPolicy`, reinvocationPolicy, REINVOCATION_POLICIES);
   validateWebhookClient(errors, `${at}.clientConfig`, webhook.clientConfig ?? {});
   validateMatchConditions(errors, `${at}.matchConditions`, webhook.matchConditions ?? [], (text) =>
-    checkExpression(text, [BOOL], conditionScope(false)),
+    checkExpression(text, [BOOL], conditionScope(false, release)),
   );
 }
 

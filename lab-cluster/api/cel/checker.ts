@@ -2,7 +2,17 @@
 // Models cel-go's checker/checker.go.
 import { moreGeneral, Unifier } from './assignable.ts';
 import type { FunctionTable, Overload } from './overload.ts';
-import { type Call, type CelIssue, dottedName, type Expr, type Fold, type ListLiteral, type MapLiteral, type Select } from './syntax.ts';
+import {
+  type Call,
+  type CelIssue,
+  dottedName,
+  type Expr,
+  type Fold,
+  type ListLiteral,
+  type MapLiteral,
+  type Select,
+  type StructLiteral,
+} from './syntax.ts';
 import {
   BOOL,
   type CelType,
@@ -23,6 +33,8 @@ export interface Declarations {
   /** Variables and type names. Names can contain dots. */
   readonly names: ReadonlyMap<string, CelType>;
   readonly functions: FunctionTable;
+  /** Finds the type of an object initialiser, such as `Object{…}`. */
+  readonly structOf?: (name: string) => CelType | undefined;
 }
 
 /** The result of the checker. The maps use the nodes of the expression as keys. */
@@ -88,7 +100,7 @@ class Checker {
       case 'map':
         return this.#map(expr);
       case 'struct':
-        return this.#undeclared(expr.at, expr.name);
+        return this.#struct(expr);
       case 'fold':
         return this.#fold(expr);
     }
@@ -206,6 +218,19 @@ class Checker {
       values = this.#join(values, isOptional ? this.#unwrapped(value, type) : type);
     }
     return mapType(keys ?? this.#unifier.fresh(), values ?? this.#unifier.fresh());
+  }
+
+  #struct({ name, fields, at }: StructLiteral): CelType {
+    const struct = this.#declarations.structOf?.(name.replace(/^\./, ''));
+    if (struct === undefined) return this.#undeclared(at, name);
+    for (const field of fields) {
+      const whole = this.check(field.value);
+      const given = field.isOptional ? this.#unwrapped(field.value, whole) : whole;
+      const wanted = this.#structField(struct, field.name, field.at);
+      if (!this.#unifier.assign(wanted, given))
+        this.#report(field.at, `expected type of field '${field.name}' is '${typeText(wanted)}' but provided type is '${typeText(given)}'`);
+    }
+    return struct;
   }
 
   #unwrapped(value: Expr, type: CelType): CelType {

@@ -8,6 +8,9 @@ const PER_CHARACTER = 0.1;
 const PER_PATTERN_CHARACTER = 0.25;
 export const LIST_COST = 10;
 export const MAP_COST = 30;
+export const STRUCT_COST = 40;
+/** The limit for one expression. */
+export const PER_CALL_LIMIT = 1_000_000;
 
 export function characters(count: number): number {
   return Math.ceil(count * PER_CHARACTER);

@@ -1,6 +1,6 @@
 // The functions of CEL, and the variables of policies. Models apiserver/pkg/cel/environment and
-// pkg/admission/plugin/cel/compile.go, with the libraries that Kubernetes 1.34 allows in new expressions.
-import { type Checked, checkCel } from './checker.ts';
+// pkg/admission/plugin/cel/compile.go.
+import { type Checked, checkCel, type Declarations } from './checker.ts';
 import { ADDRESSES } from './functions/addresses.ts';
 import { AUTHORIZER_FUNCTIONS } from './functions/authorizer.ts';
 import { COLLECTIONS } from './functions/lists.ts';
@@ -11,12 +11,16 @@ import { STANDARD } from './functions/standard.ts';
 import { STRINGS } from './functions/strings.ts';
 import { TIME } from './functions/time.ts';
 import { literalIssues } from './literal-rules.ts';
-import { functionTable, type FunctionTable } from './overload.ts';
+import { functionTable, type Overload } from './overload.ts';
 import { parseCel } from './parser.ts';
 import { type Program, programOf } from './program.ts';
 import { NAMESPACE_TYPE, REQUEST_TYPE } from './request-types.ts';
 import { type Expr, issuesText } from './syntax.ts';
 import { type CelType, DYN, recordType, sameType, structType, TYPE_NAMES, typeType } from './types.ts';
+import { LIST_EXTENSIONS } from './functions/list-extensions.ts';
+import { MUTATION_FUNCTIONS, mutationType } from './functions/mutations.ts';
+import { LIST_MACROS, type Macros } from './macros.ts';
+import type { Release } from '../shared/releases/release.ts';
 
 /** The variables that an expression can use in addition to those of the request. */
 export interface CelScope {
@@ -29,16 +33,20 @@ export interface CelScope {
   readonly paramsType?: CelType;
   /** False for the type check that runs after a policy was stored: upstream does not declare this name there. */
   readonly requestResource?: boolean;
+  /** Allows `Object{…}`, `JSONPatch{…}` and `jsonpatch.escapeKey`. */
+  readonly isMutation?: boolean;
+  /** Limits a new expression to the libraries of this release. A stored one can use all. */
+  readonly release?: Release | undefined;
 }
 
 export type Compiled = { readonly program: Program; readonly type: CelType } | { readonly problem: string };
 
 /** The scope of match conditions. `params` says whether they can use params. */
-export function conditionScope(params: boolean): CelScope {
-  return { params, authorizer: true };
+export function conditionScope(params: boolean, release?: Release): CelScope {
+  return { params, authorizer: true, release };
 }
 
-const FUNCTIONS: FunctionTable = functionTable([
+const FUNCTIONS: readonly Overload[] = [
   ...OPERATORS,
   ...STANDARD,
   ...TIME,
@@ -48,7 +56,27 @@ const FUNCTIONS: FunctionTable = functionTable([
   ...ADDRESSES,
   ...NAMED_FORMATS,
   ...AUTHORIZER_FUNCTIONS,
-]);
+];
+
+interface Libraries extends Omit<Declarations, 'names'> {
+  readonly key: string;
+  readonly macros: Macros;
+}
+
+const libraries = new Map<string, Libraries>();
+
+function librariesOf({ release, isMutation = false }: Pick<CelScope, 'release' | 'isMutation'>): Libraries {
+  const hasLists = release?.has('CelListExtensions') ?? true;
+  const key = `${hasLists} ${isMutation}`;
+  const chosen = libraries.get(key) ?? {
+    key,
+    functions: functionTable([...FUNCTIONS, ...(hasLists ? LIST_EXTENSIONS : []), ...(isMutation ? MUTATION_FUNCTIONS : [])]),
+    macros: hasLists ? LIST_MACROS : {},
+    ...(isMutation && { structOf: mutationType }),
+  };
+  libraries.set(key, chosen);
+  return chosen;
+}
 
 const TYPES = Object.entries(TYPE_NAMES).map(([name, type]) => [name, typeType(type)] as const);
 const RESERVED = new Set(
@@ -84,7 +112,7 @@ function namesOf(scope: CelScope): ReadonlyMap<string, CelType> {
 export function compileExpression(expression: string, scope: CelScope): Compiled {
   if (scope.object !== undefined || scope.paramsType !== undefined) return compile(expression, scope);
   const variables = [...(scope.variables ?? [])].map(([name, type]) => `${name}:${plainTypeText(type)}`).join();
-  const key = `${scope.params} ${scope.authorizer} ${scope.requestResource} ${scope.variables === undefined ? '' : `{${variables}}`} ${expression}`;
+  const key = `${librariesOf(scope).key} ${scope.params} ${scope.authorizer} ${scope.requestResource} ${scope.variables === undefined ? '' : `{${variables}}`} ${expression}`;
   let compiled = programs.get(key);
   if (compiled === undefined) {
     compiled = compile(expression, scope);
@@ -95,18 +123,21 @@ export function compileExpression(expression: string, scope: CelScope): Compiled
 }
 
 function compile(expression: string, scope: CelScope): Compiled {
-  const read = readExpression(expression, namesOf(scope));
+  const read = readWith(librariesOf(scope), expression, namesOf(scope));
   return 'problem' in read ? read : { program: programOf(read.expr, read.checked).program, type: read.checked.type };
 }
 
-/** Parses and type-checks an expression that can use these variables. */
-export function readExpression(
-  expression: string,
-  variables: ReadonlyMap<string, CelType>,
-): { readonly expr: Expr; readonly checked: Checked } | { readonly problem: string } {
-  const parsed = parseCel(expression);
+type Read = { readonly expr: Expr; readonly checked: Checked } | { readonly problem: string };
+
+/** Parses and type-checks an expression that can use these variables. Pass the release for a new expression. */
+export function readExpression(expression: string, variables: ReadonlyMap<string, CelType>, release?: Release): Read {
+  return readWith(librariesOf({ release }), expression, variables);
+}
+
+function readWith(chosen: Libraries, expression: string, variables: ReadonlyMap<string, CelType>): Read {
+  const parsed = parseCel(expression, chosen.macros);
   if ('issues' in parsed) return { problem: issuesText(expression, parsed.issues) };
-  const checked = checkCel(parsed.expr, { names: new Map([...TYPES, ...variables]), functions: FUNCTIONS });
+  const checked = checkCel(parsed.expr, { names: new Map([...TYPES, ...variables]), ...chosen });
   const issues = checked.issues.length > 0 ? checked.issues : literalIssues(parsed.expr, checked);
   if (issues.length > 0) return { problem: issuesText(expression, issues) };
   return { expr: parsed.expr, checked };

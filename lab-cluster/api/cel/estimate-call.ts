@@ -1,6 +1,6 @@
 // The highest cost of one call, and the size of its result, from the sizes of its arguments.
 // Models cel-go's checker/cost.go and ext/sets.go, and apiserver/pkg/cel/library/cost.go.
-import { characters, patternCost, selectorCost } from './cost.ts';
+import { characters, LIST_COST, patternCost, selectorCost } from './cost.ts';
 import type { Overload } from './overload.ts';
 import type { Expr } from './syntax.ts';
 import { type CelType, sameType } from './types.ts';
@@ -115,7 +115,27 @@ function comparesSets(passes: number): Rule {
   return ([left, right]) => ({ cost: 1 + times(left.size.max, right.size.max) * passes });
 }
 
+function newList(count: number, costOfItem = 1): Estimate {
+  return { cost: Math.ceil(times(count, costOfItem)) + 1 + LIST_COST, size: { min: 0, max: count } };
+}
+
+function constantOr({ expr }: Operand, otherwise: number): number {
+  return expr.kind === 'literal' && typeof expr.value === 'bigint' ? Math.max(Number(expr.value), 0) : otherwise;
+}
+
+/** Upstream also takes the number of pairs as the size of the result. */
+const comparesPairs: Rule = (inputs, { args }) => {
+  const { max } = inputs.at(-1)?.size ?? UNKNOWN;
+  const item = args.at(-1)?.params[0]?.kind;
+  return newList(times(max, max), item === 'string' || item === 'bytes' ? 2.1 : 2);
+};
+
 const BY_NAMES: Readonly<Record<string, Rule>> = {
+  slice: ([list, start, end]) => newList(Math.max(constantOr(end, list.size.max) - constantOr(start, 0), 0)),
+  flatten: ([list, depth], { args }) => newList(list.size.max, args.length === 1 ? 1 : constantOr(depth, UNKNOWN.max)),
+  reverse: ([list]) => newList(list.size.max),
+  'lists.range': ([count]) => newList(constantOr(count, UNKNOWN.max)),
+  'distinct sort @sortByAssociatedKeys': comparesPairs,
   '_&&_ _||_': () => ({ cost: 0 }),
   '_==_': equals,
   '_!=_': compares,

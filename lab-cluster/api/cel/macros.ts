@@ -30,10 +30,11 @@ const UNUSED = '#unused';
 type Expansion = Expr | MacroError | undefined;
 
 /** Undefined if the call is not a macro. */
-export function expandMacro(call: MacroCall): Expansion {
+export function expandMacro(call: MacroCall, more: Macros): Expansion {
   const { name, target, args, at } = call;
   if (target === undefined) return name === 'has' && args.length === 1 ? has(args[0] as Expr, at) : undefined;
-  const make = RECEIVER_MACROS[`${name}/${args.length}`];
+  const key = `${name}/${args.length}`;
+  const make = RECEIVER_MACROS[key] ?? more[key];
   if (make !== undefined) return make(new Builder(at), target, args);
   return undefined;
 }
@@ -189,7 +190,21 @@ function optionalMap(name: string, wrap: (make: Builder, inner: Expr) => Expr): 
   };
 }
 
-const RECEIVER_MACROS: Readonly<Record<string, Macro>> = {
+const sortBy: Macro = (make, target, args) => {
+  if (target.kind === 'literal' || target.kind === 'map' || target.kind === 'struct')
+    return new MacroError(target.at, 'sortBy can only be applied to a list, identifier, comprehension, call or select expression');
+  const input = '@input';
+  const keys = collect(1)(make, make.ident(input), args);
+  if (keys === undefined || keys instanceof MacroError) return keys;
+  return make.bind(input, target, { kind: 'call', name: '@sortByAssociatedKeys', target: make.ident(input), args: [keys], at: make.at });
+};
+
+/** By name and number of arguments. */
+export type Macros = Readonly<Record<string, Macro>>;
+
+export const LIST_MACROS: Macros = { 'sortBy/2': sortBy };
+
+const RECEIVER_MACROS: Macros = {
   'all/2': quantifier(1, all),
   'exists/2': quantifier(1, exists),
   'exists_one/2': quantifier(1, existsOne),

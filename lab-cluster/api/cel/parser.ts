@@ -2,16 +2,17 @@
 // Simplified: parsing stops at the first syntax error.
 import { type Token, tokenize } from './lexer.ts';
 import { bytesLiteral, intLiteral, stringLiteral, uintLiteral } from './literals.ts';
-import { expandMacro, MacroError } from './macros.ts';
-import { type CelIssue, type Expr, isDeeperThan, type ListItem, type MapEntry } from './syntax.ts';
+import { expandMacro, MacroError, type Macros } from './macros.ts';
+import { type CelIssue, type Expr, isDeeperThan, type ListItem, type MapEntry, type StructField } from './syntax.ts';
 import { BOOL, BYTES, type CelType, DOUBLE, INT, NULL, STRING, UINT } from './types.ts';
 import { CelUint, type Value } from './values.ts';
 
 type Parsed = { readonly expr: Expr } | { readonly issues: readonly CelIssue[] };
 
-export function parseCel(source: string): Parsed {
+/** `macros` are those of optional libraries. */
+export function parseCel(source: string, macros: Macros = {}): Parsed {
   const { tokens, issues } = tokenize(source);
-  const parser = new Parser(tokens, issues);
+  const parser = new Parser(tokens, issues, macros);
   const expr = parser.whole();
   return expr === undefined || parser.issues.length > 0 ? { issues: parser.issues } : { expr };
 }
@@ -42,11 +43,13 @@ class GrammarStop extends Error {}
 class Parser {
   readonly issues: CelIssue[];
   readonly #tokens: readonly Token[];
+  readonly #macros: Macros;
   #next = 0;
   #depth = 0;
   readonly #chained: Record<Chain, number> = { relation: 0, calc: 0, member: 0 };
 
-  constructor(tokens: readonly Token[], issues: readonly CelIssue[]) {
+  constructor(tokens: readonly Token[], issues: readonly CelIssue[], macros: Macros) {
+    this.#macros = macros;
     this.#tokens = tokens;
     this.issues = [...issues];
   }
@@ -205,7 +208,7 @@ class Parser {
   }
 
   #call(name: string, target: Expr | undefined, args: readonly Expr[], at: number): Expr {
-    const expanded = expandMacro({ name, target, args, at });
+    const expanded = expandMacro({ name, target, args, at }, this.#macros);
     if (expanded instanceof MacroError) this.#report(expanded.at, expanded.message);
     else if (expanded !== undefined) return expanded;
     return { kind: 'call', name, target, args, at };
@@ -275,19 +278,21 @@ class Parser {
     if (!this.#isNext('{', ahead)) return undefined;
     this.#next += ahead;
     const { at } = this.#take();
-    const values: Expr[] = [];
+    const fields: StructField[] = [];
     while (!this.#isNext('}')) {
-      this.#takeIf('?');
+      const isOptional = this.#takeIf('?') !== undefined;
       const field = this.#take();
       if (field.kind !== 'identifier' && field.kind !== 'escaped') {
         this.#fail(field, `extraneous input '${field.text}' expecting {'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}`);
       }
+      if (field.kind === 'escaped') this.#report(field.at, "unsupported syntax: '`'");
+      const colon = this.#peek();
       this.#close(':');
-      values.push(this.#expr());
+      fields.push({ name: field.text, value: this.#expr(), isOptional, at: colon.at });
       if (this.#takeIf(',') === undefined) break;
     }
     this.#close('}');
-    return { kind: 'struct', name, values, at };
+    return { kind: 'struct', name, fields, at };
   }
 
   #list(): Expr {

@@ -8,7 +8,7 @@ interface PolicyNames {
   readonly variables?: readonly { readonly name?: string; readonly expression?: string }[];
 }
 
-interface Known extends Pick<CelScope, 'object' | 'paramsType' | 'requestResource'> {
+interface Known extends Pick<CelScope, 'object' | 'paramsType' | 'requestResource' | 'release'> {
   /** Index of a variable. Only the variables before it are in the scope. */
   readonly before?: number;
 }

@@ -1,14 +1,14 @@
 // Compiles a checked expression to a function that evaluates it and counts the cost. Models cel-go's interpreter.
 import type { Checked } from './checker.ts';
-import { LIST_COST, MAP_COST } from './cost.ts';
+import { LIST_COST, MAP_COST, STRUCT_COST } from './cost.ts';
 import { elementAt, isKey, isPresent, optionalElement, roundsOf } from './elements.ts';
 import { noSuchOperator } from './functions/operators.ts';
 import { ACCUMULATOR } from './macros.ts';
 import { accepts, type Overload } from './overload.ts';
 import { goRegex } from './regex.ts';
-import { type Call, type Expr, type Fold, type ListLiteral, type MapLiteral, partsOf, type Select } from './syntax.ts';
-import { TYPE_NAMES } from './types.ts';
-import { CelError, CelOptional, CelTypeValue, KeyedMap, keyName, NONE, typeNameOf, type Value } from './values.ts';
+import { type Call, type Expr, type Fold, type ListLiteral, type MapEntry, partsOf, type Select, type StructLiteral } from './syntax.ts';
+import { STRING, TYPE_NAMES } from './types.ts';
+import { CelError, CelOptional, CelStruct, CelTypeValue, KeyedMap, keyName, NONE, typeNameOf, type Value } from './values.ts';
 
 /** One evaluation: its variables, and the cost so far. */
 interface Run {
@@ -27,7 +27,7 @@ export interface Outcome {
 
 export type Program = (variables: (name: string) => Value | undefined, limit: number) => Outcome;
 
-const OVER_LIMIT = new CelError('operation cancelled: actual cost limit exceeded', true);
+export const OVER_LIMIT = new CelError('operation cancelled: actual cost limit exceeded', true);
 /** With a constant argument, these functions are evaluated at compile time and cost nothing. */
 const CONVERSIONS = new Set(['bool', 'bytes', 'double', 'duration', 'int', 'string', 'timestamp', 'uint']);
 const NO_OVERLOAD = new CelError('no such overload');
@@ -74,9 +74,9 @@ class Compiler {
       case 'list':
         return this.#list(expr);
       case 'map':
-        return this.#map(expr);
+        return this.#entries(expr.entries, isConstant(expr) ? 0 : MAP_COST, () => new KeyedMap());
       case 'struct':
-        return () => NO_OVERLOAD;
+        return this.#struct(expr);
       case 'fold':
         return expr.accumulator === ACCUMULATOR ? this.#fold(expr) : this.#bind(expr);
     }
@@ -284,11 +284,17 @@ class Compiler {
     };
   }
 
-  #map(expr: MapLiteral): Step {
-    const steps = expr.entries.map(({ key, value, isOptional }) => ({ key: this.compile(key), value: this.compile(value), isOptional }));
-    const cost = isConstant(expr) ? 0 : MAP_COST;
+  #struct({ name, fields }: StructLiteral): Step {
+    const entries = fields.map(
+      (field): MapEntry => ({ ...field, key: { kind: 'literal', value: field.name, type: STRING, at: field.at } }),
+    );
+    return this.#entries(entries, STRUCT_COST, () => new CelStruct(name.replace(/^\./, '')));
+  }
+
+  #entries(entries: readonly MapEntry[], cost: number, create: () => KeyedMap): Step {
+    const steps = entries.map(({ key, value, isOptional }) => ({ key: this.compile(key), value: this.compile(value), isOptional }));
     return (run) => {
-      const map = new KeyedMap();
+      const map = create();
       for (const { key, value, isOptional } of steps) {
         const name = key(run);
         if (name instanceof CelError) return name;

@@ -57,7 +57,11 @@ export interface MapLiteral extends Placed {
 export interface StructLiteral extends Placed {
   readonly kind: 'struct';
   readonly name: string;
-  readonly values: readonly Expr[];
+  readonly fields: readonly StructField[];
+}
+
+export interface StructField extends ListItem, Placed {
+  readonly name: string;
 }
 
 /** The loop to which macros are expanded. It carries a value from step to step. */
@@ -93,7 +97,7 @@ export function partsOf(expr: Expr): readonly Expr[] {
     case 'map':
       return expr.entries.flatMap(({ key, value }) => [key, value]);
     case 'struct':
-      return expr.values;
+      return expr.fields.map(({ value }) => value);
     case 'fold':
       return [expr.range, expr.start, expr.condition, expr.step, expr.result];
   }

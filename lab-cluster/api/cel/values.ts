@@ -172,6 +172,16 @@ export class KeyedMap extends CelMap {
   }
 }
 
+/** The value of an object initialiser. */
+export class CelStruct extends KeyedMap {
+  readonly typeName: string;
+
+  constructor(typeName: string) {
+    super();
+    this.typeName = typeName;
+  }
+}
+
 /** A text that is the same for equal keys: 1, 1u and 1.0 are one key. */
 function keyText(key: Value): string {
   if (typeof key === 'string') return `s${key}`;
@@ -208,7 +218,7 @@ export function typeNameOf(value: Value): string {
   }
   if (value === null) return 'null_type';
   if (isList(value)) return 'list';
-  if (value instanceof CelMap) return 'map';
+  if (value instanceof CelMap) return value instanceof CelStruct ? value.typeName : 'map';
   if (value instanceof Uint8Array) return 'bytes';
   if (value instanceof CelUint) return 'uint';
   if (value instanceof CelTimestamp) return 'google.protobuf.Timestamp';

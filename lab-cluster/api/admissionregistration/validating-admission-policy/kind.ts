@@ -1,10 +1,11 @@
 // ValidatingAdmissionPolicy: a user's rules in CEL, which the API server checks requests against.
 import { defineKind, type Kind } from '../../kind.ts';
-import { ageColumn, column, integerColumn, nameColumn } from '../../shared/columns.ts';
+import { ageColumn, integerColumn, nameColumn } from '../../shared/columns.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { beginGeneration, countGeneration, keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import { writable } from '../../shared/object/writable.ts';
-import { completeMatch } from '../match-rules.ts';
+import { completePolicy, paramKindColumn } from '../policies.ts';
+import { withReservedNames } from '../static-names.ts';
 import type { ValidatingAdmissionPolicy } from './types.ts';
 import { validatePolicy, validatePolicyStatus } from './validate.ts';
 
@@ -19,11 +20,7 @@ export const validatingAdmissionPolicies: Kind<ValidatingAdmissionPolicy> = defi
   namespaced: false,
   unconditionalUpdate: false,
   subresources: ['status'],
-  setDefaults: (policy) => {
-    const spec = writable((policy.spec ??= {}));
-    spec.failurePolicy ??= 'Fail';
-    if (spec.matchConstraints !== undefined) completeMatch(spec.matchConstraints);
-  },
+  setDefaults: completePolicy,
   prepareForCreate: (policy) => {
     beginGeneration(policy);
     writable(policy).status = {};
@@ -36,14 +33,12 @@ export const validatingAdmissionPolicies: Kind<ValidatingAdmissionPolicy> = defi
     keepSpec(next, previous);
     keepMetadata(next, previous);
   },
-  validate: validatePolicy,
+  ...withReservedNames(validatePolicy),
   validateStatusUpdate: validatePolicyStatus,
   columns: [
     nameColumn,
     integerColumn('Validations', 'The number of its rules.', ({ spec }) => spec.validations?.length ?? 0),
-    column('ParamKind', 'The kind of the objects with its parameters.', ({ spec }) =>
-      spec.paramKind === undefined ? '<unset>' : `${spec.paramKind.apiVersion ?? ''}/${spec.paramKind.kind ?? ''}`,
-    ),
+    paramKindColumn,
     ageColumn,
   ],
 });

@@ -1,6 +1,6 @@
 // The fields of a ValidatingAdmissionPolicy.
 import type { Condition, KubeObject } from '../../shared/object/object.ts';
-import type { MatchCondition, MatchResources } from '../match-rules.ts';
+import type { SharedPolicySpec } from '../policies.ts';
 
 export interface Validation {
   readonly expression: string;
@@ -9,14 +9,9 @@ export interface Validation {
   readonly reason?: string;
 }
 
-export interface PolicySpec {
-  readonly paramKind?: { readonly apiVersion?: string; readonly kind?: string };
-  readonly matchConstraints?: MatchResources;
+export interface PolicySpec extends SharedPolicySpec {
   readonly validations?: readonly Validation[];
-  readonly failurePolicy?: string;
   readonly auditAnnotations?: readonly { readonly key: string; readonly valueExpression: string }[];
-  readonly matchConditions?: readonly MatchCondition[];
-  readonly variables?: readonly { readonly name: string; readonly expression: string }[];
 }
 
 export interface ValidatingAdmissionPolicy extends KubeObject {

@@ -1,41 +1,30 @@
 // Validates policies: the rules that select requests must be complete, and every expression must compile.
 // Models pkg/apis/admissionregistration/validation ValidateValidatingAdmissionPolicy.
-import { type CelScope, checkExpression, conditionScope, isCelIdentifier } from '../../cel/environment.ts';
+import type { CelScope } from '../../cel/environment.ts';
 import { policyScope } from '../../cel/policy-scope.ts';
-import { BOOL, type CelType, NULL, STRING } from '../../cel/types.ts';
+import { BOOL, NULL, STRING } from '../../cel/types.ts';
 import { type FieldError, duplicate, invalid, notSupported, required } from '../../shared/errors/field-errors.ts';
-import { dns1035Label, dns1123Subdomain, qualifiedName } from '../../shared/names/names.ts';
+import { qualifiedName } from '../../shared/names/names.ts';
 import { validateConditions } from '../../shared/object/validate-conditions.ts';
 import { type Errors, follow } from '../../shared/validation/common-rules.ts';
-import { FAILURE_POLICIES, validateMatchConditions, validateMatchResources } from '../validate-match-rules.ts';
+import type { Release } from '../../shared/releases/release.ts';
+import { validateConditionsAndVariables, validateConstraints, validateExpression } from '../policies.ts';
 import type { PolicySpec, ValidatingAdmissionPolicy, Validation } from './types.ts';
 
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge'];
 const MAX_ANNOTATIONS = 20;
 
-export function validatePolicy({ metadata, spec }: ValidatingAdmissionPolicy): readonly FieldError[] {
+export function validatePolicy({ metadata, spec }: ValidatingAdmissionPolicy, release: Release): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const { failurePolicy, paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
-  if (failurePolicy === undefined) errors.push(required('spec.failurePolicy'));
-  else if (!FAILURE_POLICIES.includes(failurePolicy)) errors.push(notSupported('spec.failurePolicy', failurePolicy, FAILURE_POLICIES));
-  if (paramKind !== undefined) validateParamKind(errors, 'spec.paramKind', paramKind);
-  if (matchConstraints === undefined) errors.push(required('spec.matchConstraints'));
-  else {
-    validateMatchResources(errors, 'spec.matchConstraints', matchConstraints);
-    if ((matchConstraints.resourceRules ?? []).length === 0) errors.push(required('spec.matchConstraints.resourceRules'));
-  }
-  validateMatchConditions(errors, 'spec.matchConditions', spec.matchConditions ?? [], (text) =>
-    checkExpression(text, [BOOL], conditionScope(paramKind !== undefined)),
-  );
-  for (const [index, variable] of (spec.variables ?? []).entries()) {
-    validateVariable(errors, `spec.variables[${index}]`, variable, policyScope(spec, { before: index }));
-  }
+  const { validations = [], auditAnnotations = [] } = spec;
+  validateConstraints(errors, spec);
+  validateConditionsAndVariables(errors, spec, release);
   if (validations.length === 0 && auditAnnotations.length === 0) {
     const rule = 'validations or auditAnnotations must contain at least one item';
     errors.push(required('spec.validations', rule), required('spec.auditAnnotations', rule));
     return errors;
   }
-  const scope = policyScope(spec);
+  const scope = policyScope(spec, { release });
   for (const [index, validation] of validations.entries()) validateValidation(errors, `spec.validations[${index}]`, validation, scope);
   validateAnnotations(errors, 'spec.auditAnnotations', metadata.name ?? '', auditAnnotations, scope);
   return errors;
@@ -53,48 +42,6 @@ export function validatePolicyStatus({ status }: ValidatingAdmissionPolicy): rea
   return errors;
 }
 
-function validateParamKind(errors: Errors, at: string, { apiVersion = '', kind = '' }: NonNullable<PolicySpec['paramKind']>): void {
-  if (apiVersion === '') errors.push(required(`${at}.apiVersion`));
-  else if (apiVersion.split('/').length > 2) {
-    errors.push(invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
-  } else {
-    const [first = '', second] = apiVersion.split('/');
-    const [group, version] = second === undefined ? ['', first] : [first, second];
-    const groupProblems = group === '' ? [] : dns1123Subdomain(group);
-    if (groupProblems.length > 0) errors.push(invalid(`${at}.apiVersion`, group, groupProblems.join(',')));
-    const versionProblems = version === '' ? ['version must be specified'] : dns1035Label(version);
-    if (versionProblems.length > 0)
-      errors.push(invalid(`${at}.apiVersion`, version === '' ? apiVersion : version, versionProblems.join(',')));
-  }
-  if (kind === '') errors.push(required(`${at}.kind`));
-  else {
-    const problems = dns1035Label(kind.toLowerCase());
-    if (problems.length > 0) {
-      errors.push(invalid(`${at}.kind`, kind, `may have mixed case, but should otherwise match: ${problems.join(',')}`));
-    }
-  }
-}
-
-function validateVariable(
-  errors: Errors,
-  at: string,
-  { name = '', expression = '' }: { readonly name?: string; readonly expression?: string },
-  scope: CelScope,
-): void {
-  if (name.trim() === '') errors.push(required(`${at}.name`, 'name is not specified'));
-  else if (!isCelIdentifier(name)) errors.push(invalid(`${at}.name`, name, 'name is not a valid CEL identifier'));
-  validateExpression(errors, `${at}.expression`, expression, [], scope);
-}
-
-function validateExpression(errors: Errors, at: string, expression: string, types: readonly CelType[], scope: CelScope): void {
-  if (expression.trim() === '') {
-    errors.push(required(at, 'expression is not specified'));
-    return;
-  }
-  const why = checkExpression(expression, types, scope);
-  if (why !== undefined) errors.push(invalid(at, expression, why));
-}
-
 function validateValidation(
   errors: Errors,
   at: string,
@@ -107,8 +54,8 @@ function validateValidation(
       errors.push(invalid(`${at}.messageExpression`, messageExpression, 'must be non-empty if specified'));
     } else validateExpression(errors, `${at}.messageExpression`, messageExpression, [STRING], { ...scope, authorizer: false });
   }
-  if (message !== '' && message.trim() === '') errors.push(invalid(`${at}.message`, message, 'message must be non-empty if specified'));
-  else if (message.trim().includes('\n')) errors.push(invalid(`${at}.message`, message, 'message must not contain line breaks'));
+  if (message !== '' && message.trim() === '') errors.push(invalid(`${at}.message`, message, 'must be non-empty if specified'));
+  else if (message.trim().includes('\n')) errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
   // The field's description demands a message for an expression with line breaks, but the server never checks that.
   if (reason !== undefined && !REASONS.includes(reason)) errors.push(notSupported(`${at}.reason`, reason, REASONS));
 }

@@ -16,7 +16,7 @@ import {
 } from '../values.ts';
 import { evaluatedByProgram, OPERATORS } from './operators.ts';
 
-const ORDERED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
+export const ORDERED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
 const SUMMED: Readonly<Record<string, Value>> = { int: 0n, uint: new CelUint(0n), double: 0, duration: new CelDuration(0n) };
 
 type List = readonly Value[];

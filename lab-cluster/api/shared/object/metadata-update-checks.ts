@@ -19,6 +19,7 @@ const CHECKS = new Map<string, readonly MetadataCheck[]>([
   ...listed('endpointslices limitranges flowschemas prioritylevelconfigurations', ['create']),
   ...listed('validatingwebhookconfigurations mutatingwebhookconfigurations', ['generic create']),
   ...listed('validatingadmissionpolicies validatingadmissionpolicybindings', ['generic create']),
+  ...listed('mutatingadmissionpolicies mutatingadmissionpolicybindings', ['generic create']),
   ...listed('runtimeclasses', ['generic create', 'generic update']),
   ...listed('apiservices', ['generic update', 'generic create']),
   ...listed('leases customresourcedefinitions', ['generic update']),

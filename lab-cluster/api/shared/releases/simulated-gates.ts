@@ -17,6 +17,10 @@ export const SIMULATED_GATES = [
   'VolumeLimitScaling',
   'StrictIPCIDRValidation',
   // admission and rights
+  'ClusterTrustBundle',
+  'PodCertificateRequest',
+  'StorageVersionMigrator',
+  'ManifestBasedAdmissionControlConfig',
   'MutatingAdmissionPolicy',
   // pods and nodes
   'ChangeContainerStatusOnKubeletRestart',

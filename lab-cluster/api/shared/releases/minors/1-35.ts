@@ -49,6 +49,7 @@ export const minor35 = defineMinor({
     'BadDeleteOptionsAre400',
     'CustomNameFormats', // CRDs enforce k8s-short-name and k8s-long-name.
     'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
+    'CelListExtensions', // new expressions may use sort(), slice() and more, one release after stored ones
     // pods and nodes
     'ContainerEventsOmitName', // `Container created`, `Container started`
     'ContainersInheritPodLimits', // Simplified: upstream has it in 1.34, too.

@@ -56,6 +56,7 @@ export const minor36 = defineMinor({
     'NodeArchitectureInTable',
     'DefaultIngressClassInTable',
     'CustomNumberFormats', // CRDs enforce the ranges of int32, int64 and float.
+    'ReservedStaticNames', // a warning for policies and webhook configurations named *.static.k8s.io
     // pods and nodes
     'ClaimStatusErrorNamesClaim',
     'InitContainerResizePolicyChecked',

@@ -1,5 +1,5 @@
 // The objects that a binding gives its policy as parameters. Models apiserver/pkg/admission/plugin/policy/generic CollectParams.
-import type { ParamRef } from '../../../../api/admissionregistration/validating-admission-policy-binding/kind.ts';
+import type { ParamRef } from '../../../../api/admissionregistration/bindings.ts';
 import type { PolicySpec } from '../../../../api/admissionregistration/validating-admission-policy/types.ts';
 import { readAs } from '../../../../api/custom/versions.ts';
 import type { KubeObject } from '../../../../api/shared/object/object.ts';

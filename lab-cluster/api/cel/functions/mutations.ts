@@ -1,0 +1,16 @@
+// The types and the function that only the mutations of a policy can use. Models apiserver/pkg/cel/mutation and library/jsonpatch.go.
+import { traverses } from '../cost.ts';
+import { overload, type Overload } from '../overload.ts';
+import { type CelType, DYN, recordType, STRING, structType } from '../types.ts';
+
+export const JSON_PATCH: CelType = recordType('JSONPatch', { op: STRING, path: STRING, from: STRING, value: DYN });
+
+export const MUTATION_FUNCTIONS: readonly Overload[] = [
+  overload('jsonpatch.escapeKey(string): string', (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'), traverses(0)),
+];
+
+/** `Object` and its parts accept any field, because one policy can match many kinds. */
+export function mutationType(name: string): CelType | undefined {
+  if (name === JSON_PATCH.name) return JSON_PATCH;
+  return /^Object(?:\.|$)/.test(name) ? structType(name, () => DYN) : undefined;
+}
