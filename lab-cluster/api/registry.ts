@@ -1,4 +1,6 @@
 // Lists every kind that the API server knows. A new kind needs its file, <group>/<kind>/kind.ts, and one line here; tests say what else is missing.
+import { mutatingAdmissionPolicyBindings } from './admissionregistration/mutating-admission-policy-binding/kind.ts';
+import { mutatingAdmissionPolicies } from './admissionregistration/mutating-admission-policy/kind.ts';
 import { mutatingWebhookConfigurations } from './admissionregistration/mutating-webhook-configuration/kind.ts';
 import { validatingAdmissionPolicyBindings } from './admissionregistration/validating-admission-policy-binding/kind.ts';
 import { validatingAdmissionPolicies } from './admissionregistration/validating-admission-policy/kind.ts';
@@ -21,6 +23,8 @@ import { horizontalPodAutoscalers } from './autoscaling/horizontal-pod-autoscale
 import { cronJobs } from './batch/cron-job/kind.ts';
 import { jobs } from './batch/job/kind.ts';
 import { certificateSigningRequests } from './certificates/certificate-signing-request/kind.ts';
+import { clusterTrustBundles } from './certificates/cluster-trust-bundle/kind.ts';
+import { podCertificateRequests } from './certificates/pod-certificate-request/kind.ts';
 import { leases } from './coordination/lease/kind.ts';
 import { bindings } from './core/binding/kind.ts';
 import { componentStatuses } from './core/component-status/kind.ts';
@@ -64,6 +68,7 @@ import { csiStorageCapacities } from './storage/csi-storage-capacity/kind.ts';
 import { storageClasses } from './storage/storage-class/kind.ts';
 import { volumeAttachments } from './storage/volume-attachment/kind.ts';
 import { volumeAttributesClasses } from './storage/volume-attributes-class/kind.ts';
+import { storageVersionMigrations } from './storagemigration/storage-version-migration/kind.ts';
 
 export const kinds: readonly Kind[] = [
   bindings,
@@ -93,11 +98,16 @@ export const kinds: readonly Kind[] = [
   podDisruptionBudgets,
   runtimeClasses,
   priorityClasses,
+  mutatingAdmissionPolicies,
+  mutatingAdmissionPolicyBindings,
   mutatingWebhookConfigurations,
   validatingAdmissionPolicies,
   validatingAdmissionPolicyBindings,
   validatingWebhookConfigurations,
   certificateSigningRequests,
+  clusterTrustBundles,
+  podCertificateRequests,
+  storageVersionMigrations,
   endpointSlices,
   clusterRoleBindings,
   clusterRoles,

@@ -2,11 +2,11 @@
 // `write/steps.ts`.
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
-import type { ApiRequest, UserInfo } from '../../api/shared/requests/request.ts';
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
 import type { Context } from '../../base/sim/sim.ts';
 import type { Arrival, AuditRecord } from './audit/audit-record.ts';
 import { ANONYMOUS, authenticate, type TokenNotes } from './authn/authenticate.ts';
-import { impersonate } from './authn/impersonate.ts';
+import { type Acting, impersonate } from './authn/impersonate.ts';
 import { accessOf } from './authz/access.ts';
 import { allowedText, forbiddenFor } from './authz/authorize.ts';
 import type { Call } from './call.ts';
@@ -40,7 +40,7 @@ const requestStages: readonly RequestStage[] = [
       call.detail.user = user.value.name;
       call.detail.pod = user.value.extra?.['authentication.kubernetes.io/pod-name']?.[0] ?? '';
       if (call.audit !== undefined) server.auditor.logReceived(call.audit, call);
-      const acting = impersonate(call.request, user.value, server.authorizers);
+      const acting = impersonate(call, server.authorizers);
       return acting === undefined ? user.value.name : actAs(call, acting);
     },
   },
@@ -55,13 +55,17 @@ const requestStages: readonly RequestStage[] = [
 ];
 
 /** Replaces the user of the request by the one that it impersonates. */
-function actAs(call: Call, acting: Result<UserInfo>): string | Status {
+function actAs(call: Call, acting: Result<Acting>): string | Status {
   if (!acting.ok) return acting.status;
   const { name } = call.user;
-  if (call.audit !== undefined) call.audit.impersonator = call.user;
-  call.user = acting.value;
-  call.detail.user = acting.value.name;
-  return `${name}, acting as ${acting.value.name}`;
+  const { user, constraint } = acting.value;
+  if (call.audit !== undefined) {
+    call.audit.impersonator = call.user;
+    call.audit.impersonationConstraint = constraint;
+  }
+  call.user = user;
+  call.detail.user = user.name;
+  return `${name}, acting as ${user.name}`;
 }
 
 /** Receives remarks about the user's token, for the client and the audit log. */

@@ -2,7 +2,7 @@
 import { ISSUER } from '../../api/core/service-account/token.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import { NO_SETTINGS, type PodSecuritySettings } from './admission/pod-security/configuration.ts';
-import type { AdmissionPlugin } from './admission/plugin.ts';
+import type { AdmissionEnv, AdmissionPlugin } from './admission/plugin.ts';
 import { admissionPlugins } from './admission/registry.ts';
 import type { AuditBackend } from './audit/audit-record.ts';
 import type { EncryptionRule } from './storage/encryption.ts';
@@ -13,6 +13,7 @@ export interface ServerSettings {
   readonly admissionPlugins: readonly AdmissionPlugin[];
   readonly webhookTypes: readonly HookType[];
   readonly podSecurity: PodSecuritySettings;
+  readonly staticPolicies?: AdmissionEnv['staticPolicies'];
   /** Modes other than Node, RBAC and AlwaysAllow allow nothing. */
   readonly authorizationModes: readonly string[];
   readonly allowsAnonymous: boolean;

@@ -112,7 +112,7 @@ export function startApiServer(sim: Sim, options: ApiServerOptions): Server {
     settings,
     release: cache.release,
     imageTag: options.release,
-    plugins: new PluginChain(settings.admissionPlugins),
+    plugins: new PluginChain(settings.admissionPlugins, cache.release),
     metrics,
     auditor: new Auditor(audit, sim.clock, sim.child('audit').rng, settings.audit),
     frozenAuditor: new Auditor(audit, sim.clock, sim.child('frozen audit').rng),

@@ -1,6 +1,6 @@
 // PodCertificateRequest: a kubelet asks a signer for a certificate that a pod mounts.
 import { defineKind, type Kind } from '../../kind.ts';
-import { column, labelsText, nameColumn, wideColumn } from '../../shared/columns.ts';
+import { column, joinLabels, nameColumn, wideColumn } from '../../shared/columns.ts';
 import type { FieldError } from '../../shared/errors/field-errors.ts';
 import { keepMetadata, keepSpec, keepStatus } from '../../shared/object/generation-and-status.ts';
 import { immutable } from '../../shared/validation/common-rules.ts';
@@ -51,6 +51,6 @@ export const podCertificateRequests: Kind<PodCertificateRequest> = defineKind<Po
     column('NodeName', 'The node of the pod.', ({ spec }) => spec.nodeName ?? ''),
     column('SignerName', 'The signer for the request.', ({ spec }) => spec.signerName ?? ''),
     column('State', 'Pending, Issued, Denied or Failed.', ({ status }) => status.conditions?.[0]?.type ?? 'Pending'),
-    wideColumn('UnverifiedUserAnnotations', 'What the pod passes to the signer.', ({ spec }) => labelsText(spec.unverifiedUserAnnotations)),
+    wideColumn('UnverifiedUserAnnotations', 'What the pod passes to the signer.', ({ spec }) => joinLabels(spec.unverifiedUserAnnotations)),
   ],
 });

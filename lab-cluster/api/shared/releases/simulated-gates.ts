@@ -17,6 +17,13 @@ export const SIMULATED_GATES = [
   'VolumeLimitScaling',
   'StrictIPCIDRValidation',
   // admission and rights
+  'PodTopologyLabelsAdmission',
+  'ClearingNominatedNodeNameAfterBinding',
+  'AuthorizePodWebsocketUpgradeCreatePermission',
+  'ConstrainedImpersonation',
+  'ComponentFlagz',
+  'ComponentStatusz',
+  'ExcludeAdmissionWebhookVirtualResources',
   'ClusterTrustBundle',
   'PodCertificateRequest',
   'StorageVersionMigrator',

@@ -56,7 +56,7 @@ export function writeOptions(operation: AdmissionRequest['operation'], query: Ap
 
 export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
   const { cache, release, authorizers, sim, ask, plugins } = server;
-  const { podSecurity } = server.settings;
+  const { podSecurity, staticPolicies } = server.settings;
   return {
     cache,
     release,
@@ -67,6 +67,7 @@ export function admissionEnv(server: Server, ctx: Context): AdmissionEnv {
     ctx,
     ask,
     podSecurity,
+    staticPolicies,
     plugins,
   };
 }

@@ -12,10 +12,11 @@ export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   handles: (request) =>
     request.operation === 'DELETE' ? request.kind.collection === 'namespaces' : request.operation !== 'CONNECT' && request.kind.namespaced,
-  mutate: (request, { cache }) => {
+  mutate: (request, { cache, release }) => {
     if (request.operation === 'DELETE') {
       return PERMANENT.has(request.name) ? forbiddenStatus(namespaces, request.name, 'this namespace may not be deleted') : undefined;
     }
+    if (request.operation === 'UPDATE' && release.has('UpdatesWithoutNamespace')) return undefined;
     const name = request.namespace ?? '';
     const namespace = cache.get(namespaces, registryKey(namespaces, undefined, name));
     if (namespace === undefined) return notFoundStatus(namespaces, name);

@@ -3,6 +3,7 @@
 // Simplified: the error for a rejected update of a claim does not list the changed fields.
 import { certificateSigningRequests } from '../../../api/certificates/certificate-signing-request/kind.ts';
 import type { CertificateSigningRequest } from '../../../api/certificates/certificate-signing-request/types.ts';
+import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
@@ -13,6 +14,7 @@ import { latinOfBase64 } from '../../../base/text/base64.ts';
 import { parseRequest } from '../../../base/x509/certificate-request.ts';
 import { nodeOf } from '../authz/node.ts';
 import { nodeObjection } from './node-restriction/nodes.ts';
+import { podCertificateObjection } from './node-restriction/pod-certificates.ts';
 import { type Objection, podObjection } from './node-restriction/pods.ts';
 import { tokenObjection } from './node-restriction/tokens.ts';
 import { type AdmissionEnv, type AdmissionPlugin, type AdmissionRequest, isAbout } from './plugin.ts';
@@ -34,6 +36,7 @@ export const nodeRestriction: AdmissionPlugin = {
 
 function objection(request: AdmissionRequest, node: string, env: AdmissionEnv): Objection {
   if (isAbout(request, pods)) return podObjection(request, node, env);
+  if (isAbout(request, podCertificateRequests)) return podCertificateObjection(request, node, env);
   if (isAbout(request, nodes)) return nodeObjection(request, node);
   if (isAbout(request, persistentVolumeClaims)) return claimObjection(request, node);
   if (isAbout(request, certificateSigningRequests)) return requestObjection(request, node);

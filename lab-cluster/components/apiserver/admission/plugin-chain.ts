@@ -1,6 +1,7 @@
 // The admission plugins that one server has enabled, sorted by the kinds that they see.
 import type { Kind } from '../../../api/kind.ts';
 import type { AdmissionPlugin, EnabledPlugins, KindPlugins, Phase, PluginCall } from './plugin.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 
 export class PluginChain implements EnabledPlugins {
   readonly #all: readonly AdmissionPlugin[];
@@ -8,8 +9,12 @@ export class PluginChain implements EnabledPlugins {
   /** Texts for sets of plugins. They are cached, because most requests have one of a few sets. */
   readonly #texts = new Map<number, string>([[0, 'no plugin handles this request']]);
 
-  constructor(all: readonly AdmissionPlugin[]) {
-    this.#all = all;
+  constructor(all: readonly AdmissionPlugin[], release: Release) {
+    this.#all = all.filter(({ needs }) => needs === undefined || release.has(needs));
+  }
+
+  has(plugin: AdmissionPlugin): boolean {
+    return this.#all.includes(plugin);
   }
 
   of(kind: Kind): KindPlugins {

@@ -2,7 +2,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Release } from '../../../api/shared/releases/release.ts';
+import type { Feature, Release } from '../../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Context, Now, Rng, Task } from '../../../base/sim/sim.ts';
 import type { Authorizers } from '../authz/authorize.ts';
@@ -42,6 +42,8 @@ export interface AdmissionEnv extends Now {
   readonly authorizers: Authorizers;
   readonly rng: Rng;
   readonly podSecurity: PodSecuritySettings;
+  /** Returns the policies and bindings that the server reads from files. */
+  readonly staticPolicies: (() => readonly KubeObject[]) | undefined;
   readonly plugins: EnabledPlugins;
   /** The cause of requests that the server sends to itself. */
   readonly ctx: Context;
@@ -57,6 +59,8 @@ export interface AdmissionPlugin<T extends KubeObject = KubeObject> {
   readonly name: string;
   /** What the lab leaves out compared to Kubernetes, in a sentence for learners. Undefined if nothing. */
   readonly simplified?: string;
+  /** Only releases with this feature run it. */
+  readonly needs?: Feature;
   /** The plugin sees only requests for these resources. Undefined: for all. */
   readonly plurals?: readonly string[];
   /** Whether the plugin applies to this request. */
@@ -89,6 +93,7 @@ export interface PluginCall {
 export type KindPlugins = Readonly<Record<Phase, readonly PluginCall[]> & Record<'ready' | 'reserve', readonly AdmissionPlugin[]>>;
 
 export interface EnabledPlugins {
+  has(plugin: AdmissionPlugin): boolean;
   of(kind: Kind): KindPlugins;
   /** `called` has the bits of the plugins. */
   namesOf(called: number): string;

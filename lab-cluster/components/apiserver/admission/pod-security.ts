@@ -18,6 +18,7 @@ import {
   isSame,
   isStricter,
   type LevelVersion,
+  type Policy,
   policyOf,
   printLevel,
 } from '../../../api/core/pod/security-standards/policy.ts';
@@ -65,7 +66,7 @@ export const podSecurity: AdmissionPlugin = {
     if (checked === undefined) return undefined;
     if (isPod && request.oldObject !== undefined && !isSignificant(request.object, request.oldObject)) return undefined;
     if (errors.length > 0) request.annotate(annotationKey('error'), `Failed to parse policy: ${printFieldErrors(errors)}`);
-    return checkPod(request, checked, isPod ? enforce : undefined, audit, warn);
+    return checkPod(request, checked, isPod ? enforce : undefined, policy, env);
   },
 };
 
@@ -83,10 +84,10 @@ function checkPod(
   request: AdmissionRequest,
   { metadata, spec }: PodParts,
   enforce: LevelVersion | undefined,
-  audit: LevelVersion,
-  warn: LevelVersion,
+  { audit, warn }: Policy,
+  { release }: AdmissionEnv,
 ): Status | undefined {
-  const found = (level: LevelVersion): string => printFindings(evaluatePod(level, spec, metadata?.annotations));
+  const found = (level: LevelVersion): string => printFindings(evaluatePod(level, spec, metadata?.annotations, release));
   const audited = found(audit);
   if (audited !== '') request.annotate(annotationKey('audit-violations'), `would violate PodSecurity "${printLevel(audit)}": ${audited}`);
   if (enforce !== undefined) {
@@ -142,12 +143,12 @@ function validateNamespace(request: AdmissionRequest, env: AdmissionEnv): Status
 }
 
 /** Returns warnings about existing pods that the new level would reject. Models EvaluatePodsInNamespace. */
-function warningsOfPods(namespace: string, enforce: LevelVersion, { cache }: AdmissionEnv): readonly string[] {
+function warningsOfPods(namespace: string, enforce: LevelVersion, { cache, release }: AdmissionEnv): readonly string[] {
   const present = replicasLast(cache.of(pods).list(namespace, everything));
   const checked = present.slice(0, MAX_PODS);
   const found = new Map<string, string[]>();
   for (const { metadata, spec } of checked) {
-    const reasons = printReasons(evaluatePod(enforce, spec, metadata.annotations));
+    const reasons = printReasons(evaluatePod(enforce, spec, metadata.annotations, release));
     if (reasons !== '') found.set(reasons, [...(found.get(reasons) ?? []), metadata.name]);
   }
   const warnings: string[] = [];

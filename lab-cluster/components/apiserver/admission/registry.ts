@@ -20,6 +20,10 @@ import { serviceAccount } from './service-account.ts';
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { validatingAdmissionPolicy } from './validating-admission-policy.ts';
+import { clusterTrustBundleAttest } from './cluster-trust-bundle-attest.ts';
+import { mutatingAdmissionPolicy } from './mutating-admission-policy.ts';
+import { nodeDeclaredFeatureValidator, podResizeValidator } from './node-fit.ts';
+import { podTopologyLabels } from './pod-topology-labels.ts';
 
 export const admissionPlugins: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
@@ -36,8 +40,13 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   runtimeClass,
   certificateApproval,
   certificateSigning,
+  clusterTrustBundleAttest,
   certificateSubjectRestriction,
   defaultIngressClass,
+  podTopologyLabels,
+  nodeDeclaredFeatureValidator,
+  podResizeValidator,
+  mutatingAdmissionPolicy,
   validatingAdmissionPolicy,
   resourceQuota,
 ];

@@ -9,7 +9,7 @@ import {
 } from '../../../api/admissionregistration/validating-admission-policy-binding/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
-import { everything } from '../storage/matcher.ts';
+import { boundPolicies, mayHavePolicies } from './policy/bound-policies.ts';
 import { evaluatePolicy, type Violation } from './policy/evaluate.ts';
 import { matchedKind } from './policy/match.ts';
 import { paramKindProblem, paramsOf } from './policy/params.ts';
@@ -25,20 +25,13 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   simplified:
     'CEL knows only the present rules of time zones, and reports only the first syntax error; it sees custom objects of another version without their conversion webhook',
-  // Policies do not apply to policies and bindings. Otherwise a faulty policy could block its own repair.
-  handles: ({ kind }, { cache }) =>
-    kind !== validatingAdmissionPolicies &&
-    kind !== validatingAdmissionPolicyBindings &&
-    cache.of(validatingAdmissionPolicyBindings).size > 0,
+  handles: ({ kind }, env) => mayHavePolicies(validatingAdmissionPolicyBindings, kind, env),
   validate: (request, env) => {
-    const bindings = env.cache.of(validatingAdmissionPolicyBindings).list(undefined, everything);
-    const policies = env.cache.of(validatingAdmissionPolicies).list(undefined, everything);
     const broken: Broken[] = [];
     const values = new Map<Kind, RequestValues>();
-    for (const policy of policies) {
+    for (const { policy, bindings } of boundPolicies(validatingAdmissionPolicies, validatingAdmissionPolicyBindings, request.kind, env)) {
       const { matchConstraints } = policy.spec;
-      const policyBindings = bindings.filter(({ spec }) => spec.policyName === policy.metadata.name);
-      if (policyBindings.length === 0 || matchConstraints === undefined) continue;
+      if (matchConstraints === undefined) continue;
       const kind = matchedKind(matchConstraints, request, env);
       if (kind === undefined) continue;
       const problem = paramKindProblem(policy.spec, env);
@@ -47,7 +40,7 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
         continue;
       }
       const notes: Notes = new Map();
-      for (const binding of policyBindings) {
+      for (const binding of bindings) {
         if (binding.spec.matchResources !== undefined && matchedKind(binding.spec.matchResources, request, env) === undefined) continue;
         const seen = values.get(kind) ?? requestValues(request, kind, env);
         values.set(kind, seen);

@@ -65,6 +65,9 @@ function headOf(record: AuditRecord, call: Call, stage: AuditEvent['stage']): He
     verb: route.verb,
     user: detail.user === '' ? {} : auditUser(record.impersonator ?? call.user),
     ...(record.impersonator === undefined ? {} : { impersonatedUser: auditUser(call.user) }),
+    ...(record.impersonationConstraint !== undefined && {
+      authenticationMetadata: { impersonationConstraint: record.impersonationConstraint },
+    }),
     sourceIPs: sourceIps(request, record.arrival.address),
     ...(detail.userAgent === '' ? {} : { userAgent: shortened(detail.userAgent) }),
     ...(objectRef === undefined ? {} : { objectRef }),

@@ -38,6 +38,7 @@ export interface AuditEvent {
   readonly verb: string;
   readonly user: AuditUser | Readonly<Record<string, never>>;
   readonly impersonatedUser?: AuditUser;
+  readonly authenticationMetadata?: { readonly impersonationConstraint: string };
   readonly sourceIPs: readonly string[];
   readonly userAgent?: string;
   readonly objectRef?: AuditObjectRef;
@@ -81,6 +82,7 @@ export class AuditRecord {
   readonly secrets: KubeObject[] = [];
   /** The authenticated user, if the request impersonates another one. */
   impersonator: UserInfo | undefined = undefined;
+  impersonationConstraint: string | undefined = undefined;
 
   constructor(id: string, arrival: Arrival) {
     this.id = id;

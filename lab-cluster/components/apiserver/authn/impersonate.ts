@@ -1,12 +1,16 @@
 // Impersonation: with Impersonate-* headers a request acts as another user. The sender needs a permission for each header.
+// Constrained impersonation has other verbs, and also needs a permission for what the request does.
 // Models apiserver/pkg/endpoints/filters/impersonation.
 import { dns1123Label, dns1123Subdomain } from '../../../api/shared/names/names.ts';
 import type { ApiRequest, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { ANONYMOUS, AUTHENTICATED, UNAUTHENTICATED } from './authenticate.ts';
-import { type Authorizers, forbiddenFor } from '../authz/authorize.ts';
-import type { Access } from '../authz/access.ts';
+import { type Authorizers, forbiddenFor, MASTERS } from '../authz/authorize.ts';
+import { type Access, accessOf } from '../authz/access.ts';
 import { requestUri } from '../request/request-uri.ts';
+import type { Call } from '../call.ts';
+import { goQuote } from '../../../api/shared/errors/field-errors.ts';
+import { badRequest } from '../../../api/shared/errors/status-errors.ts';
 
 const EXTRA_PREFIX = 'impersonate-extra-';
 const AUTHENTICATION = 'authentication.k8s.io';
@@ -29,25 +33,77 @@ interface Impersonation {
   readonly extra: Readonly<Record<string, readonly string[]>>;
 }
 
+export interface Acting {
+  readonly user: UserInfo;
+  /** The verb that allowed a constrained impersonation. */
+  readonly constraint?: string;
+}
+
 /** Returns the user to impersonate, or an error. Undefined if the request has no such headers. */
-export function impersonate(request: ApiRequest, user: UserInfo, authorizers: Authorizers): Result<UserInfo> | undefined {
+export function impersonate({ request, route, user, release }: Call, authorizers: Authorizers): Result<Acting> | undefined {
   const wanted = readHeaders(request.headers);
   if (wanted === undefined) return undefined;
-  if (wanted.user === '') return { ok: false, status: withoutUser(request, wanted) };
-  for (const access of accessesFor(wanted, user)) {
-    const { decision, reason } = authorizers.authorize(access);
-    if (decision !== 'allow') return { ok: false, status: forbiddenFor(access, reason) };
+  const isConstrained = release.has('ConstrainedImpersonation');
+  if (wanted.user === '') return { ok: false, status: isConstrained ? withoutName(wanted) : withoutUser(request, wanted) };
+  const parts = accessesFor(wanted, user);
+  const node = nodeNamed(wanted.user);
+  // Simplified: upstream first tries the mode that last worked for this user, and may report the error of that mode.
+  let first: Status | undefined;
+  for (const mode of isConstrained ? modesFor(wanted, user) : []) {
+    const action = accessOf(request, route, user);
+    const constraint = `impersonate:${mode}`;
+    const asNode = node === undefined ? {} : { resource: 'nodes', name: mode === 'associated-node' ? '*' : node };
+    const identity = parts.map((part) => ({ ...part, ...asNode, verb: constraint, group: AUTHENTICATION }));
+    const refused = refusalOf([{ ...action, verb: `impersonate-on:${mode}:${action.verb}` }, ...identity], authorizers);
+    if (refused === undefined)
+      return { ok: true, value: { user: userOf(node === undefined ? wanted : { ...wanted, groups: ['system:nodes'] }), constraint } };
+    first ??= refused;
   }
-  const { uid, extra } = wanted;
-  return {
-    ok: true,
-    value: {
-      name: wanted.user,
-      groups: groupsOf(wanted),
-      ...(uid === '' ? {} : { uid }),
-      ...(Object.keys(extra).length === 0 ? {} : { extra }),
-    },
-  };
+  const refused = refusalOf(parts, authorizers);
+  return refused === undefined ? { ok: true, value: { user: userOf(wanted) } } : { ok: false, status: first ?? refused };
+}
+
+function nodeNamed(user: string): string | undefined {
+  const [, name = ''] = /^system:node:(.+)$/.exec(user) ?? [];
+  return dns1123Subdomain(name).length === 0 ? name : undefined;
+}
+
+/** The kinds of constrained impersonation that can give this identity. */
+function modesFor({ user, uid, groups, extra }: Impersonation, sender: UserInfo): readonly string[] {
+  const node = nodeNamed(user);
+  if (node === undefined && accountOf(user) === undefined) return ['user-info'];
+  if (uid !== '' || groups.length + Object.keys(extra).length > 0) return [];
+  if (node === undefined) return ['serviceaccount'];
+  const isOwnNode = accountOf(sender.name) !== undefined && sender.extra?.['authentication.kubernetes.io/node-name']?.join() === node;
+  return isOwnNode ? ['associated-node', 'arbitrary-node'] : ['arbitrary-node'];
+}
+
+function refusalOf(accesses: readonly Access[], authorizers: Authorizers): Status | undefined {
+  for (const access of accesses) {
+    const excluded = access.verb === 'impersonate:user-info' ? exclusionOf(access) : undefined;
+    if (excluded !== undefined) return excluded;
+    const { decision, reason } = authorizers.authorize(access);
+    if (decision !== 'allow') return forbiddenFor(access, reason);
+  }
+  return undefined;
+}
+
+/** What no role can grant with a constrained verb. */
+function exclusionOf(access: Access): Status | undefined {
+  const { resource, subresource: key, name } = access;
+  if (resource === 'groups' && (name === '' || name === MASTERS))
+    return forbiddenFor(access, `impersonating the ${name || 'empty string'} group is not allowed`);
+  if (resource !== 'userextras') return undefined;
+  const refused = (why: string): Status => forbiddenFor({ ...access, subresource: '', name: '' }, `impersonating ${why}`);
+  if (/^[a-z0-9.-]+\/[^A-Z]+$/.test(key)) return name === '' ? refused('the empty string value in extra is not allowed') : undefined;
+  return refused(
+    `an invalid key in extra is not allowed: extra.key: Invalid value: ${goQuote(key)}: must be a domain-prefixed path (such as "acme.io/foo")`,
+  );
+}
+
+function userOf(wanted: Impersonation): UserInfo {
+  const { user: name, uid, extra } = wanted;
+  return { name, groups: groupsOf(wanted), ...(uid === '' ? {} : { uid }), ...(Object.keys(extra).length === 0 ? {} : { extra }) };
 }
 
 function readHeaders(headers: ApiRequest['headers']): Impersonation | undefined {
@@ -132,4 +188,12 @@ function withoutUser(request: ApiRequest, { groups, extra, uid }: Impersonation)
   ];
   const message = `Internal Server Error: ${JSON.stringify(requestUri(request))}: requested [${references.join(' ')}] without impersonating a user`;
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 };
+}
+
+function withoutName({ groups, extra, uid }: Impersonation): Status {
+  const literal = (parts: readonly string[]): string => (parts.length === 0 ? '(nil)' : `{${parts.join(', ')}}`);
+  const list = (texts: readonly string[]): string => `[]string${literal(texts.map(goQuote))}`;
+  const extras = literal(Object.entries(extra).map(([key, values]) => `${goQuote(key)}:${list(values)}`));
+  const fields = `Name:"", UID:${goQuote(uid)}, Groups:${list(groups)}, Extra:map[string][]string${extras}`;
+  return badRequest(`requested &user.DefaultInfo{${fields}} without impersonating a user name`);
 }

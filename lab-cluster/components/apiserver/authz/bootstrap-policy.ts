@@ -8,6 +8,8 @@ import { roles } from '../../../api/rbac/role/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { CONTROLLER_ROLES } from './bootstrap-controller-roles.ts';
 import { AGGREGATION, BOOTSTRAP_BINDINGS, BOOTSTRAP_ROLES, NAMESPACED_BINDINGS, NAMESPACED_ROLES } from './bootstrap-roles.ts';
+import type { Feature, Release } from '../../../api/shared/releases/release.ts';
+import { ROLE_CHANGES, TRUST_BUNDLE_READER } from './bootstrap-changes.ts';
 
 /** An object to create, without the fields that the server adds. */
 interface PolicyObject {
@@ -40,40 +42,63 @@ const REPORT_EVENTS: PolicyRule = {
 /** The role of kubelets, for objects that are not bound to nodes. The Node authoriser uses its rules too. */
 export const NODE_ROLE = 'system:node';
 
-let made: readonly PolicyObject[] | undefined;
+/** The rules of roles by their names, as text. */
+type Table = Map<string, string>;
+
+const made = new WeakMap<Release, readonly PolicyObject[]>();
 
 /** In the order in which upstream creates them: cluster roles, their bindings, roles, their bindings. */
-export function bootstrapPolicy(): readonly PolicyObject[] {
-  return (made ??= [...makeClusterRoles(), ...makeClusterRoleBindings(), ...makeRoles(), ...makeRoleBindings(), ...makeAddons()]);
+export function bootstrapPolicy(release: Release): readonly PolicyObject[] {
+  let all = made.get(release);
+  if (all === undefined) {
+    const table = rolesOf(release);
+    all = [...makeClusterRoles(table), ...makeClusterRoleBindings(table), ...makeRoles(table), ...makeRoleBindings(), ...makeAddons()];
+    made.set(release, all);
+  }
+  return all;
+}
+
+function rolesOf(release: Release): Table {
+  const table = new Map([...readTable(BOOTSTRAP_ROLES), ...readTable(CONTROLLER_ROLES, CONTROLLER_PREFIX), ...readTable(NAMESPACED_ROLES)]);
+  for (const [feature, changes] of Object.entries(ROLE_CHANGES)) {
+    for (const [role, rules, replaced] of release.has(feature as Feature) ? changes : []) {
+      const before = table.get(role) ?? '';
+      table.set(role, replaced === undefined ? `${before}; ${rules}` : before.replace(replaced, rules));
+    }
+  }
+  return table;
 }
 
 /** The rules of one of the default cluster roles. */
-export function bootstrapRules(role: string): readonly PolicyRule[] {
-  const found = bootstrapPolicy().find(({ kind, object }) => kind === clusterRoles && object.metadata.name === role);
+export function bootstrapRules(role: string, release: Release): readonly PolicyRule[] {
+  const found = bootstrapPolicy(release).find(({ kind, object }) => kind === clusterRoles && object.metadata.name === role);
   return (found?.object as ClusterRole | undefined)?.rules ?? [];
 }
 
-function makeClusterRoles(): PolicyObject[] {
-  const controllers = [...readTable(CONTROLLER_ROLES)].map(([name, rules]) => [`${CONTROLLER_PREFIX}${name}`, rules] as const);
-  return [...readTable(BOOTSTRAP_ROLES), ...controllers].map(([name, rules]) => {
+function makeClusterRoles(table: Table): PolicyObject[] {
+  return [...table].flatMap(([name, rules]) => {
+    if (name.includes('/')) return [];
     const { sumOf, partOf } = AGGREGATION[name] ?? {};
     const labels = partOf === undefined ? LABELS : { ...LABELS, [`${AGGREGATE_TO}${partOf}`]: 'true' };
     const sum = { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { [`${AGGREGATE_TO}${sumOf}`]: 'true' } }] }, rules: null };
-    return policy(clusterRoles, { name, labels, annotations: ANNOTATIONS }, sumOf === undefined ? { rules } : sum);
+    return policy(clusterRoles, { name, labels, annotations: ANNOTATIONS }, sumOf === undefined ? { rules: readRules(rules) } : sum);
   });
 }
 
-function makeClusterRoleBindings(): PolicyObject[] {
-  const controllers = [...readTable(CONTROLLER_ROLES).keys()].map(
-    (name) => [`${CONTROLLER_PREFIX}${name}`, [`ServiceAccount kube-system/${name}`]] as const,
-  );
-  return [...Object.entries(BOOTSTRAP_BINDINGS), ...controllers].map(([name, subjects]) =>
+function makeClusterRoleBindings(table: Table): PolicyObject[] {
+  const controllers = [...table.keys()]
+    .filter((name) => name.startsWith(CONTROLLER_PREFIX))
+    .map((name) => [name, [`ServiceAccount kube-system/${name.slice(CONTROLLER_PREFIX.length)}`]] as const);
+  const readers = table.has(TRUST_BUNDLE_READER) ? [[TRUST_BUNDLE_READER, ['Group system:serviceaccounts']] as const] : [];
+  return [...Object.entries(BOOTSTRAP_BINDINGS), ...readers, ...controllers].map(([name, subjects]) =>
     policy(clusterRoleBindings, { name, labels: LABELS, annotations: ANNOTATIONS }, bindingParts('ClusterRole', name, subjects)),
   );
 }
 
-function makeRoles(): PolicyObject[] {
-  return [...readTable(NAMESPACED_ROLES)].map(([path, rules]) => policy(roles, namespacedMeta(path), { rules }));
+function makeRoles(table: Table): PolicyObject[] {
+  return [...table]
+    .filter(([path]) => path.includes('/'))
+    .map(([path, rules]) => policy(roles, namespacedMeta(path), { rules: readRules(rules) }));
 }
 
 function makeRoleBindings(): PolicyObject[] {
@@ -113,7 +138,7 @@ function makeAddons(): PolicyObject[] {
     { verbs: ['list', 'watch'], apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'] },
   ];
   const plugins = [...readTable(PLUGINS)].flatMap(([name, rules]) => [
-    policy(clusterRoles, { name }, { rules }),
+    policy(clusterRoles, { name }, { rules: readRules(rules) }),
     policy(clusterRoleBindings, { name }, bindingParts('ClusterRole', name, [`ServiceAccount kube-system/${name}`])),
   ]);
   const ownConfiguration = { verbs: ['get'], apiGroups: [''], resources: ['configmaps'], resourceNames: ['kube-proxy'] };
@@ -157,14 +182,16 @@ function readSubject(text: string): Subject {
   return { kind, name, namespace };
 }
 
-function readTable(table: string): ReadonlyMap<string, readonly PolicyRule[]> {
-  const read = new Map<string, PolicyRule[]>();
-  let rules: PolicyRule[] = [];
-  for (const line of table.trim().split('\n')) {
-    if (line.startsWith('  ')) rules.push(readRule(line.trim()));
-    else read.set(line, (rules = []));
-  }
-  return read;
+function readTable(table: string, prefix = ''): Table {
+  const roleLines = table
+    .trim()
+    .split(/\n(?! )/)
+    .map((role) => role.split('\n'));
+  return new Map(roleLines.map(([name, ...rules]) => [prefix + name, rules.join(';')]));
+}
+
+function readRules(text: string): readonly PolicyRule[] {
+  return (text.match(/[^;\s][^;]*/g) ?? []).map(readRule);
 }
 
 /** Reads a line like `get,list core,apps: pods deployments/scale named web`, `get on /healthz` or `report events`. */

@@ -12,6 +12,7 @@ import { ALLOWED, type Authorizer, type KnownRules, NO_OPINION, noOpinion, type 
 import { bootstrapRules, NODE_ROLE } from './bootstrap-policy.ts';
 import type { NodeGraph } from './node-graph.ts';
 import { allows } from './rules.ts';
+import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
 
 const USER_PREFIX = 'system:node:';
 const GROUP = 'system:nodes';
@@ -44,7 +45,7 @@ export class NodeAuthorizer implements Authorizer {
     const special = access.isResource ? this.#special(access, node) : undefined;
     if (special !== undefined) return special;
     if (this.#lastRule !== undefined && allows(this.#lastRule, access)) return ALLOWED;
-    this.#rules ??= bootstrapRules(NODE_ROLE);
+    this.#rules ??= bootstrapRules(NODE_ROLE, this.#cache.release);
     this.#lastRule = this.#rules.find((rule) => allows(rule, access));
     return this.#lastRule === undefined ? NO_OPINION : ALLOWED;
   }
@@ -66,6 +67,8 @@ export class NodeAuthorizer implements Authorizer {
         return this.#read(access, node, access.resource as 'secrets' | 'configmaps');
       case 'serviceaccounts':
         return this.#token(access, node);
+      case 'podcertificaterequests.certificates.k8s.io':
+        return this.#cache.release.has('PodCertificateRequest') ? this.#podCertificate(access, node) : NO_OPINION;
       case 'leases.coordination.k8s.io':
         return ownLease(access, node);
       case 'persistentvolumeclaims':
@@ -107,6 +110,18 @@ export class NodeAuthorizer implements Authorizer {
     if (access.verb !== 'create' || access.name === '') return noOpinion('can only create tokens for individual service accounts');
     if (access.subresource !== 'token') return noOpinion('can only create token subresource of serviceaccount');
     return this.#ifUsed(access, node, 'serviceaccounts');
+  }
+
+  #podCertificate({ verb, subresource, namespace, name, fieldSelector }: Access, node: string): Opinion {
+    if (subresource !== '') return noOpinion('nodes may not access the status subresource of PodCertificateRequests');
+    if (verb === 'create') return ALLOWED;
+    if (!READS.has(verb)) return noOpinion(`nodes may not ${verb} podcertificaterequests`);
+    if (verb === 'get') {
+      const request = this.#cache.get(podCertificateRequests, registryKey(podCertificateRequests, namespace, name));
+      return request?.spec.nodeName === node ? ALLOWED : unrelated(node);
+    }
+    const isOwn = selectedValue(fieldSelector, 'spec.nodeName') === node;
+    return isOwn ? ALLOWED : noOpinion('can only list/watch podcertificaterequests with nodeName field selector');
   }
 
   #claimStatus(access: Access, node: string): Opinion {

@@ -23,7 +23,7 @@ type RbacObject = KubeObject &
 export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefined>> {
   const missing: KubeObject[] = [];
   const changed: KubeObject[] = [];
-  const policy = bootstrapPolicy();
+  const policy = bootstrapPolicy(server.release);
   for (const wanted of policy) {
     const { namespace, name } = wanted.object.metadata;
     const found: RbacObject | undefined = server.cache.get(wanted.kind, registryKey(wanted.kind, namespace, name));

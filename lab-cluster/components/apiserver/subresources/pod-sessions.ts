@@ -4,7 +4,7 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import { KUBELET_PORT, kubeletAddress } from '../../../api/core/pod/kubelet-log.ts';
 import type { KubeletSessionAnswer, KubeletSessionRequest, SessionTarget, StandardStreams } from '../../../api/core/pod/kubelet-session.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { badRequest, notFoundStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
+import { badRequest, forbiddenStatus, notFoundStatus, plainFailure } from '../../../api/shared/errors/status-errors.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ServerMessage } from '../../../api/shared/requests/session.ts';
@@ -21,6 +21,7 @@ import { hasWebhooks, passConnection } from '../webhooks/other-requests.ts';
 import { chooseContainer } from './log.ts';
 import { defineSubresource, type ReadParameter, type Subresource } from './subresource.ts';
 import { reportsInSession, translated } from './translated-session.ts';
+import { accessOf } from '../authz/access.ts';
 
 const STREAMS: readonly ReadParameter[] = [
   { name: 'container', type: 'string', description: 'The name of the container. Optional if the pod has only one.' },
@@ -76,6 +77,12 @@ function optionsOf({ request: { query }, route: { subresource } }: ResourceCall)
 
 function* connectAdmitted(call: ResourceCall, server: Server): Task<Answer> {
   const { kind, namespace = '', name = '' } = call.route;
+  // A WebSocket begins with a GET, which a role for reading would allow.
+  if (call.route.verb !== 'create' && server.release.has('AuthorizePodWebsocketUpgradeCreatePermission')) {
+    const { decision, reason } = server.authorizers.authorize({ ...accessOf(call.request, call.route, call.user), verb: 'create' });
+    const refused = decision === 'allow' ? undefined : noteStep(call, 'authorise', forbiddenStatus(kind, name, reason));
+    if (refused !== undefined) return refusal(call, refused);
+  }
   const pod = server.cache.get(kind, registryKey(kind, namespace, name)) as Pod | undefined;
   if (pod === undefined) return refusal(call, notFoundStatus(kind, name));
   const target = targetOf(call, pod);

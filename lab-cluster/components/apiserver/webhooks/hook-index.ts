@@ -8,6 +8,7 @@ import type { AdmissionRequest } from '../admission/plugin.ts';
 import { matchesRule, otherVersionsOf } from '../admission/policy/match.ts';
 import { everything } from '../storage/matcher.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
+import { isReview } from '../admission/policy/bound-policies.ts';
 
 export type HookType = 'mutating' | 'validating';
 
@@ -22,7 +23,7 @@ export interface Hook {
   readonly seenAs: Kind;
 }
 
-type Asked = Pick<AdmissionRequest, 'kind' | 'subresource' | 'operation'>;
+export type Asked = Pick<AdmissionRequest, 'kind' | 'subresource' | 'operation'>;
 
 const CONFIGURATIONS: Readonly<Record<HookType, Kind>> = {
   mutating: mutatingWebhookConfigurations,
@@ -65,6 +66,7 @@ export class HookIndex {
   }
 
   #find(type: HookType, { kind, subresource, operation }: Asked): readonly Hook[] {
+    if (isReview(kind) && this.#cache.release.has('ExcludeAdmissionWebhookVirtualResources')) return NONE;
     const asked = { subresource, operation, requestName: '' };
     const others = otherVersionsOf(kind, { cache: this.#cache }).filter(
       (other) => subresource === undefined || other.subresources.includes(subresource),

@@ -1,5 +1,5 @@
-// Calls the mutating webhooks of a request one after the other. If one changes the object, the plugins run again, and then the
-// webhooks that ask for it and have not seen the last change.
+// Runs the mutating policies and webhooks of a request one after the other. If one changes the object, the plugins run again, and then
+// those policies and webhooks that ask for it and have not seen the last change.
 // Models apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go and admission/reinvocation.go.
 import type { Webhook } from '../../../api/admissionregistration/webhooks.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
@@ -13,12 +13,13 @@ import { noteCalls } from './note-calls.ts';
 import { isSelected, meetsConditions } from './selection.ts';
 import { show, type Subject } from './subject.ts';
 import { takePatch } from './take-patch.ts';
+import { hasMutatingPolicies, type PolicyRecord, PolicyRound } from './mutating-policies.ts';
 
 /** Returns the object of the request if no webhook has changed it, and otherwise a private one. */
 export function* mutateByWebhooks(subject: Subject): Task<Result<KubeObject>> {
   const mutation = new Mutation(subject);
   const refused = (yield* mutation.round({ isReinvocation: false })) ?? (yield* mutation.reinvoke());
-  noteCalls(subject.call, 'mutating admission', mutation.called, refused);
+  noteCalls(subject.call, 'mutating admission', mutation.called, refused, [...mutation.policies.changes]);
   return refused === undefined ? { ok: true, value: mutation.subject.request.object } : { ok: false, status: refused };
 }
 
@@ -26,6 +27,7 @@ class Mutation {
   /** With the object as it is now. */
   subject: Subject;
   readonly called: Hook[] = [];
+  readonly policies: PolicyRecord = { repeatable: new Set(), changes: new Set() };
   readonly #hooks: readonly Hook[];
   /** Webhooks with reinvocationPolicy IfNeeded: those that were called since the last change, and those before it. */
   #upToDate: Webhook[] = [];
@@ -38,6 +40,11 @@ class Mutation {
   }
 
   *round({ isReinvocation }: { readonly isReinvocation: boolean }): Task<Status | undefined> {
+    if (hasMutatingPolicies(this.subject.server, this.subject.request)) {
+      const mutated = yield* new PolicyRound(this.subject, this.policies).run({ isReinvocation });
+      if (!mutated.ok) return mutated.status;
+      if (mutated.value !== this.subject.request.object) this.#take(mutated.value);
+    }
     for (const hook of this.#hooks) {
       const { subject } = this;
       const selected = (!isReinvocation || this.#outdated.has(hook.webhook)) && isSelected(hook, subject);
@@ -75,12 +82,14 @@ class Mutation {
     const object = outcome !== undefined && 'object' in outcome ? outcome.object : undefined;
     const noted = { configuration, webhook: webhook.name, mutated: object !== undefined };
     annotate(subject, annotationKey('mutation', invocation), JSON.stringify(noted));
-    if (object !== undefined) {
-      this.subject = { ...subject, request: { ...subject.request, object } };
-      this.#noteChange();
-    }
+    if (object !== undefined) this.#take(object);
     if (webhook.reinvocationPolicy === 'IfNeeded') this.#upToDate.push(webhook);
     return outcome !== undefined && 'refused' in outcome ? outcome.refused : undefined;
+  }
+
+  #take(object: KubeObject): void {
+    this.subject = { ...this.subject, request: { ...this.subject.request, object } };
+    this.#noteChange();
   }
 
   #noteChange(): void {

@@ -15,10 +15,12 @@ import { unlistedKind } from '../subresources/posted.ts';
 import { mutateByWebhooks } from './mutating.ts';
 import type { Subject } from './subject.ts';
 import { validateByWebhooks } from './validating.ts';
+import { hasMutatingPolicies } from './mutating-policies.ts';
 
-/** Whether the rules of a webhook name this operation on the resource of the request. */
-export function hasWebhooks({ route }: ResourceCall, { webhooks }: Server, operation: AdmissionRequest['operation']): boolean {
-  return !webhooks.isEmpty && webhooks.names({ kind: route.kind, subresource: route.subresource, operation });
+/** Whether the rules of a webhook or a mutating policy name this operation on the resource of the request. */
+export function hasWebhooks({ route }: ResourceCall, server: Server, operation: AdmissionRequest['operation']): boolean {
+  const asked = { kind: route.kind, subresource: route.subresource, operation };
+  return server.webhooks.names(asked) || hasMutatingPolicies(server, asked);
 }
 
 /** Calls the mutating webhooks, and then the validating ones with the changed object. */

@@ -20,6 +20,7 @@ import { explainedPatch } from '../patch/explained-patch.ts';
 import { operationsProblem } from '../patch/json-patch.ts';
 import { type Allowed, annotate, annotationKey, end, endFailed } from './ask.ts';
 import { fromVersion } from './subject.ts';
+import type { Kind } from '../../../api/kind.ts';
 
 /** Undefined: the object stays as it is. */
 export type Taken = { readonly object: KubeObject } | { readonly refused: Status } | undefined;
@@ -72,25 +73,37 @@ function operationsIn(base64: string): Operations | string {
 /** Returns the new object, or an error. Undefined if the patch changes nothing. */
 function patchedObject({ hook, subject, shown }: Allowed, operations: Operations): KubeObject | string | undefined {
   const patched = explainedPatch(JSON.parse(shown.object), operations);
-  const copied = 'problem' in patched ? { ok: false as const, ...patched } : copyJson(patched.value);
+  return 'problem' in patched
+    ? patched.problem
+    : decodePatched(subject, subject.bodyKind ?? hook.seenAs, shown.object, patched.value, 'Ignore');
+}
+
+/** Returns a private object, or an error. Undefined if it equals the JSON text `before`. */
+export function decodePatched(
+  subject: Subject,
+  kind: Kind,
+  before: string,
+  patched: unknown,
+  level: 'Ignore' | 'Strict',
+): KubeObject | string | undefined {
+  const copied = copyJson(patched);
   if (!copied.ok) return copied.problem;
   const { value } = copied;
   if (!isPlainObject(value)) return `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type jsonpatch.partialDoc`;
-  if (deepEqual(value, JSON.parse(shown.object))) return undefined;
-  const kind = subject.bodyKind ?? hook.seenAs;
+  if (deepEqual(value, JSON.parse(before))) return undefined;
   // Upstream decodes the object as the kind that it names, and then fails to convert it.
   const named = kind.custom === undefined ? kindOf(String(value['apiVersion']), String(value['kind'])) : undefined;
   const other = named === undefined || named === kind ? undefined : conformToKind(named, cloneValue(value), subject.server.release);
   if (other?.ok === false) return other.problem;
   // As upstream, a custom object silently loses a field of its metadata that has the wrong type.
   if (kind.custom !== undefined) dropMalformed({ fields: value, path: [], at: '' });
-  const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), subject.server.release, 'Ignore', {
+  const decoded = conform(kind, kind.custom === undefined ? value : cloneValue(value), subject.server.release, level, {
     duplicates: [],
     isYaml: false,
   });
   if (!decoded.ok) return decoded.failure?.why ?? decoded.status.message ?? '';
   const { object } = decoded.value;
-  if (kind.custom === undefined) return objectText(object) === shown.object ? undefined : object;
+  if (kind.custom === undefined) return objectText(object) === before ? undefined : object;
   if (value['apiVersion'] === undefined)
     return `/, Kind=${object.kind} is unstructured and is not suitable for converting to ${goQuote(kind.apiVersion)}`;
   // Unknown fields of a custom object stay until it is stored, so later webhooks see them.

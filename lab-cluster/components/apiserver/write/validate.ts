@@ -5,6 +5,7 @@ import { invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { withZeroValues } from '../../../api/shared/schema/zero-values.ts';
 import { validateCreate, validateStatusUpdate, validateSubresource, validateUpdate } from '../../../api/validate-object.ts';
+import { podCertificateAccess } from '../admission/signer-access.ts';
 import { escalation } from '../authz/escalation.ts';
 import { paramAccess } from '../authz/param-access.ts';
 import { noteStep, warn } from '../pipeline.ts';
@@ -16,7 +17,11 @@ const PASSED = 'no rule is broken';
 
 export function validate(write: Write): Status | undefined {
   const { call, env, storedKind, object, oldObject, subresource } = write;
-  const broken = escalation(write, env.authorizers) ?? checkRules(write) ?? paramAccess(write, env);
+  const broken =
+    escalation(write, env.authorizers) ??
+    checkRules(write) ??
+    paramAccess(write, env) ??
+    podCertificateAccess(write, env, write.server.sim.clock);
   if (storedKind.validationWarnings !== undefined) for (const text of storedKind.validationWarnings(object, call.release)) warn(call, text);
   if (broken === undefined && call.request.ignoresWarnings !== true)
     for (const text of warningsOf(storedKind, object, oldObject, subresource, call.release)) warn(call, text);

@@ -22,6 +22,7 @@ import { ownChangedFields } from './field-owners.ts';
 import { dropServerFields, nameObject, withSystemFields } from './identify.ts';
 import { prepareChanged } from './prepare.ts';
 import type { Change, Write } from './write.ts';
+import { hasMutatingPolicies } from '../webhooks/mutating-policies.ts';
 
 type Owners = readonly ManagedFieldsEntry[] | undefined;
 
@@ -29,11 +30,15 @@ const INVALID_OWNERS =
   '.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: ';
 
 export function mutateNew(write: Write): Task<Status | undefined> | undefined {
-  return write.server.webhooks.of('mutating', write).length === 0 ? undefined : askAboutNew(write);
+  return mayBeMutated(write) ? askAboutNew(write) : undefined;
 }
 
 export function mutateChanged(write: Change): Task<Status | undefined> | undefined {
-  return write.server.webhooks.of('mutating', write).length === 0 ? undefined : askAboutChange(write);
+  return mayBeMutated(write) ? askAboutChange(write) : undefined;
+}
+
+function mayBeMutated(write: Write): boolean {
+  return write.server.webhooks.of('mutating', write).length > 0 || hasMutatingPolicies(write.server, write);
 }
 
 export function askValidating(write: Write): Task<Status | undefined> | undefined {

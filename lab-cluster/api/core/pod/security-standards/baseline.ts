@@ -2,7 +2,18 @@
 // Models k8s.io/pod-security-admission/policy check_*.go of level baseline.
 import type { Container, LifecycleHandler, Probe } from '../spec/container.ts';
 import { goQuote } from '../../../shared/errors/field-errors.ts';
-import { type Check, type CheckPod, containersNamed, containersOf, namesWhere, plural, quoted, setters, sorted } from './check.ts';
+import {
+  type Check,
+  type CheckPod,
+  containersNamed,
+  containersOf,
+  namesWhere,
+  plural,
+  quoted,
+  setters,
+  sorted,
+  unlessUserNamespace,
+} from './check.ts';
 
 const DEFAULT_CAPABILITIES = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(' '),
@@ -121,7 +132,7 @@ const privileged: CheckPod = (spec) => {
   return { reason: 'privileged', detail: `${containersNamed(bad)} must not set securityContext.privileged=true` };
 };
 
-const procMount: CheckPod = (spec) => {
+export const procMount: CheckPod = (spec) => {
   const types = new Set<string>();
   const bad = namesWhere(spec, ({ securityContext }) => {
     const type = securityContext?.procMount;
@@ -220,7 +231,13 @@ export const baselineChecks: readonly Check[] = [
   { id: 'hostPorts', since: [[0, hostPorts]] },
   { id: 'hostProbesAndHostLifecycle', since: [[34, hostProbes]] },
   { id: 'privileged', since: [[0, privileged]] },
-  { id: 'procMount', since: [[0, procMount]] },
+  {
+    id: 'procMount',
+    since: [
+      [0, procMount],
+      [35, unlessUserNamespace(procMount)],
+    ],
+  },
   {
     id: 'seLinuxOptions',
     since: [
@@ -242,6 +259,7 @@ export const baselineChecks: readonly Check[] = [
       [27, sysctls(SYSCTLS_27)],
       [29, sysctls(SYSCTLS_29)],
       [32, sysctls(SYSCTLS_32)],
+      [37, sysctls([...SYSCTLS_32, 'net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'])],
     ],
   },
   { id: 'windowsHostProcess', since: [[0, hostProcess]] },

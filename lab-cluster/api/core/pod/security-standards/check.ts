@@ -57,3 +57,8 @@ export function setters(pod: boolean, containers: readonly string[]): string {
 export function isWindows(spec: PodSpec): boolean {
   return spec.os?.name === 'windows';
 }
+
+/** Root in a user namespace has no privileges on the node. */
+export function unlessUserNamespace(check: CheckPod): CheckPod {
+  return (spec, annotations) => (spec.hostUsers === false ? undefined : check(spec, annotations));
+}

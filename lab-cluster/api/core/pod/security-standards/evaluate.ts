@@ -5,9 +5,7 @@ import { baselineChecks } from './baseline.ts';
 import type { Check, CheckPod, Finding } from './check.ts';
 import type { LevelVersion } from './policy.ts';
 import { restrictedChecks } from './restricted.ts';
-
-/** This server's minor version. It has no later rules. */
-const NEWEST = 34;
+import type { Release } from '../../../shared/releases/release.ts';
 
 const chosen = new Map<string, readonly CheckPod[]>();
 
@@ -16,9 +14,12 @@ export function evaluatePod(
   { level, version }: LevelVersion,
   spec: PodSpec,
   annotations: Readonly<Record<string, string>> | undefined,
+  release: Release,
 ): readonly Finding[] {
   if (level === 'privileged') return [];
-  const minor = version === 'latest' ? NEWEST : Math.min(version, NEWEST);
+  // The standards are numbered like the releases, and a server has no later rules than its own.
+  const newest = Number(release.minor.split('.')[1]);
+  const minor = version === 'latest' ? newest : Math.min(version, newest);
   const key = `${level}:${minor}`;
   let checks = chosen.get(key);
   if (checks === undefined) {

@@ -1,8 +1,19 @@
 // The checks of the restricted level, which requires current hardening of pods.
 // Models k8s.io/pod-security-admission/policy check_*.go of level restricted.
 import type { Volume } from '../spec/volume.ts';
-import { isSeccompAllowed, seccompProfiles } from './baseline.ts';
-import { type Check, type CheckPod, containersNamed, isWindows, namesWhere, plural, quoted, setters, sorted } from './check.ts';
+import { isSeccompAllowed, procMount, seccompProfiles } from './baseline.ts';
+import {
+  type Check,
+  type CheckPod,
+  containersNamed,
+  isWindows,
+  namesWhere,
+  plural,
+  quoted,
+  setters,
+  sorted,
+  unlessUserNamespace,
+} from './check.ts';
 
 const ALLOWED_SOURCES = [
   'configMap',
@@ -131,9 +142,22 @@ export const restrictedChecks: readonly Check[] = [
       [25, unlessWindows(capabilities)],
     ],
   },
+  { id: 'procMount_restricted', overrides: 'procMount', since: [[35, procMount]] },
   { id: 'restrictedVolumes', overrides: 'hostPathVolumes', since: [[0, volumes]] },
-  { id: 'runAsNonRoot', since: [[0, nonRoot]] },
-  { id: 'runAsUser', since: [[23, user]] },
+  {
+    id: 'runAsNonRoot',
+    since: [
+      [0, nonRoot],
+      [35, unlessUserNamespace(nonRoot)],
+    ],
+  },
+  {
+    id: 'runAsUser',
+    since: [
+      [23, user],
+      [35, unlessUserNamespace(user)],
+    ],
+  },
   {
     id: 'seccompProfile_restricted',
     overrides: 'seccompProfile_baseline',

@@ -48,6 +48,9 @@ export const minor35 = defineMinor({
     'NoSecretsColumn',
     'BadDeleteOptionsAre400',
     'CustomNameFormats', // CRDs enforce k8s-short-name and k8s-long-name.
+    'EventsGroupInRoles', // view, edit and system:node also cover events.k8s.io
+    'LeaderRolesWithoutConfigMaps',
+    'DeclaredFeaturesPlugin', // the API server knows the name NodeDeclaredFeatureValidator
     'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     'CelListExtensions', // new expressions may use sort(), slice() and more, one release after stored ones
     // pods and nodes

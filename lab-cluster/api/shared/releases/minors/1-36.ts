@@ -56,6 +56,10 @@ export const minor36 = defineMinor({
     'NodeArchitectureInTable',
     'DefaultIngressClassInTable',
     'CustomNumberFormats', // CRDs enforce the ranges of int32, int64 and float.
+    'VolumeControllerRights', // none for Services, and one for the status of claims
+    'PodResizeValidator',
+    'WorkloadPlugins', // the API server knows the names of the admission plugins for PodGroups
+    'PeerAndStorageHealthChecks',
     'ReservedStaticNames', // a warning for policies and webhook configurations named *.static.k8s.io
     // pods and nodes
     'ClaimStatusErrorNamesClaim',

@@ -48,6 +48,7 @@ export const minor37 = defineMinor({
     'ServiceProxyReadsSlices',
     'DefinitionColumns',
     'OneDefaultStorageClassInTable',
+    'UpdatesWithoutNamespace', // an object whose namespace is gone can still be updated
     // pods and nodes
     'PullSecretEventOnlyAfterFailure',
     'SandboxConditionHasMessage',

@@ -8,9 +8,9 @@ import type { PolicySpec, Validation } from '../../../../api/admissionregistrati
 import type { KubeObject } from '../../../../api/shared/object/object.ts';
 import { aggregate } from '../../../../api/shared/errors/aggregate.ts';
 import type { RequestValues } from './request-values.ts';
+import { PER_CALL_LIMIT } from '../../../../api/cel/cost.ts';
 
-/** The cost limits of one expression, of one policy, and of its match conditions. */
-const PER_CALL_LIMIT = 1_000_000;
+/** The cost limits of one policy, and of its match conditions. */
 const BUDGET = 10_000_000;
 const CONDITIONS_BUDGET = 2_500_000;
 const OUT_OF_BUDGET = 'validation failed due to running out of cost budget, no further validation rules will be run';
@@ -82,6 +82,12 @@ export function matchesConditions(spec: PolicySpec, values: RequestValues): bool
   if (outcome.results.some((result) => 'value' in result && result.value === false)) return false;
   const problems = outcome.results.flatMap((result) => ('problem' in result ? [result.problem] : []));
   return problems.length === 0 ? true : spec.failurePolicy === 'Ignore' ? false : aggregate(problems);
+}
+
+/** Each mutation has a budget of its own, and computes the variables again. */
+export function evaluateMutation(spec: PolicySpec, expression: string, values: RequestValues): Evaluated {
+  const scope = { ...policyScope(spec), isMutation: true };
+  return evaluateAll([expression], { spec, scope, values, authorizer: true }, BUDGET)?.results[0] ?? { problem: OUT_OF_BUDGET };
 }
 
 interface Input {

@@ -56,7 +56,8 @@ function matchesNamespace({ namespaceSelector }: MatchResources, request: Admiss
 
 function matchesObject({ objectSelector }: MatchResources, { object, oldObject }: AdmissionRequest): boolean {
   if (objectSelector === undefined || isEmptySelector(objectSelector)) return true;
-  return matchesSelector(objectSelector, object.metadata.labels) || matchesSelector(objectSelector, oldObject?.metadata.labels);
+  // The options of a connection have no metadata.
+  return [object, oldObject].some((one) => one?.metadata !== undefined && matchesSelector(objectSelector, one.metadata.labels));
 }
 
 function has(list: readonly string[] | undefined, value: string): boolean {
