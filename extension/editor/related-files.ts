@@ -62,6 +62,8 @@ function appliesUnnamed(object: KubeObject, own: readonly KubeObject[]): boolean
     case 'PersistentVolume':
       return own.some(({ kind }) => kind === 'PersistentVolumeClaim' || kind === 'StatefulSet');
     case 'MutatingWebhookConfiguration':
+    case 'MutatingAdmissionPolicy':
+    case 'MutatingAdmissionPolicyBinding':
     case 'ValidatingAdmissionPolicy':
     case 'ValidatingAdmissionPolicyBinding':
     case 'ValidatingWebhookConfiguration':

@@ -48,8 +48,8 @@ import { eventsV1 } from './events/event/kind.ts';
 import { flowSchemas } from './flowcontrol/flow-schema/kind.ts';
 import { priorityLevelConfigurations } from './flowcontrol/priority-level-configuration/kind.ts';
 import type { Kind } from './kind.ts';
-import { nodeMetrics } from './metrics/node-metrics/kind.ts';
-import { podMetrics } from './metrics/pod-metrics/kind.ts';
+import { nodeMetrics, nodeMetricsV1 } from './metrics/node-metrics/kind.ts';
+import { podMetrics, podMetricsV1 } from './metrics/pod-metrics/kind.ts';
 import { ingressClasses } from './networking/ingress-class/kind.ts';
 import { ingresses } from './networking/ingress/kind.ts';
 import { ipAddresses } from './networking/ip-address/kind.ts';
@@ -133,7 +133,9 @@ export const kinds: readonly Kind[] = [
   priorityLevelConfigurations,
   componentStatuses,
   nodeMetrics,
+  nodeMetricsV1,
   podMetrics,
+  podMetricsV1,
   tokenReviews,
   selfSubjectReviews,
   subjectAccessReviews,

@@ -80,6 +80,8 @@ const controllerTitles: Readonly<Record<string, string>> = {
   'pvc-protection': 'PVC protection',
   ttl: 'TTL',
   'ttl-after-finished': 'TTL after finished',
+  'clustertrustbundle-publisher': 'Trust bundle publisher',
+  'podcertificaterequest-cleaner': 'Pod certificate cleaner',
   'validatingadmissionpolicy-status': 'Admission policy status',
   'volumeattributesclass-protection': 'VolumeAttributesClass protection',
   cronjob: 'CronJob',

@@ -1,5 +1,6 @@
 // Lists whose order does not matter: those with `x-kubernetes-list-type` `set` or `map`.
 // Models apiserver/pkg/cel/common/valuesunstructured.go.
+// Simplified: in all releases a set can equal a list with duplicates, which Kubernetes corrects in 1.37.
 import {
   CelDuration,
   CelMap,

@@ -35,8 +35,8 @@ export interface ImportPlan {
 }
 
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicationcontrollers', 'jobs', 'cronjobs', 'pods'];
-/** These could reject objects that the other cluster admitted before it had them. */
-const RESTRICTIONS = ['resourcequotas', 'limitranges', 'validatingadmissionpolicybindings'];
+/** These could reject or change objects that the other cluster admitted before it had them. */
+const RESTRICTIONS = ['resourcequotas', 'limitranges', 'validatingadmissionpolicybindings', 'mutatingadmissionpolicybindings'];
 const MAX_OWNER_LEVELS = 8;
 const MAX_LIST_LEVELS = 4;
 

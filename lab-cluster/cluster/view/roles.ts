@@ -352,6 +352,31 @@ const kinds: Readonly<Record<string, Role>> = {
     port: 'The rule that no more than one of these crates may be unloaded at once for repairs of ships.',
     office: 'The rule that only one member of this team may be away at a time.',
   },
+  ClusterTrustBundle: {
+    plain: 'A ClusterTrustBundle holds certificates of authorities. Any pod can mount it to verify servers and clients.',
+    port: 'The public list of seals that this port trusts.',
+    office: 'The sample signatures that every department checks letters against.',
+  },
+  PodCertificateRequest: {
+    plain: 'A PodCertificateRequest asks a signer for the certificate of one pod. The kubelet of the pod creates it.',
+    port: 'A captain’s application for the papers of one container.',
+    office: 'A manager’s request for a new employee’s badge.',
+  },
+  StorageVersionMigration: {
+    plain: 'A StorageVersionMigration stores all objects of one resource again, in the current version and with the current key.',
+    port: 'An order to copy old register entries onto today’s forms.',
+    office: 'An order to file old records again in today’s format.',
+  },
+  MutatingAdmissionPolicy: {
+    plain: 'A MutatingAdmissionPolicy changes matching objects before they are stored, for example to add a label. It needs a binding.',
+    port: 'A standing order that tells the gate what to add to the papers.',
+    office: 'A rule that tells the front desk what to fill in on every form.',
+  },
+  MutatingAdmissionPolicyBinding: {
+    plain: 'A MutatingAdmissionPolicyBinding activates a mutating policy, for example for some namespaces.',
+    port: 'The notice that says at which quays the standing order applies.',
+    office: 'The memo that says whose forms the front desk completes.',
+  },
   ValidatingAdmissionPolicy: {
     plain: 'A ValidatingAdmissionPolicy is a rule that you write: an expression that every matching request must satisfy.',
     port: 'A house rule of this port, written by its owner, that the gate checks as well.',

@@ -20,6 +20,7 @@ import { RACED } from './storage/storage.ts';
 import { answerHealth, type EtcdHealth, isHealthPath } from './monitoring/health.ts';
 import { isHindered, passHindrances } from './hindrance.ts';
 import { metricsAnswer } from './monitoring/metrics.ts';
+import { statusPage } from './monitoring/status-pages.ts';
 import type { Operation } from './operation.ts';
 import type { Call, ResourceCall } from './call.ts';
 import { createCall, passRequestStages, warn } from './pipeline.ts';
@@ -271,10 +272,10 @@ function answerNonResource(call: Call, server: Server, path: string, etcd: EtcdH
   if (health !== undefined) return { response: health, end: { code: health.code, saw: health.raw?.text ?? '', detail: call.detail } };
   if (path === 'metrics')
     return {
-      response: metricsAnswer(server.metrics, server.cache.catalog.kinds, (kind) => server.cache.of(kind).size),
+      response: metricsAnswer(server.metrics, server.cache.catalog, (kind) => server.cache.of(kind).size),
       end: { code: 200, detail: call.detail },
     };
-  const response = discoverAll(server, path, call.request);
+  const response = statusPage(server, path, call.request) ?? discoverAll(server, path, call.request);
   if (response === undefined) return refusal(call, plainNotFound());
   if (call.request.method !== 'GET' && isRouted(path, call.release)) return refusal(call, methodNotAllowed(undefined));
   return { response, end: { code: response.code, detail: call.detail } };

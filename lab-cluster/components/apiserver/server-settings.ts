@@ -9,6 +9,8 @@ import type { EncryptionRule } from './storage/encryption.ts';
 import type { HookType } from './webhooks/hook-index.ts';
 
 export interface ServerSettings {
+  /** Absent if the server was not started by a command line. */
+  readonly argv?: readonly string[];
   /** In the order in which they run. */
   readonly admissionPlugins: readonly AdmissionPlugin[];
   readonly webhookTypes: readonly HookType[];

@@ -23,6 +23,7 @@ export const admissionPolicyStatusController = defineController({
       return done({ saw: `this generation of ${name} was checked before`, decided: 'nothing to do' });
     const { catalog } = tools.custom;
     const warnings = expressionWarnings(policy.spec, {
+      release: catalog.release,
       all: () => catalog.kinds,
       of: (apiVersion, kind) => catalog.kindOf(apiVersion, kind),
     });

@@ -28,6 +28,9 @@ import { pvcProtectionController } from './volumes/pvc-protection.ts';
 import { replicaSetController } from './replicaset/replicaset.ts';
 import { replicationController } from './replicaset/replication-controller.ts';
 import { resourceQuotaController } from './resource-quota.ts';
+import { podCertificateCleaner } from './certificates/pod-certificate-cleaner.ts';
+import { trustBundlePublisher } from './certificates/trust-bundle-publisher.ts';
+import { storageVersionMigrator } from './storage-version-migrator.ts';
 import { rootCaController } from './certificates/root-ca.ts';
 import { serviceAccountTokenController } from './service-account-token.ts';
 import { serviceAccountController } from './service-account.ts';
@@ -54,6 +57,9 @@ export const controllers: readonly Controller[] = [
   namespaceController,
   serviceAccountController,
   rootCaController,
+  trustBundlePublisher,
+  podCertificateCleaner,
+  storageVersionMigrator,
   nodeIpamController,
   nodeLifecycleController,
   taintEvictionController,

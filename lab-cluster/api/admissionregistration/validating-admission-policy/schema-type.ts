@@ -4,6 +4,7 @@ import type { Kind } from '../../kind.ts';
 import { type StructSchema, structOfKind, type ValueSchema } from '../../shared/schema/schema-types.ts';
 import type { JSONSchemaProps } from '../../apiextensions/custom-resource-definition/types.ts';
 import { celTypeOf } from '../../custom/rules/schema-types.ts';
+import type { Release } from '../../shared/releases/release.ts';
 
 const RESERVED = new Set(
   'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(' '),
@@ -21,9 +22,9 @@ const SCALARS: Readonly<Record<string, CelType>> = {
 };
 
 /** Undefined for a kind without a schema. */
-export function typeOfKind(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>): CelType | undefined {
+export function typeOfKind(kind: Pick<Kind, 'apiVersion' | 'kind' | 'custom'>, release?: Release): CelType | undefined {
   if (kind.custom !== undefined) return customTypeOf(kind.kind, kind.custom.schema);
-  const struct = structOfKind(kind);
+  const struct = structOfKind(kind, release);
   return struct === undefined ? undefined : structOf(struct, kind.kind);
 }
 

@@ -7,6 +7,7 @@ import type { Kind } from '../../kind.ts';
 import type { Rule } from '../match-rules.ts';
 import { typeOfKind } from './schema-type.ts';
 import type { PolicySpec } from './types.ts';
+import type { Release } from '../../shared/releases/release.ts';
 
 export interface ExpressionWarning {
   readonly fieldRef: string;
@@ -15,6 +16,7 @@ export interface ExpressionWarning {
 
 /** Looks up the kinds of a cluster for the type checker. */
 export interface KnownKinds {
+  readonly release?: Release;
   all(): readonly Kind[];
   of(apiVersion: string, kind: string): Kind | undefined;
 }
@@ -25,7 +27,7 @@ export function expressionWarnings(spec: PolicySpec, kinds: KnownKinds): readonl
   const types = typesToCheck(spec, kinds);
   const { apiVersion = '', kind = '' } = spec.paramKind ?? {};
   const paramKind = spec.paramKind === undefined ? undefined : kinds.of(apiVersion, kind);
-  const paramsType = paramKind === undefined ? undefined : typeOfKind(paramKind);
+  const paramsType = paramKind === undefined ? undefined : typeOfKind(paramKind, kinds.release);
   const warnings: ExpressionWarning[] = [];
   const check = (fieldRef: string, expression: string): void => {
     const found = types.flatMap(({ name, type }) => {
@@ -66,7 +68,7 @@ function typesToCheck({ matchConstraints }: PolicySpec, kinds: KnownKinds): read
     (left, right) => order(left.group, right.group) || order(left.version, right.version) || order(left.kind, right.kind),
   );
   return ordered.flatMap((kind) => {
-    const type = typeOfKind(kind);
+    const type = typeOfKind(kind, kinds.release);
     return type === undefined ? [] : [{ name: `${kind.group}/${kind.version}, Kind=${kind.kind}`, type }];
   });
 }

@@ -15,13 +15,14 @@ import { defaultErrors } from './validate-defaults.ts';
 import { validateMergeTypes } from './validate-merge-types.ts';
 
 interface Options {
+  readonly release: Release;
   readonly hasStatus: boolean;
   /** An update that keeps the schema is not held to the cost limit of each rule. */
   readonly isUnchanged: boolean;
 }
 
 /** `at` ends in `openAPIV3Schema`. */
-export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus, isUnchanged }: Options): readonly FieldError[] {
+export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus, isUnchanged, release }: Options): readonly FieldError[] {
   const errors: Errors = [];
   if (hasStatus) validateRootWithStatus(errors, schema, at);
   if (schema.nullable === true) errors.push(forbidden(`${at}.nullable`, 'nullable cannot be true at the root'));
@@ -33,7 +34,7 @@ export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus,
   validateNode(schemaErrors, schema, at, { isRoot: true, isInMetadata: false, noDefaults: undefined });
   append(errors, early);
   append(errors, schemaErrors);
-  if (problem === undefined && early.length === 0) append(errors, compileErrors(schema, at, { isUnchanged, schemaErrors }));
+  if (problem === undefined && early.length === 0) append(errors, compileErrors(schema, at, { isUnchanged, schemaErrors, release }));
   return problem !== undefined && errors.length === 0 ? [invalid(at, '', problem)] : errors;
 }
 

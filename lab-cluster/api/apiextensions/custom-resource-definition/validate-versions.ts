@@ -18,6 +18,7 @@ import type {
   JSONSchemaProps,
 } from './types.ts';
 import { validateSchema } from './validate-schema.ts';
+import type { Release } from '../../shared/releases/release.ts';
 
 const PARTS = ['schema', 'subresources', 'additionalPrinterColumns', 'selectableFields'] as const;
 type Parts = Pick<CustomResourceDefinitionVersion, (typeof PARTS)[number]>;
@@ -27,6 +28,7 @@ export function validateVersions(
   errors: Errors,
   spec: CustomResourceDefinitionSpec,
   previous: CustomResourceDefinitionSpec | undefined,
+  release: Release,
   between: () => void,
 ): void {
   const all = spec.versions ?? [];
@@ -43,7 +45,7 @@ export function validateVersions(
     if (schema?.openAPIV3Schema === undefined) return;
     const hasStatus = users.some(({ subresources }) => subresources?.status !== undefined);
     const isUnchanged = deepEqual(schema, previous?.versions.find(({ name }) => name === users[0]?.name)?.schema);
-    append(errors, validateSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`, { hasStatus, isUnchanged }));
+    append(errors, validateSchema(schema.openAPIV3Schema, `${at}.openAPIV3Schema`, { hasStatus, isUnchanged, release }));
   };
   for (const [index, version] of versions.entries()) {
     const at = `spec.versions[${index}]`;

@@ -7,8 +7,9 @@ import { type Errors, immutable } from '../../shared/validation/common-rules.ts'
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from './types.ts';
 import { validateConversion } from './validate-conversion.ts';
 import { validateLabel, validateVersions } from './validate-versions.ts';
+import type { Release } from '../../shared/releases/release.ts';
 
-export function validateDefinition(definition: CustomResourceDefinition): readonly FieldError[] {
+export function validateDefinition(definition: CustomResourceDefinition, release: Release): readonly FieldError[] {
   const { metadata, spec } = definition;
   const errors: Errors = [];
   for (const field of ['generateName', 'name'] as const) {
@@ -16,14 +17,18 @@ export function validateDefinition(definition: CustomResourceDefinition): readon
     if (name !== '' && name !== `${spec.names.plural}.${spec.group ?? ''}`)
       errors.push(invalid(`metadata.${field}`, name, 'must be spec.names.plural+"."+spec.group'));
   }
-  validateSpec(errors, definition, undefined);
+  validateSpec(errors, definition, undefined, release);
   validateRest(errors, definition, undefined);
   return errors;
 }
 
-export function validateDefinitionUpdate(next: CustomResourceDefinition, previous: CustomResourceDefinition): readonly FieldError[] {
+export function validateDefinitionUpdate(
+  next: CustomResourceDefinition,
+  previous: CustomResourceDefinition,
+  release: Release,
+): readonly FieldError[] {
   const errors: Errors = [];
-  if (next.spec !== previous.spec) validateSpec(errors, next, previous);
+  if (next.spec !== previous.spec) validateSpec(errors, next, previous, release);
   // Stored objects depend on these two fields.
   if (isEstablished(previous)) {
     immutable(errors, 'spec.scope', next.spec.scope ?? '', previous.spec.scope);
@@ -47,7 +52,12 @@ function isEstablished({ status }: CustomResourceDefinition): boolean {
 
 const SCOPES = ['Cluster', 'Namespaced'];
 
-function validateSpec(errors: Errors, { spec }: CustomResourceDefinition, previous: CustomResourceDefinition | undefined): void {
+function validateSpec(
+  errors: Errors,
+  { spec }: CustomResourceDefinition,
+  previous: CustomResourceDefinition | undefined,
+  release: Release,
+): void {
   const { group = '', scope, names } = spec;
   const problems = dns1123Subdomain(group);
   if (group === '') errors.push(required('spec.group'));
@@ -55,7 +65,7 @@ function validateSpec(errors: Errors, { spec }: CustomResourceDefinition, previo
   else if (!group.includes('.')) errors.push(invalid('spec.group', group, 'should be a domain with at least one dot'));
   if (!scope) errors.push(required('spec.scope'));
   else if (!SCOPES.includes(scope)) errors.push(notSupported('spec.scope', scope, SCOPES));
-  validateVersions(errors, spec, previous?.spec, () => {
+  validateVersions(errors, spec, previous?.spec, release, () => {
     for (const field of ['plural', 'singular', 'kind', 'listKind'] as const)
       if (!names[field]) errors.push(required(`spec.names.${field}`));
     validateNames(errors, 'spec.names', names);

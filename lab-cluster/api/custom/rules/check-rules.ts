@@ -6,6 +6,7 @@ import { type FieldError, forbidden, invalid, notSupported, required } from '../
 import { type CompiledRule, compileRules } from './compile-rules.ts';
 import { validFieldPath } from './field-path.ts';
 import { asResource, asSeen, maxCount, propertySchema } from './schema-types.ts';
+import type { Release } from '../../shared/releases/release.ts';
 
 const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired'];
 const RULE_COST_LIMIT = 10_000_000;
@@ -41,6 +42,7 @@ function isBlank(text: string): boolean {
 }
 
 interface Options {
+  readonly release?: Release;
   /** An update that leaves the schema as it is may keep rules that are too expensive. */
   readonly isUnchanged?: boolean;
   /** The rules at and above these errors are not compiled. */
@@ -96,7 +98,7 @@ function visit(check: Check, schema: JSONSchemaProps, place: Place): void {
     inside(schema.items, 'items', schema.items, place.unpairedList ?? (schema['x-kubernetes-list-type'] === 'map' ? undefined : path));
   }
   if (rules.length === 0 || check.schemaErrors?.some(({ field }) => `${field}.`.startsWith(`${path}.`)) === true) return;
-  const compiled = compileRules(rules, place.seen);
+  const compiled = compileRules(rules, place.seen, check.release);
   if (compiled === undefined) {
     const detail =
       'internal error: failed to construct type information for x-kubernetes-validations rules: unable to convert structural schema to CEL declarations';

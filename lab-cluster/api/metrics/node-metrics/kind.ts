@@ -1,12 +1,12 @@
 // NodeMetrics: the CPU and memory that a node uses, as a metrics server reports them.
-import { defineKind, type Kind } from '../../kind.ts';
+import { defineKind, type Kind, type KindDefinition } from '../../kind.ts';
 import { nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
 import { usageColumn, windowColumn } from '../usage-columns.ts';
+import { STABLE_VERSION } from '../stable-version.ts';
 
 export interface NodeMetrics extends KubeObject {
-  readonly apiVersion: 'metrics.k8s.io/v1beta1';
   readonly kind: 'NodeMetrics';
   /** The end of the measured interval. */
   readonly timestamp: string;
@@ -15,7 +15,7 @@ export interface NodeMetrics extends KubeObject {
   readonly usage: ResourceList;
 }
 
-export const nodeMetrics: Kind<NodeMetrics> = defineKind<NodeMetrics>({
+const definition: KindDefinition<NodeMetrics> = {
   group: 'metrics.k8s.io',
   version: 'v1beta1',
   kind: 'NodeMetrics',
@@ -35,4 +35,7 @@ export const nodeMetrics: Kind<NodeMetrics> = defineKind<NodeMetrics>({
     usageColumn('memory', 'Memory it uses.', ({ usage }) => usage['memory']),
     windowColumn,
   ],
-});
+};
+
+export const nodeMetrics: Kind<NodeMetrics> = defineKind(definition);
+export const nodeMetricsV1: Kind<NodeMetrics> = defineKind({ ...definition, ...STABLE_VERSION });

@@ -1,13 +1,13 @@
 // PodMetrics: the CPU and memory that the containers of a pod use, as a metrics server reports them.
-import { defineKind, type Kind } from '../../kind.ts';
+import { defineKind, type Kind, type KindDefinition } from '../../kind.ts';
 import { nameColumn } from '../../shared/columns.ts';
 import type { KubeObject } from '../../shared/object/object.ts';
 import { addQuantities } from '../../shared/quantities/quantity.ts';
 import type { ResourceList } from '../../shared/quantities/resource-list.ts';
 import { usageColumn, windowColumn } from '../usage-columns.ts';
+import { STABLE_VERSION } from '../stable-version.ts';
 
 export interface PodMetrics extends KubeObject {
-  readonly apiVersion: 'metrics.k8s.io/v1beta1';
   readonly kind: 'PodMetrics';
   readonly timestamp: string;
   readonly window: string;
@@ -19,7 +19,7 @@ function sumOf(containers: PodMetrics['containers'], name: string): string | und
   return amounts.length === 0 ? undefined : amounts.reduce(addQuantities);
 }
 
-export const podMetrics: Kind<PodMetrics> = defineKind<PodMetrics>({
+const definition: KindDefinition<PodMetrics> = {
   group: 'metrics.k8s.io',
   version: 'v1beta1',
   kind: 'PodMetrics',
@@ -38,4 +38,7 @@ export const podMetrics: Kind<PodMetrics> = defineKind<PodMetrics>({
     usageColumn('memory', 'Memory its containers use.', ({ containers }) => sumOf(containers, 'memory')),
     windowColumn,
   ],
-});
+};
+
+export const podMetrics: Kind<PodMetrics> = defineKind(definition);
+export const podMetricsV1: Kind<PodMetrics> = defineKind({ ...definition, ...STABLE_VERSION });

@@ -77,7 +77,7 @@ export function* usesTerminal(ctx: Context, { stdin, tty, quiet }: StreamOptions
   return false;
 }
 
-/** kubectl tries WebSocket, which is a GET, and then SPDY, which is a POST. RBAC rules for either verb allow the session. */
+/** kubectl tries WebSocket, which is a GET, and then SPDY, which is a POST. It reports only the second refusal. */
 function* connect(ctx: Context, request: SessionRequest): Task<Session> {
   try {
     return yield* ctx.connect({ ...request, method: 'GET', headers: { 'sec-websocket-protocol': 'v5.channel.k8s.io' } });

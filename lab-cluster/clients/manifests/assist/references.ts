@@ -44,7 +44,6 @@ const NAMED_KINDS: readonly (readonly [RegExp, string])[] = [
   [/\.priorityClassName$/, 'PriorityClass'],
   [/\.runtimeClassName$/, 'RuntimeClass'],
   [/spec\.nodeName$/, 'Node'],
-  [/^spec\.policyName$/, 'ValidatingAdmissionPolicy'],
   [/(?:^metadata|^subjects|Ref|\.service)\.namespace$|\.namespaces$/, 'Namespace'],
 ];
 
@@ -73,7 +72,10 @@ export function referenceAt(object: JsonMap, path: FieldPath): Reference | undef
   const custom = kindsNamedAt(object, path)[0] ?? gatewayKindAt(object, field, written);
   if (custom !== undefined) return { kinds: [plainKind(custom)], namespace, targetsIn: names };
   const typed = TYPED_NAMES.find(([pattern]) => pattern.test(field))?.[1];
-  const named = NAMED_KINDS.find(([pattern]) => pattern.test(field))?.[1];
+  const named =
+    field === 'spec.policyName'
+      ? stringAt(object, 'kind')?.match(/^\w+AdmissionPolicy(?=Binding$)/)?.[0]
+      : NAMED_KINDS.find(([pattern]) => pattern.test(field))?.[1];
   const kinds = named !== undefined ? [named] : typed !== undefined && written !== undefined ? [written] : (typed ?? []);
   if (kinds.length > 0)
     return kinds.every((kind) => usualApiVersion(kind) !== undefined) ? { kinds, namespace, targetsIn: names } : undefined;

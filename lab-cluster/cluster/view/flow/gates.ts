@@ -19,6 +19,7 @@ const STATUS: Readonly<Record<number, string>> = {
   503: 'Unavailable',
   504: 'Timeout',
 };
+const POLICY_CHANGE = /policy (\S+) changed ([^,]+)/g;
 const MARKS = { passed: 'passed', refused: 'failed', 'not reached': 'skipped' } as const;
 
 export function statusText({ code }: SpanRow): string {
@@ -71,11 +72,24 @@ export function gatesOf(tree: SpanTree, serve: SpanRow): { readonly gates: reado
   };
 }
 
+/** What mutating policies did to the object. Undefined if they did nothing. */
+export function policyNote(tree: SpanTree, serve: SpanRow): string | undefined {
+  const text = (tree.source.detail(serve.id) as Partial<ServeDetail> | undefined)?.['mutating admission'] ?? '';
+  const changes = [...text.matchAll(POLICY_CHANGE)];
+  const [, failed] = /policy (\S+) failed and was ignored/.exec(text) ?? [];
+  if (changes.length === 0)
+    return failed && `The policy ${brief(failed, 40)} failed. Its failurePolicy is Ignore, so the request proceeds.`;
+  const [names = [], fields = []] = [1, 2].map((part) => distinct(changes.map((change) => change[part] ?? '')));
+  const subject = names.length === 1 ? `The MutatingAdmissionPolicy ${brief(names.join(), 40)}` : `${names.length} mutating policies`;
+  return `${subject} changed ${brief(fields.join(', '), 70)}.`;
+}
+
 function resultOf(stages: readonly string[]): Gate['result'] {
   return stages.some((text) => text.startsWith('refused: ')) ? 'refused' : stages.join('') === '' ? 'not reached' : 'passed';
 }
 
 function admittedBy(stages: readonly string[], calls: readonly SpanRow[]): string {
+  if (stages.some((text) => text.search(POLICY_CHANGE) >= 0)) return 'A policy changes it';
   const plugins = distinct(stages.flatMap((text) => text.split(', '))).filter((name) => /^[A-Z]\w+$/.test(name)).length;
   const webhooks = distinct(calls.flatMap(({ webhook }) => (webhook && webhook.type !== 'conversion' ? [webhook.webhook] : []))).length;
   if (webhooks > 0) return `${plugins > 0 ? `${counted(plugins, 'plugin')}, ` : ''}${counted(webhooks, 'webhook')}`;
@@ -84,6 +98,7 @@ function admittedBy(stages: readonly string[], calls: readonly SpanRow[]): strin
 
 function refusedBy(message: string): string {
   if (message.includes('failed calling webhook')) return 'A webhook failed';
+  if (/\bpolicy ['"].* denied request: /.test(message)) return 'A policy failed';
   const [name = 'plugin'] = /\b(?:webhook(?= ")|quota(?=:)|PodSecurity)/.exec(message) ?? [];
   return `${name === 'PodSecurity' ? name : `A ${name}`} refuses it`;
 }

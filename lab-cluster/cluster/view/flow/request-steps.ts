@@ -6,7 +6,7 @@ import type { SpanRow } from '../picture-types.ts';
 import { parseObject } from '../titles.ts';
 import { actorName, actorOf, subjectOf } from './actors.ts';
 import type { StepDraft } from './card.ts';
-import { gatesOf, refusalText, statusText } from './gates.ts';
+import { gatesOf, policyNote, refusalText, statusText } from './gates.ts';
 import { messageOf, requestVerb } from './messages.ts';
 import { endOf, isRead, type SpanTree, type Write } from './span-tree.ts';
 import { storedValue } from './stored-value.ts';
@@ -120,7 +120,7 @@ function gateStep(tree: SpanTree, request: SpanRow, serve: SpanRow): StepDraft {
     name: 'API server',
     sentence: say`The ${strong('API server')} ${did}.`,
     evidence: { cells },
-    note,
+    note: (write && policyNote(tree, serve)) ?? note,
     gates,
     messages: [messageOf(tree, serve, reached.join(', ') || 'check', 'check'), ...(write ? [] : [replyOf(tree, request, serve, answer)])],
     objects: write ? [write.object] : [],

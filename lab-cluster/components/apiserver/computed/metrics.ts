@@ -10,8 +10,8 @@ import {
 import { notFoundStatus } from '../../../api/shared/errors/status-errors.ts';
 import type { KubeNode } from '../../../api/core/node/types.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
-import { nodeMetrics } from '../../../api/metrics/node-metrics/kind.ts';
-import { podMetrics } from '../../../api/metrics/pod-metrics/kind.ts';
+import { nodeMetrics, nodeMetricsV1 } from '../../../api/metrics/node-metrics/kind.ts';
+import { podMetrics, podMetricsV1 } from '../../../api/metrics/pod-metrics/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -36,6 +36,8 @@ type Measure = (call: ResourceCall, server: Server) => Task<readonly KubeObject[
 
 export const metricsOfNodes = measured(nodeMetrics, measureNodes);
 export const metricsOfPods = measured(podMetrics, measurePods);
+export const metricsOfNodesV1 = measured(nodeMetricsV1, measureNodes);
+export const metricsOfPodsV1 = measured(podMetricsV1, measurePods);
 
 function measured(kind: Kind, measure: Measure): ComputedResource {
   const answer =
@@ -66,7 +68,7 @@ function* readOne(call: ResourceCall, server: Server, measure: Measure): Task<An
       notFoundStatus({ ...kind, plural: kind.kind.toLowerCase(), resource: `${kind.kind.toLowerCase()}.${kind.group}` }, fullName),
     );
   }
-  const body = representObject(kind, found, form.value, server.sim.clock, server.release);
+  const body = representObject(kind, { ...found, apiVersion: kind.apiVersion }, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { code: 200, detail: call.detail } };
 }
 
@@ -79,7 +81,7 @@ function* readAll(call: ResourceCall, server: Server, measure: Measure): Task<An
   const matches = createMatcher(kind, { namespace, labels: query.value.labels, fields: query.value.fields });
   const measured = yield* measure(call, server);
   if (measured === undefined) return refusal(call, UNAVAILABLE);
-  const items = measured.filter((object) => matches(object));
+  const items = measured.filter((object) => matches(object)).map((object) => ({ ...object, apiVersion: kind.apiVersion }));
   const plain = { kind: `${kind.kind}List`, apiVersion: kind.apiVersion, metadata: { resourceVersion: '' }, items };
   const body = representList(kind, plain, form.value, server.sim.clock, server.release);
   return { response: { code: 200, body }, end: { saw: `${items.length} ${kind.plural} measured.`, code: 200, detail: call.detail } };

@@ -4,7 +4,7 @@ import { binding } from './binding.ts';
 import { componentStatus } from './component-status.ts';
 import type { ComputedResource } from './computed.ts';
 import { localSubjectAccessReview } from './local-subject-access-review.ts';
-import { metricsOfNodes, metricsOfPods } from './metrics.ts';
+import { metricsOfNodes, metricsOfPods, metricsOfNodesV1, metricsOfPodsV1 } from './metrics.ts';
 import { selfSubjectAccessReview } from './self-subject-access-review.ts';
 import { selfSubjectReview } from './self-subject-review.ts';
 import { selfSubjectRulesReview } from './self-subject-rules-review.ts';
@@ -16,7 +16,9 @@ const computedResources: readonly ComputedResource[] = [
   componentStatus,
   localSubjectAccessReview,
   metricsOfNodes,
+  metricsOfNodesV1,
   metricsOfPods,
+  metricsOfPodsV1,
   selfSubjectAccessReview,
   selfSubjectReview,
   selfSubjectRulesReview,

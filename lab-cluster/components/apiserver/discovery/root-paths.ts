@@ -1,6 +1,7 @@
 // The list of all paths, which `/` returns. Models apiserver/pkg/server/routes/index.go.
 import type { Catalog } from '../../../api/catalog.ts';
 import { groups } from './groups.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 
 /** Paths that do not depend on the served kinds. */
 const FIXED = [
@@ -16,8 +17,12 @@ const FIXED = [
   '/version',
 ];
 
+export function statusPaths(release: Release): readonly string[] {
+  return [...(release.has('ComponentFlagz') ? ['/flagz'] : []), ...(release.has('ComponentStatusz') ? ['/statusz'] : [])];
+}
+
 export function rootPaths(catalog: Catalog): readonly string[] {
-  const paths = [...FIXED, '/api', '/apis', '/apis/'];
+  const paths = [...FIXED, ...statusPaths(catalog.release), '/api', '/apis', '/apis/'];
   for (const { name, versions } of groups(catalog)) {
     if (name !== '') paths.push(`/apis/${name}`);
     for (const { apiVersion } of versions) paths.push(name === '' ? `/api/${apiVersion}` : `/apis/${apiVersion}`);

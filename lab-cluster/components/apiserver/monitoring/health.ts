@@ -3,6 +3,7 @@
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { hasQuery, queryTexts } from '../rest/options.ts';
 import type { Server } from '../server-state.ts';
+import type { Feature } from '../../../api/shared/releases/release.ts';
 
 type Query = ApiRequest['query'];
 
@@ -10,6 +11,7 @@ export type EtcdHealth = 'healthy' | 'unhealthy';
 
 interface Check {
   readonly name: string;
+  readonly needs?: Feature;
   /** Undefined if the check passes as soon as the server answers at all. */
   holds?(server: Server, etcd: EtcdHealth): boolean;
 }
@@ -24,7 +26,7 @@ const hook = (name: string, holds?: Check['holds']): Check => ({
   ...(holds === undefined ? {} : { holds }),
 });
 
-/** In the order in which a real 1.34 server registers them. */
+/** In the order in which a real server registers them. */
 const HOOKS: readonly Check[] = [
   hook('start-apiserver-admission-initializer'),
   hook('generic-apiserver-start-informers'),
@@ -35,9 +37,11 @@ const HOOKS: readonly Check[] = [
   hook('start-apiextensions-controllers'),
   hook('crd-informer-synced'),
   hook('start-system-namespaces-controller', bootstrapped),
+  { ...hook('peer-endpoint-reconciler-controller'), needs: 'PeerAndStorageHealthChecks' },
   hook('start-cluster-authentication-info-controller'),
   hook('start-kube-apiserver-identity-lease-controller'),
   hook('start-kube-apiserver-identity-lease-garbage-collector'),
+  { ...hook('storage-readiness'), needs: 'PeerAndStorageHealthChecks' },
   hook('start-legacy-token-tracking-controller'),
   hook('start-service-ip-repair-controllers'),
   hook('rbac/bootstrap-roles', bootstrapped),
@@ -88,8 +92,9 @@ export function isHealthPath(path: string): boolean {
 export function answerHealth(server: Server, path: string, query: Query, etcd: EtcdHealth): ApiResponse | undefined {
   const at = path.indexOf('/');
   const root = at < 0 ? path : path.slice(0, at);
-  const checks = Object.hasOwn(CHECKS, root) ? (server.etcd.isReplicated ? REPLICATED_CHECKS : CHECKS)[root] : undefined;
-  if (checks === undefined) return undefined;
+  const all = Object.hasOwn(CHECKS, root) ? (server.etcd.isReplicated ? REPLICATED_CHECKS : CHECKS)[root] : undefined;
+  if (all === undefined) return undefined;
+  const checks = all.filter(({ needs }) => needs === undefined || server.release.has(needs));
   const passes = ({ holds }: Check): boolean => holds === undefined || holds(server, etcd);
   if (at < 0) return allTogether(passes, root, checks, query);
   const single = checks.find(({ name }) => name === path.slice(at + 1));

@@ -4,6 +4,7 @@ import { featureMetric } from '../../../api/shared/requests/feature-gates.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Route } from '../request/route.ts';
+import type { Catalog } from '../../../api/catalog.ts';
 
 const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 /** Upper bounds in seconds; models the API server's request duration buckets. */
@@ -87,7 +88,7 @@ export class Metrics {
   }
 
   /** `countOf`: how many objects of a kind are stored. */
-  text(kinds: readonly Kind[], countOf: (kind: Kind) => number): string {
+  text({ kinds, release }: Catalog, countOf: (kind: Kind) => number): string {
     const page = new Page();
     this.#printRequests(page);
     page.family('apiserver_longrunning_requests', 'gauge', 'Watches that are open now.');
@@ -104,8 +105,8 @@ export class Metrics {
     page.family('etcd_requests_total', 'counter', 'Requests to etcd, by operation.');
     for (const [operation, { count }] of sorted(this.#etcd)) page.sample('etcd_requests_total', `operation="${operation}"`, count);
     page.family('kubernetes_build_info', 'gauge', 'Always 1. The labels contain the version.');
-    page.sample('kubernetes_build_info', 'major="1",minor="34"', 1);
-    page.text += featureMetric();
+    page.sample('kubernetes_build_info', `major="1",minor="${release.minor.split('.')[1]}"`, 1);
+    page.text += featureMetric(release);
     page.family('process_start_time_seconds', 'gauge', 'When this process started, in seconds since 1970.');
     page.sample('process_start_time_seconds', '', this.#startSeconds);
     return page.text;
@@ -123,8 +124,8 @@ export class Metrics {
   }
 }
 
-export function metricsAnswer(metrics: Metrics, kinds: readonly Kind[], countOf: (kind: Kind) => number): ApiResponse {
-  return { code: 200, body: undefined, raw: { contentType: CONTENT_TYPE, text: metrics.text(kinds, countOf) } };
+export function metricsAnswer(metrics: Metrics, catalog: Catalog, countOf: (kind: Kind) => number): ApiResponse {
+  return { code: 200, body: undefined, raw: { contentType: CONTENT_TYPE, text: metrics.text(catalog, countOf) } };
 }
 
 class Page {

@@ -21,6 +21,7 @@ import { noteStorage } from '../write/store.ts';
 import { admitPosted } from '../webhooks/other-requests.ts';
 import { readPosted } from './posted.ts';
 import { defineSubresource } from './subresource.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 
 export const binding = defineSubresource({
   name: 'binding',
@@ -49,7 +50,7 @@ export function* bind(call: ResourceCall, server: Server, original: ResourceCall
     const pod = existing as Pod;
     const status = otherPod(kind, pod, binding) ?? objection(kind, pod);
     if (status !== undefined) return { type: 'fail', status };
-    const object = bound(pod, binding, server.sim.clock.timestamp);
+    const object = bound(pod, binding, server.sim.clock.timestamp, server.release);
     server.siblings.shareConditions(object, pod);
     return { type: 'write', object };
   };
@@ -101,7 +102,7 @@ function objection(kind: Kind, { metadata: { name, deletionTimestamp }, spec }: 
   return why === undefined ? undefined : conflict({ ...kind, resource: 'pods/binding' }, name, why);
 }
 
-function bound(pod: Pod, { metadata: { annotations = {} }, target }: Binding, now: string): KubeObject {
+function bound(pod: Pod, { metadata: { annotations = {}, labels }, target }: Binding, now: string, release: Release): KubeObject {
   const scheduled: Condition = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: now };
   const conditions = pod.status.conditions ?? [];
   const at = conditions.findIndex((condition) => condition.type === 'PodScheduled');
@@ -111,7 +112,12 @@ function bound(pod: Pod, { metadata: { annotations = {} }, target }: Binding, no
       ? pod.metadata
       : { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...annotations } };
   const spec = withField(pod.spec, 'nodeName', target?.name ?? '');
-  return { ...pod, metadata: noted, spec, status: withField(pod.status, 'conditions', next) } as KubeObject;
+  const hasLabels = labels !== undefined && release.has('PodTopologyLabelsAdmission');
+  const metadata = hasLabels ? withField(noted, 'labels', Object.assign({}, noted.labels, labels)) : noted;
+  const status = withField(pod.status, 'conditions', next);
+  if (status.nominatedNodeName !== undefined && release.has('ClearingNominatedNodeNameAfterBinding'))
+    Reflect.deleteProperty(status, 'nominatedNodeName');
+  return { ...pod, metadata, spec, status } as KubeObject;
 }
 
 /** Copies field by field, because V8 gives each spread copy with a new field its own hidden class, for thousands of pods. */

@@ -11,6 +11,9 @@ import { fail, fatal, fileOf, type Start } from '../start.ts';
 import { namespaceAutoProvision, namespaceExists } from './plugins/namespaces.ts';
 import { alwaysPullImages, podNodeSelector } from './plugins/pods.ts';
 import { alwaysDeny, denyServiceExternalIps } from './plugins/refusals.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Feature } from '../../../api/shared/releases/release.ts';
+import { readPolicyFolder } from './policy-files.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -23,12 +26,22 @@ const ORDER = `
   AlwaysAdmit NamespaceAutoProvision +NamespaceLifecycle NamespaceExists LimitPodHardAntiAffinityTopology +LimitRanger +ServiceAccount
   NodeRestriction +TaintNodesByCondition AlwaysPullImages ImagePolicyWebhook +PodSecurity PodNodeSelector +Priority
   +DefaultTolerationSeconds PodTolerationRestriction EventRateLimit ExtendedResourceToleration +DefaultStorageClass
-  +StorageObjectInUseProtection OwnerReferencesPermissionEnforcement +PersistentVolumeClaimResize +RuntimeClass +CertificateApproval
+  +StorageObjectInUseProtection +PodGroupProtection
+  OwnerReferencesPermissionEnforcement +PersistentVolumeClaimResize +RuntimeClass +CertificateApproval
   +CertificateSigning +ClusterTrustBundleAttest +CertificateSubjectRestriction +DefaultIngressClass DenyServiceExternalIPs
-  +PodTopologyLabels +MutatingAdmissionPolicy +MutatingAdmissionWebhook +ValidatingAdmissionPolicy +ValidatingAdmissionWebhook
+  +PodTopologyLabels +PodGroupWorkloadExists +NodeDeclaredFeatureValidator +JobValidation +PodResizeValidator
+  +MutatingAdmissionPolicy +MutatingAdmissionWebhook +ValidatingAdmissionPolicy +ValidatingAdmissionWebhook
   +ResourceQuota AlwaysDeny`;
 const ALL: readonly string[] = ORDER.match(/\w+/g) ?? [];
 const DEFAULTS: readonly string[] = ORDER.match(/(?<=\+)\w+/g) ?? [];
+/** Releases without the feature do not know the name. */
+const LATER: Readonly<Record<string, Feature>> = {
+  NodeDeclaredFeatureValidator: 'DeclaredFeaturesPlugin',
+  PodResizeValidator: 'PodResizeValidator',
+  PodGroupProtection: 'WorkloadPlugins',
+  PodGroupWorkloadExists: 'WorkloadPlugins',
+  JobValidation: 'WorkloadPlugins',
+};
 const OPTIONAL: readonly AdmissionPlugin[] = [
   namespaceAutoProvision,
   namespaceExists,
@@ -49,7 +62,7 @@ export const admissionFields = defineSettings({
   kind: 'AdmissionConfiguration',
   takesEffect: 'plugins[].name plugins[].path plugins[].configuration:map',
   notSimulated: '',
-  remarks: () => ({ 'plugins[].name': 'Only the configuration of PodSecurity takes effect.' }),
+  remarks: () => ({ 'plugins[].name': 'Only the configurations of PodSecurity and of admission policies take effect.' }),
 });
 
 const TYPE = {
@@ -61,28 +74,32 @@ const TYPE = {
 
 export function pluginsRemark(): string {
   const others = ALL.filter((name) => !DEFAULTS.includes(name));
-  return `On by default: ${DEFAULTS.join(', ')}. Others: ${others.join(', ')}. Of these, not simulated: ${NOT_SIMULATED.join(', ')}.`;
+  return `On by default, where the release has them: ${DEFAULTS.join(', ')}. Others: ${others.join(', ')}. Of these, not simulated: ${NOT_SIMULATED.join(', ')}.`;
 }
 
-export function admissionProblems({ flags }: Start): readonly (string | false)[] {
+export function admissionProblems({ flags, release }: Start): readonly (string | false)[] {
+  const known = ALL.filter((name) => LATER[name] === undefined || release.has(LATER[name]));
   const [enabled = [], disabled = []] = [flags.list('enable-admission-plugins'), flags.list('disable-admission-plugins')];
   const both = enabled.filter((name) => disabled.includes(name));
   return [
-    ...enabled.map((name) => !ALL.includes(name) && `enable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
-    ...disabled.map((name) => !ALL.includes(name) && `disable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
+    ...enabled.map((name) => !known.includes(name) && `enable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
+    ...disabled.map((name) => !known.includes(name) && `disable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
     both.length > 0 && `[${both.toSorted().join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`,
   ];
 }
 
-export function readAdmission(start: Start): Pick<ServerSettings, 'admissionPlugins' | 'webhookTypes' | 'podSecurity'> {
+export function readAdmission(start: Start): Pick<ServerSettings, 'admissionPlugins' | 'webhookTypes' | 'podSecurity' | 'staticPolicies'> {
   const { flags, notes } = start;
   const [enabled = [], disabled = []] = [flags.list('enable-admission-plugins'), flags.list('disable-admission-plugins')];
   const names = ALL.filter((name) => enabled.includes(name) || (DEFAULTS.includes(name) && !disabled.includes(name)));
   const configurations = readConfigurations(start, names);
+  const folders: (() => readonly KubeObject[])[] = [];
   for (const name of names) {
     if (NEEDS.has(name) && !configurations.has(name))
       fail(`failed to apply admission: couldn't init admission plugin "${name}": ${NEEDS.get(name)}`);
-    if (NOT_SIMULATED.includes(name)) notes.push(`the admission plugin ${name}`);
+    const folder = readPolicyFolder(start, name, configurations.get(name));
+    if (folder !== undefined) folders.push(folder);
+    else if (NOT_SIMULATED.includes(name)) notes.push(`the admission plugin ${name}`);
     else if (configurations.has(name) && name !== 'PodSecurity') notes.push(`the configuration of ${name}`);
   }
   const podSecurity = podSecuritySettingsOf(configurations.get('PodSecurity'));
@@ -93,6 +110,7 @@ export function readAdmission(start: Start): Pick<ServerSettings, 'admissionPlug
       names.some((name) => name.toLowerCase() === `${type}admissionwebhook`),
     ),
     podSecurity,
+    ...(folders.length > 0 && { staticPolicies: () => folders.flatMap((read) => read()) }),
   };
 }
 

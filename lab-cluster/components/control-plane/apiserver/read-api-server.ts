@@ -58,7 +58,7 @@ export function readApiServer(place: StartPlace): ApiServerStart {
     return 'exitCode' in read ? undefined : read;
   };
   return {
-    settings,
+    settings: { ...settings, argv: container.argv },
     certificate,
     clientAuthorities,
     etcdServers: flags.list('etcd-servers') ?? [],

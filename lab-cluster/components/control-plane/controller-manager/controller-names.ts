@@ -19,17 +19,18 @@ const NAMES = `
   endpoints:endpoint:endpoint-controller endpointslice:endpointslice:=
   endpointslice-mirroring:endpointslicemirroring:endpointslicemirroring-controller ephemeral-volume:ephemeral-volume:=
   garbage-collector:garbagecollector:generic-garbage-collector horizontal-pod-autoscaler:horizontalpodautoscaling:horizontal-pod-autoscaler
-  job:job:= kube-apiserver-serving-clustertrustbundle-publisher legacy-serviceaccount-token-cleaner:legacy-service-account-token-cleaner
+  job:job:= kube-apiserver-serving-clustertrustbundle-publisher::clustertrustbundle-publisher
+  legacy-serviceaccount-token-cleaner:legacy-service-account-token-cleaner
   namespace:namespace:= node-ipam:nodeipam:= node-lifecycle:nodelifecycle:= node-route:route
   persistentvolume-attach-detach:attachdetach:attachdetach-controller
   persistentvolume-binder:persistentvolume-binder:persistent-volume-binder
   persistentvolume-expander:persistentvolume-expander:expand-controller persistentvolume-protection:pv-protection:pv-protection-controller
   persistentvolumeclaim-protection:pvc-protection:pvc-protection-controller pod-garbage-collector:podgc:pod-garbage-collector
-  podcertificaterequest-cleaner replicaset:replicaset:= replicationcontroller:replicationcontroller:replication-controller
+  podcertificaterequest-cleaner::= replicaset:replicaset:= replicationcontroller:replicationcontroller:replication-controller
   resourceclaim:resource-claim-controller resourcequota:resourcequota:=
   root-ca-certificate-publisher:root-ca-cert-publisher:root-ca-cert-publisher selinux-warning service-cidr::service-cidrs-controller
   service-lb:service serviceaccount:serviceaccount:service-account-controller serviceaccount-token:serviceaccount-token:=
-  statefulset:statefulset:= storage-version-migrator storageversion-garbage-collector:storage-version-gc taint-eviction::=
+  statefulset:statefulset:= storage-version-migrator::= storageversion-garbage-collector:storage-version-gc taint-eviction::=
   token-cleaner:tokencleaner:token-cleaner ttl-after-finished:ttl-after-finished:= ttl:ttl:= validatingadmissionpolicy-status::=
   volumeattributesclass-protection::=`;
 

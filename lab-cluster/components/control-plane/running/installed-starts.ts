@@ -42,7 +42,7 @@ export function installedApiServer(place: StartPlace): ApiServerStart {
   return {
     sockets: [secureSocket('0.0.0.0', 6443)],
     notSimulated: [],
-    settings: USUAL_SETTINGS,
+    settings: { ...USUAL_SETTINGS, argv: place.installedArgv },
     certificate: file('tls-cert-file'),
     clientAuthorities: file('client-ca-file'),
     etcdServers: valueOf(place, 'etcd-servers').split(','),

@@ -8,6 +8,7 @@ import { answerLogs } from './container-logs.ts';
 import type { Kubelet } from './kubelet-state.ts';
 import { resourceMetricsPage, summaryPage } from './resource-usage.ts';
 import type { KubeletConfiguration } from './settings.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 
 export type PageExchange = Exchange<KubeletPageRequest, KubeletPage, TextFrame>;
 
@@ -41,7 +42,7 @@ export function pageAt(kubelet: Kubelet, path: string): KubeletPage {
   // Simplified: the page has only the settings that have an effect.
   if (path === '/configz') return { code: 200, contentType: 'application/json', text: JSON.stringify({ kubeletconfig: kubelet.settings }) };
   // Simplified: the page has only this metric.
-  if (path === '/metrics') return { code: 200, contentType: METRICS, text: featureMetric() };
+  if (path === '/metrics') return { code: 200, contentType: METRICS, text: featureMetric(releaseOf(kubelet.sim)) };
   if (NOT_SIMULATED.test(path)) return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };
   return { code: 404, contentType: PLAIN, text: '404 page not found\n' };
 }

@@ -39,6 +39,8 @@ export const minor37 = defineMinor({
   },
   changes: [
     // API server
+    'MetricsV1',
+    'CelNameLength', // the cost estimate of a CRD's rule knows how long a name can be
     'DeclarativeErrors', // Errors of declarative validation replace the handwritten ones.
     'StatefulSetNamesImmutableFields',
     'AttachmentMessageLimitWording',

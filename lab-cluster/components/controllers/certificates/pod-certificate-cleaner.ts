@@ -1,0 +1,30 @@
+// Deletes old PodCertificateRequests, answered or not. Models pkg/controller/certificates/cleaner/pcrcleaner.go.
+// Simplified: upstream looks for them only every five minutes.
+import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
+import { done, requeueAfter, retry } from '../../client/reconcile-loop.ts';
+import { defineController, watch } from '../define-controller.ts';
+
+const LIFETIME_MS = 15 * 60_000;
+
+export const podCertificateCleaner = defineController({
+  name: 'podcertificaterequest-cleaner-controller',
+  needs: 'PodCertificateRequest',
+  serviceAccount: 'podcertificaterequestcleaner',
+  role: {
+    plain: 'It deletes PodCertificateRequests that are 15 minutes old.',
+    port: 'Clears old applications for papers off the counter.',
+    office: 'Shreds old requests for badges.',
+  },
+  watches: [watch(podCertificateRequests)],
+  workers: 1,
+  *reconcile(tools, ctx, key) {
+    const request = tools.informer(podCertificateRequests).get(key);
+    if (request === undefined) return done({ saw: `${key} is gone`, decided: 'nothing to do' });
+    const { namespace, name, uid, creationTimestamp } = request.metadata;
+    const leftMs = Date.parse(creationTimestamp) + LIFETIME_MS - Date.parse(tools.sim.clock.timestamp);
+    if (leftMs > 0) return requeueAfter(leftMs, { saw: `${name} is recent`, decided: 'keep it for now' });
+    const report = { saw: `${name} is 15 minutes old`, decided: 'delete it' };
+    const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, { preconditions: { uid } });
+    return deleted.ok ? done({ ...report, wrote: `podcertificaterequests/${key}` }) : retry(deleted.status, report);
+  },
+});
