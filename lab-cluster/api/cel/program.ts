@@ -160,7 +160,9 @@ class Compiler {
   /** Operators return their own error, because it is more specific. */
   #noOverload(name: string, overloads: readonly Overload[], values: readonly Value[]): Value {
     const isOperator = /^[_!@-]/.test(name);
-    if (isOperator) return overloads[0]?.run(...values) ?? noSuchOperator(name);
+    // `flatten` also takes a list whose first item is not a list.
+    if (isOperator || (name === 'flatten' && values.length === 1 && Array.isArray(values[0])))
+      return overloads[0]?.run(...values) ?? noSuchOperator(name);
     // The standard library has one implementation for all overloads of these functions.
     if (name === 'size') return noSuchOperator(name);
     if (['matches', 'contains', 'startsWith', 'endsWith'].includes(name)) return NO_OVERLOAD;

@@ -7,6 +7,7 @@ import { matchesSelector } from '../../api/shared/selectors/selector.ts';
 import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import type { ObjectName } from './model-types.ts';
 import { kindsWithPods, POD_PATHS, type Workload, workloadOf } from './workload.ts';
+import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 
 export interface ApplicationInput {
   /**
@@ -22,6 +23,8 @@ export interface ApplicationInput {
   readonly calls?: readonly SeenCall[];
   /** Default: the built-in images. */
   readonly images?: ImageCatalogue;
+  /** It decides the version of the Pod Security Standards. Default: the oldest. */
+  readonly release?: Release | undefined;
 }
 
 export interface SeenCall {
@@ -40,6 +43,7 @@ const builtInImages = new ImageCatalogue();
 export class Surroundings {
   readonly scope: ApplicationInput['scope'];
   readonly images: ImageCatalogue;
+  readonly release: Release;
   readonly unreadable: readonly ObjectName[];
   readonly calls: readonly SeenCall[];
   readonly objects: readonly KubeObject[];
@@ -47,8 +51,9 @@ export class Surroundings {
   readonly #byName = new Map<string, ReadonlyMap<string, readonly KubeObject[]>>();
   readonly #indexes = new Map<unknown, unknown>();
 
-  constructor({ objects, scope, unreadable = [], calls = [], images = builtInImages }: ApplicationInput) {
+  constructor({ objects, scope, unreadable = [], calls = [], images = builtInImages, release = BASE_RELEASE }: ApplicationInput) {
     this.scope = scope;
+    this.release = release;
     this.images = images;
     this.unreadable = unreadable;
     this.calls = calls;

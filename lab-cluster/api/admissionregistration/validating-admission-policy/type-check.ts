@@ -82,7 +82,15 @@ function kindsOf({ apiGroups = [], apiVersions = [], resources = [] }: Rule, kin
     versions.flatMap((version) =>
       plain.flatMap((resource) =>
         // An empty group matches every group, as when a user types only a resource's name.
-        kinds.all().filter((kind) => kind.plural === resource && kind.version === version && (group === '' || kind.group === group)),
+        kinds
+          .all()
+          .filter(
+            (kind) =>
+              kind.plural === resource &&
+              kind.group !== 'metrics.k8s.io' &&
+              kind.version === version &&
+              (group === '' || kind.group === group),
+          ),
       ),
     ),
   );

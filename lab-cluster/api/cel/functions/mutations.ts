@@ -1,9 +1,12 @@
 // The types and the function that only the mutations of a policy can use. Models apiserver/pkg/cel/mutation and library/jsonpatch.go.
 import { traverses } from '../cost.ts';
 import { overload, type Overload } from '../overload.ts';
-import { type CelType, DYN, recordType, STRING, structType } from '../types.ts';
+import { type CelType, DYN, STRING, structType } from '../types.ts';
 
-export const JSON_PATCH: CelType = recordType('JSONPatch', { op: STRING, path: STRING, from: STRING, value: DYN });
+/** Upstream gives an unknown field a type without a name. */
+export const JSON_PATCH: CelType = structType('JSONPatch', (field) =>
+  field === 'value' ? DYN : ['op', 'path', 'from'].includes(field) ? STRING : structType(''),
+);
 
 export const MUTATION_FUNCTIONS: readonly Overload[] = [
   overload('jsonpatch.escapeKey(string): string', (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'), traverses(0)),

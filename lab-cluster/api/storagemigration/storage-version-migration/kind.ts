@@ -47,7 +47,7 @@ export const storageVersionMigrations: Kind<StorageVersionMigration> = defineKin
   },
   validateStatusUpdate: validateProgress,
   columns: [
-    nameColumn,
+    column('Name', nameColumn.description, ({ metadata }) => metadata.name),
     column('Resource', 'The resource to migrate.', migratedResource),
     column('Status', 'Running, Succeeded or Failed.', (migration) => statesOf(migration).at(-1) ?? 'Unknown'),
   ],

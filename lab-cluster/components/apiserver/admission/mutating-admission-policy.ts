@@ -5,6 +5,7 @@ import type { AdmissionPlugin } from './plugin.ts';
 export const mutatingAdmissionPolicy: AdmissionPlugin = {
   name: 'MutatingAdmissionPolicy',
   needs: 'MutatingAdmissionPolicy',
-  simplified: 'Policies take effect at once and run in the order of their names, while Kubernetes promises no order.',
+  simplified:
+    'Policies take effect at once and run in the order of their names, while Kubernetes promises no order; some errors about wrong types have other words.',
   handles: () => false,
 };

@@ -7,6 +7,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { bootstrapPolicy } from './bootstrap-policy.ts';
 import { oracleFolder } from '../../../testing/oracle/recordings.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 
 const recording = join(oracleFolder(), 'discovery/bootstrap-rbac.json');
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
@@ -21,7 +22,7 @@ describe('the bootstrap policy, compared with a real API server', () => {
     const { items } = JSON.parse(readFileSync(recording, 'utf8')) as { items: readonly KubeObject[] };
     const real = items.filter(({ metadata }) => !FOREIGN.test(metadata.name));
     expect(real.length).toBeGreaterThan(100);
-    const ours = new Map(bootstrapPolicy().map(({ object }) => [`${object.kind} ${object.metadata.name}`, object]));
+    const ours = new Map(bootstrapPolicy(BASE_RELEASE).map(({ object }) => [`${object.kind} ${object.metadata.name}`, object]));
     for (const item of real) {
       const { uid: _uid, resourceVersion: _version, creationTimestamp: _time, ...metadata } = item.metadata;
       const expected = { ...item, metadata } as Record<string, unknown>;
@@ -30,7 +31,7 @@ describe('the bootstrap policy, compared with a real API server', () => {
       expect(ours.get(`${item.kind} ${metadata.name}`), metadata.name).toEqual(expected);
     }
     const names = new Set(real.map(({ kind, metadata }) => `${kind} ${metadata.name}`));
-    const more = bootstrapPolicy().filter(
+    const more = bootstrapPolicy(BASE_RELEASE).filter(
       ({ object: { kind, metadata } }) => !names.has(`${kind} ${metadata.name}`) && metadata.namespace === undefined,
     );
     expect(more.every(({ object }) => ADDED.has(object.metadata.name))).toBe(true);

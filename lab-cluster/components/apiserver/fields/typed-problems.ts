@@ -144,7 +144,8 @@ function shown(value: unknown): string {
   return `&{${printed(value)}}`;
 }
 
-function printed(value: unknown): string {
+/** Go's %v. */
+export function printed(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(printed).join(' ')}]`;
   if (!isPlainObject(value)) return plain(value);

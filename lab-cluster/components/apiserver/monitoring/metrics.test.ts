@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { Metrics } from './metrics.ts';
+import { builtInCatalog } from '../../../api/catalog.ts';
 
 const samples = (text: string | undefined, pattern: RegExp): readonly string[] =>
   (text ?? '').split('\n').filter((line) => pattern.test(line));
@@ -37,7 +38,7 @@ test('counts a duration in each bucket whose bound it does not exceed', () => {
   const metrics = new Metrics(7);
   for (const tookUs of [5000, 25_000, 1_000_000, 61_000_000]) metrics.etcdAnswered('get', tookUs);
   const lines = samples(
-    metrics.text([], () => 0),
+    metrics.text(builtInCatalog, () => 0),
     /^etcd.*(le="(0.005|0.025|0.8|1|60|\+Inf)"|"get")\} |^process/,
   );
   expect(lines).toEqual([
@@ -56,7 +57,7 @@ test('counts a duration in each bucket whose bound it does not exceed', () => {
 
 test('gives each family its help and its type', () => {
   const families = samples(
-    new Metrics(0).text([], () => 0),
+    new Metrics(0).text(builtInCatalog, () => 0),
     /^# TYPE/,
   ).map((line) => line.slice('# TYPE '.length));
   expect(families).toEqual([

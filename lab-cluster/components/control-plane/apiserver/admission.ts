@@ -78,12 +78,12 @@ export function pluginsRemark(): string {
 }
 
 export function admissionProblems({ flags, release }: Start): readonly (string | false)[] {
-  const known = ALL.filter((name) => LATER[name] === undefined || release.has(LATER[name]));
+  const isKnown = (name: string): boolean => ALL.includes(name) && (LATER[name] === undefined || release.has(LATER[name]));
   const [enabled = [], disabled = []] = [flags.list('enable-admission-plugins'), flags.list('disable-admission-plugins')];
   const both = enabled.filter((name) => disabled.includes(name));
   return [
-    ...enabled.map((name) => !known.includes(name) && `enable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
-    ...disabled.map((name) => !known.includes(name) && `disable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
+    ...enabled.map((name) => !isKnown(name) && `enable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
+    ...disabled.map((name) => !isKnown(name) && `disable-admission-plugins plugin ${JSON.stringify(name)} is unknown`),
     both.length > 0 && `[${both.toSorted().join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`,
   ];
 }

@@ -52,10 +52,7 @@ export function readPolicyFolder(
     const next = load(start, plugin, now);
     // After a faulty edit, the last valid policies stay in force.
     if (typeof next !== 'string') objects = next;
-    else
-      start.container.print(
-        klogLine(start.sim, 'E', 'source.go:151', `"failed to load admission manifest config" err=${JSON.stringify(next)}`),
-      );
+    else start.container.print(klogLine(start.sim, 'E', 'source.go:157', `"reloading manifest config" err=${JSON.stringify(next)}`));
     return objects;
   };
 }

@@ -17,7 +17,7 @@ export const podSecurityLevel = defineRule<Mistake>(
     const annotations = valueAt(object, [...path, 'metadata', 'annotations']) as Labels | undefined;
     const results = versions.map(({ metadata }) => {
       const { enforce } = policyOf(metadata.labels, DEFAULTS).policy;
-      return { level: enforce.level, findings: evaluatePod(enforce, spec, annotations) };
+      return { level: enforce.level, findings: evaluatePod(enforce, spec, annotations, around.release) };
     });
     const [first] = results;
     if (first === undefined || results.some(({ findings }) => findings.length === 0)) return;
