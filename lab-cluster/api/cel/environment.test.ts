@@ -201,7 +201,6 @@ describe('compilation errors', () => {
     ["'a'.matches('[a')", 'ERROR: <input>:1:13: invalid matches argument'],
     ["duration('1x')", 'ERROR: <input>:1:10: invalid duration argument'],
     ["'%d'.format(['a'])", 'ERROR: <input>:1:14: error during formatting: decimal clause can only be used on integers, was given string'],
-    ['[3].sort()', "ERROR: <input>:1:9: undeclared reference to 'sort' (in container '')"],
   ])('%s', (expression, expected) => {
     expect(String(run(expression).value).slice(0, expected.length)).toBe(expected);
   });

@@ -60,6 +60,12 @@ export class ApplicationObserver {
   #build(timeUs: Micros | undefined): Application {
     const stored = new Set(this.#store.catalogAt(timeUs).kinds.map(({ collection }) => collection));
     const objects = [...stored].flatMap((plural) => (IRRELEVANT.has(plural) ? [] : this.#store.listAt(plural, timeUs)));
-    return createApplication({ objects, scope: 'cluster', images: this.#images, calls: this.#calls.at(timeUs) });
+    return createApplication({
+      objects,
+      scope: 'cluster',
+      release: this.#store.release,
+      images: this.#images,
+      calls: this.#calls.at(timeUs),
+    });
   }
 }

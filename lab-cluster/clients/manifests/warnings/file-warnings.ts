@@ -21,6 +21,7 @@ export interface WarningOptions {
   /** The editor also offers to switch a warning off. */
   readonly purpose: Purpose;
   readonly images?: ApplicationInput['images'] | undefined;
+  readonly release?: ApplicationInput['release'];
   readonly cluster?: ClusterObjects | undefined;
   /** The names of the warnings that are switched off everywhere. */
   readonly ignored?: readonly string[];
@@ -214,9 +215,9 @@ export class FileWarnings {
   }
 
   #create(objects: readonly KubeObject[], unreadable: readonly ObjectName[]): Application {
-    const { images, cluster } = this.#options;
+    const { images, cluster, release } = this.#options;
     const stored = cluster === undefined ? [] : objectsBeside(cluster, objects, unreadable);
-    return createApplication({ scope: 'files', objects: [...objects, ...stored], unreadable, ...(images && { images }) });
+    return createApplication({ scope: 'files', objects: [...objects, ...stored], unreadable, release, ...(images && { images }) });
   }
 }
 

@@ -64,7 +64,7 @@ const HEADINGS: Readonly<Record<string, string>> = {
   'mutatingadmissionpolicies.admissionregistration.k8s.io': 'Name! Mutations:integer ParamKind Age',
   'mutatingadmissionpolicybindings.admissionregistration.k8s.io': 'Name! PolicyName ParamRef Age',
   'clustertrustbundles.certificates.k8s.io': 'Name! SignerName',
-  'podcertificaterequests.certificates.k8s.io': 'Name! PodName ServiceAccountName NodeName SignerName State +UnverifiedUserAnnotations',
+  'podcertificaterequests.certificates.k8s.io': 'Name! PodName ServiceAccountName NodeName SignerName State |UnverifiedUserAnnotations',
   'storageversionmigrations.storagemigration.k8s.io': 'Name Resource Status',
   'validatingadmissionpolicies.admissionregistration.k8s.io': 'Name! Validations:integer ParamKind Age',
   'validatingadmissionpolicybindings.admissionregistration.k8s.io': 'Name! PolicyName ParamRef Age',

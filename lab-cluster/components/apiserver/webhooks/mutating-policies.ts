@@ -121,7 +121,11 @@ export class PolicyRound {
     const result = evaluateMutation(policy.spec, expression, this.#values(invocation, shown.value));
     const [before, kind, isJsonPatch] = [shown.value.object, subject.bodyKind ?? seenAs, mutation.jsonPatch !== undefined];
     const patched =
-      'problem' in result ? result : isJsonPatch ? applyJsonPatch(before, result.value) : applyConfiguration(before, result.value, kind);
+      'problem' in result
+        ? result
+        : isJsonPatch
+          ? applyJsonPatch(before, result.value, this.#env.release)
+          : applyConfiguration(before, result.value, kind);
     if ('problem' in patched) return 'isFatal' in patched ? internalError(patched.problem) : this.#fail(policy, binding, patched.problem);
     const object = decodePatched(subject, kind, before, patched.value, kind.custom === undefined ? 'Strict' : 'Ignore');
     if (object === undefined) return undefined;

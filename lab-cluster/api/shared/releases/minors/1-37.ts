@@ -39,6 +39,7 @@ export const minor37 = defineMinor({
   },
   changes: [
     // API server
+    'ObjectsInPatchLists', // a mutating policy's JSONPatch may add a list of Object{}
     'MetricsV1',
     'CelNameLength', // the cost estimate of a CRD's rule knows how long a name can be
     'DeclarativeErrors', // Errors of declarative validation replace the handwritten ones.

@@ -21,6 +21,7 @@ import { mergeValues } from '../../fields/merge-values.ts';
 import { printed, typedProblem } from '../../fields/typed-problems.ts';
 import { explainedPatch } from '../../patch/explained-patch.ts';
 import { kindOf } from '../../../../api/registry.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
 
 /** `isFatal`: the failure policy does not apply. */
 type Patched = { readonly value: unknown } | { readonly problem: string; readonly isFatal?: true };
@@ -30,12 +31,13 @@ const PANIC =
   'kube-apiserver panics if the value of a JSONPatch is a list or map with Object{} in it. Add each item with its own JSONPatch, or write it as a map';
 
 /** `object` is JSON text. */
-export function applyJsonPatch(object: string, result: Value): Patched {
+export function applyJsonPatch(object: string, result: Value, release: Release): Patched {
   const patches = isList(result) ? result.filter((item) => item instanceof CelStruct) : [];
   const operations: Readonly<Record<string, unknown>>[] = [];
   for (const patch of patches) {
     const value = patch.get('value') ?? null;
-    if (!(value instanceof CelStruct) && holdsStruct(value)) return { problem: PANIC, isFatal: true };
+    if (!(value instanceof CelStruct) && holdsStruct(value) && !release.has('ObjectsInPatchLists'))
+      return { problem: PANIC, isFatal: true };
     const misnamed = value instanceof CelStruct ? misnamedTypes(value, value.typeName) : [];
     if (misnamed.length > 0) return { problem: `type mismatch: ${misnamed.join('\n')}` };
     const unfit: string[] = [];
