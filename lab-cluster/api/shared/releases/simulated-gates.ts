@@ -18,7 +18,6 @@ export const SIMULATED_GATES = [
   'StrictIPCIDRValidation',
   // admission and rights
   'PodTopologyLabelsAdmission',
-  'ClearingNominatedNodeNameAfterBinding',
   'AuthorizePodWebsocketUpgradeCreatePermission',
   'ConstrainedImpersonation',
   'ComponentFlagz',
