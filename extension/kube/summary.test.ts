@@ -167,4 +167,13 @@ describe('summary', () => {
     expect(service([])).toMatchObject({ text: 'LoadBalancer pending', health: 'busy' });
     expect(service([{ ip: '203.0.113.1' }])).toMatchObject({ text: 'LoadBalancer 203.0.113.1:80', health: 'ok' });
   });
+
+  test('of a PodDisruptionBudget says how many evictions it allows', () => {
+    const texts = [0, 1].map((disruptionsAllowed) => summarize(trim('poddisruptionbudgets', budget(disruptionsAllowed))).text);
+    expect(texts).toEqual(['allows 0 evictions', 'allows 1 eviction']);
+  });
 });
+
+function budget(disruptionsAllowed: number): KubeObject {
+  return { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'x' }, status: { disruptionsAllowed } } as KubeObject;
+}

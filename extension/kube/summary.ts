@@ -67,6 +67,8 @@ export function summarize(object: KubeObject, { note = '', brokenPod, hasEndpoin
       return claimSummary(object);
     case 'PersistentVolume':
       return volumeSummary(object);
+    case 'PodDisruptionBudget':
+      return budgetSummary(object);
     case 'CustomResourceDefinition':
     case 'APIService':
       return customSummary(object);
@@ -84,6 +86,10 @@ function taskSummary(object: KubeObject, brokenPod: Pod | undefined): Summary {
     health: 'bad',
     reason: `${brokenPod.metadata.name}: ${podReason(brokenPod, healthReason) || healthReason}`,
   };
+}
+
+function budgetSummary({ status }: KubeObject & { readonly status?: { readonly disruptionsAllowed?: number } }): Summary {
+  return plain(`allows ${countOf(status?.disruptionsAllowed ?? 0, 'eviction')}`);
 }
 
 function customSummary(object: KubeObject): Summary {
