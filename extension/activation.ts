@@ -144,7 +144,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
     files,
     createFieldHelp(app, files),
-    createManifestKeys(manifests, files),
+    createManifestKeys(manifests),
   ];
 }
 

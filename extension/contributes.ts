@@ -107,6 +107,8 @@ export function contribution(): Contribution {
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,
       `workspaceContains:${welcomeMarker}`,
+      // The Explorer's menu must know which closed files are manifests.
+      'workspaceContains:**/*.{yaml,yml}',
     ],
     capabilities: { untrustedWorkspaces, virtualWorkspaces },
     contributes: {

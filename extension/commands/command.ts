@@ -53,7 +53,7 @@ export const when = {
   going: 'kubelab.active && !kubelab.paused',
   yaml,
   manifest,
-  /** A closed file counts until the workspace's index has read it. Any file may hold the values of a chart. */
+  /** A closed file counts until it has been read, soon after the start. Any file may hold the values of a chart. */
   maybeManifest: `(${yaml} && (!(resourcePath in kubelab.nonManifestPaths) || resourcePath in kubelab.sourceFiles) || ${manifest})`,
   trusted: 'isWorkspaceTrusted',
 } as const;

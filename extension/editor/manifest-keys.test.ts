@@ -57,7 +57,7 @@ test('keeps a JSON manifest valid through its quick fixes, and completes no YAML
     expect((await finish(languages.ask('provideCompletionItems', document, user.rangeOf('labels').end))) ?? []).toEqual([]);
   }));
 
-test('tells the menus which closed files belong to other tools, and follows their changes', () => {
+test('tells the menus which closed files belong to other tools before any is opened, and follows their changes', () => {
   const parts = {
     'values-test.yaml': 'a: 1\n',
     'templates/all.yaml': '{{ include "all" . }}\n',
@@ -74,10 +74,8 @@ test('tells the menus which closed files belong to other tools, and follows thei
       Object.keys(files).filter((name) =>
         (user.window.context.get('kubelab.nonManifestPaths') as readonly string[]).includes(user.uri(name).path),
       );
-    await user.opens('own.yaml');
     await user.waits(1);
     expect(others()).toEqual(['cours/lesson.yaml', 'catalog-info.yaml', '.drone.yml', 'skaffold.yaml']);
-    await user.closesTab();
     await user.writes('skaffold.yaml', configMapText('b'));
     await user.waits(1);
     expect(others()).not.toContain('skaffold.yaml');

@@ -1,9 +1,9 @@
 // Tells buttons and menus which files are manifests, because their conditions cannot read a file.
 import { vscode } from '../vscode.ts';
 import { type Manifests, manifestFiles } from './manifests.ts';
-import type { WorkspaceFiles } from './workspace-files.ts';
+import { watchOtherYaml } from './other-yaml.ts';
 
-export function createManifestKeys(manifests: Manifests, files: WorkspaceFiles): vscode.Disposable {
+export function createManifestKeys(manifests: Manifests): vscode.Disposable {
   let sent: string | undefined;
   const update = (): void => {
     const paths = menuPaths(
@@ -20,9 +20,7 @@ export function createManifestKeys(manifests: Manifests, files: WorkspaceFiles):
     if (sentOthers !== String(paths)) void vscode.commands.executeCommand('setContext', 'kubelab.nonManifestPaths', paths);
     sentOthers = String(paths);
   };
-  // The index pauses while no manifest is open, but a file that has become one needs its menu back.
-  const changes = files.onChangeOnDisk((uri) => uri !== undefined && sentOthers.includes(uri.path) && void files.send());
-  return vscode.Disposable.from(manifests.onDidRead(update), manifests.onDidClose(update), files.onOtherYaml(updateOthers), changes);
+  return vscode.Disposable.from(manifests.onDidRead(update), manifests.onDidClose(update), watchOtherYaml(updateOthers));
 }
 
 /** The values that `resourcePath` can have for these documents. A remote window uses the form of a URI. */

@@ -4,12 +4,11 @@ import { decodeText, withReplacementCharacters } from '../../lab-cluster/base/te
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { maxCheckedCharacters } from '../../lab-cluster/clients/kubectl/yaml-text.ts';
-import { isForOtherTool } from '../../lab-cluster/clients/manifests/is-manifest.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { ManifestClient } from './manifest-client.ts';
 
-const pattern = '**/*.{yaml,yml}';
+export const yamlPattern = '**/*.{yaml,yml}';
 const maxFiles = 1000;
 /** While folders are created, the workspace is searched this often. */
 const searchMs = 1000;
@@ -23,8 +22,6 @@ export class WorkspaceFiles implements vscode.Disposable {
   readonly #changes = new Emitter<void>();
   readonly #diskChanges = new Emitter<vscode.Uri | undefined>();
   readonly #definitions = new Emitter<void>();
-  readonly #otherYaml = new Map<string, vscode.Uri>();
-  readonly #read = new Emitter<readonly vscode.Uri[]>();
   #watching: vscode.Disposable | undefined;
   #sending: Promise<void> = Promise.resolve();
 
@@ -38,8 +35,6 @@ export class WorkspaceFiles implements vscode.Disposable {
   readonly onChangeOnDisk = this.#diskChanges.event;
   /** Fires when the worker has got or lost a file with CustomResourceDefinitions. */
   readonly onDefinitions = this.#definitions.event;
-  /** Fires after each reading, with all files that belong to other tools. */
-  readonly onOtherYaml = this.#read.event;
 
   /** Resolves when the worker has the present text of all files. */
   send(): Promise<void> {
@@ -57,8 +52,7 @@ export class WorkspaceFiles implements vscode.Disposable {
     if (this.#watching === undefined) await this.#watch();
     const uris = [...this.#changed.values()];
     this.#changed.clear();
-    const files = await Promise.all(uris.map(async (uri) => ({ file: uri.toString(), text: await this.#manifestText(uri) })));
-    this.#read.fire([...this.#otherYaml.values()]);
+    const files = await Promise.all(uris.map(async (uri) => ({ file: uri.toString(), text: await manifestText(uri) })));
     for (const { file, text } of files) {
       if (text === null) this.#sent.delete(file);
       else this.#sent.add(file);
@@ -71,14 +65,6 @@ export class WorkspaceFiles implements vscode.Disposable {
       this.#diskChanges.fire(undefined);
     }
     if (hasNewDefinitions) this.#definitions.fire();
-  }
-
-  /** Null for a file that neither has objects nor changes any. */
-  async #manifestText(uri: vscode.Uri): Promise<string | null> {
-    const text = await presentText(uri);
-    if (text !== null && isOtherYaml(uri.path, text)) this.#otherYaml.set(uri.toString(), uri);
-    else this.#otherYaml.delete(uri.toString());
-    return text !== null && mayHaveObjects(uri.path, text) ? text : null;
   }
 
   async #watch(): Promise<void> {
@@ -105,11 +91,11 @@ export class WorkspaceFiles implements vscode.Disposable {
     const searchNewFolders = throttle(searchMs, () => {
       const prefixes = newFolders.splice(0);
       const isNew = (uri: vscode.Uri): boolean => prefixes.some((prefix) => uri.toString().startsWith(prefix));
-      void findAll().then((uris) => uris.filter(isNew).forEach(noteOnDisk));
+      void findYaml().then((uris) => uris.filter(isNew).forEach(noteOnDisk));
     });
     // VS Code reports a deleted folder without its files, and a new one without those that were written at once.
     const folders = vscode.workspace.createFileSystemWatcher('**', false, true, false);
-    const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, true);
+    const watcher = vscode.workspace.createFileSystemWatcher(yamlPattern, false, false, true);
     this.#watching = vscode.Disposable.from(
       folders,
       searchNewFolders,
@@ -131,12 +117,12 @@ export class WorkspaceFiles implements vscode.Disposable {
       vscode.workspace.onDidRenameFiles(beginAgain),
     );
     noteAll();
-    for (const uri of await findAll()) note(uri);
+    for (const uri of await findYaml()) note(uri);
   }
 }
 
-function findAll(): Thenable<readonly vscode.Uri[]> {
-  return host.findFiles(pattern, '**/node_modules/**', maxFiles);
+export function findYaml(): Thenable<readonly vscode.Uri[]> {
+  return host.findFiles(yamlPattern, '**/node_modules/**', maxFiles);
 }
 
 export function isFolder(uri: vscode.Uri): Thenable<boolean> {
@@ -147,19 +133,18 @@ export function isFolder(uri: vscode.Uri): Thenable<boolean> {
 }
 
 /** A kustomization and a JSON patch need no apiVersion. */
-function mayHaveObjects(path: string, text: string): boolean {
+export function mayHaveObjects(path: string, text: string): boolean {
   return /apiVersion|\bop"?:/.test(text) || /\/kustomization\.ya?ml$/.test(path);
 }
 
-/** False for the parts of a chart or an overlay, because Apply on a part applies the whole. */
-function isOtherYaml(path: string, text: string): boolean {
-  if (/\/templates\/|(?:values[^/]*|\/kustomization\.ya?ml)$/.test(path)) return false;
-  const versions = [...text.matchAll(/^apiVersion: *["']?([\w./-]*)/gm)];
-  return versions.length === 0 ? !mayHaveObjects(path, text) : versions.every(([, apiVersion]) => isForOtherTool({ apiVersion }));
+/** Null for a file that neither has objects nor changes any. */
+async function manifestText(uri: vscode.Uri): Promise<string | null> {
+  const text = await presentText(uri);
+  return text !== null && mayHaveObjects(uri.path, text) ? text : null;
 }
 
 /** The text in the editor, otherwise on disk. Null for a file that is gone or too large. */
-async function presentText(uri: vscode.Uri): Promise<string | null> {
+export async function presentText(uri: vscode.Uri): Promise<string | null> {
   try {
     const { size } = await vscode.workspace.fs.stat(uri);
     if (size > maxCheckedCharacters || vscode.workspace.getWorkspaceFolder(uri) === undefined) return null;

@@ -6,7 +6,7 @@ import { consequences } from './consequences.ts';
 import { inContainers } from './containers.ts';
 import { courseCommands } from './course.ts';
 import { customResources } from './custom-resources.ts';
-import { editing, inactiveAtFirst } from './editing.ts';
+import { editing, quietAtFirst } from './editing.ts';
 import { etcdKeys } from './etcd-keys.ts';
 import { keeping } from './keeping.ts';
 import { links } from './links.ts';
@@ -19,7 +19,7 @@ import { serving } from './serving.ts';
 import { time } from './time.ts';
 
 export const tests: readonly SuiteTest[] = [
-  inactiveAtFirst,
+  quietAtFirst,
   // This test closes all editors. VS Code does that without a question only while no file has unsaved changes.
   ...separateColumns,
   ...editing,

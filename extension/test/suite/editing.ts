@@ -2,12 +2,15 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { EXTENSION_ID } from '../../extension-id.ts';
-import { lensesOf, openSample, problemsOf, until } from './editor.ts';
+import { exported, lensesOf, openSample, problemsOf, until } from './editor.ts';
 import type { SuiteTest } from './suite-test.ts';
 
-export const inactiveAtFirst: SuiteTest = {
-  name: 'the extension is not active before a manifest is opened',
-  run: () => Promise.resolve(assert.equal(vscode.extensions.getExtension(EXTENSION_ID)?.isActive, false)),
+export const quietAtFirst: SuiteTest = {
+  name: 'in a folder with YAML, the extension activates by itself and starts no cluster',
+  async run() {
+    await until('the activation', () => vscode.extensions.getExtension(EXTENSION_ID)?.isActive, Boolean);
+    assert.equal(exported().app.lab.state, null);
+  },
 };
 
 export const editing: readonly SuiteTest[] = [
@@ -23,7 +26,6 @@ export const editing: readonly SuiteTest[] = [
       assert.deepEqual(others, []);
       assert.match(problem?.message ?? '', /has no `\w+`\. Write `/);
       assert.ok(problem?.message.includes(problem.text), `“${problem?.text}” is underlined, but the message is “${problem?.message}”`);
-      assert.equal(vscode.extensions.getExtension(EXTENSION_ID)?.isActive, true);
     },
   },
   {
