@@ -1,5 +1,6 @@
 // Holds each warning against a cluster: its manifest must fail there, and the twin must work. Only the states of objects and real
 // requests count, and no verdict of the application model.
+import { BASE_RELEASE } from '../api/shared/releases/release.ts';
 import { beforeAll, expect, test } from 'vitest';
 import type { Pod } from '../api/core/pod/types.ts';
 import { valueAt } from '../api/shared/schema/field-path.ts';
@@ -34,11 +35,13 @@ const ADDITIONS = [
 
 let client: ClusterClient;
 let runner: ScriptRunner;
+let installed = BASE_RELEASE;
 
-beforeAll(startCluster);
+beforeAll(() => startCluster());
 
-function startCluster(): void {
-  client = new ClusterClient(bootedCluster({ seed: 1, addons: true }));
+function startCluster(release = installed): void {
+  installed = release;
+  client = new ClusterClient(bootedCluster({ seed: 1, addons: true, kubernetes: release.version }));
   runner = new ScriptRunner(client.cluster);
   const downloads = loadDownloads();
   runner.writeFile('first.yaml', [downloads.ingressController(), downloads.gatewayKinds()].join('\n---\n'));
@@ -49,9 +52,10 @@ function startCluster(): void {
   expect(setup.stderr).toBe('');
 }
 
-test.each(sliceOf('rule pairs', readPairs(), 6))('$title', ({ name, failing, working, test: script, shows, exception }) => {
-  expect([findingsIn(failing), findingsIn(working)]).toEqual([[name], []]);
+test.each(sliceOf('rule pairs', readPairs(), 6))('$title', ({ name, failing, working, test: script, shows, exception, release }) => {
+  expect([findingsIn(failing, release), findingsIn(working, release)]).toEqual([[name], []]);
   if (exception !== '') return;
+  if (release !== installed) startCluster(release);
   expect([failureOf(failing, script), failureOf(working, script)]).toEqual([expect.stringContaining(shows), undefined]);
 });
 

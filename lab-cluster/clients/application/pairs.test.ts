@@ -15,12 +15,16 @@ test('each pair says either what the cluster shows, or why it shows nothing', ()
   expect(pairs.filter(({ shows, exception }) => (shows === '') === (exception === ''))).toEqual([]);
 });
 
-test.each(pairs)('only the failing manifests get $title', ({ name, failing, working }) => {
-  expect([findingsIn(failing), findingsIn(working)]).toEqual([[name], []]);
+test.each(pairs)('only the failing manifests get $title', ({ name, failing, working, release }) => {
+  expect([findingsIn(failing, release), findingsIn(working, release)]).toEqual([[name], []]);
 });
 
 test('words the cause, the repair and the note of each warning', async () => {
-  const blocks = pairs.map(({ title, failing }) => [title, ...reportOf(failing, 'mistakes'), ...reportOf(failing, 'notes')]);
+  const blocks = pairs.map(({ title, failing, release }) => [
+    title,
+    ...reportOf(failing, 'mistakes', release),
+    ...reportOf(failing, 'notes', release),
+  ]);
   const text = blocks.map((lines) => `${lines.map((line) => line.trimEnd()).join('\n  ')}\n`).join('');
   await expect(text).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', 'pair-warnings.txt'));
 });

@@ -1,8 +1,10 @@
 // Two needs that only a try meets: images that a pipeline or `kind load` supplies, and the default StorageClass.
 // A rehearsal judges downtime and data, for which such guesses are too weak.
+import type { KubeObject } from '../../api/shared/object/object.ts';
 import { STAND_IN_IMAGES } from '../../api/shared/object/stand-in.ts';
-import { valueAt } from '../../api/shared/schema/field-path.ts';
+import { valueAt, type Path } from '../../api/shared/schema/field-path.ts';
 import type { Application } from '../../clients/application/application.ts';
+import { imageVolumesOf } from '../../clients/application/hazards/reading/mounts.ts';
 import type { FieldEdit } from '../../clients/application/model-types.ts';
 import { workloadOf } from '../../clients/application/workload.ts';
 import type { Need, Use } from '../../clients/project/needs/need-types.ts';
@@ -14,22 +16,48 @@ import { itemsAt } from '../../clients/project/release.ts';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const CLOUD_REGISTRY = /\.dkr\.ecr\.|\.azurecr\.io\/|^registry\.digitalocean\.com\//;
 
+interface ImageField {
+  readonly image: string | undefined;
+  readonly path: Path;
+  readonly policy: string | undefined;
+  readonly policyPath: Path;
+}
+
+/** The images of containers and of volumes. */
+export function imageFieldsOf(object: KubeObject): readonly ImageField[] {
+  const workload = workloadOf(object);
+  if (workload === undefined) return [];
+  return [
+    ...workload.containers.map(({ container, path }) => ({
+      image: container.image,
+      path: [...path, 'image'],
+      policy: container.imagePullPolicy,
+      policyPath: [...path, 'imagePullPolicy'],
+    })),
+    ...imageVolumesOf(workload).map(({ source, path }) => ({
+      image: source.reference,
+      path: [...path, 'reference'],
+      policy: source.pullPolicy,
+      policyPath: [...path, 'pullPolicy'],
+    })),
+  ];
+}
+
 export function imageNeeds(model: Application): readonly Need[] {
   const { objects, images } = model.around;
   const needs = objects.flatMap((object) =>
-    (workloadOf(object)?.containers ?? []).flatMap(({ container: { image = '', imagePullPolicy }, path: at }): readonly Need[] => {
-      const path = [...at, 'image'];
+    imageFieldsOf(object).flatMap(({ image = '', path, policy, policyPath }): readonly Need[] => {
       const found = images.find(image);
       if (found !== undefined && 'definition' in found && found.definition.project !== undefined) return [];
       const isUnpublished = found !== undefined && 'missing' in found && found.missing !== 'tag';
-      if (!isUnpublished && imagePullPolicy !== 'Never') return [];
+      if (!isUnpublished && policy !== 'Never') return [];
       const isMisspelt = model.mistakesOf(object).some(({ repair }) => repair.edits?.some((edit) => edit.path.join() === path.join()));
       const name =
         image
           .toLowerCase()
           .match(/[a-z\d]+/g)
           ?.join('-') ?? 'image';
-      const edits: FieldEdit[] = [{ op: 'set', path: [...at, 'imagePullPolicy'], value: 'IfNotPresent' }];
+      const edits: FieldEdit[] = [{ op: 'set', path: policyPath, value: 'IfNotPresent' }];
       if (isUnpublished) edits.push({ op: 'set', path, value: `${STAND_IN_IMAGES}/${name}:1` });
       return isMisspelt ? [] : [{ kind: 'image', name: image, neededBy: [{ object, path, edits }], standIn: {} }];
     }),

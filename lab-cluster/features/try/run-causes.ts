@@ -10,6 +10,7 @@ import { releaseNameOf } from '../../clients/sources/source-of.ts';
 import { rootCauses } from '../../cluster/observe/root-causes.ts';
 import type { Why } from '../../cluster/view/why/why.ts';
 import { isScaledToZero, mayBeLimit } from './limits.ts';
+import { imageFieldsOf } from './local-needs.ts';
 import { isDown } from './settle.ts';
 import { linesOfField, liveObjects, nameKey, objectNameOf, type Trial, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
@@ -180,8 +181,8 @@ function typeOf(trial: Trial, { object, why }: Answer, mistake: Mistake | undefi
 function fieldNamedIn(object: KubeObject, text: string): Path {
   const words = text.split(/[\s,;]+/).map((word) => word.replace(/[.:]$/, ''));
   const containers = workloadOf(object)?.containers ?? [];
-  const pulled = text.includes('pull') ? containers.find(({ container }) => words.includes(container.image ?? '')) : undefined;
-  if (pulled !== undefined) return [...pulled.path, 'image'];
+  const pulled = text.includes('pull') ? imageFieldsOf(object).find(({ image = '' }) => words.includes(image)) : undefined;
+  if (pulled !== undefined) return pulled.path;
   const named = containers.find(({ container }) => container.name === words[words.indexOf('container') + 1]);
   const probe = /(liveness|readiness|startup) probe/.exec(text)?.[1];
   return named === undefined ? [] : [...named.path, ...(probe === undefined ? [] : [`${probe}Probe`])];

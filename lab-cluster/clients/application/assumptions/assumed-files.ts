@@ -1,4 +1,5 @@
 // Files that a pod expects and that the simulation cannot know: those of an image volume, of `fileKeyRef` and of a certificate.
+import { hasUnknownFiles } from '../../../components/node/images/image-definition.ts';
 import { imageVolumesOf } from '../hazards/reading/mounts.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
@@ -23,7 +24,8 @@ export const assumedFiles = defineRule<Assumption>({
 function* ofImages(workload: Workload, around: Surroundings): Iterable<Assumed> {
   for (const { name, source, path } of imageVolumesOf(workload)) {
     const { reference: image = '' } = source;
-    if (definitionOf({ name, image }, around)?.contents !== 'any') continue;
+    const definition = definitionOf({ name, image }, around);
+    if (definition === undefined || !hasUnknownFiles(definition)) continue;
     const text = `kubelab does not know the files of ${image} in volume ${name}, and assumes that it can be pulled and has those that the pod names`;
     yield { about: 'setting', path: [...path, 'reference'], text, next: DESCRIBE_IMAGE };
   }

@@ -47,6 +47,8 @@ export const titles: Readonly<Record<MistakeName, string>> = {
   'disk-blocks-update': 'The old pod holds the disk.',
   'disk-shared-by-replicas': 'The pods cannot share this disk.',
   'egress-blocks-dns': 'The policy blocks DNS.',
+  'env-file-not-written': 'No container writes this file.',
+  'file-from-image-volume': 'Only a folder can be mounted.',
   'flag-and-value-in-one-item': 'Option and value are one item.',
   'flag-as-command': 'The command is an option.',
   'folder-in-place-of-file': 'A folder replaces the file.',

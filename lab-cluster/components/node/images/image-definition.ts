@@ -216,3 +216,8 @@ export interface ImageExit {
 
 /** `any`: the commands are unknown, so every command exists. `none`: the image has only its program, no shell. */
 export type ImageContents = 'any' | 'none' | 'busybox' | 'debian';
+
+/** Whether the real image may have any file, besides those of its definition. */
+export function hasUnknownFiles({ contents, project, built }: ImageDefinition): boolean {
+  return contents === 'any' || (built === undefined ? project !== undefined : built.unknowns.places.length > 0);
+}

@@ -5,6 +5,7 @@ import { posix } from '../../../base/text/slash-paths.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import { Volume } from '../../../unix/files/volume.ts';
+import { hasUnknownFiles } from '../images/image-definition.ts';
 import { type PodVolume, podVolumes } from '../pod-volumes.ts';
 import type { ContainerConfig, CriSandbox } from './cri.ts';
 import type { Daemon } from './daemon.ts';
@@ -43,7 +44,7 @@ function openImage(daemon: Daemon, name: string): PodVolume | undefined {
   const isUnknown = image.isUnlisted === true && image.built === undefined;
   const volume = new Volume(isUnknown ? {} : { base: imageFiles(image) });
   if (!isUnknown && image.built === undefined) putReleaseFiles(volume, image, name);
-  return { volume, path: '', isReadOnly: true, source: 'overlay', type: 'overlay', hasUnknownFiles: image.contents === 'any' };
+  return { volume, path: '', isReadOnly: true, source: 'overlay', type: 'overlay', hasUnknownFiles: hasUnknownFiles(image) };
 }
 
 /** Simplified: an image with unknown files has placeholders for those that a command line or a variable names. */
