@@ -61,6 +61,11 @@ import { clusterRoleBindings } from './rbac/cluster-role-binding/kind.ts';
 import { clusterRoles } from './rbac/cluster-role/kind.ts';
 import { roleBindings } from './rbac/role-binding/kind.ts';
 import { roles } from './rbac/role/kind.ts';
+import { deviceClasses } from './resource/device-class/kind.ts';
+import { deviceTaintRules } from './resource/device-taint-rule/kind.ts';
+import { resourceClaimTemplates } from './resource/resource-claim-template/kind.ts';
+import { resourceClaims } from './resource/resource-claim/kind.ts';
+import { resourceSlices } from './resource/resource-slice/kind.ts';
 import { priorityClasses } from './scheduling/priority-class/kind.ts';
 import { csiDrivers } from './storage/csi-driver/kind.ts';
 import { csiNodes } from './storage/csi-node/kind.ts';
@@ -127,6 +132,11 @@ export const kinds: readonly Kind[] = [
   networkPolicies,
   serviceCidrs,
   ipAddresses,
+  deviceClasses,
+  deviceTaintRules,
+  resourceClaims,
+  resourceClaimTemplates,
+  resourceSlices,
   apiServices,
   customResourceDefinitions,
   flowSchemas,

@@ -152,8 +152,8 @@ describe('kubelab run', () => {
       ['metadata: {name: {{ .Values.name }}}\n', /Helm template/],
       ['a: &m {b: *m}\n', /contains itself/],
       [
-        'apiVersion: resource.k8s.io/v1\nkind: DeviceClass\nmetadata: {name: c}\n',
-        /no matches for kind "DeviceClass" in version "resource.k8s.io\/v1"/,
+        'apiVersion: example.com/v1\nkind: DeviceClass\nmetadata: {name: c}\n',
+        /no matches for kind "DeviceClass" in version "example.com\/v1"/,
       ],
       [configMap('said', 'data: {a: yes}\n'), /cannot unmarshal bool/],
       ['services: {web: {image: nginx}}\n', /kind not set/],

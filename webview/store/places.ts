@@ -79,6 +79,7 @@ const controllerTitles: Readonly<Record<string, string>> = {
   'pv-protection': 'PV protection',
   'pvc-protection': 'PVC protection',
   ttl: 'TTL',
+  'resource-claim': 'ResourceClaim',
   'ttl-after-finished': 'TTL after finished',
   'clustertrustbundle-publisher': 'Trust bundle publisher',
   'podcertificaterequest-cleaner': 'Pod certificate cleaner',

@@ -94,5 +94,7 @@ export function podObject(pod: Pick<PodRow, 'namespace' | 'name'>): string {
 
 /** Shortens a reason of the scheduler: without the number of nodes, and without the result of preemption, which follows from it. */
 export function shortReason(reason: string): string {
-  return reason.replace(/^0\/\d+ nodes are available: /, '').replace(/\.? (?:no new claims to deallocate, )?preemption: .*$/, '');
+  return reason
+    .replace(/^0\/\d+ nodes are available: /, '')
+    .replace(/\.? (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/, '');
 }

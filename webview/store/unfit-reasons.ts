@@ -4,6 +4,8 @@ import { plural } from './format.ts';
 /** What follows `1 node` and `3 nodes`, by the scheduler's reason. */
 const clauses: readonly (readonly [reason: RegExp, one: string, several: string])[] = [
   [/^Too many pods$/, 'has reached its limit of pods', 'have reached their limit of pods'],
+  [/^cannot allocate all claims$/, 'has no free device that fits', 'have no free device that fits'],
+  [/^resourceclaim not available on the node$/, 'cannot reach its devices', 'cannot reach its devices'],
   [/^Insufficient cpu$/, 'has too little free CPU', 'have too little free CPU'],
   [/^Insufficient (\S+)$/, 'has too little free $1', 'have too little free $1'],
   [/^node\(s\) were unschedulable$/, 'is cordoned', 'are cordoned'],

@@ -20,6 +20,7 @@ const SAMPLES: Readonly<Record<string, readonly [source: string, first?: string]
   'A single pod': ['pod.yaml'],
   'An application in its own namespace': ['my-app.yaml'],
   'An Ingress controller': ['ingress-nginx.yaml'],
+  'GPUs and their driver': ['devices/gpu-pods.yaml', 'devices/gpu-driver.yaml'],
   'A metrics adapter for autoscalers': ['metrics-adapter.yaml'],
   'A Helm chart': ['charts/greeter', 'values.yaml'],
   'A base with overlays for Kustomize': ['overlays', 'prod/kustomization.yaml'],

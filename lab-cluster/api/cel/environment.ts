@@ -130,8 +130,9 @@ function compile(expression: string, scope: CelScope): Compiled {
 type Read = { readonly expr: Expr; readonly checked: Checked } | { readonly problem: string };
 
 /** Parses and type-checks an expression that can use these variables. Pass the release for a new expression. */
-export function readExpression(expression: string, variables: ReadonlyMap<string, CelType>, release?: Release): Read {
-  return readWith(librariesOf({ release }), expression, variables);
+export function readExpression(expression: string, variables: ReadonlyMap<string, CelType>, release?: Release, more: Macros = {}): Read {
+  const chosen = librariesOf({ release });
+  return readWith({ ...chosen, macros: { ...chosen.macros, ...more } }, expression, variables);
 }
 
 function readWith(chosen: Libraries, expression: string, variables: ReadonlyMap<string, CelType>): Read {
@@ -144,7 +145,7 @@ function readWith(chosen: Libraries, expression: string, variables: ReadonlyMap<
 }
 
 /** Prints a type as in messages outside the checker, for example `list(string)` or `null_type`. */
-function plainTypeText({ name, params }: CelType): string {
+export function plainTypeText({ name, params }: CelType): string {
   return params.length === 0 ? name : `${name}(${params.map(plainTypeText).join(', ')})`;
 }
 

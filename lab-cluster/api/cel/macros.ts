@@ -204,6 +204,16 @@ export type Macros = Readonly<Record<string, Macro>>;
 
 export const LIST_MACROS: Macros = { 'sortBy/2': sortBy };
 
+/** `cel.bind(name, value, result)`, for the selectors of devices. */
+export const BIND_MACRO: Macros = {
+  'bind/3': (make, target, [variable, value, result]) => {
+    if (simpleName(target) !== 'cel') return undefined;
+    const name = simpleName(variable);
+    if (name === undefined) return new MacroError(variable?.at ?? 0, 'cel.bind() variable names must be simple identifiers');
+    return make.bind(name, value as Expr, result as Expr);
+  },
+};
+
 const RECEIVER_MACROS: Macros = {
   'all/2': quantifier(1, all),
   'exists/2': quantifier(1, exists),

@@ -59,6 +59,8 @@ const NAME_FIELDS: Readonly<Record<string, readonly (readonly [kind: string, fie
     ['ServiceAccount', 'serviceAccountName'],
     ['PriorityClass', 'priorityClassName'],
     ['RuntimeClass', 'runtimeClassName'],
+    ['ResourceClaim', 'resourceClaims.*.resourceClaimName'],
+    ['ResourceClaimTemplate', 'resourceClaims.*.resourceClaimTemplateName'],
   ],
   StatefulSet: [
     ['Service', 'spec.serviceName'],

@@ -35,6 +35,7 @@ const table: readonly (readonly [apiVersion: string, namespaced: string, cluster
   ['rbac.authorization.k8s.io/v1', 'Role RoleBinding', 'ClusterRole ClusterRoleBinding'],
   ['storage.k8s.io/v1', 'CSIStorageCapacity', 'StorageClass VolumeAttachment CSIDriver CSINode VolumeAttributesClass'],
   ['scheduling.k8s.io/v1', '', 'PriorityClass'],
+  ['resource.k8s.io/v1', 'ResourceClaim ResourceClaimTemplate', 'DeviceClass DeviceTaintRule ResourceSlice'],
   ['node.k8s.io/v1', '', 'RuntimeClass'],
   [
     'admissionregistration.k8s.io/v1',

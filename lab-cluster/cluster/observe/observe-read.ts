@@ -76,7 +76,7 @@ function list(
   { kind, namespace }: ResourceRequest,
   represent: (list: Pick<ObjectList, 'metadata' | 'items'>) => ObjectList,
 ): ApiResponse {
-  const query = parseListQuery(kind, request.query, false);
+  const query = parseListQuery(kind, request.query, false, store.release);
   if (!query.ok) return refused(query.status);
   const { match, resourceVersion, labels, fields, limit, continueToken } = query.value;
   const start = continueToken === '' ? undefined : readContinueToken(continueToken);

@@ -297,6 +297,31 @@ const kinds: Readonly<Record<string, Role>> = {
     port: 'The order of loading: medicine before furniture, and furniture may be put back on the quay.',
     office: 'Who keeps a desk when there are too few.',
   },
+  DeviceClass: {
+    plain: 'A DeviceClass names a sort of device, such as GPUs, that claims can ask for.',
+    port: 'A type of special gear in the catalogue.',
+    office: 'A type of equipment that teams can book.',
+  },
+  DeviceTaintRule: {
+    plain: 'A DeviceTaintRule taints devices, to keep new pods off them or to evict their pods.',
+    port: 'A tag that takes gear out of service.',
+    office: 'An “out of order” sign on equipment.',
+  },
+  ResourceClaim: {
+    plain: 'A ResourceClaim asks for devices such as GPUs. The scheduler chooses them when a pod uses the claim.',
+    port: 'An order for special gear.',
+    office: 'A booking of equipment.',
+  },
+  ResourceClaimTemplate: {
+    plain: 'A ResourceClaimTemplate gives each pod that names it a ResourceClaim of its own.',
+    port: 'A standing order of gear for each crate.',
+    office: 'A booking form that is copied for each piece of work.',
+  },
+  ResourceSlice: {
+    plain: 'A ResourceSlice lists the devices that a driver offers, usually those of one node.',
+    port: 'The list of special gear on one ship.',
+    office: 'The list of equipment in one building.',
+  },
   RuntimeClass: {
     plain: 'A RuntimeClass chooses which of a node’s container runtimes runs a pod, for example one with stronger isolation.',
     port: 'The kind of crane a crate needs, and which ships have one.',

@@ -4,6 +4,7 @@ import type { UserInfo } from '../../api/shared/requests/request.ts';
 import { kubeProxy } from '../../components/addons/kube-proxy.ts';
 import { createNetTransport } from '../../components/client/net-transport.ts';
 import { loadKustomize } from '../../clients/kubectl/kustomize/load-kustomize.ts';
+import { createClient } from '../../components/client/rest-client.ts';
 import { type Forward, startCoreDns } from '../../components/network/coredns.ts';
 import { loadGatewayController } from '../../components/network/gateway/load-controller.ts';
 import { startMetalLbController } from '../../components/network/metallb/controller.ts';
@@ -12,6 +13,7 @@ import { startSpeaker } from '../../components/network/metallb/speaker.ts';
 import { installCalico, runTigeraOperator, startCalicoNode } from '../../components/network/plugins/calico.ts';
 import { runFlannel } from '../../components/network/plugins/flannel.ts';
 import type { PluginHost } from '../../components/network/plugins/plugin-host.ts';
+import { startExampleDriver } from '../../components/node/devices/example-driver.ts';
 import { linuxOf } from '../../components/node/kernel/linux.ts';
 import { runKubeProxy } from '../../components/node/kube-proxy/container-program.ts';
 import { startMetricsServer } from '../../components/node/metrics-server/metrics-server.ts';
@@ -66,6 +68,13 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   'metallb-speaker': {
     processName: (_, machine) => `metallb-speaker/${machine.name}`,
     run: (sim, container) => startSpeaker(sim, podOptions(sim, container)),
+  },
+  'dra-example-driver': {
+    processName: ({ config }) => `dra-example-driver/${config.podName}`,
+    run: (sim, container) => {
+      const { transport, user } = podOptions(sim, container);
+      startExampleDriver(sim, createClient(sim, transport, { name: 'dra-example-kubeletplugin', user }), container);
+    },
   },
   ...networkPlugins,
 });

@@ -34,6 +34,7 @@ export class Simulation {
     return chosen !== '';
   }
 
+  /** Simplified: devices are ignored, so a pod that waits for one gets no new node. */
   judge(pod: Pod): Decision {
     return decide(defaultProfile, {
       snapshot: this.#cache.snapshot(),

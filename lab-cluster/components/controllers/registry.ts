@@ -1,6 +1,8 @@
 // Lists all controllers of kube-controller-manager. A new controller needs a file in this folder and one line here.
 import type { Controller } from './define-controller.ts';
 import { admissionPolicyStatusController } from './admission-policy-status.ts';
+import { deviceTaintEvictionController } from './devices/device-taint-eviction.ts';
+import { resourceClaimController } from './devices/resource-claim.ts';
 import { attachDetachController } from './volumes/attach-detach.ts';
 import { bootstrapSigner, tokenCleaner } from './certificates/bootstrap-tokens.ts';
 import { clusterRoleAggregationController } from './clusterrole-aggregation.ts';
@@ -81,6 +83,8 @@ export const controllers: readonly Controller[] = [
   csrSigningController,
   admissionPolicyStatusController,
   serviceCidrsController,
+  resourceClaimController,
+  deviceTaintEvictionController,
 ];
 
 /** They run only if `--controllers` names them, as the manifest of kubeadm does. */

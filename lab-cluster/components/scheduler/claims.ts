@@ -7,11 +7,12 @@ import { persistentVolumes } from '../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import { controllerOf, keyOf } from '../../api/shared/object/object.ts';
+import { type CSIDriver, csiDrivers } from '../../api/storage/csi-driver/kind.ts';
 import { type CSINode, csiNodes } from '../../api/storage/csi-node/kind.ts';
 import { storageClassOf } from '../../api/storage/storage-class-name.ts';
 import { type StorageClass, storageClasses } from '../../api/storage/storage-class/kind.ts';
 import type { Client } from '../client/client.ts';
-import { createInformer } from '../client/informer.ts';
+import { createInformer, type StartableInformer } from '../client/informer.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { type ClaimReference, claimReferences, type VolumeUse } from './volume-use.ts';
 
@@ -31,6 +32,8 @@ export interface DriverUse {
   readonly wanted: readonly string[];
   readonly onNodes: ReadonlyMap<string, ReadonlySet<string>>;
   readonly limits: ReadonlyMap<string, number>;
+  /** The nodes that have the driver, if it keeps pods off the others. */
+  readonly onlyOn?: ReadonlySet<string> | undefined;
 }
 
 export interface PodClaims {
@@ -54,6 +57,7 @@ export class Claims {
   readonly volumes;
   readonly #classes;
   readonly #csiNodes;
+  #csiDrivers: StartableInformer<CSIDriver> | undefined;
   readonly #use: VolumeUse;
   /** Volumes and nodes that were chosen for claims, by the claim's or volume's name, until the informers show it. */
   readonly assumedVolumes = new Map<string, string>();
@@ -76,12 +80,20 @@ export class Claims {
     for (const informer of this.#all) informer.start();
   }
 
+  /** For the field preventPodSchedulingIfMissing. */
+  watchDrivers(sim: Sim, client: Client, changed: (ctx: Context) => void): void {
+    this.#csiDrivers = createInformer(sim, client, csiDrivers);
+    this.#csiDrivers.handle({ update: (_, __, ctx) => changed(ctx), delete: (_, ctx) => changed(ctx) });
+    this.#csiDrivers.start();
+  }
+
   get #all() {
     return [this.claims, this.volumes, this.#classes, this.#csiNodes] as const;
   }
 
   *waitForSync(): Task<void> {
     for (const informer of this.#all) yield* informer.waitForSync();
+    if (this.#csiDrivers !== undefined) yield* this.#csiDrivers.waitForSync();
   }
 
   /** Undefined if the pod has no claims. */
@@ -136,12 +148,15 @@ export class Claims {
     }
     return [...wanted].map(([driver, keys]) => {
       const limits = new Map<string, number>();
+      const onlyOn = this.#csiDrivers?.get(driver)?.spec.preventPodSchedulingIfMissing === true ? new Set<string>() : undefined;
       for (const { metadata, spec } of this.#csiNodes.list()) {
-        const count = spec.drivers?.find(({ name }) => name === driver)?.allocatable?.count;
+        const installed = spec.drivers?.find(({ name }) => name === driver);
+        if (installed !== undefined) onlyOn?.add(metadata.name);
+        const count = installed?.allocatable?.count;
         if (count !== undefined) limits.set(metadata.name, count);
       }
       const isOfDriver = (key: string): boolean => this.#driverOf(this.claims.get(key)) === driver;
-      return { driver, wanted: keys, limits, onNodes: this.#use.claimsOnNodes(isOfDriver) };
+      return { driver, wanted: keys, limits, onlyOn, onNodes: this.#use.claimsOnNodes(isOfDriver) };
     });
   }
 

@@ -65,6 +65,7 @@ function updateNode({ cache, queue }: SchedulerState, node: KubeNode, previous: 
     node.spec.unschedulable !== previous.spec.unschedulable ||
     !deepEqual(node.spec.taints, previous.spec.taints) ||
     !deepEqual(node.metadata.labels, previous.metadata.labels) ||
+    !deepEqual(node.status.declaredFeatures, previous.status.declaredFeatures) ||
     !deepEqual(node.status.allocatable, previous.status.allocatable);
   if (!changed && deepEqual(node.status.images, previous.status.images)) return;
   cache.putNode(node);
@@ -85,15 +86,18 @@ function takePod(state: SchedulerState, pod: Pod, previous: Pod | undefined, ctx
   // Another scheduler, or this one before a restart, may have nominated the pod.
   const { nominatedNodeName = '' } = pod.status;
   if (nominatedNodeName !== (previous?.status.nominatedNodeName ?? '')) cache.nominate(pod, nominatedNodeName);
-  if (!isGated(pod)) queue.put(pod, ctx);
+  // Such a pod waits without events. Models PreEnqueue of the plugins SchedulingGates and DynamicResources.
+  if ((pod.spec.schedulingGates?.length ?? 0) > 0 || state.devices.holds(pod)) return;
+  queue.put(pod, ctx);
+  if (!deepEqual(pod.status.resourceClaimStatuses, previous?.status.resourceClaimStatuses)) queue.retry(uid, ctx);
 }
 
-/**
- * Such a pod waits without events. Models PreEnqueue of the plugins SchedulingGates and DynamicResources.
- * Simplified: the lab has no ResourceClaims, so the claims of a pod never exist.
- */
-function isGated({ spec }: Pod): boolean {
-  return (spec.schedulingGates?.length ?? 0) > 0 || (spec.resourceClaims?.length ?? 0) > 0;
+/** For a pod whose ResourceClaims have changed. */
+export function requeue(state: SchedulerState, key: string, ctx: Context): void {
+  const pod = state.known(key);
+  if (pod === undefined || pod.spec.nodeName) return;
+  takePod(state, pod, pod, ctx);
+  state.queue.retry(pod.metadata.uid, ctx);
 }
 
 /** Updates a pod that has a node. It uses the node's resources until it has finished. */

@@ -63,7 +63,7 @@ function inputFor(
 function messageFor(cache: SchedulerCache, wanted: Pod, claims?: PodClaims): string {
   const input = inputFor(cache, wanted, claims === undefined ? {} : { claims });
   const decision = decide(defaultProfile, input);
-  return fitMessage(decision, input.snapshot.size, findVictims(input, decision));
+  return fitMessage(decision, input, findVictims(input, decision));
 }
 
 function claimsWith(parts: Partial<PodClaims>): PodClaims {

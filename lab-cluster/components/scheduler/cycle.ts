@@ -24,6 +24,8 @@ export interface Decision {
   readonly resolvable: readonly NodeInfo[];
   /** The end of the message, if a plugin prevents preemption. */
   readonly epilogue: string | undefined;
+  /** The message of a filter that has failed. */
+  readonly error: string | undefined;
   /** The plugins that rejected nodes. */
   readonly rejectedBy: ReadonlySet<SchedulerPlugin>;
   readonly filters: readonly ActiveFilter[];
@@ -56,7 +58,7 @@ export function decide(profile: Profile, input: CycleInput, watch?: CycleWatcher
       : filterNamedNodes(prepared.only, prepared.filters, input, outcome, watch));
   const feasible = found.nodes;
   const [only] = feasible;
-  if (only === undefined) return outcome.decision('', feasible, 0, 0);
+  if (only === undefined || outcome.error !== undefined) return outcome.decision('', noNodes, 0, 0);
   if (feasible.length === 1) return outcome.decision(only.name, feasible, 0, 1);
   const totals = scoreNodes(plugins, input, found, { watch, memo, placed: watch === undefined ? memos?.placed : undefined });
   let best = totals[0] as number;
@@ -88,6 +90,7 @@ class Outcome {
   readonly #filters: readonly ActiveFilter[];
   evaluated = 0;
   epilogue: string | undefined;
+  error: string | undefined;
 
   constructor(filters: readonly ActiveFilter[]) {
     this.#filters = filters;
@@ -95,6 +98,7 @@ class Outcome {
 
   refuse(node: NodeInfo, { plugin, refusal }: Rejection): void {
     for (const reason of refusal.reasons) this.count(reason, 1);
+    if (refusal.isError === true) this.error ??= `running "${plugin.name}" filter plugin: ${refusal.reasons.join()}`;
     if (refusal.resolvable) this.resolvable.push(node);
     this.rejectedBy.add(plugin);
   }
@@ -104,8 +108,20 @@ class Outcome {
   }
 
   decision(chosen: string, feasible: readonly NodeInfo[], best: number, ties: number): Decision {
-    const { reasons, resolvable, epilogue, evaluated, rejectedBy } = this;
-    return { chosen, feasible: feasible.length, evaluated, best, ties, reasons, resolvable, epilogue, rejectedBy, filters: this.#filters };
+    const { reasons, resolvable, epilogue, error, evaluated, rejectedBy } = this;
+    return {
+      chosen,
+      feasible: feasible.length,
+      evaluated,
+      best,
+      ties,
+      reasons,
+      resolvable,
+      epilogue,
+      error,
+      rejectedBy,
+      filters: this.#filters,
+    };
   }
 }
 
@@ -145,7 +161,7 @@ function filterNodes(
   const nodes: NodeInfo[] = [];
   const indexes: number[] = [];
   let index = size === 0 ? 0 : startIndex % size;
-  for (let looked = 0; looked < size && nodes.length < enough; looked++) {
+  for (let looked = 0; looked < size && nodes.length < enough && outcome.error === undefined; looked++) {
     const node = nodeAt(snapshot, index);
     outcome.evaluated += 1;
     const rejection =

@@ -62,9 +62,7 @@ function tableOf({ input, profile }: DecisionDetail): SchedulerTable {
     pod: `${namespace}/${name}`,
     chosen: decision.chosen,
     message:
-      decision.chosen === ''
-        ? fitMessage(decision, snapshot.size, preemption)
-        : choiceMessage(decision.chosen, decision.feasible, decision.ties),
+      decision.chosen === '' ? fitMessage(decision, input, preemption) : choiceMessage(decision.chosen, decision.feasible, decision.ties),
     nodes: [...rows].map(([node, row]) => ({ node, ...row })),
   };
 }

@@ -1,11 +1,13 @@
 // Defines scheduler plugins: a plugin can check the pod once, reject nodes with a reason, and score the remaining ones.
 // Models staging/src/k8s.io/kube-scheduler/framework.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { PodDisruptionBudget } from '../../api/policy/pod-disruption-budget/kind.ts';
 import type { Labels } from '../../api/shared/selectors/selector.ts';
 import type { PodClaims } from './claims.ts';
+import type { PodDevices } from './devices/device-cache.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -21,6 +23,10 @@ export interface CycleInput {
   readonly siblings: LabelSelector | undefined;
   /** The claims that the pod's volumes refer to. Undefined if there are none. */
   readonly claims: PodClaims | undefined;
+  /** Absent if the pod needs no devices. */
+  readonly devices?: PodDevices | undefined;
+  /** Absent for a decision without the features of later releases. */
+  readonly release?: Release;
   /** The node where the search starts. It changes, so that all nodes are considered even if a search does not check all. */
   readonly startIndex: number;
   /** The node that is reserved for the pod since it evicted others there. Empty if there is none. */
@@ -39,6 +45,8 @@ export interface Refusal {
   readonly resolvable: boolean;
   /** The end of upstream's message, if it is not the result of preemption. */
   readonly epilogue?: string;
+  /** The filter has failed, so the pod gets no node at all. */
+  readonly isError?: true;
 }
 
 /** `skip`: the plugin does not apply to this pod. `only`: no other nodes need to be checked. */
@@ -61,7 +69,9 @@ export type ClusterChange =
   /** Other requests of a pod on a node. */
   | 'pod-resized'
   /** A changed claim, volume, storage class or limit of volumes. */
-  | 'claim-changed';
+  | 'claim-changed'
+  /** Devices were published or freed, or a class, a taint or a shared ResourceClaim has changed. */
+  | 'devices-changed';
 
 /** The node or pod that changed, before and after. */
 export interface ChangeDetail {

@@ -1,9 +1,11 @@
 // Lists the scheduler's plugins in the order in which they filter. A new plugin needs a file in `plugins/` and one line here.
 // Models pkg/scheduler/apis/config/v1/default_plugins.go.
 import type { SchedulerPlugin } from './framework.ts';
+import { dynamicResources } from './plugins/dynamic-resources.ts';
 import { imageLocality } from './plugins/image-locality.ts';
 import { createInterPodAffinity, type InterPodAffinityArgs } from './plugins/inter-pod-affinity.ts';
 import { createNodeAffinity, type NodeAffinityArgs } from './plugins/node-affinity.ts';
+import { nodeDeclaredFeatures } from './plugins/node-declared-features.ts';
 import { nodeName } from './plugins/node-name.ts';
 import { nodePorts } from './plugins/node-ports.ts';
 import { nodeResourcesBalancedAllocation } from './plugins/node-resources-balanced-allocation.ts';
@@ -38,7 +40,9 @@ export function createPlugins(args: PluginArgs = {}): readonly SchedulerPlugin[]
     volumeZone,
     createPodTopologySpread(args.PodTopologySpread),
     createInterPodAffinity(args.InterPodAffinity),
+    dynamicResources,
     nodeResourcesBalancedAllocation,
     imageLocality,
+    nodeDeclaredFeatures,
   ];
 }

@@ -2,9 +2,11 @@
 // evictions run in parallel to the next decision. Models pkg/scheduler/schedule_one.go.
 import { pods } from '../../api/core/pod/kind.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import type { Context, Task } from '../../base/sim/sim.ts';
 import { bindVolumes, releaseVolumes, reserveVolumes } from './bind-volumes.ts';
 import { type Decision, decide } from './cycle.ts';
+import { bindDevices, type DevicePlan, freeDevices, reserveDevices, unreserveDevices } from './devices/bind-devices.ts';
 import { evictVictims } from './evict.ts';
 import { choiceMessage, choiceReason, type DecisionDetail } from './explain.ts';
 import { fitMessage } from './fit-message.ts';
@@ -14,6 +16,9 @@ import type { QueuedPod } from './queue.ts';
 import type { SchedulerState } from './scheduler-state.ts';
 import { nodeNamed } from './snapshot.ts';
 import { planVolumes, type VolumePlan } from './volume-plan.ts';
+
+/** Later attempts to get devices wait in the background, because a quota can reject the claim for ever. */
+const URGENT_ATTEMPTS = 2;
 
 function fittingNodes(feasible: number, evaluated: number): string {
   if (evaluated === 1) return feasible === 1 ? 'The only node' : 'No node';
@@ -36,12 +41,19 @@ export function scheduleNext(state: SchedulerState): boolean {
   const detail: DecisionDetail = { kind: 'scheduling-decision', input, profile };
   const { name } = pod.metadata;
   const saw = `${name} has no node. ${fittingNodes(decision.feasible, decision.evaluated)} can take it`;
+  if (decision.error !== undefined) {
+    sim.trace.end(span, { did: `failed to schedule ${name}`, saw: decision.error, decided: 'Try again after a pause', detail });
+    // The error can last for ever, and the cluster must still become idle.
+    reportError(state, queued, decision.error, { ...span, background: true });
+    return true;
+  }
   if (decision.chosen === '') {
     const preemption = findVictims(input, decision, profile);
-    const message = fitMessage(decision, size, preemption);
+    const message = fitMessage(decision, input, preemption);
     const { did, decided } = failureTexts(name, message, preemption);
     sim.trace.end(span, { did, saw, decided, wrote: message, detail });
     markUnschedulable(state, queued, decision, preemption, message, span);
+    if (input.devices !== undefined) sim.spawn(freeDevices(state, span, decision));
     return true;
   }
   const volumes = volumePlanOf(input, decision.chosen);
@@ -50,16 +62,18 @@ export function scheduleNext(state: SchedulerState): boolean {
   const decided = choiceMessage(decision.chosen, decision.feasible, decision.ties);
   const did = `put ${name} on ${decision.chosen}, ${choiceReason(decision.feasible, decision.ties)}`;
   sim.trace.end(span, { did, saw, decided, wrote: `a Binding, which assigns ${name} to ${decision.chosen}`, detail });
-  sim.spawn(bind(state, queued, decision.chosen, volumes, span));
+  sim.spawn(bind(state, queued, decision.chosen, { volumes, devices: input.devices && reserveDevices(state, decision) }, span));
   return true;
 }
 
-function inputFor({ cache, siblings, claims, nextStart, namespaces, budgets, sim }: SchedulerState, pod: Pod): CycleInput {
+function inputFor({ cache, siblings, claims, devices, nextStart, namespaces, budgets, sim }: SchedulerState, pod: Pod): CycleInput {
   return {
     snapshot: cache.snapshot(),
     pod: cache.podInfo(pod),
     siblings: siblings.selectorFor(pod),
     claims: claims.of(pod),
+    devices: devices.of(pod),
+    release: releaseOf(sim),
     startIndex: nextStart,
     nominatedNode: cache.nominatedNodeOf(pod.metadata.uid),
     namespaces,
@@ -91,14 +105,42 @@ function volumePlanOf({ claims, snapshot }: CycleInput, nodeName: string): Volum
   return 'bindings' in plan ? plan : undefined;
 }
 
-function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, volumes: VolumePlan | undefined, ctx: Context): Task<void> {
+interface Plans {
+  readonly volumes: VolumePlan | undefined;
+  readonly devices: DevicePlan | undefined;
+}
+
+/** Returns the error, if there is one. */
+function* preBind(state: SchedulerState, pod: Pod, nodeName: string, { volumes, devices }: Plans, ctx: Context): Task<string | undefined> {
+  // This can take minutes, so other components learn where the pod is going.
+  if (releaseOf(state.sim).has('NominatedNodeNameForExpectation') && pod.status.nominatedNodeName !== nodeName)
+    yield* state.client.patch(
+      ctx,
+      pods,
+      pod.metadata.namespace,
+      pod.metadata.name,
+      { status: { nominatedNodeName: nodeName } },
+      'strategic',
+      'status',
+    );
+  if (volumes !== undefined) {
+    const failure = yield* bindVolumes(state, ctx, pod, volumes, nodeName);
+    releaseVolumes(state.claims, volumes);
+    if (failure !== undefined) return `running PreBind plugin "VolumeBinding": binding volumes: ${failure}`;
+  }
+  const failure = devices && (yield* bindDevices(state, ctx, pod, devices, nodeName));
+  return failure && `running PreBind plugin "DynamicResources": ${failure}`;
+}
+
+function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, plans: Plans, ctx: Context): Task<void> {
   const { client, cache, queue } = state;
   const { pod } = queued;
   const { name, namespace = '', uid } = pod.metadata;
-  if (volumes !== undefined) {
-    const problem = yield* bindVolumes(state, ctx, pod, volumes, nodeName);
-    releaseVolumes(state.claims, volumes);
-    if (problem !== undefined) return retryPod(state, queued, `running PreBind plugin "VolumeBinding": binding volumes: ${problem}`, ctx);
+  const problem = (plans.volumes ?? plans.devices) && (yield* preBind(state, pod, nodeName, plans, ctx));
+  if (problem !== undefined) {
+    if (plans.devices === undefined) return retryPod(state, queued, problem, ctx);
+    yield* unreserveDevices(state, ctx, pod, plans.devices);
+    return retryPod(state, queued, problem, { ...ctx, background: queued.attempts > URGENT_ATTEMPTS });
   }
   const bound = yield* client.post(ctx, pods, namespace, name, 'binding', {
     apiVersion: 'v1',
@@ -114,6 +156,7 @@ function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, volum
   const present = state.known(podKey(pod));
   // Either the response got lost, the pod was deleted, or another scheduler was faster. The informer shows which.
   if (present?.metadata.uid === uid && (present.spec.nodeName ?? '') !== '') return;
+  // The claims stay reserved, because the pod may have been bound. The claim controller frees them when it is gone.
   if (bound.status.reason === 'NotFound') {
     cache.removePod(uid);
     return queue.change('pod-removed', ctx);
@@ -123,18 +166,21 @@ function* bind(state: SchedulerState, queued: QueuedPod, nodeName: string, volum
 
 /** Frees the chosen node, and schedules the pod again later if it still exists. */
 function retryPod(state: SchedulerState, queued: QueuedPod, note: string, ctx: Context): void {
-  const { cache, queue } = state;
+  state.cache.removePod(queued.pod.metadata.uid);
+  state.queue.change('pod-removed', ctx);
+  reportError(state, queued, note, ctx);
+}
+
+function reportError(state: SchedulerState, queued: QueuedPod, note: string, ctx: Context): void {
   const { pod } = queued;
   const { uid } = pod.metadata;
   const present = state.known(podKey(pod));
-  cache.removePod(uid);
-  queue.change('pod-removed', ctx);
   state.recorderOf(pod).event(ctx, pod, { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note });
   if (present?.metadata.uid !== uid || present.metadata.deletionTimestamp !== undefined) return;
   state.sim.spawn(reportUnscheduled(state, present, { reason: 'SchedulerError', message: note }, '', ctx));
   queued.pod = present;
   queued.ctx = ctx;
-  queue.putFailed(queued);
+  state.queue.putFailed(queued);
 }
 
 function markUnschedulable(

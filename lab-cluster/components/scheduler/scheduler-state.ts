@@ -7,6 +7,7 @@ import type { SeriesRecorder } from '../client/series-recorder.ts';
 import type { Sim } from '../../base/sim/sim.ts';
 import type { SchedulerCache } from './cache.ts';
 import type { Claims } from './claims.ts';
+import type { DeviceCache } from './devices/device-cache.ts';
 import type { Profile } from './profile.ts';
 import type { SchedulingQueue } from './queue.ts';
 import type { Siblings } from './siblings.ts';
@@ -19,6 +20,7 @@ export interface SchedulerState {
   readonly queue: SchedulingQueue;
   readonly siblings: Siblings;
   readonly claims: Claims;
+  readonly devices: DeviceCache;
   readonly memos: TemplateMemos;
   /** The profile for a pod's schedulerName. Undefined if another scheduler is responsible. */
   readonly profileOf: (pod: Pod) => Profile | undefined;

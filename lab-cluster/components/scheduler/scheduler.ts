@@ -2,6 +2,7 @@
 // pods only to make room for more important ones. All its knowledge comes from watches, so it can be killed at any moment.
 // Models pkg/scheduler/scheduler.go.
 import { serveHealth } from '../../api/core/component-status/health-port.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { Transport } from '../client/client.ts';
 import { createEventRecorder } from '../client/event-recorder.ts';
@@ -11,8 +12,9 @@ import { createSeriesRecorder, type SeriesRecorder } from '../client/series-reco
 import type { Sim, Task } from '../../base/sim/sim.ts';
 import { SchedulerCache } from './cache.ts';
 import { Claims } from './claims.ts';
-import { watchCluster } from './cluster-events.ts';
+import { watchCluster, requeue } from './cluster-events.ts';
 import { defaultSettings, readConfiguration, type Settings } from './configuration/read-configuration.ts';
+import { DeviceCache } from './devices/device-cache.ts';
 import { defaultProfile } from './profile.ts';
 import { SchedulingQueue } from './queue.ts';
 import { scheduleNext } from './schedule-one.ts';
@@ -50,7 +52,7 @@ export function startScheduler(sim: Sim, options: SchedulerOptions): void {
   sim.spawn(
     (function* (): Task<void> {
       const text = yield* configuration();
-      const settings = text === undefined ? defaultSettings : readConfiguration(text);
+      const settings = text === undefined ? defaultSettings : readConfiguration(text, releaseOf(sim));
       if (typeof settings !== 'string') return run(sim, options, settings);
       const start = sim.trace.start('life', sim.startedBy, { verb: 'start', object: sim.name });
       sim.trace.end(start, { saw: settings, decided: 'end, and start again in 10 s', code: 1 });
@@ -92,6 +94,10 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
     queue: new SchedulingQueue(sim, work, settings.backOff),
     siblings: new Siblings(sim, client),
     claims: new Claims(sim, client, cache.volumeUse, (ctx) => state.queue.change('claim-changed', ctx)),
+    devices: new DeviceCache(sim, client, {
+      changed: (ctx) => state.queue.change('devices-changed', ctx),
+      podReady: (key, ctx) => requeue(state, key, ctx),
+    }),
     memos: new TemplateMemos(cache.placed),
     profileOf: ({ spec }) => profiles.get(spec.schedulerName ?? DEFAULT_NAME),
     recorderOf: ({ spec }) => recorders.get(spec.schedulerName ?? DEFAULT_NAME) as SeriesRecorder,
@@ -100,12 +106,14 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
     known: () => undefined,
     nextStart: 0,
   };
+  if (releaseOf(sim).has('VolumeLimitScaling')) state.claims.watchDrivers(sim, client, (ctx) => state.queue.change('claim-changed', ctx));
   const watched = watchCluster(state);
   sim.spawn(
     (function* (): Task<void> {
       yield* watched();
       yield* state.siblings.waitForSync();
       yield* state.claims.waitForSync();
+      yield* state.devices.waitForSync();
       // A scheduler that stands by also knows the cluster, so that it can continue at once.
       const election = { name: LEASE, client, recorder: createEventRecorder(sim, client, { component: DEFAULT_NAME }), releases: true };
       yield* waitForLeadership(sim, { ...election, contest: options.contest ?? 'none' });

@@ -76,7 +76,7 @@ export function resultOf(one: SchedulingCase): Expectation {
   const decision = decide(profile, input);
   const preemption = decision.chosen === '' ? findVictims(input, decision) : undefined;
   const { size } = input.snapshot;
-  const message = decision.chosen === '' ? fitMessage(decision, size, preemption) : '';
+  const message = decision.chosen === '' ? fitMessage(decision, input, preemption) : '';
   const table = explainDecision({ kind: 'scheduling-decision', input, profile });
   const [, reasons = '', rest = ''] = /^0\/\d+ nodes are available: (.*?)\.(?: (.*))?$/.exec(message) ?? [];
   const draws = Array.from({ length: decision.ties }, (_, i) => decide(profile, { ...input, draw: (i + 0.5) / decision.ties }).chosen);

@@ -26,7 +26,7 @@ class CelQuantity extends CelObject {
   }
 }
 
-function quantity(text: string): Value {
+export function quantity(text: string): Value {
   const parsed = parseQuantity(text);
   return typeof parsed === 'string' ? new CelError(parsed) : new CelQuantity(parsed.nanos, hasIntegerForm(text));
 }
@@ -166,7 +166,7 @@ function readVersion(text: string, isLoose: boolean): CelSemver | string {
   return isLoose ? parseLoosely(text) : parseVersion(text);
 }
 
-function semver(text: string, isLoose: boolean): Value {
+export function semver(text: string, isLoose: boolean): Value {
   const read = readVersion(text, isLoose);
   return typeof read === 'string' ? new CelError(read) : read;
 }

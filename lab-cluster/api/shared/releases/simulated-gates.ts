@@ -49,8 +49,19 @@ export const SIMULATED_GATES = [
   'SELinuxMount',
   'ImageVolume',
   // controllers and scheduler
+  'NominatedNodeNameForExpectation',
+  'StorageCapacityScoring',
   'HPAConfigurableTolerance',
   'PersistentVolumeClaimUnusedSinceTime',
   // devices
+  'DRAAdminAccess',
+  'DRAConsumableCapacity',
+  'DRADeviceBindingConditions',
+  'DRADeviceTaints',
+  'DRADeviceTaintRules',
+  'DRAPartitionableDevices',
+  'DRAPrioritizedList',
+  'DRAResourceClaimDeviceStatus',
+  'DRAResourceClaimGranularStatusAuthorization',
   'DynamicResourceAllocation',
 ] as const;

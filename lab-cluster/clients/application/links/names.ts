@@ -17,9 +17,10 @@ export const linkNames = {
   'missing-key': 'A ConfigMap or Secret lacks a key that is needed.',
   'sub-path-not-a-key': 'The subPath of a mount is not a file of its ConfigMap or Secret.',
   'missing-pull-secret': 'A pull secret does not exist, or has the wrong type.',
-  'missing-claim': 'A pod needs a PersistentVolumeClaim that does not exist.',
+  'missing-claim': 'A pod needs a PersistentVolumeClaim, ResourceClaim or ResourceClaimTemplate that does not exist.',
   'missing-volume': 'No PersistentVolume fits a claim, and none is created for it.',
-  'missing-class': 'An IngressClass, GatewayClass, StorageClass, PriorityClass or RuntimeClass does not exist, or an Ingress needs one.',
+  'missing-class':
+    'An IngressClass, GatewayClass, StorageClass, DeviceClass, PriorityClass or RuntimeClass does not exist, or an Ingress needs one.',
   'missing-service-account': 'A pod needs a ServiceAccount that does not exist.',
   'missing-role': 'A binding names a role that does not exist.',
   'missing-subject': 'A binding names a ServiceAccount with the wrong name, namespace or kind.',

@@ -9,6 +9,7 @@ import { bindingRole } from './binding-role.ts';
 import { bindingSubjects } from './binding-subjects.ts';
 import { calledServices } from './called-services.ts';
 import { claimStorage } from './claim-storage.ts';
+import { deviceClaims } from './device-claims.ts';
 import { externalName } from './external-name.ts';
 import { gatewayNeeds } from './gateway-needs.ts';
 import { governedPods } from './governed-pods.ts';
@@ -45,6 +46,7 @@ export const linkRules: readonly Rule<Link>[] = [
   serviceSelector,
   servicePorts,
   podIdentity,
+  deviceClaims,
   podClaims,
   podData,
   subPaths,

@@ -14,6 +14,7 @@ export interface ClusterObjects {
 /** Nodes are left out: a manifest is often meant for other nodes than the simulated ones. */
 const KINDS =
   `Namespace Service ConfigMap Secret ServiceAccount PersistentVolumeClaim PersistentVolume StorageClass PriorityClass RuntimeClass
+DeviceClass ResourceClaim ResourceClaimTemplate
 Ingress IngressClass NetworkPolicy ResourceQuota LimitRange PodDisruptionBudget HorizontalPodAutoscaler Role RoleBinding ClusterRole
 ClusterRoleBinding`.split(/\s/);
 

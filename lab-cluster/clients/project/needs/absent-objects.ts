@@ -33,6 +33,8 @@ const NAMES: Readonly<Record<string, MistakeName>> = {
   ServiceAccount: 'missing-service-account',
   Namespace: 'missing-namespace',
   PersistentVolumeClaim: 'missing-claim',
+  ResourceClaim: 'missing-claim',
+  ResourceClaimTemplate: 'missing-claim',
   PersistentVolume: 'missing-volume',
   Role: 'missing-role',
   ClusterRole: 'missing-role',

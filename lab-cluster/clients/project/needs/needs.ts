@@ -8,6 +8,7 @@ import { grouped } from '../../application/surroundings.ts';
 import { isNamed } from '../release.ts';
 import { dataNeeds } from './data-needs.ts';
 import { definitionNeeds, operatorSettingNeeds } from './definition-needs.ts';
+import { deviceClaimNeeds } from './device-claim-needs.ts';
 import { identityNeeds, namespaceNeeds } from './identity-needs.ts';
 import type { Need } from './need-types.ts';
 import { nodeNeeds } from './node-needs.ts';
@@ -24,7 +25,17 @@ export interface NeedsInput extends SurveyOptions {
   readonly images?: ImageCatalogue | undefined;
 }
 
-const FINDERS = [definitionNeeds, operatorSettingNeeds, storageNeeds, routeNeeds, dataNeeds, identityNeeds, serviceNeeds, nodeNeeds];
+const FINDERS = [
+  definitionNeeds,
+  operatorSettingNeeds,
+  storageNeeds,
+  routeNeeds,
+  dataNeeds,
+  identityNeeds,
+  serviceNeeds,
+  nodeNeeds,
+  deviceClaimNeeds,
+];
 
 export function needsOf(input: NeedsInput): readonly Need[] {
   return modelWithNeeds(input).needs;

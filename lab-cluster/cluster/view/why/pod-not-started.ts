@@ -3,6 +3,7 @@ import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { absentKubelet } from './absent-kubelet.ts';
 import { heldDisk } from './held-disk.ts';
+import { unpreparedDevice } from './missing-device.ts';
 import { newestEvent } from './object-events.ts';
 import { defineQuestion, type Finding, type WhySource } from './question.ts';
 import { inNamespace, rootMessage } from './words.ts';
@@ -33,6 +34,8 @@ export const podNotStarted = defineQuestion<Pod>({
         next: `See what it is waiting for: kubectl logs ${metadata.name} -c ${init.name}${inNamespace(metadata)}`,
       };
     }
+    const device = unpreparedDevice(pod, source);
+    if (device !== undefined) return { ...device, state: STATE, hasCause: true };
     return unmounted(pod, source) ?? { state: 'is starting', because: 'the kubelet is preparing its volumes, network and images' };
   },
 });

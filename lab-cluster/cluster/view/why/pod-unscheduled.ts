@@ -4,6 +4,7 @@ import { claimNameOf } from '../../../api/core/pod/claim-name.ts';
 import { isPodTerminal, podCondition } from '../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { absentComponent } from './absent-component.ts';
+import { missingDevice } from './missing-device.ts';
 import { type Ask, defineQuestion, type Finding, type WhySource } from './question.ts';
 import { unfitNodes } from './unfit-nodes.ts';
 import { listed } from '../../../base/text/phrases.ts';
@@ -30,10 +31,15 @@ export const podUnscheduled = defineQuestion<Pod>({
     const idle = withoutScheduler(pod, source);
     if (idle !== undefined) return idle;
     const scheduled = podCondition(pod, 'PodScheduled');
-    if (scheduled?.status !== 'False') {
+    const device = missingDevice(pod, source);
+    if (device !== undefined) return { ...device, state: STATE, hasCause: true };
+    if (scheduled?.status !== 'False' || (status.nominatedNodeName && !hasWeakerPods(pod, source))) {
       // The scheduler sets no condition while it waits for a volume. A provisioner that only takes time is not a cause.
       const claim = claimFinding(pod, source, ask);
-      return claim && !claim.awaitsController ? claim : { state: STATE, because: 'the scheduler has not chosen a node yet' };
+      const because = status.nominatedNodeName
+        ? `the scheduler has chosen ${status.nominatedNodeName}, but has not bound the pod yet`
+        : 'the scheduler has not chosen a node yet';
+      return claim && !claim.awaitsController ? claim : { state: STATE, because };
     }
     if (status.nominatedNodeName) {
       const because = `it is waiting for lower-priority pods to leave ${status.nominatedNodeName}`;
@@ -42,6 +48,13 @@ export const podUnscheduled = defineQuestion<Pod>({
     return claimFinding(pod, source, ask) ?? unfit(pod, source, scheduled.message ?? scheduled.reason ?? '');
   },
 });
+
+/** Without them, the nominated node is one on which the pod's volumes or devices are being prepared. */
+function hasWeakerPods({ spec, status }: Pod, source: WhySource): boolean {
+  return source
+    .list<Pod>('pods')
+    .some((other) => other.spec.nodeName === status.nominatedNodeName && (other.spec.priority ?? 0) < (spec.priority ?? 0));
+}
 
 function withoutScheduler({ spec, status }: Pod, source: WhySource): Finding | undefined {
   const { schedulerName = DEFAULT_SCHEDULER } = spec;
@@ -79,6 +92,8 @@ function claimFinding(pod: Pod, source: WhySource, ask: Ask): Finding | undefine
 function unfit(pod: Pod, source: WhySource, message: string): Finding {
   const { steps, next } = unfitNodes(pod, source, message);
   // The end of the message says that preemption does not help, which is only interesting with priorities.
-  const because = message.replace(/ (?:no new claims to deallocate, )?preemption: .*$/s, '').replace(/\.$/, '');
+  const because = message
+    .replace(/ (?:(?:no new claims to deallocate|still not schedulable|\w+ of ResourceClaim completed), )?preemption: .*$/s, '')
+    .replace(/\.$/, '');
   return { state: STATE, because, steps, next, symptom: { kind: 'pending' }, hasCause: true };
 }

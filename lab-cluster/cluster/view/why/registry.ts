@@ -5,6 +5,7 @@ import { componentTrouble } from './component-trouble.ts';
 import { conditionUnmet } from './condition-unmet.ts';
 import { containerFailing } from './container-failing.ts';
 import { cronJobIdle } from './cron-job-idle.ts';
+import { deviceClaimPending } from './device-claim-pending.ts';
 import { forbidden } from './forbidden.ts';
 import { gatewayNotProgrammed } from './gateway-not-programmed.ts';
 import { ingressWithoutBackend } from './ingress-without-backend.ts';
@@ -58,6 +59,7 @@ export const questions: readonly Question[] = [
   podReportsError,
   ingressWithoutBackend,
   claimPending,
+  deviceClaimPending,
   nodeNotReady,
   conditionUnmet,
 ];

@@ -8,6 +8,8 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
+import { resourceSlices } from '../../../api/resource/resource-slice/kind.ts';
+import type { ResourceSlice } from '../../../api/resource/types.ts';
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { latinOfBase64 } from '../../../base/text/base64.ts';
@@ -37,6 +39,7 @@ export const nodeRestriction: AdmissionPlugin = {
 function objection(request: AdmissionRequest, node: string, env: AdmissionEnv): Objection {
   if (isAbout(request, pods)) return podObjection(request, node, env);
   if (isAbout(request, podCertificateRequests)) return podCertificateObjection(request, node, env);
+  if (isAbout(request, resourceSlices)) return sliceObjection(request, node);
   if (isAbout(request, nodes)) return nodeObjection(request, node);
   if (isAbout(request, persistentVolumeClaims)) return claimObjection(request, node);
   if (isAbout(request, certificateSigningRequests)) return requestObjection(request, node);
@@ -51,6 +54,11 @@ function objection(request: AdmissionRequest, node: string, env: AdmissionEnv): 
     default:
       return undefined;
   }
+}
+
+function sliceObjection({ operation, object, oldObject = object }: AdmissionRequest<ResourceSlice>, node: string): Objection {
+  if (operation === 'UPDATE' || oldObject.spec.nodeName === node) return undefined;
+  return `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }
 
 function claimObjection({ operation, subresource, object, oldObject }: AdmissionRequest<PersistentVolumeClaim>, node: string): Objection {

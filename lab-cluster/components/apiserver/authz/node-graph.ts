@@ -3,6 +3,7 @@
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { MIRROR } from '../../../api/core/pod/validate/annotations.ts';
+import { resourceClaimKeys } from '../../../api/resource/pod-claims.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { type ReferencedResource, visitReferences } from './pod-references.ts';
 
@@ -12,9 +13,9 @@ export class NodeGraph {
 
   constructor(cache: WatchCache) {
     cache.of(pods).observe(({ previous: before, object: after }) => {
-      // Once a pod has a node, only ephemeral containers can still add references.
+      // Once a pod has a node, only ephemeral containers and generated ResourceClaims can still add references.
       const same = before?.spec.nodeName === after?.spec.nodeName && before?.spec.ephemeralContainers === after?.spec.ephemeralContainers;
-      if (same) return;
+      if (same && before?.status.resourceClaimStatuses === after?.status.resourceClaimStatuses) return;
       if (before?.spec.nodeName) this.#count(before, -1);
       if (after?.spec.nodeName) this.#count(after, 1);
     });
@@ -49,6 +50,8 @@ export class NodeGraph {
 function objectsUsedBy(pod: Pod): ReadonlySet<string> {
   const { namespace = '', name, annotations } = pod.metadata;
   const used = new Set<string>([`pods/${namespace}/${name}`]);
-  if (annotations?.[MIRROR] === undefined) visitReferences(pod, (resource, target) => void used.add(`${resource}/${namespace}/${target}`));
+  if (annotations?.[MIRROR] !== undefined) return used;
+  for (const key of resourceClaimKeys(pod)) used.add(`resourceclaims/${key}`);
+  visitReferences(pod, (resource, target) => void used.add(`${resource}/${namespace}/${target}`));
   return used;
 }

@@ -1,8 +1,9 @@
 // The Node authoriser: a kubelet may do only what concerns its own node and the pods bound to it.
 // Models plugin/pkg/auth/authorizer/node/node_authorizer.go.
-// Simplified: kubelets may not read resource persistentVolumeClaims, nor Secrets that only a PersistentVolume names.
+// Simplified: kubelets may not read Secrets that only a PersistentVolume names.
 import { persistentVolumeClaims } from '../../../api/core/persistent-volume-claim/kind.ts';
 import type { PolicyRule } from '../../../api/rbac/rules-and-subjects.ts';
+import { resourceSlices } from '../../../api/resource/resource-slice/kind.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import { volumeAttachments } from '../../../api/storage/volume-attachment/kind.ts';
 import { registryKey } from '../storage/registry-key.ts';
@@ -80,7 +81,9 @@ export class NodeAuthorizer implements Authorizer {
       case 'volumeattachments.storage.k8s.io':
         return this.#get(access, () => this.#attachment(access, node));
       case 'resourceclaims.resource.k8s.io':
-        return this.#get(access, () => unrelated(node));
+        return this.#get(access, () => this.#ifUsed(access, node, 'resourceclaims'));
+      case 'resourceslices.resource.k8s.io':
+        return this.#slice(access, node);
       case 'csinodes.storage.k8s.io':
         return ownCsiNode(access, node);
       default:
@@ -152,6 +155,17 @@ export class NodeAuthorizer implements Authorizer {
       return claim?.spec?.volumeName === access.name;
     });
     return bound ? ALLOWED : unrelated(node);
+  }
+
+  #slice({ verb, subresource, name, fieldSelector }: Access, node: string): Opinion {
+    if (subresource !== '') return noOpinion('cannot authorize ResourceSlice subresources');
+    if (verb === 'create') return ALLOWED;
+    if (OWN_THINGS.has(verb))
+      return this.#cache.get(resourceSlices, registryKey(resourceSlices, undefined, name))?.spec.nodeName === node
+        ? ALLOWED
+        : unrelated(node);
+    const isOwn = (READS.has(verb) || verb === 'deletecollection') && selectedValue(fieldSelector, 'spec.nodeName') === node;
+    return isOwn ? ALLOWED : noOpinion('can only list/watch/deletecollection resourceslices with nodeName field selector');
   }
 
   #attachment(access: Access, node: string): Opinion {

@@ -6,7 +6,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 
 /** Resources that a node may read because its pods use them. */
-export type ReferencedResource = 'secrets' | 'configmaps' | 'persistentvolumeclaims' | 'serviceaccounts' | 'pods';
+export type ReferencedResource = 'secrets' | 'configmaps' | 'persistentvolumeclaims' | 'resourceclaims' | 'serviceaccounts' | 'pods';
 type Visit = (resource: ReferencedResource, name: string) => void;
 type Add = (resource: ReferencedResource, name: string | undefined) => void;
 

@@ -6,14 +6,7 @@ export interface NotServed {
   readonly why: string;
 }
 
-const NO_DEVICES = 'The simulated nodes have no devices to claim.';
-
 export const NOT_SERVED: readonly NotServed[] = [
-  { area: 'Kinds', name: 'resource.k8s.io/v1 DeviceClass', why: NO_DEVICES },
-  { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceClaim', why: NO_DEVICES },
-  { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceClaimTemplate', why: NO_DEVICES },
-  { area: 'Kinds', name: 'resource.k8s.io/v1 ResourceSlice', why: NO_DEVICES },
-  { area: 'Subresources', name: 'resource.k8s.io/v1 resourceclaims/status', why: NO_DEVICES },
   { area: 'Protocol', name: 'Answers as CBOR', why: 'Off by default in 1.34.' },
   { area: 'Protocol', name: 'API priority and fairness (queueing)', why: 'Its objects exist, but requests are never queued.' },
 ];

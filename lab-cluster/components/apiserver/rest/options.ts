@@ -4,7 +4,7 @@ import { labelMessageIn } from '../../../api/shared/errors/release-wording.ts';
 import { badRequest, invalidStatus } from '../../../api/shared/errors/status-errors.ts';
 import { forbidden, goQuote, notSupported, required, type FieldError } from '../../../api/shared/errors/field-errors.ts';
 import type { Kind } from '../../../api/kind.ts';
-import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
+import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 import { parseLabelSelector } from '../../../api/shared/selectors/label-selector-text.ts';
 import { type FieldRequirement, type Requirement, parseFieldSelector } from '../../../api/shared/selectors/selector.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
@@ -93,7 +93,7 @@ export function parseListQuery(kind: Kind, query: Query, watch: boolean, release
   if (!fields.ok) return { ok: false, status: badRequest(fields.problem) };
   const errors = watch ? checkWatchQuery(query) : checkListQuery(query);
   if (errors.length > 0) return { ok: false, status: invalidOptions('ListOptions', errors) };
-  const unknown = fields.value.find((requirement) => !isSelectable(kind, requirement.field));
+  const unknown = fields.value.find((requirement) => !isSelectable(kind, requirement.field, release));
   if (unknown !== undefined) return { ok: false, status: badRequest(unknownField(kind, unknown.field)) };
   const version = parseVersion(queryText(query, 'resourceVersion'));
   if (!version.ok)
@@ -187,7 +187,8 @@ function versionFailure(message: string): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 };
 }
 
-function isSelectable(kind: Kind, field: string): boolean {
+function isSelectable(kind: Kind, field: string, release: Release): boolean {
+  if (kind.collection === 'resourceslices' && field === 'spec.pool.name') return release.has('SlicesSelectableByPool');
   return isMetadataField(kind, field) || selectableNames(kind).has(field);
 }
 
@@ -212,6 +213,7 @@ function selectableNames(kind: Kind): ReadonlySet<string> {
 
 /** Kinds that register a conversion of field labels have another message than all others. */
 function unknownField(kind: Kind, field: string): string {
+  if (kind.collection === 'resourceslices') return `field label not supported for ${kind.apiVersion}, Kind=${kind.kind}: ${field}`;
   if (kind.collection === 'jobs') return `field label ${goQuote(field)} not supported for Job`;
   if (kind.selectableFields === undefined)
     return `${JSON.stringify(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`;

@@ -17,6 +17,7 @@ import { hasWebhooks } from '../webhooks/other-requests.ts';
 import { admit, awaitPlugins, mutate, reserve } from './admit.ts';
 import { allocate } from './allocate.ts';
 import { checkDefinition } from './definition.ts';
+import { dateDeviceTaints } from './device-taints.ts';
 import { identify, keepIdentity, nameObject } from './identify.ts';
 import { decideCustomOwners, ownChangedFields, ownSentFields } from './field-owners.ts';
 import { checkPodLimit } from './pod-limit.ts';
@@ -41,6 +42,7 @@ interface Row {
  */
 const steps: readonly Row[] = [
   { create: once(setDefaults), change: setDefaults }, // fields that the client left out
+  { create: dateDeviceTaints, change: dateDeviceTaints },
   { create: nameObject }, // if the client sent only a prefix
   { create: checkDefinition }, // of a custom kind, which may be terminating
   { create: once(ownSentFields), change: decideCustomOwners }, // metadata.managedFields

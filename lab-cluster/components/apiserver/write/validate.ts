@@ -6,6 +6,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import { withZeroValues } from '../../../api/shared/schema/zero-values.ts';
 import { validateCreate, validateStatusUpdate, validateSubresource, validateUpdate } from '../../../api/validate-object.ts';
 import { podCertificateAccess } from '../admission/signer-access.ts';
+import { deviceAccessErrors } from '../authz/device-access.ts';
 import { escalation } from '../authz/escalation.ts';
 import { paramAccess } from '../authz/param-access.ts';
 import { noteStep, warn } from '../pipeline.ts';
@@ -36,7 +37,8 @@ export function validateRenewal(write: Write): Status | undefined {
 function checkRules(write: Write): Status | undefined {
   const { kind: served, storedKind: kind, object, name } = write;
   // Some rules apply only to clients of this version.
-  const errors = served === kind ? brokenRules(write) : [...brokenRules(write), ...versionRules(write)];
+  const broken = served === kind ? brokenRules(write) : [...brokenRules(write), ...versionRules(write)];
+  const errors = kind.group === 'resource.k8s.io' ? [...deviceAccessErrors(write, write.env, write.call.route.verb), ...broken] : broken;
   if (errors.length === 0) return undefined;
   // The strategies of some kinds set the name of an object without one.
   // The error of a custom object names the kind that it claims to have.

@@ -15,7 +15,7 @@ const NAMES = `
   bootstrap-signer:bootstrapsigner:bootstrap-signer certificatesigningrequest-approving:csrapproving:csrapproving
   certificatesigningrequest-cleaner:csrcleaner certificatesigningrequest-signing:csrsigning:csrsigning
   cloud-node-lifecycle:cloud-node-lifecycle clusterrole-aggregation:clusterrole-aggregation:= cronjob:cronjob:=
-  daemonset:daemonset:daemon-set-controller deployment:deployment:= device-taint-eviction disruption:disruption:=
+  daemonset:daemonset:daemon-set-controller deployment:deployment:= device-taint-eviction::= disruption:disruption:=
   endpoints:endpoint:endpoint-controller endpointslice:endpointslice:=
   endpointslice-mirroring:endpointslicemirroring:endpointslicemirroring-controller ephemeral-volume:ephemeral-volume:=
   garbage-collector:garbagecollector:generic-garbage-collector horizontal-pod-autoscaler:horizontalpodautoscaling:horizontal-pod-autoscaler
@@ -27,7 +27,7 @@ const NAMES = `
   persistentvolume-expander:persistentvolume-expander:expand-controller persistentvolume-protection:pv-protection:pv-protection-controller
   persistentvolumeclaim-protection:pvc-protection:pvc-protection-controller pod-garbage-collector:podgc:pod-garbage-collector
   podcertificaterequest-cleaner::= replicaset:replicaset:= replicationcontroller:replicationcontroller:replication-controller
-  resourceclaim:resource-claim-controller resourcequota:resourcequota:=
+  resourceclaim:resource-claim-controller:resource-claim-controller resourcequota:resourcequota:=
   root-ca-certificate-publisher:root-ca-cert-publisher:root-ca-cert-publisher selinux-warning service-cidr::service-cidrs-controller
   service-lb:service serviceaccount:serviceaccount:service-account-controller serviceaccount-token:serviceaccount-token:=
   statefulset:statefulset:= storage-version-migrator::= storageversion-garbage-collector:storage-version-gc taint-eviction::=

@@ -20,7 +20,7 @@ export function readScheduler(place: StartPlace): SchedulerStart {
   const port = start.flags.number('secure-port') ?? 0;
   if (port < 0 || port > 65_535) fail(`--secure-port ${port} must be between 0 and 65535, inclusive. 0 for turning off secure port`);
   const configuration = fileOf(start, 'config')?.text();
-  const settings = configuration === undefined ? undefined : readConfiguration(configuration);
+  const settings = configuration === undefined ? undefined : readConfiguration(configuration, start.release);
   if (typeof settings === 'string') fail(settings);
   const document = readYaml(configuration ?? '{}');
   const { clientConnection, extenders } = (document.ok ? document.value : {}) as Connection;

@@ -28,6 +28,9 @@ const DOWNLOADS: readonly (readonly [string, () => string])[] = [
   [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, metalLb],
   [`github.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install.yaml`, () => textOf('crds')],
   [`${RAW}/rancher/local-path-provisioner/${REF}/deploy/local-path-storage.yaml`, () => withoutDefault(textOf('local-path-storage'))],
+  ...['DeviceClass', 'ServiceAccount', 'ClusterRole', 'ClusterRoleBinding', 'PriorityClass', 'DaemonSet'].map(
+    (kind) => [`(?:k8s|kubernetes).io/examples/dra/driver-install/${kind.toLowerCase()}.yaml`, () => gpuDriverPart(kind)] as const,
+  ),
 ];
 
 export const downloads = {
@@ -54,6 +57,15 @@ function textOf(name: string): string {
 /** The projects' own manifests leave the choice of a default class to the user. */
 function withoutDefault(text: string): string {
   return text.replace(/ {2}annotations:\n.*is-default-class.*\n/, '').replace(' Its StorageClass is the default one.', '');
+}
+
+/** The tutorial on kubernetes.io applies one object at a time. */
+function gpuDriverPart(kind: string): string {
+  return (
+    textOf('gpu-driver')
+      .split('---\n')
+      .find((object) => object.includes(`\nkind: ${kind}\n`)) ?? ''
+  );
 }
 
 /** Guides wait for the pod with this label. */

@@ -12,6 +12,7 @@ export const COMPONENTS = [
   'coredns',
   'etcd',
   'flannel',
+  'dra-example-driver',
   'gateway-controller',
   'kube-apiserver',
   'kube-controller-manager',

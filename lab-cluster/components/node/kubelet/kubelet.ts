@@ -16,6 +16,7 @@ import { writeJournal } from '../journal.ts';
 import { podVolumes } from '../pod-volumes.ts';
 import type { CriEvent } from '../runtime/cri.ts';
 import { registerDrivers } from './csi-node.ts';
+import { followDevicePlugins } from './device-claims.ts';
 import { EvictionManager } from './eviction/manager.ts';
 import { ImagePuller } from './image-puller.ts';
 import { withoutIgnoredFields } from './kubelet-features.ts';
@@ -117,6 +118,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
 }
 
 function startPodSources(kubelet: Kubelet, agent: NodeAgent, start: Context): void {
+  followDevicePlugins(kubelet);
   const staticPods = new StaticPods(kubelet);
   kubelet.sim.spawn(followFolder(kubelet, staticPods, start));
   // The kubelet removes containers and mirror pods that it does not know, so it reads the URL before the API.

@@ -2,6 +2,7 @@
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 import { canRestartAll } from '../../../api/core/pod/spec/restart-rules.ts';
 import { BackOff } from '../../client/back-off.ts';
+import { withDeviceVariables } from './device-claims.ts';
 import { pullImage, type UnpulledVolume } from './pod-images.ts';
 import { withPodLimits } from './pod-level-resources.ts';
 import { takeRestartCount } from './restart-counts.ts';
@@ -73,9 +74,13 @@ export function* startContainer(
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
-  const config = Object.assign(containerConfig(pod, { container, init }, environment.env, attempt), target, {
-    oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
-  });
+  const config = Object.assign(
+    containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt),
+    target,
+    {
+      oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
+    },
+  );
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
   if (!created.ok) {
     recordEvent('Warning', 'Failed', `Error: ${created.description}`);

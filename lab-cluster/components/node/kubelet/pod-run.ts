@@ -3,12 +3,14 @@
 // Models pkg/kubelet/kubelet.go SyncPod and kuberuntime_manager.go SyncPod.
 // Passes follow only changes, without the additional pass each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
+import { usesDevices } from '../../../api/resource/pod-claims.ts';
 import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { writeJournal } from '../journal.ts';
 import type { CriSandbox, CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline, watchDeadline } from './active-deadline.ts';
 import { checkAdmission } from './admission.ts';
+import { prepareClaims } from './device-claims.ts';
 import { fieldPathOf, type Kubelet, type PodWorker, mustStop, retryLater } from './kubelet-state.ts';
 import { runPreStop } from './lifecycle-hooks.ts';
 import { networkNotReady } from './node-status.ts';
@@ -94,11 +96,12 @@ interface Pass {
 
 function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActions, pass: Pass, ctx: Context): Task<SpanEnd> {
   const { saw, wrote, isInterrupted } = pass;
-  const sandbox = actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx));
+  const unprepared = usesDevices(worker.pod) ? yield* prepareClaims(kubelet, worker, ctx) : undefined;
+  const sandbox = unprepared ? undefined : (actions.sandbox ?? (yield* makeSandbox(kubelet, worker, actions, ctx)));
   if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };
   if (sandbox === undefined) {
     retry(kubelet, worker, RETRY_MS, ctx);
-    return { saw, decided: 'Could not create a sandbox; retry in 10 to 15 s', wrote };
+    return { saw, decided: `${unprepared ?? 'Could not create a sandbox'}; retry in 10 to 15 s`, wrote };
   }
   const unpulled = usesFeature(worker.pod.spec, 'ImageVolume') ? yield* pullVolumeImages(kubelet, worker, ctx) : undefined;
   if (isInterrupted()) return { saw, decided: 'The pod must stop: start nothing more' };

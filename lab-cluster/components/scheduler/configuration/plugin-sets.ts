@@ -1,5 +1,6 @@
 // Decides which plugins a profile has at each point: the default ones, without those that it disables, and with those that it enables.
 // Models mergePlugins of pkg/scheduler/apis/config/v1 and NewFramework of pkg/scheduler/framework/runtime.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type PluginChoice, type PluginSet, type PluginSets, type Point, POINTS } from './types.ts';
 
 /** The plugins of kube-scheduler in their default order, with their points and default weights. */
@@ -18,11 +19,12 @@ const PLUGINS: Readonly<Record<string, { readonly points: string; readonly weigh
   VolumeZone: { points: 'preFilter filter' },
   PodTopologySpread: { points: 'preFilter filter preScore score', weight: 2 },
   InterPodAffinity: { points: 'preFilter filter preScore score', weight: 2 },
-  DynamicResources: { points: 'preEnqueue preFilter filter postFilter reserve preBind' },
+  DynamicResources: { points: 'preEnqueue preFilter filter postFilter score reserve preBind', weight: 2 },
   DefaultPreemption: { points: 'preEnqueue postFilter' },
   NodeResourcesBalancedAllocation: { points: 'preScore score', weight: 1 },
   ImageLocality: { points: 'score', weight: 1 },
   DefaultBinder: { points: 'bind' },
+  NodeDeclaredFeatures: { points: 'preFilter filter' },
 };
 
 const DEFAULTS: readonly PluginChoice[] = Object.entries(PLUGINS).map(([name, { weight }]) => ({
@@ -34,11 +36,13 @@ const DEFAULTS: readonly PluginChoice[] = Object.entries(PLUGINS).map(([name, { 
 export type PluginsByPoint = ReadonlyMap<Point, ReadonlyMap<string, number>>;
 
 /** Returns the error for a profile that the scheduler cannot start with. */
-export function choosePlugins(schedulerName: string, sets: PluginSets): PluginsByPoint | string {
+export function choosePlugins(schedulerName: string, sets: PluginSets, release: Release): PluginsByPoint | string {
   for (const point of POINTS) {
-    const problem = problemOf(point, sets[point]?.enabled ?? []);
+    const problem = problemOf(point, sets[point]?.enabled ?? [], release);
     if (problem !== undefined) return problem;
   }
+  const later = sets.multiPoint?.enabled?.find(({ name }) => isLater(name, release));
+  if (later !== undefined) return problemOf(POINTS[0], [later], release) ?? '';
   const everywhere = withDefaults(sets.multiPoint ?? {});
   const chosen = new Map<Point, ReadonlyMap<string, number>>();
   for (const point of POINTS) {
@@ -52,6 +56,11 @@ export function choosePlugins(schedulerName: string, sets: PluginSets): PluginsB
   return chosen.get('bind')?.size === 0 ? `at least one bind plugin is needed ${profile}` : chosen;
 }
 
+/** This plugin came with the gate of the same name. */
+function isLater(name: string, release: Release): boolean {
+  return name === 'NodeDeclaredFeatures' && !release.gates.has(name) && !release.has(name);
+}
+
 function has(name: string, point: Point): boolean {
   return PLUGINS[name]?.points.split(' ').includes(point) ?? false;
 }
@@ -61,11 +70,12 @@ function typeOf(point: Point): string {
   return `${point.slice(0, 1).toUpperCase()}${point.slice(1)}Plugin`;
 }
 
-function problemOf(point: Point, enabled: readonly PluginChoice[]): string | undefined {
+function problemOf(point: Point, enabled: readonly PluginChoice[], release: Release): string | undefined {
   const seen = new Set<string>();
   for (const { name } of enabled) {
-    if (PLUGINS[name] === undefined) return `${typeOf(point)} "${name}" does not exist`;
-    if (!has(name, point)) return `plugin "${name}" does not extend ${typeOf(point)} plugin`;
+    if (PLUGINS[name] === undefined || isLater(name, release)) return `${typeOf(point)} "${name}" does not exist`;
+    const scoresLater = name === 'DynamicResources' && point === 'score' && !release.has('DeviceAlternativesScored');
+    if (!has(name, point) || scoresLater) return `plugin "${name}" does not extend ${typeOf(point)} plugin`;
     if (seen.has(name)) return `plugin "${name}" already registered as "${typeOf(point)}"`;
     seen.add(name);
   }

@@ -2,6 +2,7 @@
 // Models cmd/kube-scheduler/app/options/configfile.go and pkg/scheduler/profile.
 // Simplified: extenders, and settings of plugins that the lab's plugins do not have, are checked but change nothing.
 import { printFieldErrors } from '../../../api/shared/errors/field-errors.ts';
+import { type Release, BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import type { SchedulerPlugin } from '../framework.ts';
 import { type BackOffTimes, defaultBackOff } from '../queue.ts';
@@ -23,7 +24,7 @@ const API_VERSION = 'kubescheduler.config.k8s.io/v1';
 const KIND = 'KubeSchedulerConfiguration';
 
 /** Returns the error with which the real scheduler ends, if there is one. */
-export function readConfiguration(text: string): Settings | string {
+export function readConfiguration(text: string, release = BASE_RELEASE): Settings | string {
   const decoded = decode(text);
   if (typeof decoded === 'string') return decoded;
   const errors = validateConfiguration(decoded);
@@ -32,7 +33,7 @@ export function readConfiguration(text: string): Settings | string {
   const { percentageOfNodesToScore, podInitialBackoffSeconds = 1, podMaxBackoffSeconds = 10 } = decoded;
   for (const given of decoded.profiles ?? [{}]) {
     if (crashes(given)) return 'panic: runtime error: invalid memory address or nil pointer dereference';
-    const profile = profileOf(given, percentageOfNodesToScore);
+    const profile = profileOf(given, percentageOfNodesToScore, release);
     const { schedulerName = defaultProfile.schedulerName } = given;
     if (typeof profile === 'string') return `initializing profiles: creating profile for scheduler name ${schedulerName}: ${profile}`;
     profiles.push(profile);
@@ -92,13 +93,13 @@ function crashes({ pluginConfig = [] }: ProfileConfiguration): boolean {
   return strategy?.type === 'RequestedToCapacityRatio' && strategy.requestedToCapacityRatio === undefined;
 }
 
-function profileOf(given: ProfileConfiguration, share: number | undefined): Profile | string {
+function profileOf(given: ProfileConfiguration, share: number | undefined, release: Release): Profile | string {
   const { schedulerName = defaultProfile.schedulerName, plugins = {}, pluginConfig = [], percentageOfNodesToScore = share } = given;
   const argsOf = (plugin: string): PluginConfig['args'] => pluginConfig.find(({ name }) => name === plugin)?.args ?? {};
   const fit = argsOf('NodeResourcesFit');
   const problems = validateFitArgs(fit ?? {});
   if (problems.length > 0) return `initializing plugin "NodeResourcesFit": ${printFieldErrors(problems)}`;
-  const chosen = choosePlugins(schedulerName, plugins);
+  const chosen = choosePlugins(schedulerName, plugins, release);
   if (typeof chosen === 'string') return chosen;
   const args = ['InterPodAffinity', 'NodeAffinity', 'NodeResourcesFit', 'PodTopologySpread'].map((name) => [name, argsOf(name)] as const);
   return {

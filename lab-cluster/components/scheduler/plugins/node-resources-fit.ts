@@ -3,7 +3,7 @@
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
-import { type ChangeDetail, definePlugin, type Refusal, type SchedulerPlugin } from '../framework.ts';
+import { type ChangeDetail, definePlugin, type Refusal, type SchedulerPlugin, type CycleInput } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { createResourceScorer, type ScoringStrategy } from './resource-scoring.ts';
@@ -20,20 +20,21 @@ export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): Schedul
   const { ignoredResources = [], ignoredResourceGroups = [] } = args;
   const isIgnored = (name: string): boolean =>
     ignoredResources.includes(name) || (name.includes('/') && ignoredResourceGroups.includes(name.slice(0, name.indexOf('/'))));
-  return definePlugin<PodInfo, PodInfo>({
+  return definePlugin<CycleInput, PodInfo>({
     name: 'NodeResourcesFit',
     isLocal: true,
     weight: 1,
-    retriedAfter: ['node-added', 'node-changed', 'pod-removed', 'pod-resized'],
+    retriedAfter: ['node-added', 'node-changed', 'pod-removed', 'pod-resized', 'devices-changed'],
     mayHelp,
-    beforeFilter: ({ pod }) => ({ state: pod }),
-    filter(pod, node) {
+    beforeFilter: (input) => ({ state: input }),
+    filter(input, node) {
+      const { pod } = input;
       const fits =
         node.podCount < node.allocatablePods &&
         (pod.milliCpu === 0 || pod.milliCpu <= node.allocatableMilliCpu - node.milliCpu) &&
         (pod.memoryBytes === 0 || pod.memoryBytes <= node.allocatableMemoryBytes - node.memoryBytes) &&
         pod.others === undefined;
-      return fits ? undefined : refuse(pod, node, isIgnored);
+      return fits ? undefined : refuse(input, node, isIgnored);
     },
     beforeScore: ({ pod }) => ({ state: pod }),
     score: createResourceScorer(args.scoringStrategy),
@@ -41,7 +42,7 @@ export function createNodeResourcesFit(args: NodeResourcesFitArgs = {}): Schedul
 }
 
 /** All insufficient resources of the node. Undefined if there are none. */
-function refuse(pod: PodInfo, node: NodeInfo, isIgnored: (name: string) => boolean): Refusal | undefined {
+function refuse({ pod, devices }: CycleInput, node: NodeInfo, isIgnored: (name: string) => boolean): Refusal | undefined {
   const reasons: string[] = [];
   let resolvable = true;
   const check = (name: string, asked: number, allocatable: number, used: number): void => {
@@ -53,8 +54,10 @@ function refuse(pod: PodInfo, node: NodeInfo, isIgnored: (name: string) => boole
   if (node.podCount >= node.allocatablePods) reasons.push('Too many pods');
   check('cpu', pod.milliCpu, node.allocatableMilliCpu, node.milliCpu);
   check('memory', pod.memoryBytes, node.allocatableMemoryBytes, node.memoryBytes);
+  const needsClaim = (name: string): boolean => devices?.extended.has(name) === true && !node.allocatableOthers[name];
   for (const name in pod.others)
-    if (!isIgnored(name)) check(name, pod.others[name] ?? 0, node.allocatableOthers[name] ?? 0, node.others[name] ?? 0);
+    if (!isIgnored(name) && !needsClaim(name))
+      check(name, pod.others[name] ?? 0, node.allocatableOthers[name] ?? 0, node.others[name] ?? 0);
   return reasons.length === 0 ? undefined : { reasons, resolvable };
 }
 
@@ -62,6 +65,7 @@ function refuse(pod: PodInfo, node: NodeInfo, isIgnored: (name: string) => boole
 function mayHelp(waiting: Pod, { change, node, pod }: ChangeDetail): boolean {
   if (change === 'pod-removed') return true;
   const requests = podRequests(waiting.spec);
+  if (change === 'devices-changed') return Object.keys(requests).some((name) => name.includes('/'));
   if (change === 'pod-resized') {
     const [before, after] = [pod?.before, pod?.after].map((each) => (each === undefined ? {} : podRequests(each.spec)));
     return Object.keys(requests).some((name) => (after?.[name] ?? 0) < (before?.[name] ?? 0));

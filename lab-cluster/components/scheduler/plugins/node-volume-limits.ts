@@ -9,7 +9,11 @@ export const nodeVolumeLimits = definePlugin<readonly DriverUse[]>({
   name: 'NodeVolumeLimits',
   retriedAfter: ['node-added', 'pod-removed', 'claim-changed'],
   beforeFilter: ({ claims }) => (claims === undefined || claims.drivers.length === 0 ? SKIP : { state: claims.drivers }),
-  filter: (drivers, { name }) => (drivers.some((driver) => isExceeded(driver, name)) ? refusal : undefined),
+  filter(drivers, { name }) {
+    const missing = drivers.find(({ onlyOn }) => onlyOn?.has(name) === false);
+    if (missing !== undefined) return { reasons: [`${missing.driver} CSI driver is not installed on the node`], resolvable: true };
+    return drivers.some((driver) => isExceeded(driver, name)) ? refusal : undefined;
+  },
 });
 
 function isExceeded({ wanted, onNodes, limits }: DriverUse, nodeName: string): boolean {

@@ -1,10 +1,11 @@
 // Checks that the pod's claims exist, and that the node can reach their volumes or get new ones.
 // Models pkg/scheduler/framework/plugins/volumebinding.
+import { wholeValue } from '../../../api/shared/quantities/quantity.ts';
 import type { PodClaims } from '../claims.ts';
-import { definePlugin, SKIP } from '../framework.ts';
+import { definePlugin, SKIP, MAX_SCORE } from '../framework.ts';
 import { planVolumes } from '../volume-plan.ts';
 
-export const volumeBinding = definePlugin<PodClaims>({
+export const volumeBinding = definePlugin<PodClaims, PodClaims>({
   name: 'VolumeBinding',
   retriedAfter: ['node-added', 'node-changed', 'claim-changed'],
   beforeFilter({ claims }) {
@@ -15,5 +16,15 @@ export const volumeBinding = definePlugin<PodClaims>({
   filter(claims, { name, labels }) {
     const plan = planVolumes(claims, { name, labels });
     return 'bindings' in plan ? undefined : { reasons: plan, resolvable: false };
+  },
+  beforeScore: ({ claims, release }) =>
+    claims?.delayed[0] !== undefined && release?.has('StorageCapacityScoring') === true ? { state: claims } : SKIP,
+  // Prefers the volumes with the most room to spare. Simplified: all classes count together, and CSIStorageCapacity is ignored.
+  score(claims, node) {
+    const plan = planVolumes(claims, node);
+    const bindings = 'bindings' in plan ? plan.bindings : [];
+    const wanted = bindings.reduce((sum, { claim }) => sum + wholeValue(claim.spec.resources?.requests?.['storage']), 0);
+    const offered = bindings.reduce((sum, { volume }) => sum + wholeValue(volume.spec.capacity?.['storage']), 0);
+    return offered === 0 ? 0 : MAX_SCORE - Math.floor((MAX_SCORE * wanted) / offered);
   },
 });

@@ -51,7 +51,7 @@ export interface PodSpec {
   readonly overhead?: Readonly<Record<string, string>>;
   readonly os?: { readonly name: string };
   readonly resources?: ResourceRequirements;
-  readonly resourceClaims?: readonly unknown[];
+  readonly resourceClaims?: readonly PodResourceClaim[];
 }
 
 export interface PodTemplateSpec {
@@ -98,4 +98,10 @@ export interface PodSecurityContext {
   readonly seLinuxOptions?: Readonly<Record<string, string>>;
   readonly windowsOptions?: unknown;
   readonly appArmorProfile?: { readonly type: string; readonly localhostProfile?: string };
+}
+
+export interface PodResourceClaim {
+  readonly name: string;
+  readonly resourceClaimName?: string;
+  readonly resourceClaimTemplateName?: string;
 }

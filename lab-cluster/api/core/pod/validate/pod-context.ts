@@ -25,7 +25,7 @@ export interface PodContext extends WriteRules {
 const NO_CLAIMS: ReadonlySet<string> = new Set();
 
 export function podContextOf(spec: PodSpec, volumes: Volumes, { release, stored }: WriteRules): PodContext {
-  const claims = (spec.resourceClaims ?? []) as readonly { readonly name?: string }[];
+  const claims = spec.resourceClaims ?? [];
   return {
     release,
     stored,

@@ -3,16 +3,11 @@ import { duplicate, invalid, required } from '../../../shared/errors/field-error
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { dns1123Label, dns1123Subdomain } from '../../../shared/names/names.ts';
 import { type Errors, follow } from '../../../shared/validation/common-rules.ts';
+import type { PodResourceClaim } from '../spec/pod-spec.ts';
 
-interface PodResourceClaim {
-  readonly name?: string;
-  readonly resourceClaimName?: string;
-  readonly resourceClaimTemplateName?: string;
-}
-
-export function validateResourceClaims(errors: Errors, at: string, claims: readonly unknown[]): void {
+export function validateResourceClaims(errors: Errors, at: string, claims: readonly PodResourceClaim[]): void {
   const names = new Set<string>();
-  for (const [index, claim] of (claims as readonly PodResourceClaim[]).entries()) {
+  for (const [index, claim] of claims.entries()) {
     const here = `${at}[${index}]`;
     const { name = '', resourceClaimName: own, resourceClaimTemplateName: template } = claim;
     if (name === '') errors.push(required(`${here}.name`));

@@ -65,7 +65,7 @@ function validateGeneration(errors: Errors, at: string, generation = 0): void {
 function validateClaimStatuses(errors: Errors, { spec, status }: Pod, release: Release): void {
   const { resourceClaimStatuses = [] } = status;
   if (resourceClaimStatuses.length === 0) return;
-  const claims = new Set(((spec.resourceClaims ?? []) as readonly { readonly name?: string }[]).map(({ name }) => name));
+  const claims = new Set((spec.resourceClaims ?? []).map(({ name }) => name));
   const seen = new Set<string>();
   for (const [index, { name = '', resourceClaimName }] of resourceClaimStatuses.entries()) {
     const at = `status.resourceClaimStatuses[${index}].name`;

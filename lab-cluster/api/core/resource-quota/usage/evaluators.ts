@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../shared/object/object.ts';
 import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
 import type { ResourceQuota, ScopeRequirement } from '../kind.ts';
 import { claimEvaluator } from './claims.ts';
+import { deviceEvaluator } from './devices.ts';
 import { podEvaluator } from './pods.ts';
 import type { QuotaEvaluator } from './quota-evaluator.ts';
 import { serviceEvaluator } from './services.ts';
@@ -16,6 +17,7 @@ const SPECIAL: Readonly<Record<string, QuotaEvaluator>> = {
   pods: podEvaluator,
   services: serviceEvaluator,
   persistentvolumeclaims: claimEvaluator,
+  'resourceclaims.resource.k8s.io': deviceEvaluator,
 };
 
 const counters = new Map<string, QuotaEvaluator>();

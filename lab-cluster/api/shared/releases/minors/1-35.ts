@@ -66,6 +66,12 @@ export const minor35 = defineMinor({
     'CapitalStatefulSetEvents',
     'ExactStatefulSetAvailability', // checked when minReadySeconds are over, and not that long after a pass
     // devices
+    'DeviceErrorsReworded',
+    'DeviceTaintEffectNone',
+    'DeviceTolerationsGated', // Before, claims kept their tolerations without the gate.
+    'CounterSetsInOwnSlices',
+    'UppercaseDriverWarning',
+    'DeviceAlternativesScored', // Nodes with earlier entries of firstAvailable win.
     // kubeadm and flags
     // kubectl
     'KyamlByDefault',

@@ -66,10 +66,13 @@ export const minor36 = defineMinor({
     'InitContainerResizePolicyChecked',
     'RestartRuleErrorsReworded',
     // controllers and scheduler
+    'BalanceChangeScored', // NodeResourcesBalancedAllocation scores what the pod changes.
     'ScaledToZeroCondition', // an autoscaler wakes only a workload that it scaled to zero itself
     'StatefulSetIgnoresGonePod',
     'BinderRetriesClaims',
     // devices
+    'DeviceKeyErrorsAtMap', // The path of such an error ends before the key.
+    'DeviceTimeoutIsError',
     // kubeadm and flags
     // kubectl
     'KubercLeavesAlpha', // it also sets the policy for credential plugins

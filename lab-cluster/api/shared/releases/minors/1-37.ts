@@ -62,10 +62,14 @@ export const minor37 = defineMinor({
     'PodStatusAllowsLargeUids',
     'TemplateImageVolumeNeedsReference',
     // controllers and scheduler
+    'PreemptionInFitMessage',
     'StatefulSetReplacesBrokenPodsFirst', // with the policy Parallel
     'OnDeleteCompletesRevision',
     'UnusedOnlyWhenBound',
     // devices
+    'DeviceTaintRuleV1',
+    'SlicesSelectableByPool',
+    'ClassConfigForAllRequests', // Such a configuration names no requests in the allocation.
     // kubeadm and flags
     // kubectl
     'KyamlAlways',

@@ -1,0 +1,165 @@
+// Finds the step at which a request for devices runs out of candidates: class, driver, selectors, capacity, taints, other claims, nodes.
+import type { KubeNode } from '../../../api/core/node/types.ts';
+import { Occupancy, shareOf } from '../../../api/resource/allocation/occupancy.ts';
+import { searchDevices, type Stock, type Wish, wishesOf } from '../../../api/resource/allocation/search.ts';
+import { type Offer, Supply } from '../../../api/resource/allocation/supply.ts';
+import { deviceTaintText, repellingTaint } from '../../../api/resource/allocation/taints.ts';
+import { selects } from '../../../api/resource/selector.ts';
+import type { DeviceClass, ResourceClaim } from '../../../api/resource/types.ts';
+import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
+import type { Finding, WhySource } from './question.ts';
+
+export type DeviceCause = Pick<Finding, 'because' | 'steps' | 'next'>;
+
+const SHOW_DEVICES = 'kubectl get resourceslices -o yaml';
+const INSTALL = 'Install the driver of these devices. The sample devices/gpu-driver.yaml has one for simulated GPUs';
+
+/** Undefined if one of the nodes has the devices for all these claims. */
+export function deviceShortage(claims: readonly ResourceClaim[], source: WhySource): DeviceCause | undefined {
+  const classes = new Map(source.list<DeviceClass>('deviceclasses').map((one) => [one.metadata.name, one]));
+  const stock = { classes, occupancy: new Occupancy(source.list('resourceclaims')) };
+  const requests = claims.flatMap(wishesOf);
+  const absent = requests
+    .flat()
+    .map(({ request }) => request.deviceClassName)
+    .find((name) => !classes.has(name));
+  if (absent !== undefined) {
+    const near = nearestName(absent, [...classes.keys()]);
+    return {
+      because: `DeviceClass ${absent} does not exist${near ? `; ${near} exists` : ''}`,
+      next: near ? `Correct deviceClassName to ${near}` : INSTALL,
+    };
+  }
+  const supply = new Supply(source.list('resourceslices'), source.list('devicetaintrules'));
+  const byNode = source.list<KubeNode>('nodes').map(({ metadata: { name, labels = {} } }) => supply.offersFor({ name, labels }));
+  const results = byNode.map((offers) => searchDevices(stock, claims, offers));
+  const error = results.find((result) => result.type === 'error')?.message;
+  if (error !== undefined) {
+    const next = error.includes('no such key')
+      ? `Correct the name, or test for it first with has(). See the attributes: ${SHOW_DEVICES}`
+      : `Compare the claim with the devices: ${SHOW_DEVICES}`;
+    return { because: `the search for devices fails: ${error}`, next };
+  }
+  if (results.length === 0 || results.some(({ type }) => type === 'found')) return undefined;
+  for (const wishes of requests) {
+    const causes = wishes.flatMap((wish) => shortageOf(wish, stock, supply.offers, byNode) ?? []);
+    if (causes.length < wishes.length) continue;
+    if (causes.length === 1) return causes[0];
+    return {
+      ...causes.at(-1),
+      because: 'no entry of firstAvailable can be fulfilled',
+      steps: causes.map(({ because }, index) => `Request ${wishes[index]?.name}: ${because}`),
+    };
+  }
+  const constraints = claims
+    .flatMap(({ spec }) => spec.devices.constraints ?? [])
+    .map(({ matchAttribute, distinctAttribute }) =>
+      matchAttribute ? `the same ${matchAttribute}` : `different values of ${distinctAttribute}`,
+    );
+  return {
+    because: `no node has enough free devices ${constraints.length > 0 ? `with ${listed(constraints)}` : 'for all requests together'}`,
+    next: `Ask for less. See what each node has: ${SHOW_DEVICES}`,
+  };
+}
+
+function shortageOf(
+  wish: Wish,
+  { classes, occupancy }: Stock,
+  all: readonly Offer[],
+  byNode: readonly (readonly Offer[])[],
+): DeviceCause | undefined {
+  const { request, name } = wish;
+  const matching = matchingOffers(wish, classes.get(request.deviceClassName), all);
+  if ('because' in matching) return matching;
+  const { count = 1, allocationMode } = request;
+  const [own, total] = [new Set(matching), counted(matching.length, 'matching device')];
+  const groups = byNode.map((offers) => offers.filter((offer) => own.has(offer)));
+  const isEnough = (isUsable: (offer: Offer) => boolean): boolean =>
+    groups.some((group) => group.filter(isUsable).length >= Math.max(count, allocationMode === 'All' ? group.length : 0));
+  if (!isEnough(() => true)) {
+    const most = Math.max(...groups.map(({ length }) => length));
+    if (most === 0) return { because: `no node can reach the ${total}`, next: `See where they are: ${SHOW_DEVICES}` };
+    return { because: `request ${name} needs ${count} devices on one node, and no node has more than ${most}`, next: 'Lower its count' };
+  }
+  const pool = matching.find((offer) => offer.pool.problem)?.pool;
+  if (!isEnough((offer) => !offer.pool.problem)) {
+    const why =
+      pool?.problem === 'invalid' ? 'repeats a name or lacks a counter' : 'does not have as many ResourceSlices as resourceSliceCount says';
+    return { because: `the pool ${pool?.name} ${why}`, next: `Check what the driver has published: ${SHOW_DEVICES}` };
+  }
+  const taintOf = ({ taints }: Offer) => repellingTaint(taints, request.tolerations);
+  if (isEnough((offer) => !taintOf(offer) && !occupancy.blockers(offer, request))) return undefined;
+  const taints = matching.flatMap((offer) => taintOf(offer) ?? []).map(deviceTaintText);
+  const held = matching
+    .filter((offer) => !taintOf(offer))
+    .map((offer) => occupancy.blockers(offer, request))
+    .filter((blockers) => blockers !== undefined);
+  const holders = [...new Set(held.flat().flatMap((claim) => holdersOf(claim, wish.claim)))];
+  const facts = [
+    ...(held.length > 0
+      ? [
+          `${held.length} ${held.length === 1 ? 'is' : 'are'} ${holders.length > 0 ? `in use by ${listed(holders, 3)}` : 'too large for the shared counters'}`,
+        ]
+      : []),
+    ...(taints.length > 0 ? [`${taints.length} ${taints.length === 1 ? 'has' : 'have'} the taint ${listed([...new Set(taints)])}`] : []),
+  ];
+  return {
+    because: `request ${name} finds ${total}, but ${facts.join(', and ')}`,
+    next:
+      taints.length > 0
+        ? 'Remove the taint, or add a toleration to the request'
+        : 'Delete a pod that has a device, or add a node with more. A higher priority frees no device',
+  };
+}
+
+function matchingOffers(
+  { request, name }: Wish,
+  deviceClass: DeviceClass | undefined,
+  all: readonly Offer[],
+): readonly Offer[] | DeviceCause {
+  if (all.length === 0)
+    return {
+      because: 'no driver has published any devices',
+      steps: ['A driver runs on each node, and lists its devices in a ResourceSlice'],
+      next: INSTALL,
+    };
+  let left = all;
+  for (const [owner, selectors = []] of [
+    [`DeviceClass ${request.deviceClassName}`, deviceClass?.spec.selectors],
+    [`request ${name}`, request.selectors],
+  ] as const) {
+    for (const { cel: { expression = '' } = {} } of selectors) {
+      const steps = left.slice(0, 1).map(describeOffer);
+      left = left.filter(({ id, device }) => selects(expression, id.driver, device) === true);
+      if (left.length === 0)
+        return {
+          because: `no device matches this selector of ${owner}: ${expression.trim().replace(/\s+/g, ' ')}`,
+          steps,
+          next: `Compare it with the devices: ${SHOW_DEVICES}`,
+        };
+    }
+  }
+  const large = left.filter((offer) => shareOf(offer, request));
+  const amounts = Object.entries(request.capacity?.requests ?? {}).map(([what, amount]) => `${amount} of ${what}`);
+  return large.length > 0
+    ? large
+    : {
+        because: `no matching device can give ${listed(amounts)}`,
+        steps: left.slice(0, 1).map(describeOffer),
+        next: 'Lower or correct capacity.requests',
+      };
+}
+
+function describeOffer({ id, device: { attributes = {}, capacity = {} } }: Offer): string {
+  const facts = [
+    ...Object.entries(capacity).map(([name, { value }]) => `${name}=${value}`),
+    ...Object.entries(attributes).map(([name, value]) => `${name}=${Object.values(value).join()}`),
+  ];
+  return `For example, ${id.device} of the driver ${id.driver} has ${facts.length === 0 ? 'no attributes' : listed(facts, 6)}`;
+}
+
+function holdersOf({ metadata, status }: ResourceClaim, asking: ResourceClaim): readonly string[] {
+  const prefix = metadata.namespace === asking.metadata.namespace ? '' : `${metadata.namespace}/`;
+  return status.reservedFor?.map(({ name }) => `${prefix}${name}`) ?? [`ResourceClaim ${prefix}${metadata.name}`];
+}
