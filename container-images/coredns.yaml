@@ -14,5 +14,5 @@ contents: none
 executables: [/coredns]
 logs:
   - { after: 0ms, line: ".:53" }
-  - { after: 10ms, line: CoreDNS-1.12.1 }
+  - { after: 10ms, line: "CoreDNS-{version}" }
 user: "65532:65532"

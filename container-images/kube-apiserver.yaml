@@ -14,5 +14,5 @@ stop: { after: 100ms }
 contents: none
 executables: [kube-apiserver, /usr/local/bin/kube-apiserver]
 logs:
-  - { after: 10ms, line: '"Version info" version="v1.34.9"' }
+  - { after: 10ms, line: '"Version info" version="v{version}"' }
   - { after: 1400ms, line: "Serving securely on [::]:6443" }

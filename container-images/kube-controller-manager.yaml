@@ -14,5 +14,5 @@ stop: { after: 100ms }
 contents: none
 executables: [kube-controller-manager, /usr/local/bin/kube-controller-manager]
 logs:
-  - { after: 10ms, line: '"Starting" version="v1.34.9"' }
+  - { after: 10ms, line: '"Starting" version="v{version}"' }
   - { after: 600ms, line: "Serving securely on 127.0.0.1:10257" }

@@ -14,5 +14,5 @@ stop: { after: 100ms }
 contents: none
 executables: [kube-scheduler, /usr/local/bin/kube-scheduler]
 logs:
-  - { after: 10ms, line: '"Starting Kubernetes Scheduler" version="v1.34.9"' }
+  - { after: 10ms, line: '"Starting Kubernetes Scheduler" version="v{version}"' }
   - { after: 500ms, line: "Serving securely on 127.0.0.1:10259" }

@@ -1,5 +1,6 @@
 // Composition root: decides which processes a cluster has and on which machine each runs.
-import { setInstalledRelease } from '../api/shared/releases/process-release.ts';
+import { installedRelease, setInstalledRelease, setMachineRelease } from '../api/shared/releases/process-release.ts';
+import type { Release } from '../api/shared/releases/release.ts';
 import type { AuditLog } from '../components/apiserver/audit/audit-record.ts';
 import { createNetTransport } from '../components/client/net-transport.ts';
 import { startAutoscaler } from '../components/autoscaler/autoscaler.ts';
@@ -43,7 +44,7 @@ import { createSharedFiles } from './presets/shared-files.ts';
 import { withCurrentCertificates } from './saved/saved-certificates.ts';
 import { savedMemberCount } from './saved/saved-etcd.ts';
 import { loadState, seedOfStart } from './saved/saved-state.ts';
-import { releaseToInstall } from './saved/saved-release.ts';
+import { releaseToInstall, savedMachineRelease } from './saved/saved-release.ts';
 import { resumeRegistry } from './saved/saved-registry.ts';
 import { resumeTraffic } from './saved/saved-traffic.ts';
 import { schedulerConfiguration } from './wiring/scheduler-configuration.ts';
@@ -70,7 +71,8 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf(options, starts);
   setTiming(kernel, options.timing);
-  setInstalledRelease(kernel, releaseToInstall(options));
+  const release = releaseToInstall(options);
+  setInstalledRelease(kernel, release);
   const preset = presetOf(options);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   const signing = signingOf(options);
@@ -80,14 +82,14 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
   const audit: AuditLog = { listener: undefined };
   const hasPeers = machines.loadBalancer !== undefined || machines.isBare;
   const contest = hasPeers || options.standby === true ? 'rivals' : machines.etcd.length > 1 ? 'outages' : 'none';
-  const addons = options.addons === false ? [] : preset.addons;
+  const addons = options.addons === false ? [] : preset.addons(release);
   const packets: PacketLog = { listener: undefined, requests: new RequestLog(), walks: new NewestEntries(200) };
   const sources: NetworkSources = { kernel, machines, packets };
   setUpPki(sources, signing);
   const computerCalls = new ComputerCalls(kernel);
   const programs: Software['programs'] = (machine) =>
     controlPlanePrograms(sources, machine, {
-      addons: installedAddons(machines, addons),
+      addons: installedAddons(machines, addons, release),
       servers,
       audit,
       computerCalls,
@@ -149,12 +151,13 @@ function fillDisks(kernel: Kernel, machines: Machines, { resume }: ClusterOption
   if (resume !== undefined)
     loadState(kernel, machines, withCurrentCertificates(resume, signing, kernel.calendar.dateUs(resume.timeUs) / 1000));
   else if (machines.isBare) emptyEtcd(machines, machines.controlPlane, 0);
+  for (const machine of machines.nodes) setMachineRelease(machine, savedMachineRelease(resume, machine) ?? installedRelease(kernel));
 }
 
 /** What the API server creates at its first start. On bare machines, kubeadm does that. */
-function installedAddons(machines: Machines, addons: readonly Addon[]): readonly Addon[] {
+function installedAddons(machines: Machines, addons: readonly Addon[], release: Release): readonly Addon[] {
   if (machines.isBare || addons.length === 0) return [];
-  return machines.nodes.includes(machines.controlPlane) ? [...addons, kubeadmObjects(machines)] : addons;
+  return machines.nodes.includes(machines.controlPlane) ? [...addons, kubeadmObjects(machines, release)] : addons;
 }
 
 function kernelOf({ seed = 1, eventsBefore = 0, traceLimit, calendarMs }: ClusterOptions, starts: number): ReturnType<typeof createKernel> {
@@ -175,7 +178,7 @@ function signingOf(options: ClusterOptions): Signing & ClusterKeys {
 function presetOf({ preset: name, resume, chosenParts, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
   const preset = presetNamed(name);
   invariant(preset !== undefined, () => `no preset has the name ${name}`);
-  if (chosenParts !== undefined) return { ...preset, hasCloud: false, addons: [] };
+  if (chosenParts !== undefined) return { ...preset, hasCloud: false, addons: () => [] };
   return etcdMembers === undefined || preset.isBare === true ? preset : { ...preset, etcdMembers };
 }
 

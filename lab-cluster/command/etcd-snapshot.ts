@@ -2,6 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { BASE_RELEASE, type Release, releaseOfVersion, RELEASES } from '../api/shared/releases/release.ts';
+import { saveRelease } from '../cluster/saved/saved-release.ts';
 import { loadEtcdApi } from '../components/etcd-api/load-etcd-api.ts';
 import { createSecret } from '../host/node/platform.ts';
 import {
@@ -62,7 +64,7 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
   const draft = path.join(dir, `${STATE_FILE}.restored`);
   try {
     // The number of starts selects the random names. These must differ from all that the snapshot has.
-    const state = { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: filesOf(etcd) };
+    const state = { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: { ...filesOf(etcd), ...saveRelease(releaseIn(etcd)) } };
     const log = await StateLog.create(draft, headOf(etcd), withKeys(state, { keySecret: createSecret() }));
     log.moveTo(path.join(dir, STATE_FILE));
     log.close();
@@ -72,10 +74,22 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
   }
 }
 
-type Node = KubeObject & { readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string } } };
+type Node = KubeObject & {
+  readonly status?: { readonly nodeInfo?: { readonly containerRuntimeVersion?: string; readonly kubeletVersion?: string } };
+};
 
 function controlPlanesOf(keys: SavedState['etcd']['keys']): readonly string[] {
   return keys.flatMap(({ key }) => /^\/registry\/minions\/(control-plane(?:-[2-7])?)$/.exec(key)?.[1] ?? []);
+}
+
+/** The newest release among the API servers and kubelets. All new machines get it. Simplified: feature gates are not restored. */
+function releaseIn({ keys }: SavedState['etcd']): Release {
+  const versionOf = ({ key, value }: (typeof keys)[number]): string | undefined => {
+    if (key.startsWith('/registry/minions/')) return (value as Node).status?.nodeInfo?.kubeletVersion;
+    return key.startsWith('/registry/pods/kube-system/kube-apiserver-') ? /kube-apiserver:(v[\d.]+)/.exec(JSON.stringify(value))?.[1] : '';
+  };
+  const minors = new Set(keys.map((entry) => releaseOfVersion(versionOf(entry) ?? '')?.minor));
+  return RELEASES.findLast(({ minor }) => minors.has(minor)) ?? BASE_RELEASE;
 }
 
 /** Control-plane nodes may have been added or removed. */

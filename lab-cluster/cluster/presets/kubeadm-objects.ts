@@ -1,4 +1,5 @@
 // The objects that kubeadm has left in the cluster of a preset. As an add-on, they also reach clusters that earlier releases saved.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import { API_PORT, presetConfiguration } from '../../components/kubeadm/installed/cluster-configuration.ts';
 import {
@@ -12,7 +13,7 @@ import { kubeletConfiguration } from '../../components/node/kubelet/startup/inst
 import { runtimeOf } from '../../components/node/runtime/products/registry.ts';
 import type { Machines } from '../wiring/machines.ts';
 
-export function kubeadmObjects(machines: Machines): Addon {
+export function kubeadmObjects(machines: Machines, release: Release): Addon {
   return {
     name: 'kubeadm',
     // The certificate takes time, and a cluster that has these objects needs none.
@@ -21,9 +22,9 @@ export function kubeadmObjects(machines: Machines): Addon {
       const external = etcd.includes(controlPlane) ? [] : etcd.map(({ address }) => address);
       const server = `https://${(loadBalancer ?? controlPlane).address}:${API_PORT}`;
       return [
-        ...configurationObjects(presetConfiguration(loadBalancer?.address, external)),
-        ...kubeletObjects(kubeletConfiguration({ socket: runtimeOf(controlPlane).socket })),
-        ...joiningRights(),
+        ...configurationObjects(presetConfiguration(release, loadBalancer?.address, external)),
+        ...kubeletObjects(kubeletConfiguration({ socket: runtimeOf(controlPlane).socket, featureGates: release.switches })),
+        ...joiningRights(release),
         ...clusterInfoObjects(server, clusterPkiOf(laptop).authority('ca').certificate),
       ];
     },

@@ -1,4 +1,5 @@
 // What a preset decides about a new cluster: whether a cloud provider is there, and whether the control plane is a node of its own.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import type { KubeletOptions } from '../../components/node/kubelet/options.ts';
 import type { Machine } from '../../base/sim/machine.ts';
@@ -10,7 +11,7 @@ export interface Preset {
   /** The provider has load balancers and disks, and the cluster has the controllers for them, with a default StorageClass. */
   readonly hasCloud: boolean;
   /** What runs in kube-system of a new cluster. */
-  readonly addons: readonly Addon[];
+  readonly addons: (release: Release) => readonly Addon[];
   /** Absent: a provider runs the control plane, so it is no node of the cluster. */
   readonly controlPlane?: ControlPlaneNode;
   /** The machines have only their packages. Users run kubeadm, which also installs the add-ons. */
@@ -29,5 +30,5 @@ export interface ControlPlaneNode {
   /** The files of the machine that the installer writes, by their absolute path. `etcd`: the machines with a member. */
   files(machine: Machine, etcd: readonly Machine[]): Readonly<Record<string, string>>;
   /** The images that the installer has pulled. */
-  readonly images: readonly string[];
+  readonly images: (release: Release) => readonly string[];
 }

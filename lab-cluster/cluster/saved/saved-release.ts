@@ -1,7 +1,9 @@
 // The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are differences from
 // the installed files, so a cluster must continue with the same release. The default one is left out, as kubelab did before it had others.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { BASE_RELEASE, type GateSwitches, type Release, releaseNamed } from '../../api/shared/releases/release.ts';
+import type { Machine } from '../../base/sim/machine.ts';
 
 /** Its name among the saved files. */
 export const INSTALLED_RELEASE = 'installed release';
@@ -37,6 +39,19 @@ export function namesRelease({ kubernetes, featureGates }: { readonly kubernetes
 export function saveRelease(release: Release): Saved['files'] {
   const options = optionsFor(release);
   return namesRelease(options) ? { [INSTALLED_RELEASE]: JSON.stringify(options) } : {};
+}
+
+/** Nodes that were added after an upgrade have another one than the cluster. */
+export function saveMachineReleases(nodes: readonly Machine[], installed: Release): Saved['files'] {
+  const later = nodes.filter((machine) => machineRelease(machine) !== installed);
+  return Object.fromEntries(
+    later.map((machine) => [`${INSTALLED_RELEASE}/${machine.name}`, JSON.stringify(optionsFor(machineRelease(machine)))]),
+  );
+}
+
+export function savedMachineRelease(saved: Saved | undefined, { name }: Machine): Release | undefined {
+  const text = saved?.files[`${INSTALLED_RELEASE}/${name}`];
+  return text === undefined ? undefined : releaseToInstall({ resume: { files: { [INSTALLED_RELEASE]: text } } });
 }
 
 /** A text names what this version of kubelab does not know, such as `Kubernetes 1.99.0`. */

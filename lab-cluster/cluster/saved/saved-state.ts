@@ -12,7 +12,7 @@ import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { IMAGES, loadImages, saveImages } from './saved-images.ts';
 import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
 import { loadPods, SAME_PODS } from './saved-pods.ts';
-import { INSTALLED_RELEASE, saveRelease } from './saved-release.ts';
+import { INSTALLED_RELEASE, saveMachineReleases, saveRelease } from './saved-release.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
@@ -53,6 +53,7 @@ export function saveState(
     files: {
       ...files,
       ...saveRelease(installedRelease(kernel)),
+      ...saveMachineReleases(machines.nodes, installedRelease(kernel)),
       ...saveMachines(machines),
       ...saveControlPlane(machines),
       ...saveRoles(machines),
@@ -76,7 +77,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   for (const [name, content] of Object.entries(saved.files)) {
     if (
       ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(name) &&
-      name !== INSTALLED_RELEASE &&
+      !name.startsWith(INSTALLED_RELEASE) &&
       !loadVolume(machines, name, content)
     )
       controlPlane.disk.set(name, content);

@@ -1,4 +1,5 @@
 // The components that run in containers, and the names of their processes.
+import { installedRelease } from '../../api/shared/releases/process-release.ts';
 import { fromBase64Url } from '../../base/text/base64url.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
 import { kubeProxy } from '../../components/addons/kube-proxy.ts';
@@ -31,11 +32,12 @@ const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 export const containerPrograms = (sources: NetworkSources): ContainerPrograms => ({
   coredns: {
     processName: ({ config }) => `coredns/${config.podName}`,
-    run: (sim, { sandbox, argv, readFile, print, ended, failProbes }) => {
+    run: (sim, { sandbox, argv, readFile, print, ended, failProbes, imageTag }) => {
       const refusal = (port: number): string => `dial tcp ${sandbox.ip}:${port}: connect: connection refused`;
       startCoreDns(sim, createNetTransport(sim), {
         address: sandbox.ip,
         argv,
+        version: imageTag.replace(/^v/, ''),
         readFile,
         print,
         exit: (code) => ended(sim.startedBy, code),
@@ -46,7 +48,7 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   },
   'kube-proxy': {
     processName: (_, { name }) => `kube-proxy/${name}`,
-    run: (sim, container) => runKubeProxy(sim, createNetTransport(sim), container, kubeProxyFiles()),
+    run: (sim, container) => runKubeProxy(sim, createNetTransport(sim), container, kubeProxyFiles(sim)),
   },
   'metrics-server': {
     processName: ({ config }) => `metrics-server/${config.podName}`,
@@ -91,8 +93,8 @@ const networkPlugins: ContainerPrograms = {
   'tigera-operator': onEachNode('tigera-operator', (sim, host) => sim.spawn(runTigeraOperator(sim, host))),
 };
 
-function kubeProxyFiles(): Readonly<Record<string, string>> {
-  return kubeProxy.objects.find(({ kind }) => kind === 'ConfigMap')?.['data'] as Readonly<Record<string, string>>;
+function kubeProxyFiles(sim: Sim): Readonly<Record<string, string>> {
+  return kubeProxy(installedRelease(sim)).objects.find(({ kind }) => kind === 'ConfigMap')?.['data'] as Readonly<Record<string, string>>;
 }
 
 /** Asks the first server, over the network of CoreDNS's pod. */

@@ -1,4 +1,6 @@
 // The programs of the control plane. A provider runs them as services of its machine, kubeadm in static pods.
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
+import { etcdVersionOf } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import type { AuditLog } from '../../components/apiserver/audit/audit-record.ts';
 import { type ApiServerOptions, startApiServer } from '../../components/apiserver/server.ts';
@@ -12,6 +14,7 @@ import { announceControllers } from '../../components/control-plane/running/chos
 import { announceEtcd, ETCD_PORT } from '../../components/control-plane/running/etcd-connection.ts';
 import { etcdLine } from '../../components/control-plane/running/program-log.ts';
 import { startControllerManager } from '../../components/controllers/manager.ts';
+import { VERSION_SLOT } from '../../components/etcd/api.ts';
 import { startEtcdMember } from '../../components/etcd/member.ts';
 import { backendAddress, LOAD_BALANCER, startLoadBalancer } from '../../components/network/api-load-balancer.ts';
 import { serveApiPort } from '../../components/network/api-port.ts';
@@ -99,6 +102,7 @@ function etcdProgram(machines: Machines, machine: Machine, options: ControlPlane
           problem,
         });
       }
+      sim.memory.set(VERSION_SLOT, /\d+\.\d+\.\d+/.exec(container?.imageTag ?? '')?.[0] ?? etcdVersionOf(releaseOf(sim)));
       if (start !== undefined) announceEtcd(machine, start.serving);
       // Simplified: a member has one port for its clients.
       const ports = start?.serving.urls.map(({ port }) => port) ?? [ETCD_PORT];

@@ -1,4 +1,5 @@
 // The registry of the files that nodes have from their installation. `components/node/installed-files.ts` says how they are kept.
+import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { helmFiles, kubectlShellFiles } from '../../components/node/commands/kubectl.ts';
 import type { InstalledFiles } from '../../components/node/installed-files.ts';
@@ -43,7 +44,7 @@ const OF_PACKAGES: readonly Provider[] = [
   shared(({ machine }) => runtimeFiles(runtimeOf(machine))),
   networkFiles,
   () => cniPrograms,
-  shared(({ machine, machines }) => packageFiles(runtimeOf(machine).process, { isHeld: !machines.isBare })),
+  shared(({ machine, machines }) => packageFiles(runtimeOf(machine).process, machineRelease(machine), { isHeld: !machines.isBare })),
   () => kubeletUnit,
   shared(() => enabledUnit('kubelet')),
   () => kubeadmDropIn,
@@ -54,7 +55,7 @@ const OF_PACKAGES: readonly Provider[] = [
 const OF_CLUSTER: readonly Provider[] = [
   () => kernelPreparation,
   ({ machine, machines }) => pkiFiles(machines, machine),
-  shared(({ machine }) => kubeadmFlags(runtimeOf(machine))),
+  shared(({ machine }) => kubeadmFlags(runtimeOf(machine), machineRelease(machine))),
   ({ machine }) => kubeletFiles(machine),
   () => cniConfiguration,
   ({ machine, machines }) => (machines.controlPlanes.includes(machine) ? helmFiles : {}),
@@ -65,11 +66,13 @@ export function filesOfInstallation(installation: Installation): readonly Instal
   return providers.map((provide) => provide(installation));
 }
 
-/** For files that depend only on the runtime, and on whether the machine is bare. */
+/** For files that depend only on the runtime, on the version, and on whether the machine is bare. */
 function shared(provide: Provider): Provider {
   const known = new Map<string, InstalledFiles>();
-  return (installation) =>
-    slot(known, `${runtimeOf(installation.machine).name} ${installation.machines.isBare}`, () => provide(installation));
+  return (installation) => {
+    const { machine, machines } = installation;
+    return slot(known, `${runtimeOf(machine).name} ${machineRelease(machine).version} ${machines.isBare}`, () => provide(installation));
+  };
 }
 
 /** Simplified: /etc/hosts names the nodes that the cluster has when a program first reads it. */

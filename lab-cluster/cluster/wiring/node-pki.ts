@@ -3,7 +3,7 @@ import { KEY_SLOT } from '../../api/core/service-account/token.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import { setServerFinder, shareServerFinder } from '../../components/client/credentials/handshake.ts';
-import { API_PORT, presetConfiguration } from '../../components/kubeadm/installed/cluster-configuration.ts';
+import { API_PORT, PRESET_NETWORK } from '../../components/kubeadm/installed/cluster-configuration.ts';
 import { ClusterPki, clusterPkiOf, setClusterPki } from '../../components/kubeadm/pki/cluster-pki.ts';
 import { controlPlanePki, installedPair, kubeletPki, type PkiFiles } from '../../components/kubeadm/pki/installed-pki.ts';
 import { certificateProfiles, type NodeNames } from '../../components/kubeadm/pki/profiles.ts';
@@ -47,6 +47,6 @@ export function pkiFiles(machines: Machines, machine: Machine): PkiFiles {
 
 function namesOf({ loadBalancer, controlPlane, workers }: Machines, machine: Machine): NodeNames {
   const front = loadBalancer ?? (workers.includes(machine) ? controlPlane : undefined);
-  const { serviceSubnet } = presetConfiguration(undefined, []).networking;
+  const { serviceSubnet } = PRESET_NETWORK;
   return { nodeName: machine.name, advertiseAddress: machine.address, endpoint: front && `${front.address}:${API_PORT}`, serviceSubnet };
 }

@@ -1,4 +1,6 @@
 // Starts what runs on one node: systemd, which starts the runtime and the kubelet, and the agents beside them.
+import { installedRelease, machineRelease, setMachineRelease } from '../../api/shared/releases/process-release.ts';
+import { presentRelease } from '../observe/versions.ts';
 import { memberName } from './machines.ts';
 import { setMemberNodes } from '../../components/node/commands/etcd.ts';
 import { type Addon, imagesOf } from '../../components/addons/addon.ts';
@@ -65,6 +67,8 @@ export interface Software {
 }
 
 export function startNewNode(sources: NetworkSources, machine: Machine, software: Software, cause: Context): void {
+  const [installed, present] = [installedRelease(sources.kernel), presentRelease(sources)];
+  setMachineRelease(machine, present.minor === installed.minor ? installed : present);
   installRuntime(machine, software.runtime);
   startNode(sources, machine, software, cause);
 }
@@ -132,7 +136,7 @@ function runtimeDaemon({ sources, machine, software, controlPlane }: Node): Daem
       components: componentHost(sources.kernel, machine, programOf),
       network: (sandbox, own, client) => podNetwork(sources, sandbox, own, client),
       nodeNetwork: (own, cause) => nodeNetwork(sources, own, cause),
-      preloadedImages: [...imagesOf(addons), ...(controlPlane?.images ?? [])],
+      preloadedImages: [...imagesOf(addons), ...(controlPlane?.images(machineRelease(machine)) ?? [])],
       ...(processes === undefined ? {} : { processes: processes(sim) }),
     });
   return {

@@ -2,6 +2,7 @@
 // The recording is of Kubernetes 1.34.3 and etcd 3.4.16, each with the command line of kubeadm and the changes of the case.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import type { Sim } from '../../base/sim/sim.ts';
 import type { Server } from '../../components/apiserver/server-state.ts';
 import { presetConfiguration } from '../../components/kubeadm/installed/cluster-configuration.ts';
@@ -37,7 +38,7 @@ const cases = readFileSync(new URL('testdata/wrong-starts.jsonl', import.meta.ur
   .map((line) => JSON.parse(line) as Case);
 const { kernel, machines } = bootedCluster({ preset: 'kubeadm', workers: 1 }).parts;
 const machine = machines.controlPlane;
-const pods = controlPlaneComponents(presetConfiguration(undefined, []), machine, machines.etcd);
+const pods = controlPlaneComponents(presetConfiguration(BASE_RELEASE, undefined, []), machine, machines.etcd, BASE_RELEASE);
 
 /** The whole disk is mounted, and timers fire at once. */
 function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'code' | 'message'> {

@@ -1,6 +1,9 @@
 // Starts a program of the control plane in its container: it reads flags and files, and then opens its ports or ends.
+import { machineRelease, runAs } from '../../api/shared/releases/process-release.ts';
+import { type Release, releaseOfVersion, RELEASES } from '../../api/shared/releases/release.ts';
 import type { Sim } from '../../base/sim/sim.ts';
 import { reportProblem } from '../../components/client/settings/component-problems.ts';
+import { gateNotes } from '../../components/client/settings/feature-gates.ts';
 import { reportNotSimulated } from '../../components/client/settings/not-simulated.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import {
@@ -49,7 +52,11 @@ export function readStart<T extends Started>(
 ): T | undefined {
   const { machine } = sim;
   const external = machines.etcd.includes(machine) ? [] : machines.etcd.map(({ address }) => address);
-  const pod = controlPlaneComponents(presetConfiguration(undefined, external), machine, machines.etcd).find((each) => each.name === name);
+  const own = machineRelease(machine);
+  const ofImage = name === 'etcd' ? releaseWithEtcd(container.imageTag) : releaseOfVersion(container.imageTag);
+  const pod = controlPlaneComponents(presetConfiguration(own, undefined, external), machine, machines.etcd, own).find(
+    (each) => each.name === name,
+  );
   const place: StartPlace = {
     sim,
     container,
@@ -57,11 +64,14 @@ export function readStart<T extends Started>(
     openOnHost: (path) => openOnHost(machine, path),
     installedArgv: pod === undefined ? [] : commandOf(pod),
   };
-  const start = isStartAsInstalled(place) ? installed(place) : read(place);
+  const isUsual = (name === 'etcd' || ofImage?.version === own.version) && isStartAsInstalled(place);
+  const hasInstalledGates = isUsual && name !== 'etcd';
+  runAs(sim, hasInstalledGates ? own : (ofImage ?? own.withDefaultGates));
+  const start = isUsual ? installed(place) : read(place);
   if ('exitCode' in start) return refuseStart(sim, container, start);
   reportProblem(sim, undefined);
-  const isOtherRelease = !(name === 'etcd' ? /^v?3\.6\./ : /^v1\.34\./).test(container.imageTag);
-  reportNotSimulated(sim, [...start.notSimulated, ...(isOtherRelease ? [`the release ${container.imageTag}`] : [])], container.print);
+  const notes = ofImage === undefined ? [`the release ${container.imageTag}`] : hasInstalledGates ? gateNotes(own) : [];
+  reportNotSimulated(sim, [...start.notSimulated, ...notes], container.print);
   container.listen(start.sockets);
   const [{ address, port } = { address: '', port: 0 }] = start.sockets;
   const serving = `Serving securely on ${address === '0.0.0.0' ? '[::]' : address}:${port}`;
@@ -70,6 +80,12 @@ export function readStart<T extends Started>(
     name === 'etcd' ? etcdLine(sim, 'info', 'ready to serve client requests') : klogLine(sim, 'I', 'secure_serving.go:211', serving),
   );
   return start;
+}
+
+/** Simplified: all patch releases of etcd behave alike, and so do its minor releases. */
+function releaseWithEtcd(tag: string): Release | undefined {
+  const withStart = (start: string): Release | undefined => RELEASES.find(({ table }) => table.images.etcd.startsWith(start));
+  return withStart(tag) ?? withStart(/\d+\.\d+\./.exec(tag)?.[0] ?? tag);
 }
 
 export function refuseStart(sim: Sim, container: ComponentContainer, { lines, exitCode, problem }: Refusal): undefined {

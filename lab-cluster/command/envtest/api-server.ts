@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { chosenRelease } from '../../api/shared/releases/choice.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import type { Gateway } from '../../host/gateway.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
@@ -20,7 +21,11 @@ const TOKEN_KEYS = ['--service-account-key-file', '--service-account-signing-key
 /** Resolves after `end`. Rejects if the flags have a mistake, or if the cluster fails. */
 export async function runApiServer(argv: readonly string[], choices: Choices, output: Output, end: Promise<void>): Promise<void> {
   const computer = { dateMs: Date.now(), readFile, openLog, print: (line: string) => output.out(line) };
-  const { flags, settings, ignored } = loadControlPlane().standalone.apiServer(argv, computer);
+  const { flags, settings, ignored, featureGates } = loadControlPlane().standalone.apiServer(
+    argv,
+    chosenRelease(choices.release),
+    computer,
+  );
   const pair = servingPair((flag) => flags.text(flag));
   const clientAuthority = readFile(flags.text('client-ca-file') ?? '') ?? '';
   const unusual = ignored.filter((flag) => !TOKEN_KEYS.includes(flag));
@@ -39,7 +44,7 @@ export async function runApiServer(argv: readonly string[], choices: Choices, ou
   const lab = createLabForTests({ clusterOptions: { chosenParts, rootCertificate: pair.certificate } }, failed);
   try {
     // With a fixed seed, two servers would give their objects the same UIDs and generated names.
-    await startToIdle(lab, { ...choices.release, workers: nodes, images, seed: randomInt(2 ** 31) });
+    await startToIdle(lab, { ...choices.release, featureGates, workers: nodes, images, seed: randomInt(2 ** 31) });
     // Operators compute ages from timestamps, which must not drift into the future.
     lab.pace.staysOnTime = true;
     warnFirstUser(lab.gateway, warnings);

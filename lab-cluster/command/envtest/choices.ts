@@ -1,5 +1,6 @@
 // The flags of `kubelab envtest`: the version of the API server, and what runs beside it.
 import path from 'node:path';
+import { chosenRelease } from '../../api/shared/releases/choice.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { type Values, wholeNumber } from '../../features/cluster-commands/command-line.ts';
 import { checkedWarnings, type ClusterOptions, type ImageDefinition, type ReleaseChoice } from '../../index.ts';
@@ -27,12 +28,12 @@ export function readChoices(values: Values): Choices {
   const images = values.get('--images');
   if (images !== undefined && nodes === 0) throw new Error('--images needs --nodes, because only nodes run containers');
   const folder = images === undefined ? undefined : path.resolve(expandPath(images));
-  const forNodes = nodes > 0 ? FOR_NODES : [];
-  const controllers = controllersNamed([...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes]);
-  if (!controllersNamed(forNodes).every((needed) => controllers.includes(needed)))
-    throw new Error(`--nodes needs the controllers ${FOR_NODES.join(' and ')}, so --controllers cannot leave them out`);
   const release = releaseArguments({ values, given: [...values] });
   if (typeof release === 'string') throw new Error(release);
+  const forNodes = nodes > 0 ? FOR_NODES : [];
+  const controllers = controllersNamed([...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes], release);
+  if (!controllersNamed(forNodes, release).every((needed) => controllers.includes(needed)))
+    throw new Error(`--nodes needs the controllers ${FOR_NODES.join(' and ')}, so --controllers cannot leave them out`);
   return {
     release,
     warnings: checkedWarnings(release),
@@ -44,9 +45,9 @@ export function readChoices(values: Values): Choices {
   };
 }
 
-function controllersNamed(names: readonly string[]): Choices['controllers'] {
+function controllersNamed(names: readonly string[], release: ReleaseChoice): Choices['controllers'] {
   try {
-    return loadControlPlane().standalone.controllers(names);
+    return loadControlPlane().standalone.controllers(names, chosenRelease(release));
   } catch (error) {
     const advice = 'Use the names of kube-controller-manager, such as garbagecollector, namespace or deployment';
     throw new Error(`--controllers: ${(error as Error).message}. ${advice}`, { cause: error });

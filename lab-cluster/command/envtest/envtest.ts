@@ -1,6 +1,7 @@
 // `kubelab envtest DIR` writes the scripts that controller-runtime's envtest starts. They call `kubelab envtest --as PROGRAM … -- FLAGS`.
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
+import { chosenRelease } from '../../api/shared/releases/choice.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { readCommandLine } from '../../features/cluster-commands/command-line.ts';
 import { errorCode } from '../../host/node/disk/error-code.ts';
@@ -44,7 +45,7 @@ export async function envtest(words: readonly string[], output: Output, signals 
 async function standIn(argv: readonly [string, ...string[]], choices: Choices, output: Output, signals: Signals): Promise<number> {
   const [program] = argv;
   if (program !== 'etcd' && program !== 'kube-apiserver') throw new Error(`--as takes etcd or kube-apiserver, not "${program}"`);
-  const exit = loadControlPlane().standalone.exitOf(argv);
+  const exit = loadControlPlane().standalone.exitOf(argv, chosenRelease(choices.release));
   if (exit !== undefined) {
     for (const line of exit.lines) (exit.exitCode === 0 ? output.out : output.err)(line);
     return exit.exitCode;

@@ -1,5 +1,6 @@
 // CoreDNS behind the Service kube-dns. Models cmd/kubeadm/app/phases/addons/dns/manifests.go.
 // Its roles are among the bootstrap policy, because the API server creates those first.
+import type { Release } from '../../api/shared/releases/release.ts';
 import { type Addon, NAMESPACE, serviceAccount } from './addon.ts';
 
 const labels = { 'k8s-app': 'kube-dns' };
@@ -31,9 +32,9 @@ const COREFILE = `.:53 {
 }
 `;
 
-const container = {
+const container = ({ table }: Release): object => ({
   name: 'coredns',
-  image: 'registry.k8s.io/coredns/coredns:v1.12.1',
+  image: `registry.k8s.io/coredns/coredns:${table.images.coredns}`,
   imagePullPolicy: 'IfNotPresent',
   resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
   args: ['-conf', '/etc/coredns/Corefile'],
@@ -58,7 +59,7 @@ const container = {
     capabilities: { add: ['NET_BIND_SERVICE'], drop: ['ALL'] },
     readOnlyRootFilesystem: true,
   },
-};
+});
 
 const otherNodesFirst = {
   weight: 100,
@@ -68,7 +69,7 @@ const otherNodesFirst = {
   },
 };
 
-const podSpec = {
+const podSpec = (release: Release): object => ({
   priorityClassName: 'system-cluster-critical',
   serviceAccountName: 'coredns',
   affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [otherNodesFirst] } },
@@ -77,12 +78,12 @@ const podSpec = {
     { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
   ],
   nodeSelector: { 'kubernetes.io/os': 'linux' },
-  containers: [container],
+  containers: [container(release)],
   dnsPolicy: 'Default',
   volumes: [{ name: 'config-volume', configMap: { name: 'coredns', items: [{ key: 'Corefile', path: 'Corefile' }] } }],
-};
+});
 
-export const coredns: Addon = {
+export const coredns = (release: Release): Addon => ({
   name: 'coredns',
   objects: [
     serviceAccount('coredns'),
@@ -95,7 +96,7 @@ export const coredns: Addon = {
         replicas: 2,
         strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
         selector: { matchLabels: labels },
-        template: { metadata: { labels }, spec: podSpec },
+        template: { metadata: { labels }, spec: podSpec(release) },
       },
     },
     {
@@ -118,4 +119,4 @@ export const coredns: Addon = {
       },
     },
   ],
-};
+});

@@ -1,5 +1,6 @@
 // kube-proxy on every node. Models cmd/kubeadm/app/phases/addons/proxy/manifests.go.
-import { RELEASE } from '../../api/shared/requests/release.ts';
+import { gatesYaml } from '../../api/shared/releases/gate-texts.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { type Addon, NAMESPACE, serviceAccount } from './addon.ts';
 
 const name = 'kube-proxy';
@@ -7,19 +8,19 @@ const labels = { 'k8s-app': name };
 const API_SERVER = '10.0.0.10';
 const FOLDER = '/var/lib/kube-proxy';
 
-const CONFIGURATION = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+const configuration = (release: Release): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 clientConnection:
   kubeconfig: ${FOLDER}/kubeconfig.conf
 clusterCIDR: 10.244.0.0/16
-iptables:
+${gatesYaml(release.switches)}iptables:
   minSyncPeriod: 1s
   syncPeriod: 30s
 ipvs:
   scheduler: ""
   strictARP: false
 kind: KubeProxyConfiguration
-mode: ""
+mode: ${release.has('ExplicitProxyMode') ? 'iptables' : '""'}
 `;
 
 const kubeconfig = (server: string): string => `apiVersion: v1
@@ -42,12 +43,12 @@ users:
     tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
 `;
 
-const podSpec = {
+const podSpec = ({ version }: Release): object => ({
   priorityClassName: 'system-node-critical',
   containers: [
     {
       name,
-      image: `registry.k8s.io/kube-proxy:${RELEASE}`,
+      image: `registry.k8s.io/kube-proxy:${version}`,
       imagePullPolicy: 'IfNotPresent',
       command: ['/usr/local/bin/kube-proxy', `--config=${FOLDER}/config.conf`, '--hostname-override=$(NODE_NAME)'],
       securityContext: { privileged: true },
@@ -68,10 +69,10 @@ const podSpec = {
   ],
   tolerations: [{ operator: 'Exists' }],
   nodeSelector: { 'kubernetes.io/os': 'linux' },
-};
+});
 
 /** `server`: the address of the API server, or of the load balancer in front of several. */
-export const kubeProxyFor = (server: string): Addon => ({
+export const kubeProxy = (release: Release, server = API_SERVER): Addon => ({
   name,
   objects: [
     serviceAccount(name),
@@ -79,7 +80,7 @@ export const kubeProxyFor = (server: string): Addon => ({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name, namespace: NAMESPACE, labels: { app: name } },
-      data: { 'config.conf': CONFIGURATION, 'kubeconfig.conf': kubeconfig(server) },
+      data: { 'config.conf': configuration(release), 'kubeconfig.conf': kubeconfig(server) },
     },
     {
       apiVersion: 'apps/v1',
@@ -88,10 +89,8 @@ export const kubeProxyFor = (server: string): Addon => ({
       spec: {
         selector: { matchLabels: labels },
         updateStrategy: { type: 'RollingUpdate' },
-        template: { metadata: { labels }, spec: podSpec },
+        template: { metadata: { labels }, spec: podSpec(release) },
       },
     },
   ],
 });
-
-export const kubeProxy = kubeProxyFor(API_SERVER);

@@ -1,7 +1,7 @@
 // The HTTPS port and the common flags of API server, controller manager and scheduler. Models apiserver/pkg/server/options/serving.go.
-import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
+import { runAs } from '../../api/shared/releases/process-release.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
-import { featureGatesProblem } from '../client/settings/feature-gates.ts';
+import { featureGatesProblem, gateNotes } from '../client/settings/feature-gates.ts';
 import { isTrue, valueProblem } from '../client/settings/flag-values.ts';
 import type { ComponentSocket } from '../node/runtime/component-types.ts';
 import { secureSocket } from './running/installed-starts.ts';
@@ -11,7 +11,8 @@ import { fail, failWithAll, type Start } from './start.ts';
 const CIPHER_SUITE =
   /^TLS_(?:AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256|(?:ECDHE_ECDSA|ECDHE_RSA|RSA)_WITH_(?:AES_128_(?:CBC_SHA(?:256)?|GCM_SHA256)|AES_256_(?:CBC_SHA|GCM_SHA384)|CHACHA20_POLY1305(?:_SHA256)?|3DES_EDE_CBC_SHA|RC4_128_SHA))$/;
 
-export function checkCommonFlags({ flags }: Start): void {
+export function checkCommonFlags(start: Start): void {
+  const { flags, release, notes, sim } = start;
   const gates = (flags.list('feature-gates') ?? []).map((word) => {
     const [name = '', value] = word
       .replace(/^kube:/, '')
@@ -21,7 +22,10 @@ export function checkCommonFlags({ flags }: Start): void {
     const problem = valueProblem('bool', value);
     return problem === undefined ? ([name, isTrue(value)] as const) : fail(`invalid value of ${name}=${value}, err: ${problem}`);
   });
-  failWithAll([featureGatesProblem(Object.fromEntries(gates), BASE_RELEASE)]);
+  failWithAll([featureGatesProblem(Object.fromEntries(gates), release)]);
+  start.release = release.withGates(Object.fromEntries(gates));
+  runAs(sim, start.release);
+  notes.push(...gateNotes(start.release));
   const format = flags.text('logging-format') ?? 'text';
   if (format !== 'text' && format !== 'json') fail(`format: Invalid value: ${JSON.stringify(format)}: Unsupported log format`);
 }

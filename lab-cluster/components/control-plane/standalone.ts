@@ -1,11 +1,13 @@
 // Reads the command lines of a control plane that stands in for the real programs on the user's computer. Each function throws an
 // error for a mistake, in the words of the real program.
+import { releaseOf, runAs } from '../../api/shared/releases/process-release.ts';
+import type { GateSwitches, Release } from '../../api/shared/releases/release.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import { createKernel } from '../../base/sim/kernel.ts';
 import type { Sim } from '../../base/sim/sim.ts';
 import type { ServerSettings } from '../apiserver/server-settings.ts';
 import { type Exit, type Flags, readFlags } from '../client/settings/read-flags.ts';
-import { type SettingsTable, settingsOf } from '../client/settings/table.ts';
+import { settingsIn, settingsOf, type SettingsTable } from '../client/settings/table.ts';
 import type { Controller } from '../controllers/define-controller.ts';
 import { apiServerFlags } from './apiserver/flags.ts';
 import { readApiServer } from './apiserver/read-api-server.ts';
@@ -32,14 +34,23 @@ const ONLY_IN_PODS = /^(?:etcd-(?:ca|cert|key)file|audit-log-max(?:backup|size)|
 export const standalone = { exitOf, apiServer, etcd, controllers };
 
 /** What the program prints if its command line alone ends it, as with --version or an unknown flag. */
-function exitOf(argv: readonly string[]): Exit | undefined {
-  const read = argv[0] === 'etcd' ? readFlags(etcdFlags, argv, { version: 'simulated by kubelab' }) : readFlags(apiServerFlags, argv);
+function exitOf(argv: readonly string[], release: Release): Exit | undefined {
+  const read =
+    argv[0] === 'etcd'
+      ? readFlags(etcdFlags, argv, { version: 'simulated by kubelab' })
+      : readFlags(settingsIn(apiServerFlags, release), argv, release);
   return read.type === 'exit' ? read : undefined;
 }
 
-function apiServer(argv: readonly string[], computer: Computer): CommandLine & { readonly settings: ServerSettings } {
+function apiServer(
+  argv: readonly string[],
+  release: Release,
+  computer: Computer,
+): CommandLine & { readonly settings: ServerSettings; readonly featureGates: GateSwitches } {
+  const sim = processAt(computer.dateMs);
+  runAs(sim, release);
   const { settings, notSimulated } = readApiServer({
-    sim: processAt(computer.dateMs),
+    sim,
     container: { argv, variable: () => '', mounted: () => undefined, print: computer.print },
     open(path) {
       const text = computer.readFile(path);
@@ -49,7 +60,7 @@ function apiServer(argv: readonly string[], computer: Computer): CommandLine & {
     openLog: computer.openLog,
     installedArgv: [],
   });
-  const flags = flagsOf(apiServerFlags, argv);
+  const flags = flagsOf(settingsIn(apiServerFlags, release), argv);
   const [issuer = settings.issuer, ...otherIssuers] = flags.list('service-account-issuer') ?? [];
   const ignored = [
     ...notSimulated.filter((flag) => flag !== '--cert-dir' && flag !== '--service-account-issuer'),
@@ -57,7 +68,7 @@ function apiServer(argv: readonly string[], computer: Computer): CommandLine & {
     ...givenFlags(apiServerFlags, flags, (name) => ONLY_IN_PODS.test(name)),
   ];
   // Simulated components count as clients with a certificate, also without --client-ca-file.
-  return { flags, ignored, settings: { ...settings, issuer, acceptsCertificates: true } };
+  return { flags, ignored, featureGates: releaseOf(sim).switches, settings: { ...settings, issuer, acceptsCertificates: true } };
 }
 
 function etcd(argv: readonly string[]): CommandLine {
@@ -66,9 +77,9 @@ function etcd(argv: readonly string[]): CommandLine {
 }
 
 /** `words` are as in --controllers. */
-function controllers(words: readonly string[]): readonly Controller[] {
+function controllers(words: readonly string[], release: Release): readonly Controller[] {
   const missing: string[] = [];
-  const chosen = chosenControllers(words, missing);
+  const chosen = chosenControllers(words, release, missing);
   if (missing.length > 0) throw new Error(`kubelab does not simulate ${missing.join(', ')}`);
   return chosen;
 }

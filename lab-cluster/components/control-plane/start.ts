@@ -1,17 +1,21 @@
 // What all programs of the control plane do at their start: read the command line, open files, and end with an error.
 import { aggregate } from '../../api/shared/errors/aggregate.ts';
 import { goList } from '../../api/shared/errors/field-errors.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { readPrivateKey } from '../../base/x509/private-key.ts';
 import { keyPairProblem } from '../../base/x509/key-pair.ts';
 import { missingFile, readAuthorities } from '../client/credentials/certificate-files.ts';
 import { type Flags, readFlags } from '../client/settings/read-flags.ts';
-import type { SettingsTable } from '../client/settings/table.ts';
+import { settingsIn, type SettingsTable } from '../client/settings/table.ts';
 import type { OpenedFile } from './running/program-files.ts';
 import { klogLine } from './running/program-log.ts';
 import type { Refusal, StartPlace } from './running/start-types.ts';
 
 export interface Start extends StartPlace {
   readonly flags: Flags;
+  /** That of the image. `checkCommonFlags` switches its gates. */
+  release: Release;
   /** Further settings that have no effect here. */
   readonly notes: string[];
 }
@@ -59,12 +63,13 @@ export function fatal({ sim }: StartPlace, source: string): Wording {
 export const usageError: Wording = (problem) => ({ lines: [`Error: ${problem}`], exitCode: 1 });
 
 export function begin(table: SettingsTable, place: StartPlace, argv = place.container.argv): Start {
-  const flags = readFlags(table, argv);
+  const release = releaseOf(place.sim);
+  const flags = readFlags(settingsIn(table, release), argv, release);
   if (flags.type === 'exit')
     fail(flags.exitCode === 0 ? 'it only prints its help or its version' : (flags.lines[0] ?? '').replace(/^Error: /, ''), () => flags);
   if (table.syntax !== 'go' && flags.operands.some((word) => word !== ''))
     fail(`"${table.program}" does not take any arguments, got ${goList(flags.operands)}`, usageError);
-  return { ...place, flags, notes: [] };
+  return { ...place, flags, release, notes: [] };
 }
 
 /** A flag with the value that the installer gives it on this machine gets no note. */

@@ -1,5 +1,6 @@
 // Answers each method of etcd's API that has one response for each request.
 // Models server/etcdserver/api/v3rpc: key.go, lease.go, member.go and maintenance.go.
+import { BASE_RELEASE, etcdVersionOf } from '../../api/shared/releases/release.ts';
 import type { Alarm, EtcdRequest, HashResult, LeaseResult, LeaseTimeResult, SpaceResult } from '../etcd/api.ts';
 import type { MemberInfo, MembersResult } from '../etcd/cluster-api.ts';
 import type { Task } from '../../base/sim/sim.ts';
@@ -8,10 +9,9 @@ import { CODES } from './call-types.ts';
 import { runOp, runTxn } from './kv.ts';
 import { errorOf, hexOfId, idOfHex, type MemberClient, RpcError } from './member-client.ts';
 import { ALARM_ACTIONS, ALARM_TYPES, type Message, type Method, type RequestOf, type ResponseOf } from './messages.ts';
-import { STORAGE_VERSION } from './snapshot/snapshot-file.ts';
 import { keyBytes } from './stored-values.ts';
 
-export const ETCD_VERSION = '3.6.5';
+export const ETCD_VERSION = etcdVersionOf(BASE_RELEASE);
 /** A lease must outlast an election. */
 const MIN_TTL_SECONDS = 2;
 const MAX_TTL_SECONDS = 9_000_000_000;
@@ -74,10 +74,10 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
   },
   *Status(client) {
     const { fileBytes, inUseBytes, quotaBytes, alarms } = yield* client.ask<SpaceResult>({ op: 'space' });
-    const { leader, index, term, appliedIndex, isLearner } = yield* client.status();
+    const { leader, index, term, appliedIndex, isLearner, version = ETCD_VERSION } = yield* client.status();
     return {
       header: client.header(),
-      version: ETCD_VERSION,
+      version,
       dbSize: fileBytes,
       leader: idOfHex(leader),
       raftIndex: index,
@@ -86,7 +86,7 @@ export const answers: { readonly [M in AnsweredMethod]: (client: MemberClient, r
       errors: [...(leader === '0' ? ['etcdserver: no leader'] : []), ...alarms.map((alarm) => alarmText(alarmOf(alarm)))],
       dbSizeInUse: inUseBytes,
       isLearner,
-      storageVersion: STORAGE_VERSION,
+      storageVersion: version.replace(/\d+$/, '0'),
       dbSizeQuota: quotaBytes,
       downgradeInfo: {},
     };

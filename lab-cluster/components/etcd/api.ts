@@ -201,7 +201,11 @@ export interface SnapshotResult {
   readonly leases: readonly LeaseResult[];
 }
 
+/** The slot in the memory of a member's process that has its version. */
+export const VERSION_SLOT = 'etcd version';
+
 export interface StatusResult extends RaftStatus {
+  readonly version?: string | undefined;
   readonly revision: number;
   readonly compactRevision: number;
 }

@@ -1,18 +1,19 @@
 // Answers the clients of one member: reads, writes, leases and watches. It never reads values, and knows nothing of Raft.
 import type { Context, Exchange, Sim, Timer } from '../../base/sim/sim.ts';
-import type {
-  EtcdReply,
-  KeyValue,
-  LeaseId,
-  LeaseResult,
-  LeaseTimeResult,
-  RangeRequest,
-  StatusResult,
-  StoreRequest,
-  TxnRequest,
-  TxnResult,
-  WatchFrame,
-  WatchRequest,
+import {
+  type EtcdReply,
+  type KeyValue,
+  type LeaseId,
+  type LeaseResult,
+  type LeaseTimeResult,
+  type RangeRequest,
+  type StatusResult,
+  type StoreRequest,
+  type TxnRequest,
+  type TxnResult,
+  VERSION_SLOT,
+  type WatchFrame,
+  type WatchRequest,
 } from './api.ts';
 import { clusterFailure } from './cluster-api.ts';
 import { planDetailedTxn } from './detailed-txn.ts';
@@ -79,7 +80,8 @@ export class StoreService implements Service {
         return replication.propose(request, ctx, { verb: 'compact', object: `revision/${request.revision}` }, exchange);
       case 'status': {
         const { revision, compactRevision } = replication.state.store;
-        const value: StatusResult = { revision, compactRevision, ...replication.status() };
+        const version = this.#sim.memory.get(VERSION_SLOT) as string | undefined;
+        const value: StatusResult = { version, revision, compactRevision, ...replication.status() };
         return exchange.reply({ ok: true, value }, ctx);
       }
       case 'watch':

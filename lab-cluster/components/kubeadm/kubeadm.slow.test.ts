@@ -28,7 +28,7 @@ test('rejects wrong flags with the errors that the real kubeadm 1.34 has given',
   expect(run(script.join('\n'))).toBe(recorded);
 });
 
-test('apt respects holds, and says that another minor release is not simulated', () => {
+test('apt respects holds, and says that an older minor release is not simulated', () => {
   const run = shell(bootedCluster({ preset: 'bare', workers: 1 }));
   const last = (command: string): string => run(`ssh -n node-1 "${command}" 2>&1 | tail -1`);
   expect(last("apt-get install -y kubeadm='1.34.11-*'")).toBe("E: Version '1.34.11-*' for 'kubeadm' was not found");
@@ -37,7 +37,7 @@ test('apt respects holds, and says that another minor release is not simulated',
   expect(last('apt-get install -y kubeadm=1.34.2-1.1')).toMatch(/^E: Packages were downgraded/);
   expect(last('apt-get remove -y kubeadm; kubeadm version')).toMatch(/kubeadm: command not found$/);
   expect(last('rm /etc/apt/keyrings/*; apt-get update')).toMatch(/is not signed\.$/);
-  expect(last('sed -i s/1.34/1.35/ /etc/apt/sources.list.d/*; apt-get update')).toMatch(/^E: kubelab does not simulate Kubernetes 1\.35/);
+  expect(last('sed -i s/1.34/1.33/ /etc/apt/sources.list.d/*; apt-get update')).toMatch(/^E: kubelab does not simulate Kubernetes 1\.33/);
 });
 
 test('bare machines become a cluster with two control planes, which a save keeps at every stage', () => {

@@ -1,5 +1,5 @@
 // The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server and etcd.
-import { RELEASE } from '../../api/shared/requests/release.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { stringOfBytes } from '../../base/text/utf8.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
@@ -7,10 +7,10 @@ import { errorText } from '../../unix/files/error-text.ts';
 import type { Process } from '../../unix/program.ts';
 import type { CommandHost } from '../node/commands/command.ts';
 import { makeFolders } from '../node/make-folders.ts';
-import { installedVersion } from '../node/packages/installed-version.ts';
+import { programRelease } from '../node/packages/installed-version.ts';
 import { type CommandLine, helpOf, readCommandLine } from './command-line.ts';
 import { subcommands } from './registry.ts';
-import { type Call, fail, Failure, type Subcommand } from './subcommand.ts';
+import { type ByRelease, type Call, fail, Failure, type Subcommand } from './subcommand.ts';
 
 const ROOT: Subcommand = {
   name: 'kubeadm',
@@ -27,13 +27,23 @@ const ROOT: Subcommand = {
 export function* runKubeadm(process: Process, host: CommandHost): Task<number> {
   try {
     const words = process.argv.slice(1).map(toText);
-    yield* runLine(readCommandLine(ROOT, words[0] === 'help' ? [...words.slice(1), '--help'] : words), process, host);
+    const root = commandIn(programRelease(host.sim.machine, 'kubeadm'), ROOT);
+    yield* runLine(readCommandLine(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words), process, host);
     return 0;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     yield* process.complain(toBytes(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`));
     return error.exitCode;
   }
+}
+
+function commandIn(release: Release, { flags = {}, subcommands: all = [], ...command }: Subcommand): Subcommand {
+  const exists = ({ isIn }: ByRelease): boolean => isIn?.(release) ?? true;
+  return {
+    ...command,
+    flags: Object.fromEntries(Object.entries(flags).filter(([, flag]) => exists(flag))),
+    subcommands: all.filter(exists).map((each) => commandIn(release, each)),
+  };
 }
 
 function* runLine(line: CommandLine, process: Process, host: CommandHost): Task<void> {
@@ -43,7 +53,7 @@ function* runLine(line: CommandLine, process: Process, host: CommandHost): Task<
   if (operands.length > 0 && command.operands === undefined) fail(`unknown command "${operands[0]}" for "${path}"`);
   if (command.run === undefined) {
     yield* call.say(...helpOf(line));
-    return command === ROOT ? undefined : fail('subcommand is required');
+    return path === ROOT.name ? undefined : fail('subcommand is required');
   }
   for (const name of given.keys())
     if (flags[name]?.help === undefined) yield* call.warn(`kubelab: --${name} is not simulated, and has no effect`);
@@ -58,7 +68,7 @@ function createCall({ flags, given, operands }: CommandLine, process: Process, {
     process,
     sim,
     ctx: client ?? { span: sim.startedBy.span, background: false },
-    version: installedVersion(sim.machine, 'kubeadm') ?? RELEASE,
+    release: programRelease(sim.machine, 'kubeadm'),
     operands,
     given: [...given.keys()],
     flag,
@@ -69,9 +79,9 @@ function createCall({ flags, given, operands }: CommandLine, process: Process, {
       yield* process.print(textOf(lines));
     },
     warn: (...lines) => process.complain(textOf(lines)),
-    logWarning(place, text) {
+    logWarning(place, text, level = 'W') {
       const [, month, day, time] = /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
-      return process.complain(textOf([`W${month}${day} ${time} ${String(process.pid).padStart(7)} ${place}] ${text}`]));
+      return process.complain(textOf([`${level}${month}${day} ${time} ${String(process.pid).padStart(7)} ${place}] ${text}`]));
     },
     readFile(path) {
       const read = files.readFile(toBytes(path));

@@ -1,9 +1,10 @@
 // Runs the phases of init, join, reset and upgrade: all of them, or one as `kubeadm init phase NAME`. Models cmd/phases/workflow.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { ignoredChecks } from './steps/preflight.ts';
-import { type Call, fail, Failure, type Subcommand } from './subcommand.ts';
+import { type ByRelease, type Call, fail, Failure, type Subcommand } from './subcommand.ts';
 
-export interface Phase<Data> {
+export interface Phase<Data> extends ByRelease {
   /** `certs/ca` is a part of the phase `certs`. */
   readonly name: string;
   readonly summary: string;
@@ -26,6 +27,7 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   const single = (name: string, summary: string, chosen: readonly Phase<Data>[]): Subcommand => ({
     name,
     summary,
+    isIn: (release) => phasesIn(release, chosen).length > 0,
     ...(command.operands !== undefined && { operands: command.operands }),
     *run(call) {
       yield* runPhases(chosen, yield* prepare(call, { isWhole: false }));
@@ -49,7 +51,9 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
       ignoredChecks(call);
       const data = yield* prepare(call, { isWhole: true });
       const names = call.isGiven('skip-phases') ? call.list('skip-phases') : (skipped?.(data) ?? []);
-      const left = names.flatMap((name) => (partsOf(name).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name)));
+      const left = names.flatMap((name) =>
+        phasesIn(call.release, partsOf(name)).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name),
+      );
       yield* runPhases(
         phases.filter((phase) => !left.includes(phase)),
         data,
@@ -59,8 +63,12 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   };
 }
 
-function* runPhases<Data>(phases: readonly Phase<Data>[], data: Data): Task<void> {
-  for (const { name, run } of phases) {
+function phasesIn<Data>(release: Release, phases: readonly Phase<Data>[]): readonly Phase<Data>[] {
+  return phases.filter(({ isIn }) => isIn?.(release) ?? true);
+}
+
+function* runPhases<Data extends { readonly call: Call }>(phases: readonly Phase<Data>[], data: Data): Task<void> {
+  for (const { name, run } of phasesIn(data.call.release, phases)) {
     try {
       yield* run(data);
     } catch (error) {

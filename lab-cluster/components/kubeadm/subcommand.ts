@@ -1,8 +1,14 @@
 // What a subcommand of kubeadm is, and what it can use while it runs.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import type { Process } from '../../unix/program.ts';
 
-export interface Subcommand {
+export interface ByRelease {
+  /** Absent if all releases of kubeadm have it. */
+  readonly isIn?: ((kubeadm: Release) => boolean) | undefined;
+}
+
+export interface Subcommand extends ByRelease {
   readonly name: string;
   readonly aliases?: readonly string[];
   /** One line for the help. */
@@ -18,7 +24,7 @@ export interface Subcommand {
 
 export type Flags = Readonly<Record<string, Flag>>;
 
-export interface Flag {
+export interface Flag extends ByRelease {
   /** `strings` can be repeated, and takes commas. */
   readonly type: 'bool' | 'string' | 'strings' | 'int32' | 'duration';
   readonly short?: string;
@@ -34,8 +40,8 @@ export interface Call {
   readonly sim: Sim;
   /** The cause of requests to the API server. */
   readonly ctx: Context;
-  /** Of this kubeadm: `v1.34.9`. */
-  readonly version: string;
+  /** Of this kubeadm. */
+  readonly release: Release;
   readonly operands: readonly string[];
   /** The names of the flags on the command line. */
   readonly given: readonly string[];
@@ -49,8 +55,8 @@ export interface Call {
   say(...lines: readonly string[]): Task<void>;
   /** Prints each line to standard error. */
   warn(...lines: readonly string[]): Task<void>;
-  /** Prints a warning as klog does. `place`: the source file and line in Kubernetes. */
-  logWarning(place: string, text: string): Task<void>;
+  /** Prints a warning as klog does, or with the level `I` a remark. `place`: the source file and line in Kubernetes. */
+  logWarning(place: string, text: string, level?: 'I' | 'W'): Task<void>;
   readFile(path: string): string | undefined;
   /** Also makes the missing folders. Fails as kubeadm does if the file cannot be written. The default mode is 0o600. */
   writeFile(path: string, text: string, mode?: number): void;

@@ -28,6 +28,7 @@ export interface CoreDnsHost {
   /** The address of its pod. */
   readonly address: string;
   readonly argv: readonly string[];
+  readonly version?: string;
   readFile(path: string): string | undefined;
   print(line: string): void;
   /** Ends the process and its container. */
@@ -115,7 +116,7 @@ function readStart(host: CoreDnsHost): Start | number {
     for (const line of lines) host.print(line);
     return code;
   };
-  const flags = host.argv.slice(1).join(' ') === `-conf ${PATH}` ? undefined : readFlags(coreDnsFlags, host.argv, { version: '1.12.1' });
+  const flags = host.argv.slice(1).join(' ') === `-conf ${PATH}` ? undefined : readFlags(coreDnsFlags, host.argv, host);
   if (flags?.type === 'exit') return end(flags.exitCode, ...flags.lines);
   if (flags !== undefined && flags.operands.length > 0) return end(1, `extra command line arguments: [${flags.operands.join(' ')}]`);
   const path = flags === undefined ? PATH : (flags.text('conf') ?? '');

@@ -1,10 +1,11 @@
 // Decodes the configuration file of the kubelet or of kube-proxy. Both only warn of unknown and repeated fields.
 // Models DecodeKubeletConfiguration of pkg/kubelet/kubeletconfig/util/codec, and loadConfig of cmd/kube-proxy/app/options.go.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { readYaml } from '../../api/shared/yaml/yaml-reader.ts';
 import { parseDuration } from '../../base/text/duration.ts';
 import { type MistypedField, readFields } from '../client/settings/read-fields.ts';
-import type { SettingsTable } from '../client/settings/table.ts';
+import { settingsIn, type SettingsTable } from '../client/settings/table.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -33,11 +34,11 @@ const GO_TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the error if the text cannot be decoded. */
-export function decodeConfiguration(format: ConfigurationFormat, text: string): Decoded | string {
+export function decodeConfiguration(format: ConfigurationFormat, text: string, release: Release): Decoded | string {
   const read = readYaml(text);
   if (!read.ok) return `failed to decode: yaml: ${read.problem}`;
   const fields = isPlainObject(read.value) ? read.value : {};
-  const { unknown, mistyped, notSimulated } = readFields(format.table, fields);
+  const { unknown, mistyped, notSimulated } = readFields(settingsIn(format.table, release), fields);
   const [wrong] = [...mistyped, ...mistypedEntries(format, fields)];
   const problem = kindProblem(format, fields, text) ?? (wrong && typeProblem(format, wrong));
   if (problem !== undefined) return `failed to decode: ${problem}`;

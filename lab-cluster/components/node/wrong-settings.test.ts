@@ -2,6 +2,7 @@
 // and no cluster: `starts` stands for a program that came as far as to miss those.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { BASE_RELEASE, releaseNamed } from '../../api/shared/releases/release.ts';
 import type { Exit } from '../client/settings/read-flags.ts';
 import { planProxy } from './kube-proxy/start-plan.ts';
 import { installedSettings, kubeletConfiguration } from './kubelet/startup/installed-configuration.ts';
@@ -35,7 +36,7 @@ function machineWith(files: Recorded['files'], hasSwap = false): KubeletMachine 
     Object.keys(all).flatMap((path) => (path.startsWith(`${folder}/`) ? [path.slice(folder.length + 1)] : []));
   return {
     hostname: 'node-1',
-    version: 'v1.34.3',
+    release: releaseNamed('1.34.3') ?? BASE_RELEASE,
     dateMs: 0,
     socket,
     hasSwap,
@@ -60,7 +61,7 @@ test.each(recorded)('$program answers as the real one to $args and $files', ({ p
   const plan =
     program === 'kubelet'
       ? planStart([...KUBELET, ...args], machine, (_, __, message) => logged.push(message))
-      : planProxy([program, `--config=${PROXY_CONFIG}`, ...args], machine.read);
+      : planProxy([program, `--config=${PROXY_CONFIG}`, ...args], machine.read, BASE_RELEASE);
   expect(answerOf(plan)).toBe(answer);
   const hasWarned = logged.some((line) => line.includes('lenient')) || (typeof plan === 'object' && 'warning' in plan && !!plan.warning);
   if (answer === 'starts') expect(hasWarned).toBe(warns);
@@ -115,7 +116,7 @@ test.each([
 
 test('kube-proxy takes the scheduler of IPVS from its file, and names the flags that the file overrides', () => {
   const read = machineWith({ [PROXY_CONFIG]: `${PROXY_HEAD}mode: ipvs\nipvs: {scheduler: sh, strictARP: true}` }).read;
-  expect(planProxy(['kube-proxy', `--config=${PROXY_CONFIG}`, '--proxy-mode=nftables'], read)).toMatchObject({
+  expect(planProxy(['kube-proxy', `--config=${PROXY_CONFIG}`, '--proxy-mode=nftables'], read, BASE_RELEASE)).toMatchObject({
     settings: { mode: 'ipvs', scheduler: 'sh' },
     notSimulated: ['ipvs.strictARP'],
     ignored: ['--proxy-mode'],

@@ -1,6 +1,7 @@
 // Tests that docs/reference/component-settings.md has the tables of all components. `-u` writes the page.
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { BASE_RELEASE, NEWEST_RELEASE, type Release, RELEASES } from '../../api/shared/releases/release.ts';
 import { type SettingsTable, settingsOf } from '../../components/client/settings/table.ts';
 import { admissionFields } from '../../components/control-plane/apiserver/admission.ts';
 import { auditPolicyFields } from '../../components/control-plane/apiserver/audit-policy.ts';
@@ -26,6 +27,7 @@ const HEAD = `# Flags and fields of components
 
 A setting **takes effect**, or it is **not simulated**: the component then starts, and names it in its log and in \`kubelab why\`. A setting with its
 default value, or with the value that the installer gives it, gets no such note. All other names are unknown, and the component treats them as the real one does.
+The lists are those of Kubernetes ${BASE_RELEASE.minor}. Settings that are new in a later release are not simulated.
 [Flags of the control plane](../use/control-plane-flags.md) and [Nodes](../use/nodes.md) say how to change them.
 `;
 
@@ -35,12 +37,22 @@ function sectionOf(table: SettingsTable): string {
     const names = settingsOf(table).filter((setting) => setting.takesEffect === takesEffect);
     return names.length === 0 ? [] : [`**${title}** (${names.length}): ${names.map(({ name }) => shown(name)).join(', ')}`];
   };
+  const changesIn = ({ minor, table: { settings } }: Release): readonly string[] => {
+    const words = settings?.[table.kind ?? table.program]?.split(/\s+/) ?? [];
+    return ['New', 'Removed'].flatMap((title) => {
+      const names = words
+        .filter((word) => word.startsWith('-') === (title === 'Removed'))
+        .map((word) => shown(word.replace(/^-|[:=].*/, '')));
+      return names.length === 0 ? [] : [`**${title} in ${minor}**: ${names.join(', ')}`];
+    });
+  };
   const remarks = Object.entries(table.remarks?.() ?? {}).map(([name, text]) => `${shown(name)}: ${text.replaceAll('*', '`*`')}`);
   const parts = [
     `## ${table.program}: ${table.kind ?? 'flags'}`,
     ...list('Takes effect', true),
     ...remarks,
     ...list('Not simulated', false),
+    ...RELEASES.flatMap(changesIn),
   ];
   return `\n${parts.join('\n\n')}\n`;
 }
@@ -51,6 +63,6 @@ test('the page is up to date', async () => {
 });
 
 test('--controllers has a name for each simulated controller', () => {
-  const named = controllerNames().flatMap(({ simulated }) => (simulated === '' ? [] : [simulated]));
+  const named = controllerNames(NEWEST_RELEASE).flatMap(({ simulated }) => (simulated === '' ? [] : [simulated]));
   expect(named.sort()).toEqual([...controllers, ...controllersOffByDefault].map(({ name }) => name).sort());
 });

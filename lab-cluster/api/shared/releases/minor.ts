@@ -15,6 +15,15 @@ export interface MinorTable<Change extends string = string> {
   readonly gateDependencies?: string;
   /** The tags that kubeadm installs. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
+  /** The version of the package kubernetes-cni. */
+  readonly cniPlugins: string;
+  /**
+   * New flags by program, new fields by kind of configuration, and new `controllers`. The words are those of the components' own tables,
+   * which describe the oldest minor. `-name` removes one. New settings count as not simulated.
+   */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** `kubeadm upgrade` of this minor, and of no later one, takes them out of the kubelet's kubeadm-flags.env. */
+  readonly staleKubeletFlags?: readonly string[];
   /** Names of feature gates, separated by spaces. The feature of a removed gate stays as it last was. */
   readonly gates: Readonly<Partial<Record<`${GateStage} ${'on' | 'off'}${'' | ' locked'}` | 'removed', string>>>;
   /** Our names for changes that have no gate. They hold in all later releases. */

@@ -1,5 +1,5 @@
 // Which release a simulated process runs. Processes of one cluster differ while it is upgraded.
-import { slot } from '../../../base/sim/machine.ts';
+import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Micros, Sim } from '../../../base/sim/sim.ts';
 import { BASE_RELEASE, type Release } from './release.ts';
 
@@ -16,6 +16,15 @@ export function setInstalledRelease({ surroundings }: Pick<Sim, 'surroundings'>,
 /** What the cluster was created with. An upgrade does not change it. */
 export function installedRelease({ surroundings }: Pick<Sim, 'surroundings'>): Release {
   return (surroundings.get(SLOT) as Release | undefined) ?? BASE_RELEASE;
+}
+
+export function setMachineRelease({ disk }: Machine, release: Release): void {
+  disk.set(SLOT, release);
+}
+
+/** What a node was installed with: the cluster's release when the machine was added. An upgrade does not change it. */
+export function machineRelease({ disk }: Machine): Release {
+  return (disk.get(SLOT) as Release | undefined) ?? BASE_RELEASE;
 }
 
 /** A process calls it first, with the release of its image or program file and with its feature gates. */

@@ -49,6 +49,10 @@ export class Release {
     return minors.slice(0, minors.findIndex(({ minor }) => minor === this.minor) + 1);
   }
 
+  get withDefaultGates(): Release {
+    return releaseNamed(this.version) ?? this;
+  }
+
   /** As with `--feature-gates`. Unknown and locked gates stay as they are. */
   withGates(switches: GateSwitches): Release {
     return Object.keys(switches).length === 0 ? this : new Release(this.table, this.version, { ...this.switches, ...switches });
@@ -84,13 +88,23 @@ export const BASE_RELEASE = new Release(minors[0]);
 export const RELEASES: readonly Release[] = [BASE_RELEASE, ...minors.slice(1).map((table) => new Release(table))];
 export const NEWEST_RELEASE = RELEASES.at(-1) ?? BASE_RELEASE;
 
+/** All processes of a patch release share one, because much is cached by release. */
+const otherPatches = new Map<string, Release>();
+
 /** Reads `1.36`, `v1.36.1` or `latest`. Undefined if the lab does not simulate it. */
 export function releaseNamed(name: string): Release | undefined {
   if (name === 'latest') return NEWEST_RELEASE;
   const [, minor, patch] = /^v?(1\.\d+)(?:\.(0|[1-9]\d?))?$/.exec(name) ?? [];
   const usual = RELEASES.find((release) => release.minor === minor);
   if (usual === undefined || patch === undefined || Number(patch) === usual.table.patch) return usual;
-  return new Release(usual.table, `v${usual.minor}.${patch}`);
+  const version = `v${usual.minor}.${patch}`;
+  if (!otherPatches.has(version)) otherPatches.set(version, new Release(usual.table, version));
+  return otherPatches.get(version);
+}
+
+/** For the tag of an image or the version of a program, which may have a suffix. Undefined if the lab does not simulate its minor. */
+export function releaseOfVersion(version: string): Release | undefined {
+  return releaseNamed(/^v1\.\d+(?:\.(?:0|[1-9]\d?)\b)?/.exec(version)?.[0] ?? '');
 }
 
 /** Such as `3.6.8`. */

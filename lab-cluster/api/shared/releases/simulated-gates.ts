@@ -47,6 +47,7 @@ export const SIMULATED_GATES = [
   'ResourceHealthStatus',
   'RestartAllContainersOnContainerExits',
   'SELinuxMount',
+  'KubeProxyIPVS',
   'ImageVolume',
   // controllers and scheduler
   'NominatedNodeNameForExpectation',

@@ -1,5 +1,6 @@
 // Says whether the kubelet of a node is gone. Without it, nothing on the node is started, checked or stopped.
 import type { KubeNode } from '../../../api/core/node/types.ts';
+import { RELEASES } from '../../../api/shared/releases/release.ts';
 import type { WhySource } from './question.ts';
 
 export interface Absence {
@@ -24,7 +25,7 @@ export function absentKubelet(source: WhySource, name: string): Absence | undefi
   if (error !== undefined)
     return {
       because: `${kubelet} does not start: ${error}`,
-      repair: `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
+      repair: removedFlagRepair(error, name) ?? `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
     };
   if (source.isStopped(`kubelet/${name}`)) return { because: `you killed ${kubelet}`, repair };
   const trouble = source.kubeletTrouble?.(name);
@@ -37,4 +38,16 @@ export function absentKubelet(source: WhySource, name: string): Absence | undefi
   if (node === undefined) return { because: `node ${name} no longer exists`, repair };
   const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
   return ready?.status === 'Unknown' ? { because: `${kubelet} has stopped reporting`, repair } : undefined;
+}
+
+/** A kubelet that is upgraded before its files still gets the flags of the older release. */
+function removedFlagRepair(error: string, node: string): string | undefined {
+  const flag = /unknown flag: --([\w-]+)/.exec(error)?.[1] ?? '';
+  const { minor, table } = RELEASES.find((release) => release.table.settings?.['kubelet']?.split(/\s+/).includes(`-${flag}`)) ?? {};
+  if (table === undefined) return undefined;
+  const step =
+    table.staleKubeletFlags?.includes(flag) === true
+      ? `Run "kubeadm upgrade" with kubeadm ${minor} on ${node}, or delete the flag from /var/lib/kubelet/kubeadm-flags.env`
+      : 'Delete it from /etc/default/kubelet or /var/lib/kubelet/kubeadm-flags.env';
+  return `Kubernetes ${minor} removed this flag. ${step}`;
 }

@@ -21,3 +21,8 @@ export function gatesWithoutEffect(gates: GateSwitches, release: Release): reado
   const simulated: readonly string[] = SIMULATED_GATES;
   return Object.keys(gates).filter((name) => !simulated.includes(name) && release.gates.get(name)?.isOn !== gates[name]);
 }
+
+/** For a component's list of settings that are not simulated. */
+export function gateNotes(release: Release): readonly string[] {
+  return gatesWithoutEffect(release.switches, release.withDefaultGates).map((name) => `the feature gate ${name}`);
+}

@@ -1,5 +1,4 @@
 // Reads a command line against a program's table, as spf13/pflag or Go's package flag does.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
 import { parseDurationMs } from '../../../base/text/duration.ts';
 import { type FlagProblem, pflagProblem, scanFlags } from '../../../base/text/flags.ts';
 import { isTrue, valueProblem, wholeNumber } from './flag-values.ts';
@@ -32,7 +31,7 @@ const HELP: Setting = { name: 'help', type: 'bool', takesEffect: true, usual: un
 const VERSION: Setting = { ...HELP, name: 'version' };
 
 /** `argv` begins with the program's name. Every table has `--help` and `--version`. */
-export function readFlags(table: SettingsTable, argv: readonly string[], { version = RELEASE } = {}): Flags | Exit {
+export function readFlags(table: SettingsTable, argv: readonly string[], { version = '' } = {}): Flags | Exit {
   const isGo = table.syntax === 'go';
   const given = new Map<string, string[]>();
   const operands: string[] = [];

@@ -1,4 +1,6 @@
 // Defines the flags of a program, or the fields of its configuration file. A setting that is not in the table is unknown.
+import type { Release } from '../../../api/shared/releases/release.ts';
+import { slot } from '../../../base/sim/machine.ts';
 
 /** `strings` is a list with commas, `stringArray` a flag that repeats, and `map` is `a=1,b=2`. A field of type `any` may have any content. */
 export type SettingType =
@@ -57,4 +59,18 @@ export function defineSettings(definition: TableDefinition): SettingsTable {
 /** Sorted by name. */
 export function settingsOf(table: SettingsTable): readonly Setting[] {
   return [...table.settings().values()].sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+const ofMinors = new Map<string, SettingsTable>();
+
+/** A table describes the oldest minor. This adds and removes what later ones have changed. */
+export function settingsIn(table: SettingsTable, { minor, tables }: Release): SettingsTable {
+  const key = table.kind ?? table.program;
+  const words = tables.flatMap(({ settings }) => settings?.[key]?.split(/\s+/) ?? []);
+  if (words.length === 0) return table;
+  const present = (text: string): string =>
+    text.replace(/([^\s:=]+)\S*/g, (word, name: string) => (word.startsWith('-') || words.includes(`-${name}`) ? '' : word));
+  return slot(ofMinors, `${key} ${minor}`, () =>
+    defineSettings({ ...table, takesEffect: present(table.takesEffect), notSimulated: present([table.notSimulated, ...words].join(' ')) }),
+  );
 }

@@ -1,4 +1,4 @@
-// The flags of kube-apiserver 1.34.
+// The flags of kube-apiserver. The tables of later minors add and remove some.
 import { defineSettings } from '../../client/settings/table.ts';
 import { COMMON_FLAGS } from '../common-flags.ts';
 import { pluginsRemark } from './admission.ts';
@@ -11,7 +11,7 @@ export const apiServerFlags = defineSettings({
     authorization-mode:strings bind-address:ip client-ca-file disable-admission-plugins:strings enable-admission-plugins:strings
     enable-bootstrap-token-auth:bool encryption-provider-config encryption-provider-config-automatic-reload:bool etcd-cafile
     etcd-certfile etcd-keyfile etcd-servers:strings secure-port:int service-cluster-ip-range service-node-port-range tls-cert-file
-    tls-private-key-file token-auth-file`,
+    feature-gates:strings tls-private-key-file token-auth-file`,
   notSimulated: `${COMMON_FLAGS}
     admission-control:strings advertise-address:ip aggregator-reject-forwarding-redirect:bool=true allow-privileged:bool=true
     api-audiences:strings audit-log-batch-buffer-size:int=10000 audit-log-batch-max-size:int=1 audit-log-batch-max-wait:duration

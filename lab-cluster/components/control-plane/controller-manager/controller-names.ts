@@ -1,4 +1,5 @@
 // The names that --controllers knows. Models cmd/kube-controller-manager/names.
+import { BASE_RELEASE, type Release } from '../../../api/shared/releases/release.ts';
 
 export interface ControllerName {
   readonly name: string;
@@ -34,8 +35,9 @@ const NAMES = `
   token-cleaner:tokencleaner:token-cleaner ttl-after-finished:ttl-after-finished:= ttl:ttl:= validatingadmissionpolicy-status::=
   volumeattributesclass-protection::=`;
 
-export function controllerNames(): readonly ControllerName[] {
-  return (NAMES.match(/\S+/g) ?? []).map((word) => {
+export function controllerNames({ tables }: Release): readonly ControllerName[] {
+  const words = [NAMES, ...tables.map(({ settings }) => settings?.['controllers'] ?? '')].join(' ');
+  return (words.match(/\S+/g) ?? []).map((word) => {
     const [start, alias, simulated = ''] = word.split(':');
     const name = `${start}-controller`;
     return { name, alias: alias || name, simulated: simulated === '=' ? name : simulated };
@@ -43,6 +45,6 @@ export function controllerNames(): readonly ControllerName[] {
 }
 
 export function controllersRemark(): string {
-  const all = controllerNames().map(({ name }) => name);
+  const all = controllerNames(BASE_RELEASE).map(({ name }) => name);
   return `* stands for all but ${OFF_BY_DEFAULT.join(', ')}. -NAME turns one off. All controllers: ${all.join(', ')}.`;
 }

@@ -1,4 +1,4 @@
-// The flags of kube-controller-manager 1.34.
+// The flags of kube-controller-manager. The tables of later minors add and remove some.
 import { defineSettings } from '../../client/settings/table.ts';
 import { COMMON_FLAGS } from '../common-flags.ts';
 import { controllersRemark } from './controller-names.ts';
@@ -8,7 +8,7 @@ export const controllerManagerFlags = defineSettings({
   shorthands: { v: 'v' },
   takesEffect: `
     allocate-node-cidrs:bool bind-address:ip cluster-cidr controllers:strings kubeconfig master node-cidr-mask-size:int32
-    node-cidr-mask-size-ipv4:int32 secure-port:int use-service-account-credentials:bool`,
+    feature-gates:strings node-cidr-mask-size-ipv4:int32 secure-port:int use-service-account-credentials:bool`,
   notSimulated: `${COMMON_FLAGS}
     attach-detach-reconcile-sync-period:duration=1m0s authentication-kubeconfig=/etc/kubernetes/controller-manager.conf
     authentication-skip-lookup:bool=false authentication-token-webhook-cache-ttl:duration=10s

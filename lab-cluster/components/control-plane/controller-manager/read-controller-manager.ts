@@ -1,4 +1,5 @@
 // Reads the flags and files of kube-controller-manager. Models cmd/kube-controller-manager/app.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { parseCidr } from '../../../base/text/ip.ts';
 import type { Controller, PodRanges } from '../../controllers/define-controller.ts';
 import { controllers, controllersOffByDefault } from '../../controllers/registry.ts';
@@ -31,7 +32,7 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   const start = begin(controllerManagerFlags, place);
   const { flags } = start;
   checkCommonFlags(start);
-  const chosen = chosenControllers(start.flags.list('controllers') ?? ['*'], start.notes);
+  const chosen = chosenControllers(start.flags.list('controllers') ?? ['*'], start.release, start.notes);
   failWithAll([portProblem(start)]);
   const path = flags.text('kubeconfig') ?? '';
   // Simplified: the manifests of earlier releases have no --authentication-kubeconfig, and do not mount their kubeconfig.
@@ -63,8 +64,8 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
  * Models IsControllerEnabled: the first entry that names a controller decides.
  * `words`: the value of --controllers. `notes` gets the chosen ones that are not simulated.
  */
-export function chosenControllers(words: readonly string[], notes: string[]): readonly Controller[] {
-  const known = controllerNames();
+export function chosenControllers(words: readonly string[], release: Release, notes: string[]): readonly Controller[] {
+  const known = controllerNames(release);
   const entries = words.map((word) => {
     const given = word.replace(/^-/, '');
     return { word, given, isOn: given === word, named: known.find(({ name, alias }) => name === given || alias === given) };

@@ -1,4 +1,4 @@
-// The flags of kube-scheduler 1.34.
+// The flags of kube-scheduler. The tables of later minors add and remove some.
 import { defineSettings } from '../../client/settings/table.ts';
 import { COMMON_FLAGS } from '../common-flags.ts';
 
@@ -6,7 +6,7 @@ export const schedulerFlags = defineSettings({
   program: 'kube-scheduler',
   shorthands: { v: 'v' },
   takesEffect: `
-    bind-address:ip config kubeconfig master secure-port:int`,
+    bind-address:ip config feature-gates:strings kubeconfig master secure-port:int`,
   notSimulated: `${COMMON_FLAGS}
     authentication-kubeconfig=/etc/kubernetes/scheduler.conf authentication-skip-lookup:bool=false
     authentication-token-webhook-cache-ttl:duration=10s authentication-tolerate-lookup-failure:bool=true

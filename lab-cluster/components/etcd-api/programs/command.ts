@@ -3,13 +3,14 @@ import type { Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../../unix/program.ts';
 import { type Int64, int64Of } from '../messages.ts';
 import { badArguments, type CommandLine, type CommandSyntax, Failure } from './command-line.ts';
-import type { Connection } from './connection.ts';
+import type { Connection, EtcdHost } from './connection.ts';
 import type { Output } from './formats.ts';
 
 export interface Invocation {
   readonly process: Process;
   readonly line: CommandLine;
   readonly etcd: Connection;
+  readonly host: EtcdHost;
   /** Prints in the format that the user chose. */
   readonly show: (output: Output) => Task<unknown>;
 }

@@ -16,6 +16,8 @@ import { logLine } from './formats.ts';
 
 /** The machine on which etcdctl runs. */
 export interface EtcdHost {
+  /** Of the installed etcdctl. */
+  readonly version?: string;
   /** The member of a call may also be the name or address of its machine. */
   readonly open: OpenCall;
   /** The member that answers at 127.0.0.1. */

@@ -1,11 +1,10 @@
 // The program etcdctl of etcd 3.6, for the simulated shells.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Process } from '../../../unix/program.ts';
-import { ETCD_VERSION } from '../answers.ts';
 import { type Command, exitCodeOf } from './command.ts';
 import { CommandLine, findCommand, variableOf } from './command-line.ts';
 import { Connection, type EtcdHost } from './connection.ts';
-import { snapshotCommands } from './etcdutl.ts';
+import { snapshotCommands, versionText } from './etcdutl.ts';
 import { formatOf, outputText } from './formats.ts';
 import { keyCommands } from './key-commands.ts';
 import { leaseCommands } from './lease-commands.ts';
@@ -22,8 +21,8 @@ const FLAGS = [
 const version: Command = {
   name: 'version',
   summary: 'Prints the version of etcdctl',
-  *run({ process }) {
-    yield* process.print(`etcdctl version: ${ETCD_VERSION}\nAPI version: 3.6\n`);
+  *run({ process, host }) {
+    yield* process.print(versionText('etcdctl', host.version));
   },
 };
 
@@ -58,5 +57,5 @@ function* run(process: Process, host: EtcdHost): Task<unknown> {
   // A wrong format must fail before a write.
   formatOf(line);
   const etcd = new Connection(process, host, line);
-  return yield* found.command.run({ process, line, etcd, show: (output) => process.print(outputText(line, output)) });
+  return yield* found.command.run({ process, line, etcd, host, show: (output) => process.print(outputText(line, output)) });
 }

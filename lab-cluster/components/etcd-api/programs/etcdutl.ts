@@ -37,18 +37,22 @@ export const snapshotCommands: readonly (CommandSyntax & { readonly run: (proces
   },
 ];
 
-const commands: typeof snapshotCommands = [
+export function versionText(program: string, version = ETCD_VERSION): Bytes {
+  return `${program} version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`;
+}
+
+const commandsOf = (version?: string): typeof snapshotCommands => [
   ...snapshotCommands,
   {
     name: 'version',
     summary: 'Prints the version of etcdutl',
-    run: (process) => process.print(`etcdutl version: ${ETCD_VERSION}\nAPI version: 3.6\n`),
+    run: (process) => process.print(versionText('etcdutl', version)),
   },
 ];
 
-export function runEtcdutl(process: Process): Task<number> {
+export function runEtcdutl(process: Process, version?: string): Task<number> {
   function* run(): Task<unknown> {
-    const found = findCommand({ name: 'etcdutl', flags: FLAGS, commands }, process.argv.slice(1));
+    const found = findCommand({ name: 'etcdutl', flags: FLAGS, commands: commandsOf(version) }, process.argv.slice(1));
     if ('help' in found) return yield* process.print(found.help);
     return yield* found.command.run(process, new CommandLine(found.words, [...FLAGS, ...(found.command.flags ?? [])]));
   }

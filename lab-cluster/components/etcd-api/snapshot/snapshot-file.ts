@@ -24,6 +24,7 @@ export interface SnapshotStatus {
   readonly version: string;
 }
 
+// Simplified: a later etcd writes its own version into a snapshot.
 export const STORAGE_VERSION = '3.6.0';
 /** A bucket that only the lab writes. etcd ignores it. */
 const FOREIGN_KEYS = 'kubelab_foreign_keys';

@@ -3,7 +3,6 @@ import { EXAMPLE_TOKEN } from '../../../api/core/secret/bootstrap-token.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { kubeletConfiguration } from '../../node/kubelet/startup/installed-configuration.ts';
-import { MINOR } from '../../node/packages/catalogue.ts';
 import { runtimeOf } from '../../node/runtime/products/registry.ts';
 import { type Documents, parseDocuments, readDocuments } from '../configuration/documents.ts';
 import { CONFIG_FLAG, DEFAULT_TOKEN, defaultNode } from '../configuration/node-configuration.ts';
@@ -25,7 +24,7 @@ const images: Subcommand = {
       summary: 'Lists them',
       flags: { output: { type: 'string', short: 'o' } },
       *run(call) {
-        yield* call.say(...clusterImages(initSettings(call, yield* readDocuments(call)).cluster));
+        yield* call.say(...clusterImages(initSettings(call, yield* readDocuments(call)).cluster, call.release));
       },
     },
     {
@@ -89,7 +88,14 @@ export const config: Subcommand = {
     {
       name: 'validate',
       summary: 'Checks a file',
-      flags: CONFIG_FLAG,
+      flags: {
+        ...CONFIG_FLAG,
+        'allow-deprecated-api': {
+          type: 'bool',
+          help: 'Does not warn about a deprecated API.',
+          isIn: (kubeadm) => kubeadm.has('KubeadmValidateWarns'),
+        },
+      },
       *run(call) {
         if (call.flag('config') === '') fail('the --config flag is mandatory');
         settingsIn(call, yield* readDocuments(call, { isStrict: true }));
@@ -113,7 +119,7 @@ function* pull(call: Call): Task<void> {
   checkSimulated(cluster.kubernetesVersion);
   const problem = yield* runtimeProblem(call, init.nodeRegistration.criSocket);
   if (problem !== undefined) fail(problem);
-  for (const image of clusterImages(cluster)) {
+  for (const image of clusterImages(cluster, call.release)) {
     const failure = yield* pullImage(call, image);
     if (failure !== undefined) fail(failure);
     yield* call.say(`[config/images] Pulled ${image}`);
@@ -135,13 +141,13 @@ function initDefaults(call: Call): readonly object[] {
   };
   return [
     { ...nodeDefaults(call, 'InitConfiguration', 'node'), ...own },
-    { ...DEFAULT_CONFIGURATION, kubernetesVersion: `${MINOR}.0` },
+    { ...DEFAULT_CONFIGURATION, kubernetesVersion: `${call.release.minor}.0` },
   ];
 }
 
-function componentDefaults({ sim }: Call, kind: string): string {
+function componentDefaults({ sim, release }: Call, kind: string): string {
   if (kind === 'KubeletConfiguration') return kubeletConfiguration({ socket: runtimeOf(sim.machine).socket });
   if (kind !== 'KubeProxyConfiguration') fail(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
-  const map = proxyObjects(DEFAULT_CONFIGURATION, '', undefined).find((object) => object.kind === 'ConfigMap');
+  const map = proxyObjects(DEFAULT_CONFIGURATION, release, '', undefined).find((object) => object.kind === 'ConfigMap');
   return (map?.['data'] as Readonly<Record<string, string>> | undefined)?.['config.conf'] ?? '';
 }

@@ -1,4 +1,5 @@
 // `kubeadm init`: makes a machine the first control plane of a new cluster. Models cmd/kubeadm/app/cmd/init.go and phases/init.
+import { machineRelease } from '../../../api/shared/releases/process-release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -14,12 +15,13 @@ import { surroundingsOf } from '../installed/surroundings.ts';
 import { type Phase, workflowCommand } from '../phases.ts';
 import { CERTIFICATE_PHASES, KUBECONFIG_PHASES, writeCertificate, writeKubeconfig } from '../pki-phases.ts';
 import { kubeconfigText } from '../pki/kubeconfig-text.ts';
-import { dnsAddress, dnsObjects, proxyObjects } from '../steps/addons.ts';
+import { dnsAddress, dnsObjects, proxyObjects, warnAboutMode } from '../steps/addons.ts';
 import { withDryRun } from '../steps/dry-run.ts';
 import * as files from '../steps/node-files.ts';
 import { controlPlaneFindings, machineFindings, MANIFESTS, pullImages, report } from '../steps/preflight.ts';
 import { uploadCertificates } from '../steps/shared-certificates.ts';
 import { joinCommand, newCertificateKey, newToken, storeToken } from '../steps/tokens.ts';
+import { skewFindings } from '../steps/versions.ts';
 import { type Call, fail, type Flags } from '../subcommand.ts';
 
 interface Init extends InitSettings, files.ControlPlaneMachine {
@@ -169,8 +171,11 @@ const clusterPhases: readonly Phase<Init>[] = [
         const { call, cluster, documents } = data;
         if ((name === 'CoreDNS' ? cluster.dns : cluster.proxy).disabled === true) return;
         const api = apiOf(data);
+        const release = call.release.withGates(machineRelease(call.sim.machine).switches);
         yield* api.put(
-          name === 'CoreDNS' ? dnsObjects(cluster) : proxyObjects(cluster, api.credentials.server, documents.get('KubeProxyConfiguration')),
+          name === 'CoreDNS'
+            ? dnsObjects(cluster, release)
+            : proxyObjects(cluster, release, api.credentials.server, documents.get('KubeProxyConfiguration')),
         );
         yield* call.say(`[addons] Applied essential addon: ${name}`);
       },
@@ -189,6 +194,7 @@ export const init = workflowCommand<Init>({
     const documents = yield* readDocuments(given);
     const settings = initSettings(given, documents);
     checkSimulated(settings.cluster.kubernetesVersion);
+    yield* warnAboutMode(given, documents.get('KubeProxyConfiguration'));
     const call = yield* withDryRun(given, 'init');
     if (isWhole) yield* call.say(`[init] Using Kubernetes version: ${settings.cluster.kubernetesVersion}`);
     const { bootstrapTokens, localAPIEndpoint: local, certificateKey = newCertificateKey(call) } = settings.init;
@@ -202,7 +208,11 @@ function* preflight({ call, cluster, local, init: { nodeRegistration } }: Init):
   yield* call.say('[preflight] Running pre-flight checks');
   yield* report(
     call,
-    [...controlPlaneFindings(call, cluster, local.bindPort), ...(yield* machineFindings(call, nodeRegistration))],
+    [
+      ...skewFindings(call, cluster),
+      ...controlPlaneFindings(call, cluster, local.bindPort),
+      ...(yield* machineFindings(call, nodeRegistration)),
+    ],
     nodeRegistration,
   );
   checkOneCluster(call);
@@ -216,7 +226,7 @@ function checkOneCluster(call: Call): void {
 
 function kubeletText({ call, cluster, documents }: Init): string {
   const facts = { socket: runtimeOf(call.sim.machine).socket, clusterDns: dnsAddress(cluster), domain: cluster.networking.dnsDomain };
-  const read = readYaml(kubeletConfiguration(facts));
+  const read = readYaml(kubeletConfiguration({ ...facts, featureGates: machineRelease(call.sim.machine).switches }));
   return yamlText(overlaid(read.ok ? read.value : {}, documents.get('KubeletConfiguration')));
 }
 
@@ -225,7 +235,7 @@ export function* uploadConfiguration({ call, cluster }: files.ControlPlaneMachin
   yield* api.put(configurationObjects(cluster));
 }
 
-function* uploadKubelet(call: Call, api: Api, text: string): Task<void> {
+export function* uploadKubelet(call: Call, api: Api, text: string): Task<void> {
   yield* call.say(
     '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
   );
@@ -233,12 +243,13 @@ function* uploadKubelet(call: Call, api: Api, text: string): Task<void> {
 }
 
 export function* allowJoining(call: Call, api: Api): Task<void> {
-  yield* api.put(joiningRights());
+  yield* api.put(joiningRights(call.release));
   const rights = [
     'Node Bootstrap tokens to get nodes',
     'Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials',
     'the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
     'certificate rotation for all node client certificates in the cluster',
+    ...(call.release.has('KubeadmKubeletClientRole') ? ['the API server kubelet client certificate to access the kubelet API'] : []),
   ];
   yield* call.say(...rights.map((right) => `[bootstrap-token] Configured RBAC rules to allow ${right}`));
 }

@@ -1,5 +1,6 @@
 // `kubeadm join`: makes a machine a worker, or a further control plane. Models cmd/kubeadm/app/cmd/join.go and phases/join.
 import { nodes } from '../../../api/core/node/kind.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { ADMIN_CONF, Api, DONE, KUBELET_CONF, must, notYet, openApi, waitFor } from '../api.ts';
 import { readDocuments } from '../configuration/documents.ts';
@@ -54,6 +55,8 @@ function controlPlanePhase(name: string, summary: string, run: (data: JoiningCon
   };
 }
 
+const hasOwnPhases = (kubeadm: Release): boolean => kubeadm.has('KubeadmEtcdJoinPhase');
+
 const phases: readonly Phase<Join>[] = [
   { name: 'preflight', summary: 'Checks the machine, the token and the cluster', run: preflight },
   controlPlanePhase(
@@ -84,7 +87,14 @@ const phases: readonly Phase<Join>[] = [
     }
   }),
   { name: 'kubelet-start', summary: 'Starts the kubelet, which asks for its certificate', run: startKubelet },
-  controlPlanePhase('control-plane-join/etcd', 'Adds a member to etcd', joinEtcd),
+  { ...controlPlanePhase('etcd-join', 'Adds a member to etcd', joinEtcd), isIn: hasOwnPhases },
+  { name: 'kubelet-wait-bootstrap', summary: 'Waits until the kubelet has its certificate', run: awaitKubelet, isIn: hasOwnPhases },
+  {
+    ...controlPlanePhase('control-plane-join/etcd', 'Adds a member to etcd, unless the phase etcd-join exists', function* (data) {
+      if (!hasOwnPhases(data.call.release)) yield* joinEtcd(data);
+    }),
+    isIn: (kubeadm) => !kubeadm.has('KubeadmWithoutOldEtcdPhase'),
+  },
   controlPlanePhase('control-plane-join/mark-control-plane', 'Gives the Node its labels and taint', ({ call, join }) =>
     files.markControlPlane(call, openApi(call, ADMIN_CONF), join.nodeRegistration),
   ),
@@ -165,7 +175,7 @@ Please ensure that:
 
 function* startKubelet(data: Join): Task<void> {
   const { call, join: settings } = data;
-  const { nodeRegistration: registration, controlPlane, timeouts } = settings;
+  const { nodeRegistration: registration, controlPlane } = settings;
   const { api } = yield* findCluster(data);
   const { server, authority, token } = api.credentials;
   const node = yield* api.get(nodes, undefined, registration.name);
@@ -179,6 +189,13 @@ function* startKubelet(data: Join): Task<void> {
   yield* files.writeKubeletConfiguration(call, configuration, registration.criSocket);
   yield* files.writeKubeletFlags(call, registration, controlPlane === undefined ? registration.taints : []);
   yield* files.startKubelet(call);
+  if (!hasOwnPhases(call.release)) yield* awaitKubelet(data);
+}
+
+function* awaitKubelet(data: Join): Task<void> {
+  const { call, join: settings } = data;
+  const { nodeRegistration: registration, timeouts } = settings;
+  const { api } = yield* findCluster(data);
   yield* files.waitForKubelet(call, settings);
   if (call.isOn('dry-run')) return;
   yield* call.say('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');

@@ -1,23 +1,21 @@
-// `kubeadm upgrade`: takes the control plane and the files of a node to another patch release. Models cmd/kubeadm/app/cmd/upgrade.
-import { daemonSets } from '../../../api/apps/daemon-set/kind.ts';
+// `kubeadm upgrade`: takes the control plane and the files of a node to another release. Models cmd/kubeadm/app/cmd/upgrade.
 import type { Task } from '../../../base/sim/sim.ts';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { unifiedDiff } from '../../../unix/tools/text/diff/unified.ts';
-import { NAMESPACE } from '../../addons/addon.ts';
-import { ADMIN_CONF, type Api, insist, KUBELET_CONF, must, openApi } from '../api.ts';
+import { ADMIN_CONF, type Api, KUBELET_CONF, openApi } from '../api.ts';
 import { defaultNode, endpointOfFlags, type LocalEndpoint, RUN_FLAGS } from '../configuration/node-configuration.ts';
 import { storedConfiguration } from '../configuration/read-configuration.ts';
-import { checkSimulated, releaseOf } from '../configuration/validate.ts';
+import { checkSimulated, versionOf } from '../configuration/validate.ts';
 import type { ClusterConfiguration } from '../installed/cluster-configuration.ts';
-import { imageOf } from '../installed/control-plane-pods.ts';
 import { type Phase, workflowCommand } from '../phases.ts';
 import { withDryRun } from '../steps/dry-run.ts';
 import * as files from '../steps/node-files.ts';
 import { MANIFESTS, pullImages } from '../steps/preflight.ts';
-import { upgradePods } from '../steps/upgrade-pods.ts';
-import { checkHealth, checkTarget, runningVersions } from '../steps/versions.ts';
+import { upgradeAddon } from '../steps/upgrade-addons.ts';
+import { stampOf, upgradePods } from '../steps/upgrade-pods.ts';
+import { checkHealth, checkTarget } from '../steps/versions.ts';
 import { type Call, fail, type Flags, type Subcommand } from '../subcommand.ts';
-import { allowJoining, uploadConfiguration } from './init.ts';
+import { allowJoining, uploadConfiguration, uploadKubelet } from './init.ts';
 import { confirm } from './reset.ts';
 import { planUpgrade } from './upgrade-plan.ts';
 
@@ -30,10 +28,11 @@ interface Upgrade extends files.ControlPlaneMachine {
 
 const API_MANIFEST = `${MANIFESTS}/kube-apiserver.yaml`;
 
+const ETCD_FLAG: Flags = { 'etcd-upgrade': { type: 'bool', default: 'true', help: 'Includes etcd.' } };
 const CHANGE_FLAGS: Flags = {
   ...RUN_FLAGS,
   'certificate-renewal': { type: 'bool', default: 'true', help: 'Renews the certificates of the components.' },
-  'etcd-upgrade': { type: 'bool', default: 'true', help: 'Includes etcd.' },
+  ...ETCD_FLAG,
   patches: { type: 'string' },
 };
 const VERSION_FLAGS: Flags = {
@@ -60,7 +59,8 @@ const kubeletConfig: Phase<Upgrade> = {
   name: 'kubelet-config',
   summary: "Writes the kubelet's configuration from the ConfigMap kubelet-config",
   *run({ call, api }) {
-    const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-config${call.sim.rng.below(1_000_000_000)}/config.yaml`;
+    const suffix = call.release.has('KubeadmMinorUpgrade') ? `-${stampOf(call)}` : call.sim.rng.below(1_000_000_000);
+    const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-config${suffix}/config.yaml`;
     const text = yield* files.storedKubeletConfiguration(api, 'failed to get component configs');
     if (!call.isOn('dry-run')) call.writeFile(backup, call.readFile(`${files.KUBELET_FOLDER}/config.yaml`) ?? '');
     yield* call.say(`[upgrade] Backing up kubelet config file to ${backup}`);
@@ -69,33 +69,35 @@ const kubeletConfig: Phase<Upgrade> = {
   },
 };
 
-/** Simplified: all patch releases have the same CoreDNS, so it stays as it is. */
-const addons = ['CoreDNS', 'kube-proxy'].map(
+const addons = (['CoreDNS', 'kube-proxy'] as const).map(
   (name): Phase<Upgrade> => ({
     name: `addon/${name.toLowerCase()}`,
     summary: `Upgrades ${name}, once all control-plane nodes have the new version`,
-    *run({ call, api, cluster, isControlPlane }) {
-      if (!isControlPlane)
-        return yield* call.say(`[upgrade/addon] Skipping the addon/${name.toLowerCase()} phase. Not a control plane node.`);
-      const behind = (yield* runningVersions(api)).filter(
-        ({ component, node, version }) =>
-          component === 'kube-apiserver' && node !== call.sim.machine.name && version !== cluster.kubernetesVersion,
-      );
-      if (behind.length > 0)
-        return yield* call.say(
-          `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.map(({ node }) => node).join(' ')}] have not been upgraded`,
-        );
-      if (name === 'kube-proxy') {
-        const containers = [{ name, image: imageOf(name, cluster) }];
-        const patched = yield* insist(call, () => api.patch(daemonSets, NAMESPACE, name, { spec: { template: { spec: { containers } } } }));
-        if (!patched.ok && patched.code === 404)
-          return yield* call.say('[upgrade/addon] Skipping the addon/kube-proxy phase. The cluster has no kube-proxy.');
-        must(patched, 'unable to update DaemonSet');
-      }
-      yield* call.say(`[addons] Applied essential addon: ${name}`);
-    },
+    run: (data) =>
+      data.isControlPlane
+        ? upgradeAddon(data, data.api, name)
+        : data.call.say(`[upgrade/addon] Skipping the addon/${name.toLowerCase()} phase. Not a control plane node.`),
   }),
 );
+
+const postUpgrade: Phase<Upgrade> = {
+  name: 'post-upgrade',
+  summary: 'Removes flags that the new kubelet no longer has',
+  *run({ call }) {
+    const stale = call.release.table.staleKubeletFlags;
+    if (stale === undefined) return;
+    if (call.isOn('dry-run'))
+      return yield* call.say(`[dryrun] Would remove unwanted kubelet flags [${stale.join(' ')}] from kubeadm-flags.env`);
+    const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-env${call.sim.rng.below(1_000_000_000)}/kubeadm-flags.env`;
+    yield* call.say(`[upgrade] Backing up kubelet env file to ${backup}`);
+    const path = files.FLAGS_FILE;
+    const text = call.readFile(path) ?? fail(`error backing up the kubelet env file: open ${path}: no such file or directory`);
+    call.writeFile(backup, text);
+    const flags = /^KUBELET_KUBEADM_ARGS=(.*)/m.exec(text)?.[1]?.match(/[^\s"]+/g) ?? [];
+    const kept = flags.filter((flag) => !stale.some((name) => flag.startsWith(`--${name}=`)));
+    if (kept.length < flags.length) yield* files.writeFlagsFile(call, kept);
+  },
+};
 
 const apply = workflowCommand<Upgrade>({
   name: 'apply',
@@ -111,16 +113,25 @@ const apply = workflowCommand<Upgrade>({
     { name: 'preflight', summary: 'Checks the cluster and the version, and pulls the images', run: checkUpgrade },
     controlPlane,
     { name: 'upload-config/kubeadm', summary: 'Writes the ConfigMap kubeadm-config', run: (data) => uploadConfiguration(data, data.api) },
+    {
+      name: 'upload-config/kubelet',
+      summary: 'Writes the ConfigMap kubelet-config',
+      isIn: (kubeadm) => kubeadm.has('KubeadmMinorUpgrade'),
+      *run({ call, api }) {
+        yield* uploadKubelet(call, api, yield* files.storedKubeletConfiguration(api, 'failed to get component configs'));
+      },
+    },
     kubeletConfig,
     { name: 'bootstrap-token', summary: 'Writes the rights for joining', run: ({ call, api }) => allowJoining(call, api) },
     ...addons,
+    postUpgrade,
   ],
   *prepare(call, { isWhole }) {
     const [target] = call.operands;
     if (target === undefined && isWhole) fail('missing one or more required arguments. Required arguments: [version]');
     if (call.operands.length > 1) fail('too many arguments. Required arguments: [version]');
     const data = yield* readCluster(call, adminApi(call), 'upgrade', '[upgrade] FATAL: ');
-    return { ...data, isControlPlane: true, cluster: withVersion(data.cluster, target) };
+    return { ...data, isControlPlane: true, cluster: withVersion(data, target) };
   },
   finish: ({ call, cluster }) =>
     call.isOn('dry-run')
@@ -150,6 +161,7 @@ const node = workflowCommand<Upgrade>({
     controlPlane,
     kubeletConfig,
     ...addons,
+    postUpgrade,
   ],
   prepare(call) {
     const isWorker = call.readFile(API_MANIFEST) === undefined && !call.isGiven('kubeconfig');
@@ -164,7 +176,7 @@ const node = workflowCommand<Upgrade>({
 
 export const upgrade: Subcommand = {
   name: 'upgrade',
-  summary: 'Upgrades the cluster to another patch release',
+  summary: 'Upgrades the cluster to another release',
   flags: { config: { type: 'string' }, kubeconfig: { type: 'string', default: ADMIN_CONF, help: 'The kubeconfig of an administrator.' } },
   subcommands: [
     apply,
@@ -180,7 +192,7 @@ export const upgrade: Subcommand = {
       name: 'plan',
       summary: 'Shows the versions that run, and the newest one',
       operands: '[version]',
-      flags: { ...VERSION_FLAGS, ...RUN_FLAGS, 'etcd-upgrade': { type: 'bool' }, output: { type: 'string', short: 'o' } },
+      flags: { ...VERSION_FLAGS, ...RUN_FLAGS, ...ETCD_FLAG, output: { type: 'string', short: 'o' } },
       run: (call) => planUpgrade(call, adminApi(call)),
     },
   ],
@@ -199,8 +211,8 @@ function* readCluster(given: Call, api: Api, prefix: string, failure: string): T
   return { call, api, cluster, local, current: cluster.kubernetesVersion, isControlPlane: manifest !== undefined };
 }
 
-function withVersion(cluster: ClusterConfiguration, version: string | undefined): ClusterConfiguration {
-  return version === undefined ? cluster : { ...cluster, kubernetesVersion: releaseOf(version) };
+function withVersion({ call, cluster }: Upgrade, version: string | undefined): ClusterConfiguration {
+  return version === undefined ? cluster : { ...cluster, kubernetesVersion: versionOf(version, call.release) };
 }
 
 function* checkUpgrade({ call, api, cluster, current }: Upgrade): Task<void> {
@@ -209,16 +221,16 @@ function* checkUpgrade({ call, api, cluster, current }: Upgrade): Task<void> {
   yield* call.say(
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${cluster.kubernetesVersion}"`,
     `[upgrade/versions] Cluster version: ${current}`,
-    `[upgrade/versions] kubeadm version: ${call.version}`,
+    `[upgrade/versions] kubeadm version: ${call.release.version}`,
   );
-  yield* checkTarget(call, cluster.kubernetesVersion, current);
+  yield* checkTarget(call, api, cluster.kubernetesVersion, current);
   if (!['yes', 'force', 'dry-run'].some((flag) => call.isOn(flag))) yield* confirm(call, 'upgrade');
   yield* pullImages(call, cluster, defaultNode(call, '').nodeRegistration, 'upgrade/preflight');
 }
 
 function* diff(call: Call): Task<void> {
   const data = yield* readCluster(call, adminApi(call), 'upgrade/diff', '');
-  const cluster = withVersion(data.cluster, call.operands[0]);
+  const cluster = withVersion(data, call.operands[0]);
   checkSimulated(cluster.kubernetesVersion);
   const linesOf = (text = ''): readonly string[] => text.match(/.*\n/g) ?? [];
   for (const name of files.COMPONENTS) {

@@ -3,6 +3,7 @@ import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { type MistypedField, readFields } from '../../client/settings/read-fields.ts';
+import { settingsIn } from '../../client/settings/table.ts';
 import { KUBEADM_API } from '../installed/cluster-configuration.ts';
 import { type Call, fail } from '../subcommand.ts';
 import { kubeadmTables } from './fields.ts';
@@ -13,7 +14,7 @@ export type Documents = ReadonlyMap<string, Fields>;
 const OTHER_KINDS = ['KubeletConfiguration', 'KubeProxyConfiguration', 'ResetConfiguration', 'UpgradeConfiguration'];
 /** The flags that may stand beside --config. */
 const BESIDE_CONFIG =
-  /^(?:config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|patches|print-.*|skip-.*|upload-certs|v|yes)$/;
+  /^(?:allow-deprecated-api|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|patches|print-.*|skip-.*|upload-certs|v|yes)$/;
 const GO_TYPES: Readonly<Record<string, string>> = { duration: 'string', list: 'a list', strings: '[]string', struct: 'a map of fields' };
 
 /** Without the flag there are none. `isStrict`: an unknown field is an error, and no warning. */
@@ -56,16 +57,21 @@ function* checked(
   const complain = (problem: string): Task<void> => (isStrict ? fail(problem) : call.logWarning('initconfiguration.go:332', problem));
   const table = kubeadmTables.find((each) => each.kind === kind);
   if (table === undefined && OTHER_KINDS.includes(kind)) return written;
-  if (/^kubeadm\.k8s\.io\/v1(?:alpha\d|beta[12])$/.test(apiVersion))
+  const isOld = apiVersion === 'kubeadm.k8s.io/v1beta3';
+  if (isOld ? call.release.has('KubeadmWithoutV1beta3') : /^kubeadm\.k8s\.io\/v1(?:alpha\d|beta[12])$/.test(apiVersion))
     fail(
-      `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run ` +
+      `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm ${isOld ? 'v1.36' : 'v1.22'} instead and run ` +
         "'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.",
     );
-  const isOld = apiVersion === 'kubeadm.k8s.io/v1beta3';
   if (table === undefined || (apiVersion !== KUBEADM_API && !isOld)) fail(`unknown configuration ${name}`);
-  if (isOld && !isStrict) yield* complain(`your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}").`);
+  const validateWarns = call.release.has('KubeadmValidateWarns') && call.isGiven('config') && !call.isOn('allow-deprecated-api');
+  if (isOld && (!isStrict || validateWarns))
+    yield* call.logWarning(
+      'initconfiguration.go:332',
+      `your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}").`,
+    );
   const document = isOld ? (migrated(written) as Fields) : written;
-  const { unknown, mistyped, notSimulated } = readFields(table, document);
+  const { unknown, mistyped, notSimulated } = readFields(settingsIn(table, call.release), document);
   if (mistyped[0] !== undefined) fail(`could not convert cfg to an internal cfg: ${typeProblem(kind, mistyped[0])}`);
   if (unknown.length > 0)
     yield* complain(

@@ -1,9 +1,11 @@
 // Makes the configuration of a run from the defaults, the file of `--config` and the flags, or reads it from the cluster.
 import { configMaps } from '../../../api/core/config-map/kind.ts';
+import { machineRelease } from '../../../api/shared/releases/process-release.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { NAMESPACE } from '../../addons/addon.ts';
 import { type Api, must } from '../api.ts';
-import { API_PORT, type ClusterConfiguration, DEFAULT_CONFIGURATION } from '../installed/cluster-configuration.ts';
+import { API_PORT, type ClusterConfiguration, DEFAULT_CONFIGURATION, withInstalledGates } from '../installed/cluster-configuration.ts';
 import { type Call, fail } from '../subcommand.ts';
 import { type Documents, overlaid, parseDocuments } from './documents.ts';
 import {
@@ -14,7 +16,7 @@ import {
   type JoinConfiguration,
   registrationOfFlags,
 } from './node-configuration.ts';
-import { checkInit, checkJoin, releaseOf } from './validate.ts';
+import { checkInit, checkJoin, checkSupported, versionOf } from './validate.ts';
 
 export interface InitSettings {
   readonly init: InitConfiguration;
@@ -26,21 +28,22 @@ export function initSettings(call: Call, documents: Documents): InitSettings {
     fail('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
   const flag = (name: string): string => call.flag(name);
   const sans = call.list('apiserver-cert-extra-sans');
-  const ofFlags = overlaid(DEFAULT_CONFIGURATION, {
+  // Simplified: on bare machines, the gates of the whole cluster are defaults of kubeadm.
+  const ofFlags = overlaid(withInstalledGates(machineRelease(call.sim.machine)), {
     apiServer: sans.length === 0 ? {} : { certSANs: sans },
     certificatesDir: flag('cert-dir'),
     controlPlaneEndpoint: flag('control-plane-endpoint'),
     imageRepository: flag('image-repository'),
-    kubernetesVersion: flag('kubernetes-version') || 'stable-1',
+    kubernetesVersion: flag('kubernetes-version'),
     networking: { dnsDomain: flag('service-dns-domain'), podSubnet: flag('pod-network-cidr'), serviceSubnet: flag('service-cidr') },
   });
-  const cluster = withDocument(ofFlags, documents);
+  const cluster = withDocument(ofFlags, documents, call.release);
   const token = overlaid(DEFAULT_TOKEN, { token: flag('token'), ttl: flag('token-ttl') });
   const base = { ...defaultNode(call, 'InitConfiguration'), bootstrapTokens: [token], localAPIEndpoint: endpointOfFlags(call) };
   const flagged = { ...registrationOfFlags(call), certificateKey: flag('certificate-key') };
   const given = overlaid<InitConfiguration>(overlaid(base, documents.get('InitConfiguration')), flagged);
   const init = { ...given, bootstrapTokens: given.bootstrapTokens.map((each) => overlaid(DEFAULT_TOKEN, each)) };
-  checkInit(init, cluster);
+  checkInit(init, cluster, call.release);
   return { init, cluster };
 }
 
@@ -83,13 +86,19 @@ export function* storedConfiguration(call: Call, api: Api, prefix: string, failu
   const text =
     data?.['ClusterConfiguration'] ??
     fail(`${failure}unexpected error when reading kubeadm-config ConfigMap: ClusterConfiguration key value pair missing`);
-  return withDocument(DEFAULT_CONFIGURATION, yield* parseDocuments(call, text, { isStrict: false }));
+  const cluster = withDocument(DEFAULT_CONFIGURATION, yield* parseDocuments(call, text, { isStrict: false }), call.release);
+  checkSupported(cluster.kubernetesVersion, call.release, failure);
+  return cluster;
 }
 
-function withDocument(base: ClusterConfiguration, documents: Documents): ClusterConfiguration {
+function withDocument(base: ClusterConfiguration, documents: Documents, kubeadm: Release): ClusterConfiguration {
   const { etcd, ...cluster } = overlaid(base, documents.get('ClusterConfiguration'));
   const external = etcd.external && { ...etcd.external, endpoints: etcd.external.endpoints ?? [] };
-  return { ...cluster, etcd: external === undefined ? etcd : { external }, kubernetesVersion: releaseOf(cluster.kubernetesVersion) };
+  return {
+    ...cluster,
+    etcd: external === undefined ? etcd : { external },
+    kubernetesVersion: versionOf(cluster.kubernetesVersion, kubeadm),
+  };
 }
 
 /** `HOST:PORT` at which clients reach the cluster, if that is not a single API server. */

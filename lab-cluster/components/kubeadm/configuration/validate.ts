@@ -2,8 +2,9 @@
 import { TOKEN, TOKEN_GROUP } from '../../../api/core/secret/bootstrap-token.ts';
 import { aggregate } from '../../../api/shared/errors/aggregate.ts';
 import { dns1123Subdomain } from '../../../api/shared/names/names.ts';
+import { type Release, releaseNamed, releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import { parseCidr, parseIp } from '../../../base/text/ip.ts';
-import { MINOR, NEWEST_RELEASE } from '../../node/packages/catalogue.ts';
+import { SIMULATED_MINORS } from '../../node/packages/catalogue.ts';
 import type { ClusterConfiguration } from '../installed/cluster-configuration.ts';
 import { fail } from '../subcommand.ts';
 import type { InitConfiguration, JoinConfiguration, LocalEndpoint, Registration, TokenOrder } from './node-configuration.ts';
@@ -18,10 +19,13 @@ function reject(problems: readonly string[]): void {
   if (problems.length > 0) fail(aggregate(problems));
 }
 
-/** `v1.34.9` for a version or a label such as `stable-1`. It may be of another minor release. */
-export function releaseOf(written: string): string {
-  const label = /^(?:stable|latest)(?:-1(\.\d+)?)?$/.exec(written);
-  if (label !== null) return label[1] === undefined || `1${label[1]}` === MINOR ? NEWEST_RELEASE : `v1${label[1]}.0`;
+/** `v1.34.9` for a version or a label such as `stable-1`. A label never leads beyond the minor of kubeadm itself. */
+export function versionOf(written: string, kubeadm: Release): string {
+  const label = /^(?:stable|latest)(?:-1(?:\.(\d+))?)?$/.exec(written);
+  if (label !== null) {
+    const minor = `1.${Math.min(Number(label[1] ?? Infinity), minorOf(kubeadm.version))}`;
+    return `v${minor}.${releaseNamed(minor)?.table.newestPatch ?? 0}`;
+  }
   if (/^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(written)) return written.replace(/^v?/, 'v');
   return fail(`version "${written}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
 }
@@ -30,18 +34,22 @@ export function minorOf(release: string): number {
   return Number(release.split('.')[1]);
 }
 
-export function checkSimulated(release: string): void {
-  if (!release.startsWith(`v${MINOR}.`))
-    fail(`kubelab does not simulate Kubernetes ${release}, only the patch releases of ${MINOR}, up to ${NEWEST_RELEASE}`);
+export function checkSimulated(version: string): void {
+  if (releaseOfVersion(version) === undefined) fail(`kubelab does not simulate Kubernetes ${version}, only ${SIMULATED_MINORS}`);
 }
 
-export function checkInit(init: InitConfiguration, cluster: ClusterConfiguration): void {
-  const { kubernetesVersion: version, controlPlaneEndpoint, networking } = cluster;
-  const oldest = minorOf(NEWEST_RELEASE) - 1;
+/** This is what stops an upgrade that skips a minor release. `failure` begins the error. */
+export function checkSupported(version: string, kubeadm: Release, failure = ''): void {
+  const oldest = minorOf(kubeadm.version) - 1;
   if (minorOf(version) < oldest)
     fail(
-      `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${version}`,
+      `${failure}this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${version}`,
     );
+}
+
+export function checkInit(init: InitConfiguration, cluster: ClusterConfiguration, kubeadm: Release): void {
+  const { kubernetesVersion, controlPlaneEndpoint, networking } = cluster;
+  checkSupported(kubernetesVersion, kubeadm);
   checkEndpoint(init.localAPIEndpoint);
   if (controlPlaneEndpoint !== undefined) checkHostPort(controlPlaneEndpoint);
   reject([

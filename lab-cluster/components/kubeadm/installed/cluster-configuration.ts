@@ -1,5 +1,6 @@
 // What kubeadm knows about a whole cluster and keeps in the ConfigMap kubeadm-config. Models kubeadm.k8s.io/v1beta4 ClusterConfiguration.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import { gatesFlag } from '../../../api/shared/releases/gate-texts.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 
 export interface ClusterConfiguration {
   readonly apiServer: ComponentSettings & { readonly certSANs?: readonly string[] };
@@ -55,14 +56,27 @@ export const DEFAULT_CONFIGURATION: ClusterConfiguration = {
   etcd: { local: { dataDir: '/var/lib/etcd' } },
   imageRepository: 'registry.k8s.io',
   kind: 'ClusterConfiguration',
-  kubernetesVersion: RELEASE,
+  kubernetesVersion: 'stable-1',
   networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
   proxy: {},
   scheduler: {},
 };
 
+export const PRESET_NETWORK = { dnsDomain: 'cluster.local', podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/16' };
+
+/** The defaults, with the gates that the user has chosen for the whole cluster. */
+export function withInstalledGates({ switches }: Release): ClusterConfiguration {
+  const value = gatesFlag(switches);
+  const settings = value === '' ? {} : { extraArgs: [{ name: 'feature-gates', value }] };
+  return { ...DEFAULT_CONFIGURATION, apiServer: settings, controllerManager: settings, scheduler: settings };
+}
+
 /** The configuration with which a preset is installed. `externalEtcd`: the addresses of members on machines of their own. */
-export function presetConfiguration(loadBalancer: string | undefined, externalEtcd: readonly string[]): ClusterConfiguration {
+export function presetConfiguration(
+  release: Release,
+  loadBalancer: string | undefined,
+  externalEtcd: readonly string[],
+): ClusterConfiguration {
   const external = {
     caFile: `${PKI}/etcd/ca.crt`,
     certFile: `${PKI}/apiserver-etcd-client.crt`,
@@ -70,9 +84,10 @@ export function presetConfiguration(loadBalancer: string | undefined, externalEt
     keyFile: `${PKI}/apiserver-etcd-client.key`,
   };
   return {
-    ...DEFAULT_CONFIGURATION,
+    ...withInstalledGates(release),
+    kubernetesVersion: release.version,
     ...(loadBalancer !== undefined && { controlPlaneEndpoint: `${loadBalancer}:${API_PORT}` }),
     ...(externalEtcd.length > 0 && { etcd: { external } }),
-    networking: { dnsDomain: 'cluster.local', podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/16' },
+    networking: PRESET_NETWORK,
   };
 }

@@ -1,5 +1,6 @@
 // The objects that kubeadm leaves in a cluster: its configuration, that of the kubelets, cluster-info, and the rights for joining.
 import { CLUSTER_INFO } from '../../../api/core/secret/bootstrap-token.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { base64OfLatin } from '../../../base/text/base64.ts';
 import { type Addon, NAMESPACE } from '../../addons/addon.ts';
@@ -36,7 +37,7 @@ export function kubeletObjects(kubelet: string): Objects {
 }
 
 /** A token lets a new kubelet ask for a certificate, and the request is approved. */
-export function joiningRights(): Objects {
+export function joiningRights(kubeadm: Release): Objects {
   const binding = (name: string, role: string, members: string): Objects[number] => ({
     apiVersion,
     kind: 'ClusterRoleBinding',
@@ -45,12 +46,16 @@ export function joiningRights(): Objects {
     subjects: [group(members)],
   });
   const rules = [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }];
+  const subjects = [{ apiGroup: RBAC, kind: 'User', name: 'kube-apiserver-kubelet-client' }];
   return [
     { apiVersion, kind: 'ClusterRole', metadata: { name: 'kubeadm:get-nodes' }, rules },
     binding('get-nodes', 'kubeadm:get-nodes', TOKEN_HOLDERS),
     binding('kubelet-bootstrap', 'system:node-bootstrapper', TOKEN_HOLDERS),
     binding('node-autoapprove-bootstrap', `${CERTIFICATES}:nodeclient`, TOKEN_HOLDERS),
     binding('node-autoapprove-certificate-rotation', `${CERTIFICATES}:selfnodeclient`, NODES),
+    ...(kubeadm.has('KubeadmKubeletClientRole')
+      ? [{ ...binding('apiserver-kubelet-client', 'system:kubelet-api-admin', ''), subjects }]
+      : []),
   ];
 }
 

@@ -1,5 +1,6 @@
 // The static pods of a control plane, as the manifests that kubeadm writes to its node.
 // Models cmd/kubeadm/app/phases/controlplane/manifests.go and etcd/local.go.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type ClusterConfiguration, type ComponentSettings, DEFAULT_CONFIGURATION, type ExtraVolume } from './cluster-configuration.ts';
 import { byName, manifestText, type StaticPod } from './manifest-text.ts';
 
@@ -11,28 +12,40 @@ export interface Endpoint {
   readonly port?: number;
 }
 
-export const ETCD_TAG = '3.6.5-0';
+/** The configuration, with the release of the kubeadm that reads it. */
+type Setup = ClusterConfiguration & { readonly kubeadm: Release };
+
 const LOCAL = '127.0.0.1';
 
-export const CONTROL_PLANE_IMAGES: readonly string[] = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) =>
-  imageOf(name, DEFAULT_CONFIGURATION),
-);
+export function controlPlaneImages(release: Release): readonly string[] {
+  const cluster = { ...DEFAULT_CONFIGURATION, kubernetesVersion: release.version };
+  return ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => imageOf(name, cluster, release));
+}
 
 /** `members`: the nodes with a member of etcd. An API server beside a member uses only that one. */
-export function controlPlaneComponents(cluster: ClusterConfiguration, node: Endpoint, members: readonly Endpoint[]): readonly StaticPod[] {
+export function controlPlaneComponents(
+  configuration: ClusterConfiguration,
+  node: Endpoint,
+  members: readonly Endpoint[],
+  kubeadm: Release,
+): readonly StaticPod[] {
+  const cluster = { ...configuration, kubeadm };
   const member = cluster.etcd.local === undefined ? [] : [etcd(cluster, node, members)];
   return [...member, apiServer(cluster, node), controllerManager(cluster), scheduler(cluster)];
 }
 
-export function imageOf(name: string, { imageRepository, kubernetesVersion }: ClusterConfiguration): string {
-  return `${imageRepository}/${name}:${name === 'etcd' ? ETCD_TAG : kubernetesVersion}`;
+/** etcd, CoreDNS and pause have the tags that are built into kubeadm. Simplified: it has no older etcd for an older cluster. */
+export function imageOf(name: string, { imageRepository, kubernetesVersion }: ClusterConfiguration, kubeadm: Release): string {
+  const tags: Readonly<Record<string, string>> = kubeadm.table.images;
+  const folder = name === 'coredns' && imageRepository === DEFAULT_CONFIGURATION.imageRepository ? 'coredns/' : '';
+  return `${imageRepository}/${folder}${name}:${tags[name] ?? kubernetesVersion}`;
 }
 
 export function manifestOf(component: StaticPod): string {
   return manifestText(component);
 }
 
-function etcd(cluster: ClusterConfiguration, { name: nodeName, address }: Endpoint, etcdMembers: readonly Endpoint[]): StaticPod {
+function etcd(cluster: Setup, { name: nodeName, address }: Endpoint, etcdMembers: readonly Endpoint[]): StaticPod {
   const {
     certificatesDir: pki,
     etcd: { local },
@@ -69,7 +82,7 @@ function etcd(cluster: ClusterConfiguration, { name: nodeName, address }: Endpoi
   };
 }
 
-function apiServer(cluster: ClusterConfiguration, { address, port = 6443 }: Endpoint): StaticPod {
+function apiServer(cluster: Setup, { address, port = 6443 }: Endpoint): StaticPod {
   const {
     certificatesDir: pki,
     networking: { dnsDomain, serviceSubnet },
@@ -113,7 +126,7 @@ function apiServer(cluster: ClusterConfiguration, { address, port = 6443 }: Endp
   };
 }
 
-function controllerManager(cluster: ClusterConfiguration): StaticPod {
+function controllerManager(cluster: Setup): StaticPod {
   const {
     certificatesDir: pki,
     networking: { podSubnet, serviceSubnet },
@@ -134,7 +147,11 @@ function controllerManager(cluster: ClusterConfiguration): StaticPod {
     'use-service-account-credentials': 'true',
   };
   const plugins = folder('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec');
-  const mounts = [...certificateMounts(pki), plugins, kubeconfigMount(kubeconfig)];
+  const mounts = [
+    ...certificateMounts(pki),
+    ...(cluster.kubeadm.has('KubeadmWithoutFlexVolumes') ? [] : [plugins]),
+    kubeconfigMount(kubeconfig),
+  ];
   return {
     ...common('kube-controller-manager', cluster, cluster.controllerManager, flags),
     cpu: '200m',
@@ -143,7 +160,7 @@ function controllerManager(cluster: ClusterConfiguration): StaticPod {
   };
 }
 
-function scheduler(cluster: ClusterConfiguration): StaticPod {
+function scheduler(cluster: Setup): StaticPod {
   const kubeconfig = '/etc/kubernetes/scheduler.conf';
   return {
     ...common('kube-scheduler', cluster, cluster.scheduler, clientFlags(kubeconfig)),
@@ -155,12 +172,14 @@ function scheduler(cluster: ClusterConfiguration): StaticPod {
 
 function common(
   name: string,
-  cluster: ClusterConfiguration,
+  cluster: Setup,
   extras: ComponentSettings | undefined,
   flags: Readonly<Record<string, string>>,
 ): Pick<StaticPod, 'name' | 'image' | 'flags'> {
   const own = Object.entries(flags).map(([flag, value]) => ({ name: flag, value }));
-  return { name, image: imageOf(name, cluster), flags: merged(own, extras?.extraArgs).toSorted(byName) };
+  const all = merged(own.toSorted(byName), extras?.extraArgs);
+  const { kubeadm } = cluster;
+  return { name, image: imageOf(name, cluster, kubeadm), flags: kubeadm.has('KubeadmUnsortedExtraArgs') ? all : all.toSorted(byName) };
 }
 
 /** An extra flag or volume replaces the usual one of its name. */

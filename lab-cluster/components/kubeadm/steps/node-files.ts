@@ -7,6 +7,7 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
 import { NAMESPACE } from '../../addons/addon.ts';
 import { containerTable } from '../../node/runtime/container-table.ts';
+import { pauseFlags } from '../../node/systemd/installed-units.ts';
 import { systemdOf } from '../../node/systemd/manager.ts';
 import { type Answer, Api, DONE, must, notYet, waitFor } from '../api.ts';
 import { overlaid } from '../configuration/documents.ts';
@@ -28,6 +29,7 @@ export interface ControlPlaneMachine {
 }
 
 export const KUBELET_FOLDER = '/var/lib/kubelet';
+export const FLAGS_FILE = `${KUBELET_FOLDER}/kubeadm-flags.env`;
 export const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 /** A program with a wrong flag or file has ended by then. */
 const SETTLED_US = 1_800_000;
@@ -58,7 +60,7 @@ export function manifestFor(
   const { local: member } = cluster.etcd;
   const extraArgs = [...(member?.extraArgs ?? []), { name: 'initial-cluster-state', value: 'existing' }];
   const settings = joins && member !== undefined ? { ...cluster, etcd: { local: { ...member, extraArgs } } } : cluster;
-  const pod = controlPlaneComponents(settings, node, members).find(({ name }) => name === component);
+  const pod = controlPlaneComponents(settings, node, members, call.release).find(({ name }) => name === component);
   return pod && manifestOf(pod);
 }
 
@@ -93,11 +95,15 @@ export function* writeKubeletConfiguration(call: Call, text: string, criSocket: 
 export function* writeKubeletFlags(call: Call, { kubeletExtraArgs = [] }: Registration, taints: Registration['taints'] = []): Task<void> {
   const flags = [
     ...kubeletExtraArgs.map(({ name, value }) => `--${name}=${value}`),
-    '--pod-infra-container-image=registry.k8s.io/pause:3.10.1',
+    ...pauseFlags(call.release),
     ...(taints.length === 0 ? [] : [`--register-with-taints=${taints.map(taintText).join(',')}`]),
   ];
-  call.writeFile(`${KUBELET_FOLDER}/kubeadm-flags.env`, `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n`, 0o644);
-  yield* call.say(`[kubelet-start] Writing kubelet environment file with flags to file "${KUBELET_FOLDER}/kubeadm-flags.env"`);
+  yield* writeFlagsFile(call, flags);
+}
+
+export function* writeFlagsFile(call: Call, flags: readonly string[]): Task<void> {
+  call.writeFile(FLAGS_FILE, `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n`, 0o644);
+  yield* call.say(`[kubelet-start] Writing kubelet environment file with flags to file "${FLAGS_FILE}"`);
 }
 
 export function* startKubelet(call: Call): Task<void> {

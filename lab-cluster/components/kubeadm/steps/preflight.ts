@@ -1,8 +1,7 @@
 // The checks before init and join change anything, and the pulling of images. Models cmd/kubeadm/app/preflight/checks.go.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
-import { coredns } from '../../addons/coredns.ts';
-import { imagesOf } from '../../addons/addon.ts';
 import { IP_FORWARD, linuxOf, readSetting } from '../../node/kernel/linux.ts';
 import { listenersOf } from '../../node/kernel/listeners.ts';
 import { createRuntimeClient, type RuntimeClient } from '../../node/kubelet/runtime-client.ts';
@@ -55,12 +54,16 @@ export function* machineFindings(call: Call, { name, criSocket }: Registration):
   if (name !== machine.name)
     fail(`kubelab does not simulate a Node whose name, ${name}, differs from that of its machine, ${machine.name}`);
   const runtime = yield* runtimeProblem(call, criSocket);
-  if (runtime !== undefined)
+  const findings: Finding[] = [];
+  const hasNewChecks = call.release.has('KubeadmRuntimeChecks');
+  if (runtime !== undefined && hasNewChecks)
+    for (const check of ['CRI', 'ContainerRuntimeVersion'])
+      findings.push({ check, text: `could not connect to the container runtime: ${runtime}` });
+  else if (runtime !== undefined)
     yield* call.logWarning(
       'checks.go:1046',
       `[preflight] WARNING: Couldn't create the interface used for talking to the container runtime: ${runtime}`,
     );
-  const findings: Finding[] = [];
   if (readSetting(machine, IP_FORWARD) !== '1')
     findings.push({ check: 'FileContent--proc-sys-net-ipv4-ip_forward', text: '/proc/sys/net/ipv4/ip_forward contents are not set to 1' });
   if (linuxOf(machine).swaps.size > 0) findings.push({ check: 'Swap', text: SWAP, isWarning: true });
@@ -71,7 +74,7 @@ export function* machineFindings(call: Call, { name, criSocket }: Registration):
     });
   if (systemdOf(machine)?.isEnabled('kubelet') !== true)
     findings.push({
-      check: 'Service-Kubelet',
+      check: hasNewChecks ? 'Service-kubelet' : 'Service-Kubelet',
       text: "kubelet service is not enabled, please run 'systemctl enable kubelet.service'",
       isWarning: true,
     });
@@ -125,17 +128,9 @@ export function* runtimeProblem(call: Call, socket: string): Task<string | undef
   );
 }
 
-export function clusterImages(cluster: ClusterConfiguration): readonly string[] {
-  const { imageRepository, etcd } = cluster;
-  const dns = imagesOf([coredns]).map((image) =>
-    imageRepository === 'registry.k8s.io' ? image : image.replace(/^.*\//, `${imageRepository}/`),
-  );
-  return [
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map((name) => imageOf(name, cluster)),
-    ...dns,
-    `${imageRepository}/pause:3.10.1`,
-    ...(etcd.local === undefined ? [] : [imageOf('etcd', cluster)]),
-  ];
+export function clusterImages(cluster: ClusterConfiguration, kubeadm: Release): readonly string[] {
+  const names = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy', 'coredns', 'pause'];
+  return [...names, ...(cluster.etcd.local === undefined ? [] : ['etcd'])].map((name) => imageOf(name, cluster, kubeadm));
 }
 
 /** Returns the error. */
@@ -156,7 +151,7 @@ export function* pullImages(call: Call, cluster: ClusterConfiguration, registrat
   const problem = yield* runtimeProblem(call, registration.criSocket);
   if (problem !== undefined) fail(`[preflight] Some fatal errors occurred:\n${problem}`);
   const findings: Finding[] = [];
-  for (const image of clusterImages(cluster)) {
+  for (const image of clusterImages(cluster, call.release)) {
     const text = yield* pullImage(call, image);
     if (text !== undefined) findings.push({ check: 'ImagePull', text });
   }

@@ -4,12 +4,14 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { secondText } from '../../../base/x509/certificate.ts';
 import { NAMESPACE } from '../../addons/addon.ts';
+import { isNewer } from '../../node/packages/catalogue.ts';
 import { type Api, notYet, waitFor } from '../api.ts';
 import { MANAGED } from '../commands/certs/managed-certificates.ts';
 import { renewOne } from '../commands/certs/renew.ts';
 import { millisOf } from '../configuration/node-configuration.ts';
+import { imageOf } from '../installed/control-plane-pods.ts';
 import { dateMsOf } from '../pki-phases.ts';
-import { fail } from '../subcommand.ts';
+import { type Call, fail } from '../subcommand.ts';
 import { COMPONENTS, componentState, type ControlPlaneMachine, manifestFor } from './node-files.ts';
 import { MANIFESTS } from './preflight.ts';
 
@@ -22,16 +24,29 @@ const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
   'kube-scheduler': ['scheduler.conf'],
 };
 
-/** Simplified: all patch releases have the same etcd, so its pod stays as it is. */
+/** For the names of backup folders. */
+export function stampOf(call: Call): string {
+  return secondText(dateMsOf(call)).slice(0, 19).replace(/[T:]/g, '-');
+}
+
+/** Simplified: etcd restarts only for a new version, and its data is not copied first. */
 export function* upgradePods(machine: ControlPlaneMachine, api: Api): Task<void> {
   const { call, cluster } = machine;
-  const stamp = secondText(dateMsOf(call)).slice(0, 19).replace(/[T:]/g, '-');
+  const stamp = stampOf(call);
   const replaced = new Map<string, string>();
   const hasMember = cluster.etcd.local !== undefined && call.isOn('etcd-upgrade');
   for (const name of [...(hasMember ? ['etcd'] : []), ...COMPONENTS]) {
     const path = `${MANIFESTS}/${name}.yaml`;
     const old = call.readFile(path) ?? fail(`failed to read manifest for "${path}": open ${path}: no such file or directory`);
-    const text = name === 'etcd' ? old : (manifestFor(machine, name) ?? old);
+    const wanted = call.release.table.images.etcd;
+    const present = (call.release.has('KubeadmMinorUpgrade') ? /image: \S+:([\w.-]+)/.exec(old)?.[1] : undefined) ?? wanted;
+    if (name === 'etcd' && isNewer(present, wanted)) {
+      yield* call.say(
+        `[upgrade/etcd] Non fatal issue encountered during upgrade: the desired etcd version "${wanted}" is older than the currently installed "${present}". Skipping etcd upgrade`,
+      );
+      continue;
+    }
+    const text = name === 'etcd' && present === wanted ? old : (manifestFor(machine, name) ?? old);
     yield* call.say(`${PREFIX} Preparing for "${name}" upgrade`);
     yield* renew(machine, CERTIFICATES[name] ?? []);
     if (text === old) {
@@ -70,10 +85,11 @@ function* awaitRestart({ call, cluster }: ControlPlaneMachine, api: Api, name: s
   const restarted = yield* waitFor<unknown>(call, LIMIT_MS, function* () {
     const state = yield* componentState(call, name, sinceUs);
     const pod = state.ok ? yield* api.get(pods, NAMESPACE, `${name}-${machine.name}`) : state;
-    const isOld = pod.ok && pod.value?.spec.containers[0]?.image?.endsWith(`:${cluster.kubernetesVersion}`) !== true;
+    const isOld = pod.ok && pod.value?.spec.containers[0]?.image !== imageOf(name, cluster, call.release);
     return isOld ? notYet(`the pod ${name}-${machine.name} still has its old image`) : pod;
   });
   if (!restarted.ok) return restarted.problem;
   yield* call.say(`${PREFIX} Component "${name}" upgraded successfully!`);
+  if (name === 'etcd') yield* call.say('[upgrade/etcd] Waiting for etcd to become available');
   return undefined;
 }

@@ -3,9 +3,11 @@ import { nodes } from '../../../api/core/node/kind.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { NAMESPACE } from '../../addons/addon.ts';
-import { patchOf } from '../../node/packages/catalogue.ts';
+import { isNewer } from '../../node/packages/catalogue.ts';
+import { programRelease } from '../../node/packages/installed-version.ts';
 import { type Api, must } from '../api.ts';
 import { checkSimulated, minorOf } from '../configuration/validate.ts';
+import type { ClusterConfiguration } from '../installed/cluster-configuration.ts';
 import { CONTROL_PLANE_ROLE } from '../installed/cluster-objects.ts';
 import { type Call, fail } from '../subcommand.ts';
 import { type Finding, report } from './preflight.ts';
@@ -15,6 +17,8 @@ export interface Running {
   readonly node: string;
   readonly version: string;
 }
+
+const MAX_KUBELET_SKEW = 3;
 
 /** The kubelets, and the static pods of all control-plane nodes. */
 export function* runningVersions(api: Api): Task<readonly Running[]> {
@@ -51,38 +55,68 @@ export function* checkHealth(call: Call, api: Api): Task<void> {
   yield* report(call, notReady.length === 0 ? [] : findings);
 }
 
-export function isHigher(one: string, other: string): boolean {
-  return (minorOf(one) - minorOf(other) || patchOf(one) - patchOf(other)) > 0;
+/** For `kubeadm init`. */
+export function skewFindings({ release, sim }: Call, { kubernetesVersion }: ClusterConfiguration): readonly Finding[] {
+  const [version, kubelet] = [kubernetesVersion.slice(1), programRelease(sim.machine, 'kubelet').version.slice(1)];
+  const findings: Finding[] = [];
+  if (minorOf(version) > minorOf(release.version))
+    findings.push({
+      check: 'KubernetesVersion',
+      text: `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version}. Kubeadm version: ${release.minor}.x`,
+      isWarning: true,
+    });
+  if (minorOf(kubelet) > minorOf(version))
+    findings.push({
+      check: 'KubeletVersion',
+      text: `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${kubelet}" Control plane version: "${version}"`,
+    });
+  return findings;
 }
 
-export function* checkTarget(call: Call, target: string, current: string): Task<void> {
-  const specified = `Specified version to upgrade to "${target}" is`;
-  const steps = minorOf(target) - minorOf(current);
-  const mandatory = [
-    ...(Math.abs(steps) > 1
-      ? [`${specified} too ${steps > 0 ? 'high; kubeadm can upgrade' : 'low; kubeadm can downgrade'} only 1 minor version at a time`]
-      : []),
-    ...(steps > 0
-      ? [
-          `${specified} at least one minor release higher than the kubeadm minor release (${minorOf(target)} > ${minorOf(call.version)}). Such an upgrade is not supported`,
-        ]
-      : []),
-  ];
+export function* checkTarget(call: Call, api: Api, target: string, current: string): Task<void> {
+  const running = minorOf(target) === minorOf(current) ? [] : yield* runningVersions(api);
+  const kubelets = running.flatMap(({ component, version }) => (component === 'kubelet' ? [version] : []));
+  const { mandatory, skippable } = skewProblems({ target, current, kubeadm: call.release.version, kubelets });
   const listed = (problems: readonly string[]): string => problems.map((problem) => `\t- ${problem}\n`).join('');
   const invalid = 'the version argument is invalid due to these';
-  if (mandatory.length > 0) {
-    yield* call.warn(`kubelab: only the patch releases of 1.${minorOf(current)} are simulated`);
+  if (mandatory.length > 0)
     fail(`${invalid} fatal errors:\n\n${listed(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`);
-  }
   checkSimulated(target);
-  if (!isHigher(target, call.version)) return;
-  const higher = listed([
-    `${specified} higher than the kubeadm version "${call.version}". Upgrade kubeadm first using the tool you used to install kubeadm`,
-  ]);
-  if (!call.isOn('force')) fail(`${invalid} errors:\n\n${higher}\nCan be bypassed if you pass the --force flag`);
+  if (skippable.length === 0) return;
+  if (!call.isOn('force')) fail(`${invalid} errors:\n\n${listed(skippable)}\nCan be bypassed if you pass the --force flag`);
   yield* call.say(
-    '[upgrade/preflight] Found 1 potential version compatibility errors but skipping since the --force flag is set:',
+    `[upgrade/preflight] Found ${skippable.length} potential version compatibility errors but skipping since the --force flag is set:`,
     '',
-    higher,
+    listed(skippable),
   );
+}
+
+type Versions = Readonly<Record<'target' | 'current' | 'kubeadm', string>> & { readonly kubelets: readonly string[] };
+
+/** The version skew policy. `--force` skips the second list. */
+export function skewProblems({
+  target,
+  current,
+  kubeadm,
+  kubelets,
+}: Versions): Readonly<Record<'mandatory' | 'skippable', readonly string[]>> {
+  const specified = `Specified version to upgrade to "${target}" is`;
+  const [steps, ahead] = [minorOf(target) - minorOf(current), minorOf(target) - minorOf(kubeadm)];
+  const old = [...new Set(kubelets)].filter((version) => minorOf(target) - minorOf(version) > MAX_KUBELET_SKEW);
+  const mandatory = [
+    ahead < -1 &&
+      `${specified} equal to or lower than the minimum supported version "${current}". Please specify a higher version to upgrade to`,
+    steps > 1 && `${specified} too high; kubeadm can upgrade only 1 minor version at a time`,
+    steps < -1 && `Specified version to downgrade to "${target}" is too low; kubeadm can downgrade only 1 minor version at a time`,
+    ahead > 0 &&
+      `${specified} at least one minor release higher than the kubeadm minor release (${minorOf(target)} > ${minorOf(kubeadm)}). Such an upgrade is not supported`,
+  ];
+  const skippable = [
+    ahead === 0 &&
+      isNewer(target, kubeadm) &&
+      `${specified} higher than the kubeadm version "${kubeadm}". Upgrade kubeadm first using the tool you used to install kubeadm`,
+    ahead < 0 && `Kubeadm version ${kubeadm} can only be used to upgrade to Kubernetes version 1.${minorOf(kubeadm)}`,
+    old.length > 0 && `There are kubelets in this cluster that are too old that have these versions [${old.join(' ')}]`,
+  ];
+  return { mandatory: mandatory.filter((each) => each !== false), skippable: skippable.filter((each) => each !== false) };
 }

@@ -1,4 +1,6 @@
 // `etcdctl` and `etcdutl` on a node, and in pods that use the node's network.
+import { machineRelease } from '../../../api/shared/releases/process-release.ts';
+import { etcdVersionOf } from '../../../api/shared/releases/release.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import { loadEtcdApi } from '../../etcd-api/load-etcd-api.ts';
 import { clusterPkiOf } from '../../kubeadm/pki/cluster-pki.ts';
@@ -20,6 +22,7 @@ export const etcdctl: NodeCommand =
     const { runEtcdctl, openCall } = loadEtcdApi();
     const ctx = client ?? { span: sim.startedBy.span, background: true };
     return runEtcdctl(process, {
+      version: etcdVersionOf(machineRelease(sim.machine)),
       open: (start, receive) => openCall(sim, ctx, start, receive),
       localMember: () => sim.machine.address,
       authority: () => clusterPkiOf(sim.machine).authority('etcd/ca').certificate,
@@ -31,4 +34,7 @@ export const etcdctl: NodeCommand =
     });
   };
 
-export const etcdutl: NodeCommand = () => (process) => loadEtcdApi().runEtcdutl(process);
+export const etcdutl: NodeCommand =
+  ({ sim }) =>
+  (process) =>
+    loadEtcdApi().runEtcdutl(process, etcdVersionOf(machineRelease(sim.machine)));

@@ -1,13 +1,15 @@
 // The program in the container of kube-proxy: reads its flags and files, writes its log, and starts the proxier.
 // Models cmd/kube-proxy/app/server.go.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import { installedRelease, runAs } from '../../../api/shared/releases/process-release.ts';
+import { releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import type { Transport } from '../../client/client.ts';
 import { findServer } from '../../client/credentials/handshake.ts';
+import { gateNotes } from '../../client/settings/feature-gates.ts';
 import { reportNotSimulated } from '../../client/settings/not-simulated.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import { logValue } from '../component-configuration.ts';
 import type { ComponentContainer } from '../runtime/component-types.ts';
-import { startKubeProxy } from './kube-proxy.ts';
+import { type KubeProxyOptions, startKubeProxy } from './kube-proxy.ts';
 import { planProxy, type ProxyPlan } from './start-plan.ts';
 
 const FOLDER = '/var/lib/kube-proxy';
@@ -24,7 +26,9 @@ export function runKubeProxy(
   const { argv, readFile, print, ended } = container;
   const [, month, day, time] = /^\d+-(\d+)-(\d+)T([\d:.]+)/.exec(sim.clock.calendar.microTimestamp(sim.clock.nowUs)) ?? [];
   const log = (level: 'I' | 'E', place: string, text: string): void => print(`${level}${month}${day} ${time}       1 ${place}] ${text}`);
-  const plan = usualPlan(sim, container, installed) ?? planProxy(argv, readFile);
+  const release = releaseOfVersion(container.imageTag) ?? installedRelease(sim).withDefaultGates;
+  runAs(sim, release);
+  const plan = usualPlan(sim, container, installed) ?? planProxy(argv, readFile, release);
   if (typeof plan === 'string') {
     log('E', 'run.go:72', `"command failed" err=${logValue(plan)}`);
     return ended(sim.startedBy, 1);
@@ -34,6 +38,7 @@ export function runKubeProxy(
     return ended(sim.startedBy, plan.exitCode);
   }
   const { settings, warning, ignored, server } = plan;
+  runAs(sim, plan.release);
   if (warning !== undefined) log('I', 'options.go:498', `"Using lenient decoding as strict decoding failed" err=${logValue(warning)}`);
   reportNotSimulated(sim, plan.notSimulated, print);
   if (ignored.length > 0) print(`kubelab: with --config, kube-proxy ignores ${ignored.join(', ')}, as a real one does`);
@@ -44,27 +49,53 @@ export function runKubeProxy(
   }
   log('I', 'server.go:219', `"Successfully retrieved NodeIPs" NodeIPs=["${sim.machine.address}"]`);
   log('I', 'server_linux.go:132', `"Using ${settings.mode} Proxier"`);
-  log('I', 'server.go:527', `"Version info" version="${RELEASE}"`);
+  const advice = adviceFor(plan);
+  if (advice !== undefined) log('E', 'server_linux.go:193', `"${advice.note}"`);
+  log('I', 'server.go:527', `"Version info" version="${release.version}"`);
   log('I', 'config.go:200', '"Starting service config controller"');
   log('I', 'config.go:106', '"Starting endpoint slice config controller"');
-  startKubeProxy(sim, { nodeName: plan.hostname || sim.machine.name, transport, settings, clusterCidr: plan.clusterCidr || EVERYWHERE });
+  startKubeProxy(sim, {
+    nodeName: plan.hostname || sim.machine.name,
+    transport,
+    settings,
+    advice,
+    clusterCidr: plan.clusterCidr || EVERYWHERE,
+  });
+}
+
+function adviceFor({ release, settings, namesMode }: ProxyPlan): KubeProxyOptions['advice'] {
+  if (!namesMode && release.has('ExplicitProxyMode'))
+    return {
+      reason: 'KubeProxyDefaultMode',
+      note: "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you must explicitly specify 'mode: iptables' in the kube-proxy config file, or '--proxy-mode iptables' on the kube-proxy command line.",
+    };
+  if (settings.mode !== 'ipvs' || !release.has('IpvsDeprecated')) return undefined;
+  return {
+    reason: 'IPVSDeprecation',
+    note: release.has('IpvsRemovalPlanned')
+      ? "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead."
+      : "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.",
+  };
 }
 
 /** With the installed flags and files kube-proxy parses nothing, so that a cluster starts fast. */
 function usualPlan(
-  { machine }: Sim,
-  { argv, readFile }: ComponentContainer,
+  sim: Sim,
+  { argv, readFile, imageTag }: ComponentContainer,
   installed: Readonly<Record<string, string>>,
 ): ProxyPlan | undefined {
   const [configuration = '', kubeconfig = ''] = ['config.conf', 'kubeconfig.conf'].map((name) => readFile(`${FOLDER}/${name}`));
   const serverLine = /(?<=server: )\S+/;
+  const release = installedRelease(sim);
   const isUsual =
-    argv.slice(1).join(' ') === `--config=${FOLDER}/config.conf --hostname-override=${machine.name}` &&
+    imageTag === release.version &&
+    argv.slice(1).join(' ') === `--config=${FOLDER}/config.conf --hostname-override=${sim.machine.name}` &&
     configuration === installed['config.conf'] &&
     kubeconfig.replace(serverLine, '') === installed['kubeconfig.conf']?.replace(serverLine, '');
   if (!isUsual) return undefined;
   const [clusterCidr = '', server = ''] = [/(?<=clusterCIDR: )\S+/.exec(configuration)?.[0], serverLine.exec(kubeconfig)?.[0]];
-  return { type: 'start', settings: { mode: 'iptables' }, hostname: '', clusterCidr, server, notSimulated: [], ignored: [] };
+  const ofRelease = { release, namesMode: release.has('ExplicitProxyMode'), notSimulated: gateNotes(release) };
+  return { type: 'start', ...ofRelease, settings: { mode: 'iptables' }, hostname: '', clusterCidr, server, ignored: [] };
 }
 
 /** Simplified: it checks the server's address once, and not its certificate. kube-proxy always sends its requests as its usual user. */

@@ -31,6 +31,8 @@ export interface KubeProxyOptions {
   readonly settings?: ProxySettings;
   /** Range of all pods' addresses (--cluster-cidr). */
   readonly clusterCidr?: string;
+  /** A warning about the mode, for an event of the Node. */
+  readonly advice?: { readonly reason: string; readonly note: string } | undefined;
 }
 
 const DEFAULT_CLUSTER_CIDR = '10.244.0.0/16';
@@ -49,7 +51,9 @@ export function startKubeProxy(sim: Sim, options: KubeProxyOptions): void {
   factory.startAll();
   const node = { kind: 'Node', metadata: { name: options.nodeName, uid: options.nodeName } };
   const recorder = createSeriesRecorder(sim, client, 'kube-proxy');
-  recorder.event({ ...sim.startedBy, background: true }, node, { type: 'Normal', reason: 'Starting', action: 'StartKubeProxy', note: '' });
+  const start = { ...sim.startedBy, background: true };
+  if (options.advice !== undefined) recorder.event(start, node, { type: 'Warning', action: 'StartKubeProxy', ...options.advice });
+  recorder.event(start, node, { type: 'Normal', reason: 'Starting', action: 'StartKubeProxy', note: '' });
   sim.spawn(firstSync(factory.waitForSync(), proxier));
 }
 

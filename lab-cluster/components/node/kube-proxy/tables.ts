@@ -1,14 +1,14 @@
-// All flags of kube-proxy of Kubernetes 1.34, and all fields of its KubeProxyConfiguration.
+// All flags of kube-proxy, and all fields of its KubeProxyConfiguration.
 import { defineSettings } from '../../client/settings/table.ts';
 import type { ConfigurationFormat } from '../component-configuration.ts';
 
 export const kubeProxyFlags = defineSettings({
   program: 'kube-proxy',
   shorthands: { v: 'v' },
-  takesEffect: 'cluster-cidr config hostname-override ipvs-scheduler kubeconfig proxy-mode',
+  takesEffect: 'cluster-cidr config feature-gates:map hostname-override ipvs-scheduler kubeconfig proxy-mode',
   notSimulated: `bind-address bind-address-hard-fail:bool boot-id-file cleanup:bool config-sync-period:duration conntrack-max-per-core:int32
     conntrack-min:int32 conntrack-tcp-be-liberal:bool conntrack-tcp-timeout-close-wait:duration conntrack-tcp-timeout-established:duration
-    conntrack-udp-timeout:duration conntrack-udp-timeout-stream:duration detect-local-mode feature-gates:map healthz-bind-address
+    conntrack-udp-timeout:duration conntrack-udp-timeout-stream:duration detect-local-mode healthz-bind-address
     init-only:bool iptables-localhost-nodeports:bool iptables-masquerade-bit:int32 iptables-min-sync-period:duration
     iptables-sync-period:duration ipvs-exclude-cidrs:strings ipvs-min-sync-period:duration ipvs-strict-arp:bool ipvs-sync-period:duration
     ipvs-tcp-timeout:duration ipvs-tcpfin-timeout:duration ipvs-udp-timeout:duration kube-api-burst:int32 kube-api-content-type
@@ -22,12 +22,12 @@ export const kubeProxyFlags = defineSettings({
 export const kubeProxyFields = defineSettings({
   program: 'kube-proxy',
   kind: 'KubeProxyConfiguration',
-  takesEffect: 'clientConnection.kubeconfig clusterCIDR hostnameOverride ipvs.scheduler mode',
+  takesEffect: 'clientConnection.kubeconfig clusterCIDR featureGates:map hostnameOverride ipvs.scheduler mode',
   notSimulated: `bindAddress:string=0.0.0.0 bindAddressHardFail:bool=false clientConnection.acceptContentTypes clientConnection.burst:int32=0
     clientConnection.contentType clientConnection.qps:float=0 configSyncPeriod:duration=0s conntrack.maxPerCore:int32 conntrack.min:int32
     conntrack.tcpBeLiberal:bool=false conntrack.tcpCloseWaitTimeout:duration conntrack.tcpEstablishedTimeout:duration
     conntrack.udpStreamTimeout:duration=0s conntrack.udpTimeout:duration=0s detectLocal.bridgeInterface detectLocal.interfaceNamePrefix
-    detectLocalMode enableProfiling:bool=false featureGates:map healthzBindAddress iptables.localhostNodePorts:bool
+    detectLocalMode enableProfiling:bool=false healthzBindAddress iptables.localhostNodePorts:bool
     iptables.masqueradeAll:bool=false iptables.masqueradeBit:int32 iptables.minSyncPeriod:duration=1s iptables.syncPeriod:duration=30s
     ipvs.excludeCIDRs:strings ipvs.minSyncPeriod:duration=0s ipvs.strictARP:bool=false ipvs.syncPeriod:duration=0s
     ipvs.tcpFinTimeout:duration=0s ipvs.tcpTimeout:duration=0s ipvs.udpTimeout:duration=0s logging.flushFrequency:any=0 logging.format

@@ -1,37 +1,46 @@
 // The Debian packages that apt offers on a node besides the usual tools: those of Kubernetes, and what is installed with them.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import type { MinorTable } from '../../../api/shared/releases/minor.ts';
+import { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from '../../../api/shared/releases/release.ts';
 
 export interface Package {
   readonly name: string;
   readonly description: string;
   /** Newest first. */
   readonly versions: readonly string[];
-  /** Without it, Debian's own repository has the package. */
-  readonly isOfKubernetes?: true;
+  /** Those in the repository of a minor. Without it, Debian's own repository has the package. */
+  readonly versionsIn?: (table: MinorTable) => readonly string[];
   readonly depends?: string;
   /** Which of a machine's installed files belong to it. */
   readonly paths: RegExp;
 }
 
-/** `1.34` */
-export const MINOR = RELEASE.slice(1, RELEASE.lastIndexOf('.'));
-/** Simplified: all patch releases behave like `RELEASE`. Some are newer, so that there is something to upgrade to. */
-export const NEWEST_RELEASE = `v${MINOR}.11`;
+/** For messages: `1.34 to 1.37`. */
+export const SIMULATED_MINORS = `${BASE_RELEASE.minor} to ${NEWEST_RELEASE.minor}`;
+
 /** `v1.34.11`, `v1.34.10` and so on. */
-export const RELEASES: readonly string[] = Array.from(
-  { length: patchOf(NEWEST_RELEASE) + 1 },
-  (_, index) => `v${MINOR}.${patchOf(NEWEST_RELEASE) - index}`,
-);
+export function patchReleases({ minor, newestPatch }: MinorTable): readonly string[] {
+  return Array.from({ length: newestPatch + 1 }, (_, index) => `v${minor}.${newestPatch - index}`);
+}
 
 export function patchOf(release: string): number {
   return Number(release.split(/[.-]/)[2]);
+}
+
+/** Compares the first three numbers of two versions, of packages or of images. */
+export function isNewer(one: string, other: string): boolean {
+  const rank = (version: string): number => (version.match(/\d+/g) ?? []).slice(0, 3).reduce((sum, part) => sum * 1000 + Number(part), 0);
+  return rank(one) > rank(other);
 }
 
 export function packageVersionOf(release: string): string {
   return `${release.slice(1)}-1.1`;
 }
 
-const ofRelease = { versions: RELEASES.map(packageVersionOf), isOfKubernetes: true } as const;
+function inRepositories(versionsIn: NonNullable<Package['versionsIn']>): Pick<Package, 'versions' | 'versionsIn'> {
+  return { versionsIn, versions: [...new Set(RELEASES.toReversed().flatMap(({ table }) => versionsIn(table)))] };
+}
+
+const ofRelease = inRepositories((table) => patchReleases(table).map(packageVersionOf));
 
 export const PACKAGES: readonly Package[] = [
   {
@@ -49,8 +58,7 @@ export const PACKAGES: readonly Package[] = [
   {
     name: 'cri-tools',
     description: 'crictl, a client for container runtimes',
-    versions: [`${MINOR}.0-1.1`],
-    isOfKubernetes: true,
+    ...inRepositories(({ minor }) => [`${minor}.0-1.1`]),
     paths: /^\/usr\/bin\/crictl$/,
   },
   {
@@ -77,14 +85,13 @@ export const PACKAGES: readonly Package[] = [
   {
     name: 'kubernetes-cni',
     description: 'The basic plugins for the network of pods',
-    versions: ['1.7.1-1.1'],
-    isOfKubernetes: true,
+    ...inRepositories(({ cniPlugins }) => [`${cniPlugins}-1.1`]),
     paths: /^\/opt\/cni\/bin\/./,
   },
 ];
 
 /** The packages whose version is that of Kubernetes. Each has a program of its name. */
-export const RELEASE_PROGRAMS = ['kubeadm', 'kubectl', 'kubelet'] as const;
+export const RELEASE_PROGRAMS: readonly string[] = ['kubeadm', 'kubectl', 'kubelet'];
 
 export function packageNamed(name: string): Package | undefined {
   return PACKAGES.find((each) => each.name === name);

@@ -1,9 +1,9 @@
 // What apt and dpkg have left on a new machine: their programs, the repository with its key, and the list of packages.
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { programFile } from '../../../unix/system/executable.ts';
 import type { InstalledFiles } from '../installed-files.ts';
-import { MINOR, PACKAGES, packageVersionOf, patchOf, RELEASES } from './catalogue.ts';
+import { PACKAGES, packageVersionOf, patchOf, patchReleases, RELEASE_PROGRAMS } from './catalogue.ts';
 import { REPOSITORY_KEY } from '../../client/repository-key.ts';
 
 export interface PackageState {
@@ -13,9 +13,9 @@ export interface PackageState {
 }
 
 export const STATUS_FILE = '/var/lib/dpkg/status';
-export const REPOSITORY = `https://pkgs.k8s.io/core:/stable:/v${MINOR}/deb`;
+export const repositoryOf = ({ minor }: Release): string => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb`;
 /** What `apt-get update` last found in the repository: one release in each line. */
-export const INDEX_FILE = `/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v${MINOR}_deb_Packages`;
+export const indexFileOf = ({ minor }: Release): string => `/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v${minor}_deb_Packages`;
 const KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
 
 const LSB_RELEASE = `#!/bin/sh
@@ -40,22 +40,24 @@ export function nodeProgramOf(tool: (typeof PACKAGE_TOOLS)[number]): string {
 }
 
 /** `runtime`: the name of the runtime's process, which may be that of a package. `isHeld`: as the guide to kubeadm advises. */
-export function packageFiles(runtime: string, { isHeld }: { readonly isHeld: boolean }): InstalledFiles {
+export function packageFiles(runtime: string, release: Release, { isHeld }: { readonly isHeld: boolean }): InstalledFiles {
   const program = (name: string): InstalledFiles[string] => ({ content: programFile(name, 'gnu'), mode: 0o755 });
   const status = (): Bytes =>
     statusText(
-      PACKAGES.filter(({ name, isOfKubernetes }) => isOfKubernetes === true || name === runtime).map(({ name, versions }) => {
-        const isOfRelease = versions.length > 1;
-        return { name, version: isOfRelease ? packageVersionOf(RELEASE) : (versions[0] ?? ''), isHeld: isHeld && isOfRelease };
+      PACKAGES.filter(({ name, versionsIn }) => versionsIn !== undefined || name === runtime).map(({ name, versions, versionsIn }) => {
+        if (RELEASE_PROGRAMS.includes(name)) return { name, version: packageVersionOf(release.version), isHeld };
+        return { name, version: (versionsIn?.(release.table) ?? versions)[0] ?? '', isHeld: false };
       }),
     );
   return {
     ...Object.fromEntries(PACKAGE_TOOLS.map((name) => [`/usr/bin/${name}`, program(nodeProgramOf(name))])),
-    '/etc/apt/sources.list.d/kubernetes.list': { content: `deb [signed-by=${KEYRING}] ${REPOSITORY}/ /\n` },
+    '/etc/apt/sources.list.d/kubernetes.list': { content: `deb [signed-by=${KEYRING}] ${repositoryOf(release)}/ /\n` },
     '/usr/bin/lsb_release': { content: LSB_RELEASE, mode: 0o755 },
     '/usr/share/keyrings': { isFolder: true },
     [KEYRING]: { content: REPOSITORY_KEY },
-    [INDEX_FILE]: { content: () => indexText(RELEASES.filter((release) => patchOf(release) <= patchOf(RELEASE))) },
+    [indexFileOf(release)]: {
+      content: () => indexText(patchReleases(release.table).filter((each) => patchOf(each) <= patchOf(release.version))),
+    },
     [STATUS_FILE]: { content: status },
   };
 }

@@ -1,4 +1,5 @@
 // The unit files that packages bring: of the kubelet, the container runtime and the operating system.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { programFile } from '../../../unix/system/executable.ts';
 import type { InstalledFiles } from '../installed-files.ts';
 import type { RuntimeProduct } from '../runtime/products/product.ts';
@@ -81,8 +82,11 @@ export const systemUnits: InstalledFiles = Object.fromEntries([
 ]);
 
 /** As `kubeadm init` and `kubeadm join` write it. */
-export function kubeadmFlags({ name, socket }: RuntimeProduct): InstalledFiles {
-  const endpoint = name === 'containerd' ? '' : `--container-runtime-endpoint=unix://${socket} `;
-  const content = `KUBELET_KUBEADM_ARGS="${endpoint}--pod-infra-container-image=registry.k8s.io/pause:3.10.1"\n`;
-  return { '/var/lib/kubelet/kubeadm-flags.env': { content } };
+export function kubeadmFlags({ name, socket }: RuntimeProduct, release: Release): InstalledFiles {
+  const flags = [...(name === 'containerd' ? [] : [`--container-runtime-endpoint=unix://${socket}`]), ...pauseFlags(release)];
+  return { '/var/lib/kubelet/kubeadm-flags.env': { content: `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n` } };
+}
+
+export function pauseFlags(release: Release): readonly string[] {
+  return release.has('NoPauseImageFlag') ? [] : [`--pod-infra-container-image=registry.k8s.io/pause:${release.table.images.pause}`];
 }

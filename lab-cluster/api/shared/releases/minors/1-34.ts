@@ -6,6 +6,7 @@ export const minor34 = defineMinor({
   patch: 9,
   newestPatch: 11,
   isCompared: true,
+  cniPlugins: '1.7.1',
   images: { etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
   gates: {
     'alpha off': `AllowUnsafeMalformedObjectDeletion APIServingWithRoutine CBORServingAndStorage ClearingNominatedNodeNameAfterBinding

@@ -13,6 +13,16 @@ export const minor35 = defineMinor({
     RestartAllContainersOnContainerExits:ContainerRestartRules,NodeDeclaredFeatures UserNamespacesHostNetworkSupport:UserNamespacesSupport
     WindowsGracefulNodeShutdown:GracefulNodeShutdown DeclarativeValidationTakeover:DeclarativeValidation
     StorageVersionAPI:APIServerIdentity UnknownVersionInteroperabilityProxy:APIServerIdentity`,
+  settings: {
+    'kube-apiserver': 'min-compatibility-version:strings',
+    'kube-controller-manager': `concurrent-device-taint-eviction-syncs:int32 controller-shutdown-timeout:duration
+      min-compatibility-version:strings`,
+    'kube-scheduler': 'min-compatibility-version:strings',
+    kubelet: '-pod-infra-container-image',
+    ClusterConfiguration: 'etcd.external.httpEndpoints:strings',
+  },
+  staleKubeletFlags: ['pod-infra-container-image'],
+  cniPlugins: '1.8.0',
   images: { etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
   gates: {
     'alpha off': `CloudControllerManagerWatchBasedRoutesReconciliation ConstrainedImpersonation DRADeviceTaintRules GangScheduling
@@ -73,6 +83,13 @@ export const minor35 = defineMinor({
     'UppercaseDriverWarning',
     'DeviceAlternativesScored', // Nodes with earlier entries of firstAvailable win.
     // kubeadm and flags
+    'KubeadmMinorUpgrade', // There is an older minor to come from. Without it, an upgrade keeps the shorter steps that saved sessions replay.
+    'NoPauseImageFlag',
+    'KubeadmUnsortedExtraArgs',
+    'KubeadmRuntimeChecks', // A runtime that does not answer is an error of the preflight checks.
+    'KubeadmEtcdJoinPhase',
+    'KubeadmKubeletClientRole',
+    'IpvsDeprecated',
     // kubectl
     'KyamlByDefault',
     'KubercCommand', // at first as `kubectl alpha kuberc`

@@ -14,6 +14,14 @@ export const minor36 = defineMinor({
     StaleControllerConsistencyStatefulSet:AtomicFIFO TopologyAwareWorkloadScheduling:GenericWorkload
     UserNamespacesHostNetworkSupport:UserNamespacesSupport,NodeDeclaredFeatures WorkloadAwarePreemption:GangScheduling
     WorkloadWithJob:GenericWorkload DeclarativeValidationBeta:DeclarativeValidation`,
+  settings: {
+    'kube-apiserver': 'tls-curve-preferences:strings',
+    'kube-controller-manager': 'concurrent-resourceclaim-syncs:int32 tls-curve-preferences:strings',
+    'kube-scheduler': 'tls-curve-preferences:strings',
+    controllers: 'podgroup-protection resourcepoolstatusrequest',
+    KubeletConfiguration: 'memoryReservationPolicy=None tlsCurvePreferences:any',
+  },
+  cniPlugins: '1.9.1',
   images: { etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
   gates: {
     'alpha off': `ControllerManagerReleaseLeaderElectionLockOnExit CRIListStreaming DRAListTypeAttributes DRANodeAllocatableResources
@@ -74,6 +82,11 @@ export const minor36 = defineMinor({
     'DeviceKeyErrorsAtMap', // The path of such an error ends before the key.
     'DeviceTimeoutIsError',
     // kubeadm and flags
+    'KubeadmWithoutFlexVolumes',
+    'KubeadmWithoutOldEtcdPhase',
+    'KubeadmValidateWarns', // About a deprecated API, unless it has --allow-deprecated-api.
+    'KubeletChecksImageAge',
+    'MemoryReservationPolicy',
     // kubectl
     'KubercLeavesAlpha', // it also sets the policy for credential plugins
     'Kustomize58',

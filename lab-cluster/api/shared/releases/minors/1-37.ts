@@ -6,6 +6,15 @@ export const minor37 = defineMinor({
   patch: 1,
   newestPatch: 3,
   isCompared: false,
+  settings: {
+    'kube-controller-manager': 'concurrent-disruption-syncs:int32=1 -concurrent-service-syncs',
+    kubelet: `-application-metrics-count-limit -boot-id-file -container-hints -containerd -containerd-namespace -enable-load-reader
+      -event-storage-age-limit -event-storage-event-limit -global-housekeeping-interval -log-cadvisor-usage -machine-id-file
+      -storage-driver-buffer-duration -storage-driver-db -storage-driver-host -storage-driver-password -storage-driver-secure
+      -storage-driver-table -storage-driver-user`,
+    KubeletConfiguration: 'defaultPodSysctls:map',
+  },
+  cniPlugins: '1.9.1',
   images: { etcd: '3.7.0-0', coredns: 'v1.14.6', pause: '3.10.2' },
   gates: {
     'alpha off': `APIServerWebhookAuthenticationToken AtomicWriteVolumeUserFields CompositePodGroup
@@ -71,6 +80,9 @@ export const minor37 = defineMinor({
     'SlicesSelectableByPool',
     'ClassConfigForAllRequests', // Such a configuration names no requests in the allocation.
     // kubeadm and flags
+    'KubeadmWithoutV1beta3',
+    'ExplicitProxyMode', // kubeadm writes the mode, and kube-proxy warns without one.
+    'IpvsRemovalPlanned',
     // kubectl
     'KyamlAlways',
     'DescribeProbeThresholds',

@@ -3,6 +3,7 @@ import type { Task } from '../../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import { ToolFailure } from '../../../../unix/text/tool-failure.ts';
 import { hostReader } from '../../host-reader.ts';
+import { installedVersion } from '../../packages/installed-version.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import { CRICTL_FILE } from '../../runtime/runtime-files.ts';
 import { Call, nodeTool, readOptions } from '../node-tool.ts';
@@ -12,7 +13,6 @@ import { containerInfo, containerStatus, imageStatus, sandboxInfo, sandboxStatus
 import { images, pods, ps, stats } from './lists.ts';
 import { exec, logs } from './streams.ts';
 
-const VERSION = 'v1.34.0';
 const SETTINGS = ['runtime-endpoint', 'image-endpoint', 'timeout', 'debug', 'pull-image-on-create', 'disable-pull-on-run'];
 
 function inspection(describe: (call: Call, id: string) => { readonly status: object; readonly info?: object }): CriCommand {
@@ -37,7 +37,7 @@ const info: CriCommand = {
       { type: 'RuntimeReady', ...ready },
       { type: 'NetworkReady', ...(hasNetwork ? ready : missing) },
     ];
-    return printData(call, { status: { conditions }, version: VERSION });
+    return printData(call, { status: { conditions }, version: installedVersion(call.machine, 'crictl') });
   },
 };
 
@@ -68,7 +68,7 @@ export const crictl = nodeTool({
   options: 'r,runtime-endpoint= i,image-endpoint= c,config= t,timeout= D,debug v,version h,help',
   stopsAtOperand: true,
   *run(global) {
-    if (global.has('version')) return yield* global.print(`crictl version ${VERSION}`);
+    if (global.has('version')) return yield* global.print(`crictl version ${installedVersion(global.machine, 'crictl')}`);
     const [name = 'help', ...words] = global.operands;
     const known = ['config', ...COMMANDS.keys()].sort().join(', ');
     if (name === 'help' || global.has('help'))

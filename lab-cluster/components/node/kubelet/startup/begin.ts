@@ -1,11 +1,15 @@
 // The first moment of a kubelet: it reads its flags and files, writes what it finds to the journal, and ends or connects.
+import { machineRelease, runAs } from '../../../../api/shared/releases/process-release.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
 import type { Context, Sim } from '../../../../base/sim/sim.ts';
 import type { Transport } from '../../../client/client.ts';
+import { gateNotes } from '../../../client/settings/feature-gates.ts';
 import { reportNotSimulated } from '../../../client/settings/not-simulated.ts';
 import { ApiConnection } from '../../api-connection.ts';
 import { logValue } from '../../component-configuration.ts';
 import { printToJournal, writeJournal } from '../../journal.ts';
 import { CONFIGURATION_FILE } from '../../pod-volumes.ts';
+import { pauseFlags } from '../../systemd/installed-units.ts';
 import type { KubeletOptions } from '../options.ts';
 import type { KubeletConfiguration } from '../settings.ts';
 import { forgetTrouble, reportTrouble } from '../trouble.ts';
@@ -24,16 +28,16 @@ const USUAL_FLAGS = [
   '--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf',
   `--kubeconfig=${KUBECONFIG}`,
   `--config=${CONFIGURATION_FILE}`,
-  '--pod-infra-container-image=registry.k8s.io/pause:3.10.1',
 ];
 
 /** Ends the span `start`. Undefined if the kubelet has ended. */
 export function begin(sim: Sim, given: KubeletOptions, start: Context): Begun | undefined {
   const machine = kubeletMachine(sim);
   const print = (line: string): void => printToJournal(sim, 'kubelet', () => line);
+  runAs(sim, machine.release);
   forgetTrouble(sim.machine);
   const plan =
-    usualPlan(given.argv, machine) ??
+    usualPlan(given.argv, machine, machineRelease(sim.machine)) ??
     planStart(given.argv, machine, (level, place, message, error) =>
       writeJournal(sim, 'kubelet', level, place, () => `"${message}" err=${logValue(error)}`),
     );
@@ -48,7 +52,8 @@ export function begin(sim: Sim, given: KubeletOptions, start: Context): Begun | 
     return undefined;
   }
   const { nodeName, settings, labels } = plan;
-  const { version } = machine;
+  const { version } = plan.release;
+  runAs(sim, plan.release);
   writeJournal(sim, 'kubelet', 'I', 'server.go:529', () => `"Kubelet version" kubeletVersion="${version}"`);
   reportNotSimulated(sim, plan.notSimulated, print);
   const options: KubeletOptions = Object.assign({}, given, {
@@ -73,13 +78,21 @@ export function failStart(sim: Sim, { exit }: KubeletOptions, error: string, sta
 }
 
 /** A kubelet that is as installed reads nothing, so that a cluster starts fast. */
-function usualPlan(argv: readonly string[], machine: KubeletMachine): StartPlan | undefined {
+function usualPlan(argv: readonly string[], machine: KubeletMachine, release: Release): StartPlan | undefined {
   const { socket, hostname, hasSwap, isAsInstalled } = machine;
   const flags = argv.slice(1).filter((word) => word !== `--container-runtime-endpoint=unix://${socket}`);
-  if (hasSwap || flags.join(' ') !== USUAL_FLAGS.join(' ') || ![CONFIGURATION_FILE, CLIENT_CA_FILE, KUBECONFIG].every(isAsInstalled))
-    return undefined;
+  const isUsual = machine.release.version === release.version && flags.join(' ') === [...USUAL_FLAGS, ...pauseFlags(release)].join(' ');
+  if (hasSwap || !isUsual || ![CONFIGURATION_FILE, CLIENT_CA_FILE, KUBECONFIG].every(isAsInstalled)) return undefined;
   const settings = installedSettings(socket);
-  return { type: 'start', nodeName: hostname, settings, labels: {}, access: { type: 'installed' }, notSimulated: [] };
+  return {
+    type: 'start',
+    release,
+    nodeName: hostname,
+    settings,
+    labels: {},
+    access: { type: 'installed' },
+    notSimulated: gateNotes(release),
+  };
 }
 
 function connect(sim: Sim, { transport }: KubeletOptions, { access, nodeName }: StartPlan, start: Context): Transport {

@@ -1,9 +1,11 @@
 // Reads the command line of a kubelet. Most flags stand for a field of its configuration, and override the file.
 // Models cmd/kubelet/app/options/options.go.
 import { labelValue, qualifiedName } from '../../../../api/shared/names/names.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
 import { parseIp } from '../../../../base/text/ip.ts';
 import { isTrue } from '../../../client/settings/flag-values.ts';
 import { type Exit, type Flags, readFlags } from '../../../client/settings/read-flags.ts';
+import { settingsIn } from '../../../client/settings/table.ts';
 import type { Fields } from '../../component-configuration.ts';
 import type { NodeTaint } from '../settings.ts';
 import { kubeletFields, kubeletFlags } from './tables.ts';
@@ -41,8 +43,8 @@ const OWN_LABELS = [
 ];
 
 /** Returns the error if the kubelet rejects the line. */
-export function readCommandLine(argv: readonly string[], version: string): CommandLine | Exit | string {
-  const flags = readFlags(kubeletFlags, argv, { version });
+export function readCommandLine(argv: readonly string[], release: Release): CommandLine | Exit | string {
+  const flags = readFlags(settingsIn(kubeletFlags, release), argv, release);
   if (flags.type === 'exit')
     return flags.exitCode === 0 ? flags : flags.lines.join('\n').replace('Error: ', 'failed to parse kubelet flag: ');
   const taints = flags.list('register-with-taints')?.map(taintOf);

@@ -1,8 +1,8 @@
 // The settings of a kubelet: the defaults, then its configuration file, its drop-in files and its flags.
 // Models staging/src/k8s.io/kubelet/config/v1beta1/types.go and NewKubeletCommand of cmd/kubelet/app/server.go.
-import { BASE_RELEASE } from '../../../../api/shared/releases/release.ts';
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
-import { featureGatesProblem } from '../../../client/settings/feature-gates.ts';
+import type { GateSwitches, Release } from '../../../../api/shared/releases/release.ts';
+import { featureGatesProblem, gateNotes } from '../../../client/settings/feature-gates.ts';
 import { decodeConfiguration, type Decoded, fieldAt, type Fields } from '../../component-configuration.ts';
 import { defaultSettings, durationUs, type KubeletConfiguration } from '../settings.ts';
 import type { CommandLine } from './command-line.ts';
@@ -11,6 +11,8 @@ import { validationProblem } from './settings-rules.ts';
 import { kubeletFormat } from './tables.ts';
 
 export interface KubeletFiles {
+  /** That of the kubelet's program file, with its default gates. */
+  readonly release: Release;
   /** Undefined if the file is missing. */
   readonly read: (path: string) => string | undefined;
   /** Undefined if the folder is missing. */
@@ -18,6 +20,8 @@ export interface KubeletFiles {
 }
 
 export interface Configured {
+  /** With the gates of the files and flags. */
+  readonly release: Release;
   readonly settings: KubeletConfiguration;
   /** All given fields, also those without an effect. */
   readonly fields: Fields;
@@ -34,7 +38,7 @@ const WITHOUT_FILE: Fields = {
 
 /** Returns the error if the kubelet cannot start. An error that begins with `panic:` is a crash. */
 export function readConfiguration({ flags, overrides }: CommandLine, files: KubeletFiles): Configured | string {
-  const gates = gatesProblem(overrides);
+  const gates = featureGatesProblem(gatesIn(overrides), files.release);
   if (gates !== undefined) return `failed to set feature gates from initial flags-based config: ${gates}`;
   const path = flags.text('config') ?? '';
   const main = path === '' ? { fields: WITHOUT_FILE, notSimulated: [], warning: undefined } : readFile(files, path);
@@ -44,7 +48,7 @@ export function readConfiguration({ flags, overrides }: CommandLine, files: Kube
   if (typeof dropIns === 'string') return `failed to merge kubelet configs: ${dropIns}`;
   const all = [main, ...dropIns];
   const ofFiles = withoutUnset(all.reduce<Fields>((sum, each) => merged(sum, each.fields), {}));
-  const unknown = gatesProblem(ofFiles);
+  const unknown = featureGatesProblem(gatesIn(ofFiles), files.release.withGates(gatesIn(overrides)));
   if (unknown !== undefined)
     return `panic: failed to merge global and in-flight KubeletConfiguration while setting defaults, error: ${unknown}`;
   const fields = Object.entries(overrides).reduce((sum, [field, value]) => withField(sum, field.split('.'), value), ofFiles);
@@ -52,14 +56,15 @@ export function readConfiguration({ flags, overrides }: CommandLine, files: Kube
   if (!['', 'text', 'json'].includes(format))
     return `initialize logging: logging.format: Invalid value: "${format}": Unsupported log format`;
   const settings = withDefaults(fields);
-  const problem = validationProblem({ ...fields, ...settings });
+  const release = files.release.withGates({ ...gatesIn(ofFiles), ...gatesIn(overrides) });
+  const problem = validationProblem({ ...fields, ...settings }, release);
   if (problem !== undefined) return `failed to validate kubelet configuration, error: ${problem}, path: &TypeMeta{Kind:,APIVersion:,}`;
-  const notSimulated = [...new Set([...flags.notSimulated, ...all.flatMap((each) => each.notSimulated)])];
-  return { settings, fields, notSimulated, warnings: all.flatMap(({ warning }) => warning ?? []) };
+  const notSimulated = [...new Set([...flags.notSimulated, ...all.flatMap((each) => each.notSimulated), ...gateNotes(release)])];
+  return { release, settings, fields, notSimulated, warnings: all.flatMap(({ warning }) => warning ?? []) };
 }
 
-function gatesProblem({ featureGates = {} }: Fields): string | undefined {
-  return featureGatesProblem(featureGates as Readonly<Record<string, boolean>>, BASE_RELEASE);
+function gatesIn({ featureGates = {} }: Fields): GateSwitches {
+  return featureGates as GateSwitches;
 }
 
 function readFile(files: KubeletFiles, path: string): Decoded | string {
@@ -68,7 +73,7 @@ function readFile(files: KubeletFiles, path: string): Decoded | string {
     const error = files.list(path) === undefined ? `open ${path}: no such file or directory` : `read ${path}: is a directory`;
     return `failed to read kubelet config file "${path}", error: ${error}`;
   }
-  return text === '' ? `kubelet config file "${path}" was empty` : decodeConfiguration(kubeletFormat, text);
+  return text === '' ? `kubelet config file "${path}" was empty` : decodeConfiguration(kubeletFormat, text, files.release);
 }
 
 function readDropIns(files: KubeletFiles, folder: string): readonly Decoded[] | string {

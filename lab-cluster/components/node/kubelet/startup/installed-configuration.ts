@@ -1,4 +1,6 @@
 // The kubelet's configuration file as kubeadm writes it, and the settings that follow from it.
+import { gatesYaml } from '../../../../api/shared/releases/gate-texts.ts';
+import type { GateSwitches } from '../../../../api/shared/releases/release.ts';
 import { remembered } from '../../../../base/text/remembered.ts';
 import { defaultSettings, type KubeletConfiguration } from '../settings.ts';
 
@@ -12,10 +14,11 @@ export interface ClusterFacts {
   readonly socket: string;
   readonly clusterDns?: string;
   readonly domain?: string;
+  readonly featureGates?: GateSwitches;
 }
 
 /** Settings that are missing or `0s` have their defaults. */
-export function kubeletConfiguration({ socket, clusterDns = CLUSTER_DNS, domain = DOMAIN }: ClusterFacts): string {
+export function kubeletConfiguration({ socket, clusterDns = CLUSTER_DNS, domain = DOMAIN, featureGates = {} }: ClusterFacts): string {
   return `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -38,7 +41,7 @@ containerRuntimeEndpoint: ${endpointOf(socket)}
 cpuManagerReconcilePeriod: 0s
 crashLoopBackOff: {}
 evictionPressureTransitionPeriod: 0s
-fileCheckFrequency: 0s
+${gatesYaml(featureGates)}fileCheckFrequency: 0s
 healthzBindAddress: 127.0.0.1
 healthzPort: 10248
 httpCheckFrequency: 0s

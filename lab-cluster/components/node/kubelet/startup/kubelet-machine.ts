@@ -1,7 +1,7 @@
 // What a starting kubelet sees of its machine, and the configuration file that the machine was installed with.
+import { machineRelease } from '../../../../api/shared/releases/process-release.ts';
 import type { Machine } from '../../../../base/sim/machine.ts';
 import type { Sim } from '../../../../base/sim/sim.ts';
-import { RELEASE } from '../../../../api/shared/requests/release.ts';
 import { stringOfBytes } from '../../../../base/text/utf8.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import { filesOf } from '../../../../unix/files/volume-files.ts';
@@ -9,7 +9,7 @@ import { hostReader, isAsInstalled, readHostFile } from '../../host-reader.ts';
 import type { InstalledFiles } from '../../installed-files.ts';
 import { linuxOf } from '../../kernel/linux.ts';
 import { makeFolders } from '../../make-folders.ts';
-import { installedVersion } from '../../packages/installed-version.ts';
+import { programRelease } from '../../packages/installed-version.ts';
 import { CONFIGURATION_FILE, hasHostFiles, hostFiles } from '../../pod-volumes.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import { CLIENT_CA_FILE, kubeletConfiguration } from './installed-configuration.ts';
@@ -24,7 +24,7 @@ export function kubeletMachine({ machine, clock }: Sim): KubeletMachine {
     isUntouched(CURRENT_CERTIFICATE) && isUntouched(hostReader(machine).linkTarget(CURRENT_CERTIFICATE) ?? '');
   return {
     hostname: machine.name,
-    version: installedVersion(machine, 'kubelet') ?? RELEASE,
+    release: programRelease(machine, 'kubelet'),
     dateMs: clock.calendar.dateUs(clock.nowUs) / 1000,
     socket: runtimeOf(machine).socket,
     hasSwap: hasHostFiles(machine) && linuxOf(machine).swaps.size > 0,
@@ -43,15 +43,19 @@ export function kubeletMachine({ machine, clock }: Sim): KubeletMachine {
   };
 }
 
+function installedText(machine: Machine): string {
+  return kubeletConfiguration({ socket: runtimeOf(machine).socket, featureGates: machineRelease(machine).switches });
+}
+
 export function kubeletFiles(machine: Machine): InstalledFiles {
-  return { [CONFIGURATION_FILE]: { content: () => kubeletConfiguration(runtimeOf(machine)), isInEarlierSaves: true } };
+  return { [CONFIGURATION_FILE]: { content: () => installedText(machine), isInEarlierSaves: true } };
 }
 
 /** Returns false if the file is as on a new machine. */
 export function restoreKubeletFile(machine: Machine): boolean {
   const files = filesOf(hostFiles(machine), { nowS: 0 });
   const present = files.readFile(CONFIGURATION_FILE);
-  const content = kubeletConfiguration(runtimeOf(machine));
+  const content = installedText(machine);
   if (present.ok && present.value === content) return false;
   makeFolders(files, '/var/lib/kubelet');
   return files.writeFile(CONFIGURATION_FILE, content).ok;

@@ -2,7 +2,8 @@
 import { aggregate } from '../../../../api/shared/errors/aggregate.ts';
 import { qualifiedName } from '../../../../api/shared/names/names.ts';
 import { isQuantity, milliValue } from '../../../../api/shared/quantities/quantity.ts';
-import { parseDuration } from '../../../../base/text/duration.ts';
+import type { Release } from '../../../../api/shared/releases/release.ts';
+import { goDuration, parseDuration } from '../../../../base/text/duration.ts';
 import { fieldAt, type Fields } from '../../component-configuration.ts';
 import { type Amounts, durationUs, type KubeletConfiguration, machineResources, unreserved } from '../settings.ts';
 
@@ -34,8 +35,10 @@ const RANGES: readonly Range[] = [
 ];
 
 /** All rules that the kubelet checks before it starts anything. `fields` has the defaults of those that take effect. */
-export function validationProblem(fields: Fields): string | undefined {
-  const problems = [...numberProblems(fields), ...otherProblems(fields)].map((problem) => `invalid configuration: ${problem}`);
+export function validationProblem(fields: Fields, release: Release): string | undefined {
+  const problems = [...numberProblems(fields), ...otherProblems(fields), ...releaseProblems(fields, release)].map(
+    (problem) => `invalid configuration: ${problem}`,
+  );
   for (const taint of fields['registerWithTaints'] as readonly (Partial<Record<string, string | null>> | null)[]) {
     const [key = '', value = '', effect = ''] = ['key', 'value', 'effect'].map((name) => taint?.[name] ?? '');
     if (qualifiedName(key).length > 0 || !/^(?:NoSchedule|PreferNoSchedule|NoExecute|)$/.test(effect))
@@ -81,6 +84,17 @@ function* otherProblems(fields: Fields): Iterable<string> {
     yield `option "${hairpin}" specified for hairpinMode (--hairpin-mode). Valid options are "none", "hairpin-veth" or "promiscuous-bridge"`;
   if (text('containerRuntimeEndpoint') === '') yield 'the containerRuntimeEndpoint was not specified or empty';
   if (Number(fields['containerLogMaxFiles'] ?? 5) <= 1) yield 'containerLogMaxFiles must be greater than 1';
+}
+
+function* releaseProblems(fields: Fields, release: Release): Iterable<string> {
+  const { imageMinimumGCAge: age = '', memoryReservationPolicy: policy = 'None' } = fields as Partial<Record<string, string>>;
+  if (release.has('KubeletChecksImageAge') && age.startsWith('-'))
+    yield `imageMinimumGCAge -${goDuration(durationUs(age.slice(1)) / 1000)} must not be negative`;
+  if (!release.has('MemoryReservationPolicy') || policy === 'None') return;
+  if (policy !== 'TieredReservation')
+    yield `option "${policy}" specified for memoryReservationPolicy. Valid options are "None" or "TieredReservation"`;
+  else if (release.gates.get('MemoryQoS')?.isOn === false)
+    yield `memoryReservationPolicy "${policy}" requires MemoryQoS feature gate to be enabled`;
 }
 
 /** The first rule that the settings break, of those that the kubelet checks when it has reached the runtime. */

@@ -1,5 +1,6 @@
 // Decides from a kubelet's command line and files whether it starts, and with what. Pure: the kubelet logs the result.
 // Models cmd/kubelet/app/server.go, whose order of checks it keeps, and LoadClientConfig of pkg/kubelet/certificate/bootstrap.
+import type { Release } from '../../../../api/shared/releases/release.ts';
 import { certificatesIn } from '../../../../base/x509/certificate.ts';
 import { readAuthorities, readKeyPair } from '../../../client/credentials/certificate-files.ts';
 import { type Credentials, readKubeconfig } from '../../../client/credentials/kubeconfig.ts';
@@ -12,7 +13,6 @@ import { resourceProblem } from './settings-rules.ts';
 
 export interface KubeletMachine extends KubeletFiles {
   readonly hostname: string;
-  readonly version: string;
   readonly dateMs: number;
   /** The path of the container runtime's socket. */
   readonly socket: string;
@@ -29,6 +29,7 @@ export type Access =
 
 export interface StartPlan {
   readonly type: 'start';
+  readonly release: Release;
   readonly nodeName: string;
   readonly settings: KubeletConfiguration;
   readonly labels: Readonly<Record<string, string>>;
@@ -41,11 +42,11 @@ export type Log = (level: 'I' | 'E', place: string, message: string, error: stri
 
 /** Returns the error if the kubelet ends. */
 export function planStart(argv: readonly string[], machine: KubeletMachine, log: Log): StartPlan | Exit | string {
-  const line = readCommandLine(argv, machine.version);
+  const line = readCommandLine(argv, machine.release);
   if (typeof line === 'string' || line.type === 'exit') return line;
   const configured = readConfiguration(line, machine);
   if (typeof configured === 'string') return configured;
-  const { settings, warnings, notSimulated } = configured;
+  const { release, settings, warnings, notSimulated } = configured;
   for (const warning of warnings) log('I', 'codec.go:102', 'Using lenient decoding as strict decoding failed', warning);
   const missing = dependencyProblem(configured, machine);
   if (missing !== undefined) return `failed to construct kubelet dependencies: ${missing}`;
@@ -54,7 +55,7 @@ export function planStart(argv: readonly string[], machine: KubeletMachine, log:
   const problem = authorizationProblem(configured, access) ?? machineProblem(configured, machine);
   if (problem !== undefined) return `failed to run Kubelet: ${problem}`;
   const nodeName = (line.flags.text('hostname-override')?.trim() || machine.hostname).toLowerCase();
-  return { type: 'start', nodeName, settings, labels: line.labels, access, notSimulated };
+  return { type: 'start', release, nodeName, settings, labels: line.labels, access, notSimulated };
 }
 
 /** The error of a kubelet whose container runtime does not listen. */

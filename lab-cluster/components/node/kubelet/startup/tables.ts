@@ -1,4 +1,4 @@
-// All flags of the kubelet of Kubernetes 1.34, and all fields of its KubeletConfiguration.
+// All flags of the kubelet, and all fields of its KubeletConfiguration. The tables of later minors add and remove some.
 import { defineSettings } from '../../../client/settings/table.ts';
 import type { ConfigurationFormat } from '../../component-configuration.ts';
 
@@ -12,7 +12,7 @@ export const kubeletFlags = defineSettings({
     http-check-frequency:duration image-gc-high-threshold:int32 image-gc-low-threshold:int32 kube-reserved:map kubeconfig manifest-url
     max-pods:int32 minimum-image-ttl-duration:duration node-labels:map node-status-update-frequency:duration pod-manifest-path
     pods-per-core:int32 port:int32 provider-id read-only-port:int32 register-node:bool register-with-taints:strings
-    sync-frequency:duration system-reserved:map`,
+    sync-frequency:duration system-reserved:map feature-gates:map`,
   notSimulated: `application-metrics-count-limit:int authentication-token-webhook:bool=true authentication-token-webhook-cache-ttl:duration
     authorization-webhook-cache-authorized-ttl:duration authorization-webhook-cache-unauthorized-ttl:duration boot-id-file
     cgroup-driver:string=systemd cgroup-root cgroups-per-qos:bool cloud-provider container-hints container-log-max-files:int32
@@ -20,7 +20,7 @@ export const kubeletFlags = defineSettings({
     cpu-manager-policy cpu-manager-policy-options:map cpu-manager-reconcile-period:duration enable-controller-attach-detach:bool
     enable-debugging-handlers:bool enable-load-reader:bool enforce-node-allocatable:strings event-burst:int32 event-qps:int32
     event-storage-age-limit event-storage-event-limit exit-on-lock-contention:bool experimental-allocatable-ignore-eviction:bool
-    experimental-mounter-path fail-cgroupv1:bool feature-gates:map global-housekeeping-interval:duration hairpin-mode
+    experimental-mounter-path fail-cgroupv1:bool global-housekeeping-interval:duration hairpin-mode
     healthz-bind-address housekeeping-interval:duration image-credential-provider-bin-dir image-credential-provider-config
     image-service-endpoint kernel-memcg-notification:bool kube-api-burst:int32 kube-api-content-type kube-api-qps:int32
     kube-reserved-cgroup kubelet-cgroups local-storage-capacity-isolation:bool lock-file log-cadvisor-usage:bool
@@ -53,7 +53,7 @@ export const kubeletFields = defineSettings({
     mergeDefaultEvictionSettings:bool nodeLeaseDurationSeconds:int32 nodeStatusReportFrequency:duration
     nodeStatusUpdateFrequency:duration podsPerCore:int32 port:int32 providerID readOnlyPort:int32 registerNode:bool
     registerWithTaints[].effect registerWithTaints[].key registerWithTaints[].value staticPodPath staticPodURL staticPodURLHeader:map
-    syncFrequency:duration systemReserved:map`,
+    syncFrequency:duration systemReserved:map featureGates:map`,
   notSimulated: `authentication.webhook.cacheTTL:duration=0s authentication.webhook.enabled:bool=true
     authorization.webhook.cacheAuthorizedTTL:duration=0s authorization.webhook.cacheUnauthorizedTTL:duration=0s
     cgroupDriver:string=systemd cgroupRoot cgroupsPerQOS:bool configMapAndSecretChangeDetectionStrategy containerLogMaxFiles:int32
@@ -61,7 +61,7 @@ export const kubeletFields = defineSettings({
     cpuCFSQuotaPeriod:duration cpuManagerPolicy cpuManagerPolicyOptions:map cpuManagerReconcilePeriod:duration=0s
     crashLoopBackOff.maxContainerRestartPeriod:duration enableContentionProfiling:bool enableControllerAttachDetach:bool
     enableDebugFlagsHandler:bool enableDebuggingHandlers:bool enableProfilingHandler:bool enableSystemLogHandler:bool
-    enableSystemLogQuery:bool enforceNodeAllocatable:strings eventBurst:int32 eventRecordQPS:int32 failCgroupV1:bool featureGates:map
+    enableSystemLogQuery:bool enforceNodeAllocatable:strings eventBurst:int32 eventRecordQPS:int32 failCgroupV1:bool
     hairpinMode healthzBindAddress:string=127.0.0.1 imageMaximumGCAge:duration=0s imagePullCredentialsVerificationPolicy
     imageServiceEndpoint iptablesDropBit:int32 iptablesMasqueradeBit:int32 kernelMemcgNotification:bool kubeAPIBurst:int32
     kubeAPIQPS:int32 kubeReservedCgroup kubeletCgroups localStorageCapacityIsolation:bool logging.flushFrequency:any=0 logging.format

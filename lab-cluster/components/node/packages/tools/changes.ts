@@ -1,11 +1,12 @@
 // The actions of apt-get that change packages: install, upgrade and remove.
+import { releaseNamed } from '../../../../api/shared/releases/release.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
 import { readLine } from '../../commands/read-line.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import { systemdOf } from '../../systemd/manager.ts';
-import { MINOR, type Package, packageNamed, PACKAGES } from '../catalogue.ts';
-import { type Database, fits, isNewer } from './database.ts';
+import { isNewer, type Package, packageNamed, PACKAGES, RELEASE_PROGRAMS, SIMULATED_MINORS } from '../catalogue.ts';
+import { type Database, fits } from './database.ts';
 import { type Action, type PackageCall, READING, refuse, say } from './tool.ts';
 
 export interface Change {
@@ -23,9 +24,9 @@ export function choose(database: Database, word: Bytes): (Change & { readonly ve
   if (pattern === undefined) return { found, version: candidate };
   const version = [...database.offered(found), database.stateOf(name)?.version ?? candidate].find((each) => fits(each, pattern));
   if (version !== undefined) return { found, version };
-  const minor = found.versions.length > 1 ? /^1\.\d+/.exec(pattern)?.[0] : undefined;
-  const note =
-    minor !== undefined && minor !== MINOR ? `\nkubelab does not simulate Kubernetes ${minor}, only the patch releases of ${MINOR}.` : '';
+  const minor = RELEASE_PROGRAMS.includes(name) ? /^1\.\d+/.exec(pattern)?.[0] : undefined;
+  const isSimulated = minor === undefined || releaseNamed(minor) !== undefined;
+  const note = isSimulated ? '' : `\nkubelab does not simulate Kubernetes ${minor}, only ${SIMULATED_MINORS}.`;
   return `E: Version '${pattern}' for '${name}' was not found${note}`;
 }
 
@@ -96,7 +97,7 @@ function* carryOut(call: PackageCall, changes: readonly Change[], { asks }: { re
   const kindOf = ({ found, version }: Change): string => {
     const old = database.stateOf(found.name)?.version;
     if (version === undefined || old === undefined) return old === undefined ? 'new' : 'removed';
-    return old === version ? 'reinstalled' : isNewer(found, version, old) ? 'upgraded' : 'downgraded';
+    return old === version ? 'reinstalled' : isNewer(version, old) ? 'upgraded' : 'downgraded';
   };
   const of = (kind: string): readonly Change[] => changes.filter((change) => kindOf(change) === kind);
   const held = changes.filter((change) => database.stateOf(change.found.name)?.isHeld === true && kindOf(change) !== 'reinstalled');

@@ -1,19 +1,19 @@
 // The packages of a node as its files list them, and how one is installed or removed.
+import { RELEASES } from '../../../../api/shared/releases/release.ts';
 import type { Machine } from '../../../../base/sim/machine.ts';
 import type { Files } from '../../../../unix/files/files.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
 import { programFile } from '../../../../unix/system/executable.ts';
 import { installedContent, installedFiles } from '../../installed-files.ts';
 import { makeFolders } from '../../make-folders.ts';
-import { type Package, RELEASE_PROGRAMS } from '../catalogue.ts';
-import { INDEX_FILE, type PackageState, STATUS_FILE, statusText } from '../installed-packages.ts';
+import { isNewer, type Package, RELEASE_PROGRAMS } from '../catalogue.ts';
+import { indexFileOf, type PackageState, repositoryOf, STATUS_FILE, statusText } from '../installed-packages.ts';
 import { versionedProgram } from '../installed-version.ts';
 
 const UNITS = '/usr/lib/systemd/system';
 
 /** The files of packages that a new machine may lack. */
 const OTHER_FILES: Readonly<Record<string, Readonly<Record<string, Bytes>>>> = {
-  'cri-tools': { '/usr/bin/crictl': programFile('crictl', 'gnu') },
   'etcd-client': { '/usr/bin/etcdctl': programFile('etcdctl'), '/usr/bin/etcdutl': programFile('etcdutl') },
   'cri-dockerd': {
     '/usr/bin/cri-dockerd': `#!/bin/sh
@@ -56,18 +56,25 @@ export class Database {
   }
 
   /** The versions that apt can download, newest first. */
-  offered({ versions, isOfKubernetes }: Package): readonly string[] {
-    if (isOfKubernetes !== true) return versions;
-    const index = this.#read(INDEX_FILE);
-    if (index === '') return [];
-    return versions.length === 1 ? versions : versions.filter((version) => index.split('\n').includes(version));
+  offered(found: Package): readonly string[] {
+    return found.versions.filter((version) => this.sourceOf(found, version) !== undefined);
+  }
+
+  /** The repository that had the version at the last update. */
+  sourceOf({ name, versionsIn }: Package, version: string): Bytes | undefined {
+    if (versionsIn === undefined) return 'Debian bookworm/main amd64 Packages';
+    const release = RELEASES.find((each) => {
+      const index = versionsIn(each.table).includes(version) ? this.#read(indexFileOf(each)) : '';
+      return RELEASE_PROGRAMS.includes(name) ? index.split('\n').includes(version) : index !== '';
+    });
+    return release && `${repositoryOf(release)}  Packages`;
   }
 
   /** The version that apt would install. It does not go back by itself. */
   candidate(found: Package): string | undefined {
     const [newest] = this.offered(found);
     const installed = this.stateOf(found.name)?.version;
-    return newest === undefined || (installed !== undefined && isNewer(found, installed, newest)) ? installed : newest;
+    return newest === undefined || (installed !== undefined && isNewer(installed, newest)) ? installed : newest;
   }
 
   hold(name: string, { isHeld }: { readonly isHeld: boolean }): void {
@@ -100,7 +107,8 @@ export class Database {
       const content = paths.test(path) ? installedContent(this.#machine, path) : undefined;
       if (content !== undefined) files.set(path, content);
     }
-    if (RELEASE_PROGRAMS.some((each) => each === name)) files.set(`/usr/bin/${name}`, versionedProgram(name, `v${version.split('-')[0]}`));
+    const program = name === 'cri-tools' ? 'crictl' : RELEASE_PROGRAMS.find((each) => each === name);
+    if (program !== undefined) files.set(`/usr/bin/${program}`, versionedProgram(this.#machine, program, `v${version.split('-')[0]}`));
     return files;
   }
 
@@ -112,10 +120,6 @@ export class Database {
   #save(): void {
     this.#files.writeFile(STATUS_FILE, statusText(this.installed));
   }
-}
-
-export function isNewer({ versions }: Package, one: string, other: string): boolean {
-  return versions.indexOf(one) < versions.indexOf(other);
 }
 
 export function fieldOf(stanza: Bytes, name: string): Bytes {

@@ -1,14 +1,10 @@
 // The actions of apt and apt-cache that only read: madison, policy, show and list. And apt-mark.
 import type { Bytes } from '../../../../unix/open-file.ts';
 import { type Package, packageNamed, PACKAGES } from '../catalogue.ts';
-import { REPOSITORY, stanzaOf, STATUS_FILE } from '../installed-packages.ts';
+import { stanzaOf, STATUS_FILE } from '../installed-packages.ts';
 import { choose } from './changes.ts';
 import { type Database, fits } from './database.ts';
 import { type Action, type PackageCall, refuse, say } from './tool.ts';
-
-function sourceOf({ isOfKubernetes }: Package): Bytes {
-  return isOfKubernetes === true ? `${REPOSITORY}  Packages` : 'Debian bookworm/main amd64 Packages';
-}
 
 /** The offered versions and the installed one, newest first. */
 function versionsOf(database: Database, found: Package): readonly string[] {
@@ -24,7 +20,9 @@ export const madison: Action = (call) =>
   say(
     call,
     ...named(call).flatMap((found) =>
-      call.database.offered(found).map((version) => `${found.name.padStart(10)} | ${version.padStart(10)} | ${sourceOf(found)}`),
+      call.database
+        .offered(found)
+        .map((version) => `${found.name.padStart(10)} | ${version.padStart(10)} | ${call.database.sourceOf(found, version)}`),
     ),
   );
 
@@ -36,7 +34,7 @@ export const policy: Action = (call) => {
       const isOffered = database.offered(found).includes(version);
       return [
         `${version === installed ? ' ***' : '    '} ${version} ${isOffered ? 500 : 100}`,
-        ...(isOffered ? [`        500 ${sourceOf(found)}`] : []),
+        ...(isOffered ? [`        500 ${database.sourceOf(found, version)}`] : []),
         ...(version === installed ? [`        100 ${STATUS_FILE}`] : []),
       ];
     });
@@ -72,7 +70,7 @@ export const list: Action = (call) => {
     return shown.map((version) => {
       const own = `,now ${version} amd64 [installed${isUpgradable ? `,upgradable to: ${candidate}` : ''}]`;
       const other = ` ${version} amd64${isUpgradable && version === candidate ? ` [upgradable from: ${installed}]` : ''}`;
-      return `${found.name}/${found.isOfKubernetes === true ? 'unknown' : 'stable'}${version === installed ? own : other}`;
+      return `${found.name}/${found.versionsIn === undefined ? 'stable' : 'unknown'}${version === installed ? own : other}`;
     });
   });
   return say(call, 'Listing... Done', ...lines);

@@ -1,8 +1,9 @@
 // `apt-get update`: reads the machine's list of repositories, checks the key, and notes which releases can be installed.
+import { releaseNamed, RELEASES } from '../../../../api/shared/releases/release.ts';
 import type { Files } from '../../../../unix/files/files.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
-import { MINOR, RELEASES } from '../catalogue.ts';
-import { INDEX_FILE, indexText, REPOSITORY } from '../installed-packages.ts';
+import { patchReleases, SIMULATED_MINORS } from '../catalogue.ts';
+import { indexFileOf, indexText, repositoryOf } from '../installed-packages.ts';
 import { dearmored } from './gpg.ts';
 import { type Action, refuse, say } from './tool.ts';
 import { DOCKER_KEY, REPOSITORY_KEY } from '../../../client/repository-key.ts';
@@ -18,7 +19,7 @@ export const update: Action = function* (call) {
   const lists = [SOURCES, ...pathsIn(files, `${SOURCES}.d`).filter((path) => path.endsWith('.list'))];
   const problems: Bytes[] = [];
   const hits = new Set<Bytes>();
-  let isListed = false;
+  const listed = new Set<Bytes>();
   for (const list of lists) {
     for (const [index, line] of textOf(files, list).split('\n').entries()) {
       const words = line.replace(/#.*/, '').trim();
@@ -30,14 +31,17 @@ export const update: Action = function* (call) {
           'E: The list of sources could not be read.',
         ]);
       const repository = url.replace(/\/$/, '');
-      isListed ||= repository === REPOSITORY;
+      listed.add(repository);
       const problem = problemOf(files, repository, options);
       if (problem.length === 0) hits.add(repository);
       problems.push(...problem);
     }
   }
-  if (hits.has(REPOSITORY)) files.writeFile(INDEX_FILE, indexText(RELEASES));
-  else if (!isListed) files.remove(INDEX_FILE);
+  for (const release of RELEASES) {
+    const [repository, index] = [repositoryOf(release), indexFileOf(release)];
+    if (hits.has(repository)) files.writeFile(index, indexText(patchReleases(release.table)));
+    else if (!listed.has(repository)) files.remove(index);
+  }
   if ([...hits].some((hit) => DOCKER.test(hit))) files.writeFile(DOCKER_INDEX_FILE, 'containerd.io\n');
   else files.remove(DOCKER_INDEX_FILE);
   yield* say(call, ...[...hits].map((hit, at) => `Hit:${at + 1} ${hit}  InRelease`), 'Reading package lists... Done');
@@ -50,8 +54,7 @@ function problemOf(files: Files, repository: Bytes, options: Bytes): readonly By
   if (minor === undefined && /k8s\.io|kubernetes\.io/.test(repository))
     return [`E: The repository '${repository}  Release' does not have a Release file.`];
   if (minor === undefined) return [`W: kubelab does not simulate the repository ${repository}, and ignores it.`];
-  if (minor !== MINOR)
-    return [`E: kubelab does not simulate Kubernetes ${minor}, only the patch releases of ${MINOR}. Use the repository ${REPOSITORY}/`];
+  if (releaseNamed(minor) === undefined) return [`E: kubelab does not simulate Kubernetes ${minor}, only ${SIMULATED_MINORS}.`];
   return keyProblem(files, repository, options, { key: REPOSITORY_KEY, id: '234654DA9A296436' });
 }
 

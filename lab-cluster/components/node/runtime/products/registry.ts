@@ -1,4 +1,5 @@
 // The container runtimes that a cluster can have.
+import { machineRelease } from '../../../../api/shared/releases/process-release.ts';
 import { type Machine, slot } from '../../../../base/sim/machine.ts';
 import { containerd } from './containerd.ts';
 import { crio } from './cri-o.ts';
@@ -27,5 +28,6 @@ export function runtimeOf(machine: Machine): RuntimeProduct {
 }
 
 export function installRuntime(machine: Machine, name: RuntimeName): void {
-  machine.disk.set('containerRuntime', productNamed(name));
+  // The minor releases of CRI-O follow those of Kubernetes.
+  machine.disk.set('containerRuntime', name === 'cri-o' ? { ...crio, release: `${machineRelease(machine).minor}.0` } : productNamed(name));
 }
