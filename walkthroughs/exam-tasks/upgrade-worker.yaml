@@ -7,11 +7,13 @@ values:
   app: app
   node: [node-1, node-2]
   peer: [node-1, node-2]
-  patch: 10..11
+  patch: 1..3
+cluster: { kubernetes: "1.36" }
 start: |
   kubectl create namespace <namespace>
-  ssh control-plane 'apt-get update && apt-get install -y --allow-change-held-packages kubeadm=1.34.<patch>-1.1 kubelet=1.34.<patch>-1.1 &&
-    kubeadm upgrade apply -y v1.34.<patch> && apt-mark hold kubeadm kubelet && systemctl daemon-reload && systemctl restart kubelet'
+  ssh control-plane sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
+  ssh control-plane 'apt-get update && apt-get install -y --allow-change-held-packages kubeadm=1.37.<patch>-1.1 kubelet=1.37.<patch>-1.1 &&
+    kubeadm upgrade apply -y v1.37.<patch> && apt-mark hold kubeadm kubelet && systemctl daemon-reload && systemctl restart kubelet'
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27 --replicas=4
 text: |
   The control plane has been upgraded. `ssh NODE` opens a shell on a node.
@@ -23,12 +25,12 @@ goals:
   - title: The node has the version, and is schedulable
     points: 3
     object: node/<node>
-    has: { spec: { unschedulable: false }, status: { nodeInfo: { kubeletVersion: v1.34.<patch> } } }
+    has: { spec: { unschedulable: false }, status: { nodeInfo: { kubeletVersion: v1.37.<patch> } } }
     condition: Ready
   - title: kubeadm has the version
     points: 1
     run: ssh -n <node> kubeadm version -o short
-    is: v1.34.<patch>
+    is: v1.37.<patch>
   - title: The pods were moved away
     points: 1
     object: pods
@@ -39,14 +41,16 @@ goals:
   - title: The other worker has its version
     points: 0
     object: node/<peer>
-    has: { status: { nodeInfo: { kubeletVersion: v1.34.9 } } }
+    has: { status: { nodeInfo: { kubeletVersion: v1.36.3 } } }
 solution: |
   kubectl get nodes
+  ssh <node> sudo sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
   ssh <node> 'sudo apt-get update && sudo apt-mark unhold kubeadm kubelet &&
-    sudo apt-get install -y kubeadm=1.34.<patch>-1.1 && sudo kubeadm upgrade node'
+    sudo apt-get install -y kubeadm=1.37.<patch>-1.1 && sudo kubeadm upgrade node'
   kubectl drain <node> --ignore-daemonsets
-  ssh <node> 'sudo apt-get install -y kubelet=1.34.<patch>-1.1 && sudo apt-mark hold kubeadm kubelet &&
+  ssh <node> 'sudo apt-get install -y kubelet=1.37.<patch>-1.1 && sudo apt-mark hold kubeadm kubelet &&
     sudo systemctl daemon-reload && sudo systemctl restart kubelet'
   kubectl uncordon <node>
 explanation: |
+  Each node needs the package repository of the new minor release.
   On a worker, `kubeadm upgrade node` only renews the kubelet's configuration. The new kubelet runs after its restart.
