@@ -56,7 +56,7 @@ function endOf({ program, add = [], drop = [], file = '' }: Case): Pick<Case, 'c
     ended: (_: unknown, exitCode: number) => void (code = exitCode),
   } as Partial<ComponentContainer> as ComponentContainer;
   const clock = { calendar: kernel.calendar, nowUs: kernel.nowUs, after: (_us: number, _background: boolean, act: () => void) => act() };
-  const sim = { name: 'test', machine, clock } as unknown as Sim;
+  const sim = { name: 'test', machine, clock, memory: new Map(), surroundings: new Map() } as unknown as Sim;
   const { etcd, controllerManager, scheduler } = STATIC_PROGRAMS;
   if (program === 'kube-apiserver') runStaticApiServer(sim, machines, container, () => ({}) as Server);
   else
