@@ -49,7 +49,7 @@ export function strategyOf(kind: string, custom: CustomKind): Strategy {
       scale === undefined ? [] : [...(part === 'whole' ? scaleSpecErrors(object, scale) : []), ...scaleStatusErrors(object, scale)];
     const values = validateCustomObject(schema, object, previous, { between, release, ofStatus: part === 'status' });
     const errorsSoFar = metadata.length === 0 ? values : [...metadata, ...values];
-    const { errors, warnings } = runRules(schema, object, previous, { errorsSoFar });
+    const { errors, warnings } = runRules(schema, object, previous, { errorsSoFar, release });
     if (warnings.length > 0) ratcheted.set(object, warnings);
     return errors.length === 0 ? errorsSoFar : [...errorsSoFar, ...errors];
   };

@@ -9,19 +9,21 @@ import { append } from '../../shared/append.ts';
 import { type FieldError, invalid, printFieldErrors } from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
 import { sortedValue } from '../../shared/object/sorted-value.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import type { Errors } from '../../shared/validation/common-rules.ts';
 import type { JSONSchemaProps } from './types.ts';
 
 /** Puts a value from inside `apiVersion`, `kind` or `metadata` into an object of a resource. */
 type Surround = (value: unknown) => Resource['fields'];
 
-export function defaultErrors(root: JSONSchemaProps, rootAt: string): readonly FieldError[] {
+export function defaultErrors(root: JSONSchemaProps, rootAt: string, release: Release): readonly FieldError[] {
   const errors: Errors = [];
   const rootNode = nodeOf(root);
   const visit = (node: SchemaNode, at: string, outer: Surround | undefined): void => {
     const isResource = node === rootNode || node.isEmbedded;
     const surround = isResource ? undefined : outer;
-    if (node.defaultValue !== undefined) checkDefault(errors, node, `${at}.default`, surround ?? (isResource ? 'resource' : 'part'));
+    if (node.defaultValue !== undefined)
+      checkDefault(errors, node, `${at}.default`, surround ?? (isResource ? 'resource' : 'part'), release);
     if (!node.hasDefaultsBelow) return;
     if (node.items !== undefined) visit(node.items, `${at}.items`, surround && ((value) => surround([value])));
     for (const [name, child] of node.properties ?? []) {
@@ -35,7 +37,7 @@ export function defaultErrors(root: JSONSchemaProps, rootAt: string): readonly F
 
 const asResource: Surround = (fields) => ({ apiVersion: 'validation/v1', kind: 'Validation', ...(fields as object) });
 
-function checkDefault(errors: Errors, node: SchemaNode, at: string, place: Surround | 'resource' | 'part'): void {
+function checkDefault(errors: Errors, node: SchemaNode, at: string, place: Surround | 'resource' | 'part', release: Release): void {
   const value = node.defaultValue;
   const isResource = place === 'resource';
   let found: readonly FieldError[];
@@ -49,8 +51,8 @@ function checkDefault(errors: Errors, node: SchemaNode, at: string, place: Surro
     const root = isResource && !node.isEmbedded && isPlainObject(value) ? [{ fields: value, path: [], at }] : [];
     found = resourceErrors([...root, ...resourcesIn(node, value, at)]);
   }
-  if (found.length === 0) found = validateValue(node, value, { at, isDefault: true });
-  append(errors, found.length === 0 ? defaultRuleErrors(node.source, at, isResource) : found);
+  if (found.length === 0) found = validateValue(node, value, { at, isDefault: true, release });
+  append(errors, found.length === 0 ? defaultRuleErrors(node.source, at, isResource, release) : found);
 }
 
 function resourceErrors(resources: readonly Resource[]): readonly FieldError[] {

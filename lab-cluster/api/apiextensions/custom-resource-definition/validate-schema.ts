@@ -29,7 +29,7 @@ export function validateSchema(schema: JSONSchemaProps, at: string, { hasStatus,
   // Each step needs a schema that has passed the one before.
   const problem = conversionProblem(schema);
   let early = problem === undefined ? structuralErrors(schema, at) : [];
-  if (problem === undefined && early.length === 0) early = defaultErrors(schema, at);
+  if (problem === undefined && early.length === 0) early = defaultErrors(schema, at, release);
   const schemaErrors: Errors = [];
   validateNode(schemaErrors, schema, at, { isRoot: true, isInMetadata: false, noDefaults: undefined });
   append(errors, early);

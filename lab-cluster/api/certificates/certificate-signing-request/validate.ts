@@ -82,7 +82,7 @@ function specErrors({ spec }: CertificateSigningRequest, isLegacy: boolean): Err
   const problem = parsed.ok ? parsed.value.signatureProblem : parsed.why;
   if (problem !== undefined) errors.push(invalid('spec.request', spec.request ?? '', problem));
   const usages = spec.usages ?? [];
-  if (usages.length === 0) errors.push(required('spec.usages', 'usages must be provided'));
+  if (usages.length === 0) errors.push(required('spec.usages'));
   for (const [index, usage] of usages.entries())
     if (!KEY_USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${index}]`, usage, KEY_USAGES));
   for (const [index, usage] of usages.entries()) if (usages.indexOf(usage) < index) errors.push(duplicate(`spec.usages[${index}]`, usage));
@@ -98,7 +98,7 @@ function specErrors({ spec }: CertificateSigningRequest, isLegacy: boolean): Err
 }
 
 export function addSignerErrors(errors: Errors, at: string, name: string): void {
-  if (name === '') return void errors.push(required(at, 'signerName must be provided'));
+  if (name === '') return void errors.push(required(at));
   const segments = name.split('/');
   const [domain = '', path = ''] = segments;
   if (segments.length !== 2) {

@@ -1,4 +1,5 @@
 // The expected texts and costs are those of a real API server 1.34.
+import { BASE_RELEASE } from '../../shared/releases/release.ts';
 import { describe, expect, it } from 'vitest';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
 import { type FieldError, printFieldErrors, required } from '../../shared/errors/field-errors.ts';
@@ -23,7 +24,10 @@ function ruled(schema: JSONSchemaProps, ...rules: readonly (string | ValidationR
 const lines = (errors: readonly FieldError[]): readonly string[] => errors.map((error) => printFieldErrors([error]));
 
 function run(schema: JSONSchemaProps, spec: unknown, old?: unknown): readonly string[] {
-  const { errors, warnings } = runRules(object({ spec: schema }), { spec }, old === undefined ? old : { spec: old }, { errorsSoFar: [] });
+  const { errors, warnings } = runRules(object({ spec: schema }), { spec }, old === undefined ? old : { spec: old }, {
+    release: BASE_RELEASE,
+    errorsSoFar: [],
+  });
   return [...lines(errors), ...warnings.map((warning) => `warning ${warning}`)];
 }
 
@@ -129,7 +133,7 @@ describe('a definition with rules', () => {
 
   it('checks a default as a new value, too', () => {
     const schema = { ...ruled(INTEGER, { rule: 'oldSelf.hasValue()', optionalOldSelf: true }), default: 1 };
-    expect(lines(defaultRuleErrors(schema, 'default', false))).toEqual([
+    expect(lines(defaultRuleErrors(schema, 'default', false, BASE_RELEASE))).toEqual([
       'default: Invalid value: "integer": failed rule: oldSelf.hasValue()',
     ]);
   });
@@ -166,7 +170,7 @@ describe('a rule that fails', () => {
   });
 
   it('is not run on an object that lacks a required field', () => {
-    const { errors } = runRules(ruled(SPEC, 'false'), {}, undefined, { errorsSoFar: [required('s')] });
+    const { errors } = runRules(ruled(SPEC, 'false'), {}, undefined, { release: BASE_RELEASE, errorsSoFar: [required('s')] });
     expect(lines(errors)).toEqual([expect.stringContaining('<nil>: Invalid value: null: some validation rules were not checked')]);
   });
 

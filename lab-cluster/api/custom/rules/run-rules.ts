@@ -4,7 +4,9 @@ import { CelError, CelOptional, NONE, type Value } from '../../cel/values.ts';
 import type { JSONSchemaProps, ValidationRule } from '../../apiextensions/custom-resource-definition/types.ts';
 import { duplicate, type FieldError, forbidden, goQuote, invalid, printFieldErrors, required } from '../../shared/errors/field-errors.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
+import { sortedValue } from '../../shared/object/sorted-value.ts';
 import { utf8Length } from '../../../base/text/utf8.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { correlate, type Correlation } from '../schema/correlation.ts';
 import type { CompiledRule } from './compile-rules.ts';
 import { validFieldPath } from './field-path.ts';
@@ -35,6 +37,7 @@ interface Findings {
 interface Run extends Findings {
   /** Negative after a limit has ended the run. */
   budget: number;
+  readonly release: Release;
 }
 
 interface Place {
@@ -51,9 +54,9 @@ export function runRules(
   schema: JSONSchemaProps,
   object: unknown,
   old: unknown,
-  { errorsSoFar }: { readonly errorsSoFar: readonly FieldError[] },
+  { errorsSoFar, release }: { readonly errorsSoFar: readonly FieldError[]; readonly release: Release },
 ): Findings {
-  const run: Run = { errors: [], warnings: [], budget: OBJECT_COST_LIMIT };
+  const run: Run = { errors: [], warnings: [], budget: OBJECT_COST_LIMIT, release };
   const tree = ruleTreeOf(schema, 'resource');
   if (tree === undefined) return run;
   if (errorsSoFar.some(({ type }) => BLOCKING.has(type))) {
@@ -66,11 +69,11 @@ export function runRules(
 
 /** A default must pass the rules at and below its node, both as an unchanged value and as a new one. */
 // Simplified: each default has the cost budget of an object; upstream has one budget for all.
-export function defaultRuleErrors(schema: JSONSchemaProps, path: string, isResourceRoot: boolean): FieldError[] {
+export function defaultRuleErrors(schema: JSONSchemaProps, path: string, isResourceRoot: boolean, release: Release): FieldError[] {
   const tree = ruleTreeOf(schema, isResourceRoot ? 'resource' : 'part');
   if (tree === undefined) return [];
   for (const old of [schema.default, undefined]) {
-    const run: Run = { errors: [], warnings: [], budget: OBJECT_COST_LIMIT };
+    const run: Run = { errors: [], warnings: [], budget: OBJECT_COST_LIMIT, release };
     visit(run, tree, { path, value: schema.default, old });
     if (run.errors.length > 0) return run.errors;
   }
@@ -143,7 +146,7 @@ function runNode(run: Run, node: RuleNode, place: Place): void {
       if (value.isFatal) run.budget = -1;
     } else if (value !== true) {
       // Upstream gives the message expression the plain `oldSelf`, even if the rule has the optional one.
-      const error = failure(run, compiled, schema, place.path, plain);
+      const error = failure(run, compiled, schema, place, plain);
       if (!rule.usesOldSelf && (place.pair ?? place.around)?.isUnchanged() === true) run.warnings.push(printFieldErrors([error]));
       else run.errors.push(error);
     }
@@ -162,9 +165,9 @@ function errorText({ message, isFatal }: CelError, source: ValidationRule): stri
 }
 
 /** The error of a rule that is false. A message expression that fails or returns an unusable text is ignored. */
-function failure(run: Run, { source, message }: CompiledRule, schema: JSONSchemaProps, nodePath: string, variables: Variables): FieldError {
+function failure(run: Run, { source, message }: CompiledRule, schema: JSONSchemaProps, place: Place, variables: Variables): FieldError {
   const field = validFieldPath(source.fieldPath ?? '', schema);
-  const path = typeof field === 'string' || field.path === '' ? nodePath : childPath(nodePath, field.path);
+  const path = typeof field === 'string' || field.path === '' ? place.path : childPath(place.path, field.path);
   const type = schema.type ?? '';
   let detail = (source.message ?? '') === '' ? `failed rule: ${ruleName(source)}` : ruleName(source);
   if (typeof message === 'object') {
@@ -184,5 +187,8 @@ function failure(run: Run, { source, message }: CompiledRule, schema: JSONSchema
   }
   if (source.reason === 'FieldValueForbidden') return forbidden(path, detail);
   if (source.reason === 'FieldValueRequired') return required(path, detail);
-  return source.reason === 'FieldValueDuplicate' ? duplicate(path, type) : invalid(path, type, detail);
+  const error = source.reason === 'FieldValueDuplicate' ? duplicate(path, type) : invalid(path, type, detail);
+  if (!run.release.has('FailedRulesShowValue')) return error;
+  const { value: _type, ...withoutValue } = error;
+  return type === 'object' || type === 'array' ? withoutValue : { ...error, value: sortedValue(place.value) };
 }

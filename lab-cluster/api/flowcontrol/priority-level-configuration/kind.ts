@@ -108,9 +108,9 @@ function validatePriorityLevel({ metadata, spec }: PriorityLevelConfiguration, r
   const errors: Errors = [];
   const { type, limited, exempt } = spec;
   if ((metadata.name === 'exempt') !== (type === 'Exempt'))
-    errors.push(invalid('spec.type', type, "type must be 'Exempt' if and only if name is 'exempt'"));
+    errors.push(invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"));
   if (type === 'Exempt') {
-    if (limited !== undefined) errors.push(forbidden('spec.limited', 'must be nil if the type is Exempt'));
+    if (limited !== undefined) errors.push(forbidden('spec.limited', 'must be nil if the type is not Limited'));
     else if (exempt !== undefined) validateShares(errors, 'spec.exempt', exempt);
   } else if (type === 'Limited') {
     if (exempt !== undefined) errors.push(forbidden('spec.exempt', 'must be nil if the type is Limited'));

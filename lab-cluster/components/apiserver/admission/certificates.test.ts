@@ -77,12 +77,12 @@ describe('a CertificateSigningRequest', () => {
     const says = (spec: object): string =>
       refused(lab, 'a', spec).replace('CertificateSigningRequest.certificates.k8s.io "a" is invalid: ', '');
     expect(says({ request: '' })).toBe('spec.request: Invalid value: "": PEM block type must be CERTIFICATE REQUEST');
-    expect(says({ usages: [] })).toBe('spec.usages: Required value: usages must be provided');
+    expect(says({ usages: [] })).toBe('spec.usages: Required value');
     expect(says({ usages: ['client auth', 'client auth'] })).toBe('spec.usages[1]: Duplicate value: "client auth"');
     expect(says({ usages: ['flying'] })).toContain(
       'spec.usages[0]: Unsupported value: "flying": supported values: "any", "cert sign", "client auth"',
     );
-    expect(says({ signerName: '' })).toBe('spec.signerName: Required value: signerName must be provided');
+    expect(says({ signerName: '' })).toBe('spec.signerName: Required value');
     expect(says({ signerName: 'plain' })).toBe(
       'spec.signerName: Invalid value: "plain": must be a fully qualified domain and path of the form \'example.com/signer-name\'',
     );
