@@ -14,6 +14,7 @@ export interface PrivateKey {
 }
 
 const RSA = '1.2.840.113549.1.1.1';
+const ELLIPTIC = '1.2.840.10045.2.1';
 const P256 = '1.2.840.10045.3.1.7';
 const NULL_TAG = 5;
 const RSA_EXPONENT = 65_537n;
@@ -31,6 +32,11 @@ export function createPrivateKey(algorithm: 'RSA' | 'ECDSA', seed: string, bits 
 export function ellipticKeyPem(key: bigint): string {
   const point = tagged(1, bitString(pointBytes(publicKeyOf(key))));
   return pemOf('EC PRIVATE KEY', sequence(integer([1]), octets(bytesOf(key, 32)), tagged(0, oid(P256)), point));
+}
+
+/** Converts the result of `ellipticKeyPem`. */
+export function ellipticKeyAsPkcs8(pem: string): string {
+  return pemOf('PRIVATE KEY', sequence(integer([0]), sequence(oid(ELLIPTIC), oid(P256)), octets(pemBlocks(pem)[0]?.bytes ?? [])));
 }
 
 /** Reads PKCS #1, PKCS #8 and SEC 1. Undefined for a damaged key, and for other algorithms and curves. */
@@ -56,7 +62,7 @@ export function ellipticKey(key: bigint): PrivateKey {
 }
 
 export function ellipticKeyInfo(point: Point): Bytes {
-  return sequence(sequence(oid('1.2.840.10045.2.1'), oid(P256)), bitString(pointBytes(point)));
+  return sequence(sequence(oid(ELLIPTIC), oid(P256)), bitString(pointBytes(point)));
 }
 
 /** The items of the sequence in `bytes`. */

@@ -53,7 +53,7 @@ function* ofCertificates({ spec, path }: Workload): Iterable<Assumed> {
     for (const { podCertificate: source } of projected?.sources ?? []) {
       if (source === undefined) continue;
       const key = source.keyType === 'ECDSAP256' ? '' : `, whose key is ECDSAP256 instead of ${source.keyType}`;
-      const text = `kubelab does not run the signer ${source.signerName}, so the pod waits for its certificate${key}`;
+      const text = `kubelab does not run the signer ${source.signerName}, and the pod cannot start without its certificate${key}`;
       yield { about: 'setting', path: [...path, 'spec', 'volumes', index], text, next: 'Run your signer against kubelab serve' };
     }
 }

@@ -67,7 +67,9 @@ export class NodeAuthorizer implements Authorizer {
       case 'configmaps':
         return this.#read(access, node, access.resource as 'secrets' | 'configmaps');
       case 'serviceaccounts':
-        return this.#token(access, node);
+        return access.verb === 'get' && access.subresource === ''
+          ? this.#ifUsed(access, node, 'serviceaccounts')
+          : this.#token(access, node);
       case 'podcertificaterequests.certificates.k8s.io':
         return this.#cache.release.has('PodCertificateRequest') ? this.#podCertificate(access, node) : NO_OPINION;
       case 'leases.coordination.k8s.io':

@@ -3,11 +3,11 @@ import { beforeEach, expect, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 
-const runner = new ScriptRunner(bootedCluster({ workers: 1, kubernetes: '1.37' }));
+let runner: ScriptRunner;
 let transcript = '';
 
 beforeEach(() => {
-  runner.run('kubectl delete pods --all --now');
+  runner = new ScriptRunner(bootedCluster({ workers: 1, kubernetes: '1.37' }));
   transcript = '';
 });
 
@@ -16,7 +16,9 @@ function type(...commands: readonly string[]): void {
 }
 
 async function compare(name: string): Promise<void> {
-  await expect(transcript.replaceAll(/ +$/gm, '')).toMatchFileSnapshot(`${import.meta.dirname}/testdata/newer/${name}.txt`);
+  // These details change with every other pod and component of the cluster.
+  const text = transcript.replaceAll(/ +$|, address [\d.]+\d| in \S+ \(\S+ including waiting\)|(?<=\breq-)\w+/gm, '');
+  await expect(text).toMatchFileSnapshot(`${import.meta.dirname}/testdata/newer/${name}.txt`);
 }
 
 function sh(name: string, script: string, more: object = {}): object {
@@ -94,4 +96,53 @@ test('a whole pod and a running init container get new limits', async () => {
   type(`${eventsOf('init')} | grep resize`, `kubectl get pod pod -o jsonpath='{.status.resources} {.status.allocatedResources}{"\\n"}'`);
   type(`kubectl get node node-1 -o jsonpath='{.status.declaredFeatures}{"\\n"}'`);
   await compare('resize');
+});
+
+/** `answer POD TYPE MORE` writes the status of the pod's request, and `issue POD` signs it for a day. */
+const SIGNER = `
+request() { kubectl get podcertificaterequests --field-selector spec.podName=$1 -o jsonpath="{.items[0].$2}"; }
+at() { date -u -d "@$((now + $1))" +%Y-%m-%dT%H:%M:%SZ; }
+answer() {
+  kubectl patch podcertificaterequest $(request $1 metadata.name) --subresource status --type merge \\
+    -p "status: {conditions: [{type: $2, status: 'True', reason: Test, message: by hand, lastTransitionTime: '$(at 0)'}], $3}" >/dev/null
+}
+issue() {
+  printf -- '-----BEGIN CERTIFICATE REQUEST-----\\n%s\\n-----END CERTIFICATE REQUEST-----\\n' $(request $1 spec.stubPKCS10Request) > pod.csr
+  now=$(date +%s)
+  chain=$(openssl x509 -req -in pod.csr -CA ca.crt -CAkey ca.key -days 1 2>/dev/null | jq -Rs .)
+  answer $1 Issued "certificateChain: $chain, notBefore: '$(at 0)', beginRefreshAt: '$(at 600)', notAfter: '$(at 86400)'"
+}
+bundle() {
+  jq -Rs '{apiVersion: "certificates.k8s.io/v1", kind: "ClusterTrustBundle", metadata: {name: "shop"}, spec: {trustBundle: .}}' ca.crt |
+    kubectl create -f -
+}
+`;
+
+test('a pod waits for its trust bundle and its certificate, which the kubelet renews', async () => {
+  const project = (name: string, source: object): void =>
+    create(name, [sh('c', 'grep -H BEGIN /v/*; sleep 9999')], { volumes: [{ name: 'v', projected: { sources: [source] } }] });
+  const podCertificate = { signerName: 'shop.example/pods', keyType: 'ECDSAP256', credentialBundlePath: 'both', keyPath: 'key' };
+  project('issued', { podCertificate });
+  project('denied', { podCertificate });
+  project('trusting', { clusterTrustBundle: { name: 'shop', path: 'ca' } });
+  project('optional', { clusterTrustBundle: { signerName: 'shop.example/pods', optional: true, path: 'ca' } });
+  runner.writeFile('signer.sh', SIGNER);
+  runner.run('openssl ecparam -name prime256v1 -genkey -out ca.key; openssl req -x509 -key ca.key -subj /CN=shop -out ca.crt');
+  type('sleep 20', whyOf('issued trusting optional'), '. ./signer.sh; bundle; issue issued; answer denied Denied; sleep 60');
+  type('kubectl logs issued; kubectl logs trusting', whyOf('denied'));
+  type(
+    'sleep 400',
+    'sleep 300',
+    'kubectl get podcertificaterequests --no-headers -o custom-columns=:.spec.podName,:.status.conditions[0].type | sort',
+  );
+  await compare('certificates');
+});
+
+test('a pod stays ready while its kubelet restarts', () => {
+  create('ready', [sh('c', 'sleep 999', { readinessProbe: { exec: { command: ['true'] }, successThreshold: 3 } })]);
+  const readiness = (): string =>
+    runner.run(`sleep 45; kubectl get pod ready -o jsonpath='{.status.conditions[?(@.type=="Ready")]}'`).stdout;
+  const before = readiness();
+  expect(runner.run('ssh node-1 sudo systemctl restart kubelet').exitCode).toBe(0);
+  expect([before, readiness()]).toEqual([expect.stringContaining('True'), before]);
 });

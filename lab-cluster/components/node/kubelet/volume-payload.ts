@@ -1,19 +1,21 @@
 // Computes the files of ConfigMap, Secret, projected and downwardAPI volumes.
 // Models pkg/volume/{configmap,secret,projected,downwardapi}.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import type { DownwardAPIItem, KeyToPath, Volume, VolumeProjection } from '../../../api/core/pod/spec/volume.ts';
+import type { DownwardAPIItem, KeyToPath, Volume, VolumeProjection, CertificateProjection } from '../../../api/core/pod/spec/volume.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { PayloadFile } from '../../../unix/files/atomic-writer.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { fieldText, resourceText } from './environment.ts';
-import { fileData, type ObjectReader, type ReadKind } from './object-reader.ts';
+import { fileData, type ReadKind } from './object-reader.ts';
+import { podCredential, trustAnchors } from './volume-certificates.ts';
+import type { VolumeReaders } from './volume-readers.ts';
 
 export type Files = Map<Bytes, PayloadFile>;
 
 /** What the payload of a volume depends on. */
 export interface PayloadSources {
-  readonly reader: ObjectReader;
+  readonly readers: VolumeReaders;
   readonly pod: Pod;
   /** Objects that were read longer ago are read again. */
   readonly maxAgeUs: number | undefined;
@@ -66,7 +68,14 @@ export function* volumePayload(ctx: Context, sources: PayloadSources, volume: Vo
   else if (secret !== undefined) error = yield* addObject(ctx, sources, files, objectSource('secret', secret.secretName, secret), mode);
   else if (downwardAPI !== undefined) addFields(sources.pod, files, downwardAPI.items, mode);
   else if (projected === undefined) return undefined;
-  for (const source of projected?.sources ?? []) error ??= yield* addProjection(ctx, sources, files, source, mode);
+  for (const source of projected?.sources ?? []) {
+    if (source.podCertificate === undefined) error ??= yield* addProjection(ctx, sources, files, source, mode);
+    else {
+      // A pod asks for all its certificates at once.
+      const problem = yield* addCertificate(ctx, sources, files, volume, source.podCertificate);
+      error ??= problem;
+    }
+  }
   if (error !== undefined) return error;
   return files;
 }
@@ -94,7 +103,12 @@ function* addProjection(
   source: VolumeProjection,
   mode: number,
 ): Task<string | undefined> {
-  const { configMap, secret, downwardAPI, serviceAccountToken } = source;
+  const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle } = source;
+  if (clusterTrustBundle !== undefined) {
+    const anchors = yield* trustAnchors(ctx, sources.readers, clusterTrustBundle);
+    if (!anchors.ok) return anchors.problem;
+    return void files.set(toBytes(clusterTrustBundle.path ?? ''), credentialFile(anchors.value, sources.pod, mode));
+  }
   if (configMap !== undefined) return yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
   if (secret !== undefined) return yield* addObject(ctx, sources, files, objectSource('secret', secret.name, secret), mode);
   addFields(sources.pod, files, downwardAPI?.items, mode);
@@ -108,14 +122,38 @@ function* addProjection(
   return undefined;
 }
 
+function* addCertificate(
+  ctx: Context,
+  { readers, pod }: PayloadSources,
+  files: Files,
+  { name, projected }: Volume,
+  source: CertificateProjection,
+): Task<string | undefined> {
+  const { credentialBundlePath, keyPath, certificateChainPath } = source;
+  const credential = yield* podCredential(ctx, readers, pod, `${name}/${credentialBundlePath || keyPath || certificateChainPath}`, source);
+  if (typeof credential === 'string') return credential;
+  const add = (path: string | undefined, content: string): void => {
+    if (path) files.set(toBytes(path), credentialFile(content, pod, projected?.defaultMode ?? DEFAULT_MODE));
+  };
+  add(credentialBundlePath, credential.key + credential.chain);
+  add(keyPath, credential.key);
+  add(certificateChainPath, credential.chain);
+  return undefined;
+}
+
+/** Keys and certificates have the same owner and mode as tokens. */
+function credentialFile(content: string, pod: Pod, mode: number): PayloadFile {
+  return new TokenFile({ token: toBytes(content) }, pod, mode);
+}
+
 function* addObject(
   ctx: Context,
-  { reader, pod, maxAgeUs }: PayloadSources,
+  { readers, pod, maxAgeUs }: PayloadSources,
   files: Files,
   { kind, name, items, isOptional }: ObjectSource,
   mode: number,
 ): Task<string | undefined> {
-  const read = yield* reader.read(ctx, kind, pod.metadata.namespace ?? '', name, maxAgeUs);
+  const read = yield* readers.reader.read(ctx, kind, pod.metadata.namespace ?? '', name, maxAgeUs);
   if (!read.ok) return isOptional ? undefined : read.message;
   const data = fileData(read.object);
   if (items === undefined) for (const [key, content] of data) files.set(toBytes(key), { content, mode: mode });

@@ -42,7 +42,7 @@ function* refresh(kubelet: Kubelet, { pod }: PodWorker, ctx: Context): Task<void
 
 function canChange({ configMap, secret, downwardAPI, projected, persistentVolumeClaim }: Volume): boolean {
   const isVariable = (source: VolumeProjection): boolean =>
-    source.secret !== undefined ||
+    (source.secret ?? source.clusterTrustBundle ?? source.podCertificate) !== undefined ||
     (source.configMap !== undefined && source.configMap.name !== ROOT_CERTIFICATE) ||
     source.downwardAPI?.items?.some(({ fieldRef }) => /^metadata\.(?:labels|annotations)/.test(fieldRef?.fieldPath ?? '')) === true;
   if (persistentVolumeClaim !== undefined) return true;

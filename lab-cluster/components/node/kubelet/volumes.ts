@@ -15,6 +15,7 @@ import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { EmptyDir, FilledVolume, hostFiles, podVolumes } from '../pod-volumes.ts';
 import { preparePath } from './host-path.ts';
+import { certificateStates } from './volume-certificates.ts';
 import { findVolume, mountClaim } from './volume-claims.ts';
 import { growFileSystem } from './volume-growth.ts';
 import { nestedMountPoints } from './nested-mounts.ts';
@@ -69,18 +70,19 @@ function* claimVolume(ctx: Context, readers: VolumeReaders, pod: Pod, volume: Vo
 }
 
 export function removeVolumes(machine: Machine, podUid: string): void {
-  for (const volumes of [podVolumes(machine), awaitedVolumes(machine)])
+  for (const volumes of [podVolumes(machine), awaitedVolumes(machine), certificateStates(machine)])
     for (const key of [...volumes.keys()]) if (key.startsWith(`${podUid}/`)) volumes.delete(key);
 }
 
 /** Returns the reason why the volume cannot be mounted, or undefined. */
 function* mountVolume(
   ctx: Context,
-  { sim, client, reader }: VolumeReaders,
+  readers: VolumeReaders,
   pod: Pod,
   volume: Volume,
   maxAgeUs: number | undefined,
 ): Task<string | undefined> {
+  const { sim, client } = readers;
   const { hostPath } = volume;
   const volumes = podVolumes(sim.machine);
   const key = `${pod.metadata.uid}/${volume.name}`;
@@ -97,7 +99,7 @@ function* mountVolume(
   const known = volumes.get(key);
   const keptFiles = maxAgeUs !== undefined && known instanceof FilledVolume ? known : undefined;
   const token = (source: TokenSource): ReturnType<typeof requestToken> => requestToken(ctx, client, pod, source);
-  const payload = yield* volumePayload(ctx, { reader, pod, maxAgeUs, keptFiles, token }, volume);
+  const payload = yield* volumePayload(ctx, { readers, pod, maxAgeUs, keptFiles, token }, volume);
   if (typeof payload === 'string') return payload;
   if (payload === undefined) {
     if (known === undefined) volumes.set(key, emptyDir(volume, pod));
