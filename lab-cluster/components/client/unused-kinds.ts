@@ -4,6 +4,7 @@
 import { isServedBy } from '../../api/catalog.ts';
 import type { Kind } from '../../api/kind.ts';
 import { releaseOf } from '../../api/shared/releases/process-release.ts';
+import { slot } from '../../base/sim/machine.ts';
 import type { Context, Sim } from '../../base/sim/sim.ts';
 
 interface Sleeper {
@@ -45,6 +46,5 @@ export function noteUse(sim: Sim, kind: Kind, cause: Context): void {
 }
 
 function usageIn({ surroundings }: Pick<Sim, 'surroundings'>): Usage {
-  if (!surroundings.has(SLOT)) surroundings.set(SLOT, { used: new Set(), waiting: new Map() } satisfies Usage);
-  return surroundings.get(SLOT) as Usage;
+  return slot<Usage>(surroundings, SLOT, () => ({ used: new Set(), waiting: new Map() }));
 }

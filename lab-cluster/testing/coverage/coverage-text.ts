@@ -1,13 +1,15 @@
 // Builds docs/reference/coverage.md. Simplified and absent features come first, each with its reason. Faithful features are only listed.
+import { NEWEST_RELEASE, RELEASES } from '../../api/shared/releases/release.ts';
+import { SIMULATED_GATES } from '../../api/shared/releases/simulated-gates.ts';
 import { coverage, type CoverageRow } from '../../components/apiserver/coverage/coverage.ts';
 
-const INTRODUCTION = `# What kubelab implements of Kubernetes 1.34
+const INTRODUCTION = `# What kubelab implements of Kubernetes
 
 [Accuracy](accuracy.md) has the results of Kubernetes' own tests.
 
 | state | meaning |
 |---|---|
-| faithful | behaves like Kubernetes 1.34, as far as the recorded responses of a real API server and the upstream code show |
+| faithful | behaves like Kubernetes, as far as the recorded responses of a real API server and the upstream code show |
 | simplified | implemented, but the listed parts are missing or different |
 | absent | not implemented, for the listed reason |
 `;
@@ -20,13 +22,29 @@ const ORIGIN = `---
 export function coverageText(): string {
   const rows = coverage();
   const areas = [...new Set(rows.map(({ area }) => area))];
-  return [INTRODUCTION, summary(rows, areas), ...areas.map((area) => section(area, rows)), ORIGIN].join('\n');
+  return [INTRODUCTION, summary(rows, areas), byRelease(rows), ...areas.map((area) => section(area, rows)), ORIGIN].join('\n');
 }
 
 function summary(rows: readonly CoverageRow[], areas: readonly string[]): string {
   const count = (area: string, state: string): number => rows.filter((row) => row.area === area && row.state === state).length;
   const lines = areas.map((area) => `| ${area} | ${count(area, 'faithful')} | ${count(area, 'simplified')} | ${count(area, 'absent')} |`);
   return `| number of | faithful | simplified | absent |\n|---|---:|---:|---:|\n${lines.join('\n')}\n`;
+}
+
+function byRelease(rows: readonly CoverageRow[]): string {
+  const parts = RELEASES.map((release) => {
+    const added = (area: string): string =>
+      namesOf(rows.flatMap((row) => (row.area === area && row.since === release.minor ? row.name : [])));
+    const gates = SIMULATED_GATES.filter((gate) => RELEASES.find((one) => one.has(gate)) === release).sort();
+    const lines = Object.entries({
+      'Compared with a real API server': release.table.isCompared ? 'yes' : 'no',
+      'New kinds': added('Kinds'),
+      'New admission plugins': added('Admission'),
+      'Simulated feature gates that are on from this version': gates.join(', '),
+    }).flatMap(([title, text]) => (text === '' ? [] : `- ${title}: ${text}\n`));
+    return `### ${release.minor}\n\n${lines.join('')}`;
+  });
+  return `## By version\n\nThe other sections describe ${NEWEST_RELEASE.minor}. [Versions](../use/versions.md) says how to choose one.\n\n${parts.join('\n')}`;
 }
 
 function section(area: CoverageRow['area'], rows: readonly CoverageRow[]): string {

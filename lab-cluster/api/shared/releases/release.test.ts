@@ -1,7 +1,9 @@
 // Tests the names, gates and features of releases.
 import { expect, test } from 'vitest';
+import { createKernel } from '../../../base/sim/kernel.ts';
+import type { Sim } from '../../../base/sim/sim.ts';
 import { installedRelease, releaseOf, runAs, setInstalledRelease } from './process-release.ts';
-import { BASE_RELEASE, type Feature, NEWEST_RELEASE, releaseNamed, RELEASES } from './release.ts';
+import { BASE_RELEASE, type Feature, NEWEST_RELEASE, type Release, releaseNamed, RELEASES } from './release.ts';
 import { SIMULATED_GATES } from './simulated-gates.ts';
 
 test.each([
@@ -50,10 +52,17 @@ test.each(NEWEST_RELEASE.tables)('the table of $minor names each gate once', ({ 
 });
 
 test('a process runs the installed release until it chooses its own', () => {
-  const sim = { surroundings: new Map<string, unknown>(), memory: new Map<string, unknown>() };
-  expect(releaseOf(sim)).toBe(BASE_RELEASE);
-  setInstalledRelease(sim, NEWEST_RELEASE);
-  expect(releaseOf(sim)).toBe(NEWEST_RELEASE);
-  runAs(sim, BASE_RELEASE);
-  expect([releaseOf(sim), installedRelease(sim)]).toEqual([BASE_RELEASE, NEWEST_RELEASE]);
+  const kernel = createKernel({ seed: 1 });
+  expect(installedRelease(kernel)).toBe(BASE_RELEASE);
+  setInstalledRelease(kernel, NEWEST_RELEASE);
+  const machine = kernel.machine('a', '10.0.0.1');
+  const seen: Release[] = [];
+  const run = (sim: Sim): void => {
+    seen.push(releaseOf(sim));
+    runAs(sim, BASE_RELEASE);
+    seen.push(releaseOf(sim.child('part')));
+  };
+  for (const name of ['first', 'second']) kernel.start(machine, { name, run });
+  while (kernel.step());
+  expect(seen).toEqual([NEWEST_RELEASE, BASE_RELEASE, NEWEST_RELEASE, BASE_RELEASE]);
 });

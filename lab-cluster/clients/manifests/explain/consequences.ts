@@ -61,6 +61,9 @@ function isCausedByGap(mistake: Mistake, gap: FieldPath): boolean {
 function follows(mistake: Mistake, others: readonly Mistake[], faulty: readonly FieldPath[]): boolean {
   const { path, object, finding } = mistake;
   const value = valueAt(object, path);
+  // The field belongs where it is missing, such as a Job's `restartPolicy` in its container.
+  if (finding.reason === 'Dropped')
+    return others.some((other) => other.path.at(-1) === path.at(-1) && valueAt(object, other.path) === undefined);
   if (finding.severity !== 'error') return finding.reason === 'Warning' && path.length > 0 && faulty.some((other) => isBelow(other, path));
   if (SELECTOR_MISMATCH.test(finding.message) || /invalid label selector|empty selector/.test(finding.message)) {
     const lacksTemplate = SELECTOR_MISMATCH.test(finding.message) && !valueAt(object, path.slice(0, -2));

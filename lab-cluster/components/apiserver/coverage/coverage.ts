@@ -1,6 +1,8 @@
-// Lists how much of Kubernetes 1.34 the lab implements. The rows come from the registries, whose entries describe their own
+// Lists how much of Kubernetes the lab implements. The rows come from the registries, whose entries describe their own
 // simplifications.
+import { isServedBy } from '../../../api/catalog.ts';
 import { kinds } from '../../../api/registry.ts';
+import { BASE_RELEASE, type Release, RELEASES } from '../../../api/shared/releases/release.ts';
 import { admissionPlugins } from '../admission/registry.ts';
 import { NOT_SERVED } from './not-served.ts';
 import { PROTOCOL_FEATURES } from './protocol-features.ts';
@@ -17,6 +19,8 @@ export interface CoverageRow {
   readonly how: string;
   /** The test that checks a protocol feature. */
   readonly test?: string;
+  /** The first minor that has it by default. Absent if all do. */
+  readonly since?: string;
 }
 
 const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of servers on your computer and of agnhost are verified';
@@ -24,15 +28,28 @@ const WEBHOOKS = 'answers are limited to 8 MiB, and only the certificates of ser
 /** Every row, area by area, in the order of the registries. */
 export function coverage(): readonly CoverageRow[] {
   return [
-    ...kinds.map((kind): CoverageRow => row('Kinds', `${kind.apiVersion} ${kind.kind}`, kind.simplified)),
+    ...kinds.map(
+      (kind): CoverageRow => ({
+        ...row('Kinds', `${kind.apiVersion} ${kind.kind}`, kind.simplified),
+        ...since((release) => isServedBy(kind, release)),
+      }),
+    ),
     ...kinds.flatMap((kind) =>
       kind.subresources.map((name) => row('Subresources', `${kind.apiVersion} ${kind.plural}/${name}`, subresourceOf(name)?.simplified)),
     ),
-    ...admissionPlugins.map((plugin) => row('Admission', plugin.name, plugin.simplified)),
+    ...admissionPlugins.map(({ name, simplified, needs }) => ({
+      ...row('Admission', name, simplified),
+      ...since((release) => needs === undefined || release.has(needs)),
+    })),
     ...['MutatingAdmissionWebhook', 'ValidatingAdmissionWebhook'].map((name) => row('Admission', name, WEBHOOKS)),
     ...PROTOCOL_FEATURES.map(({ name, simplified, test }) => ({ ...row('Protocol', name, simplified), test })),
     ...NOT_SERVED.map(({ area, name, why }): CoverageRow => ({ area, name, state: 'absent', how: why })),
   ];
+}
+
+function since(hasIt: (release: Release) => boolean): Pick<CoverageRow, 'since'> {
+  const first = RELEASES.find(hasIt);
+  return first === undefined || first === BASE_RELEASE ? {} : { since: first.minor };
 }
 
 function row(area: CoverageRow['area'], name: string, simplified: string | undefined): CoverageRow {

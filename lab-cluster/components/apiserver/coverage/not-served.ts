@@ -1,4 +1,4 @@
-// Features of a Kubernetes 1.34 API server that this one lacks, with the reason. Together with the registries they are all of 1.34.
+// Features of a real API server that this one lacks, with the reason.
 
 export interface NotServed {
   readonly area: 'Kinds' | 'Subresources' | 'Admission' | 'Protocol';
@@ -7,6 +7,7 @@ export interface NotServed {
 }
 
 export const NOT_SERVED: readonly NotServed[] = [
-  { area: 'Protocol', name: 'Answers as CBOR', why: 'Off by default in 1.34.' },
+  { area: 'Kinds', name: 'Alpha and beta APIs, such as Workload and PodGroup', why: 'Off by default.' },
+  { area: 'Protocol', name: 'Answers as CBOR', why: 'Off by default.' },
   { area: 'Protocol', name: 'API priority and fairness (queueing)', why: 'Its objects exist, but requests are never queued.' },
 ];
