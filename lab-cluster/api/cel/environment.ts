@@ -63,10 +63,12 @@ interface Libraries extends Omit<Declarations, 'names'> {
   readonly macros: Macros;
 }
 
+/** Without one of these words, an expression is the same in all releases, and the editor checks it only once. */
+const LIST_WORDS = /\b(?:distinct|flatten|lists|reverse|slice|sort|sortBy)\b/;
 const libraries = new Map<string, Libraries>();
 
-function librariesOf({ release, isMutation = false }: Pick<CelScope, 'release' | 'isMutation'>): Libraries {
-  const hasLists = release?.has('CelListExtensions') ?? true;
+function librariesOf({ release, isMutation = false }: Pick<CelScope, 'release' | 'isMutation'>, expression: string): Libraries {
+  const hasLists = LIST_WORDS.test(expression) && (release?.has('CelListExtensions') ?? true);
   const key = `${hasLists} ${isMutation}`;
   const chosen = libraries.get(key) ?? {
     key,
@@ -112,7 +114,7 @@ function namesOf(scope: CelScope): ReadonlyMap<string, CelType> {
 export function compileExpression(expression: string, scope: CelScope): Compiled {
   if (scope.object !== undefined || scope.paramsType !== undefined) return compile(expression, scope);
   const variables = [...(scope.variables ?? [])].map(([name, type]) => `${name}:${plainTypeText(type)}`).join();
-  const key = `${librariesOf(scope).key} ${scope.params} ${scope.authorizer} ${scope.requestResource} ${scope.variables === undefined ? '' : `{${variables}}`} ${expression}`;
+  const key = `${librariesOf(scope, expression).key} ${scope.params} ${scope.authorizer} ${scope.requestResource} ${scope.variables === undefined ? '' : `{${variables}}`} ${expression}`;
   let compiled = programs.get(key);
   if (compiled === undefined) {
     compiled = compile(expression, scope);
@@ -123,7 +125,7 @@ export function compileExpression(expression: string, scope: CelScope): Compiled
 }
 
 function compile(expression: string, scope: CelScope): Compiled {
-  const read = readWith(librariesOf(scope), expression, namesOf(scope));
+  const read = readWith(librariesOf(scope, expression), expression, namesOf(scope));
   return 'problem' in read ? read : { program: programOf(read.expr, read.checked).program, type: read.checked.type };
 }
 
@@ -131,7 +133,7 @@ type Read = { readonly expr: Expr; readonly checked: Checked } | { readonly prob
 
 /** Parses and type-checks an expression that can use these variables. Pass the release for a new expression. */
 export function readExpression(expression: string, variables: ReadonlyMap<string, CelType>, release?: Release, more: Macros = {}): Read {
-  const chosen = librariesOf({ release });
+  const chosen = librariesOf({ release }, expression);
   return readWith({ ...chosen, macros: { ...chosen.macros, ...more } }, expression, variables);
 }
 

@@ -1,6 +1,7 @@
 // Discovery one document at a time: versions, groups, and the resources of one group version.
 // Models apiserver/pkg/endpoints/discovery.
 import { builtInCatalog, type Catalog } from '../../../api/catalog.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { type Group, type GroupVersion, groupNamed, groups } from './groups.ts';
 import { type ResourceFacts, resourceFacts } from './resources.ts';
 import { storageVersionHash } from './storage-version.ts';
@@ -42,13 +43,13 @@ function resourceList(catalog: Catalog, group: string, version: string): object 
 }
 
 function describeResources({ group, apiVersion, kinds }: GroupVersion, catalog: Catalog): object {
-  const resources = kinds.map((kind) => resourceFacts(kind, catalog)).flatMap(describeResource);
+  const resources = kinds.map((kind) => resourceFacts(kind, catalog)).flatMap((facts) => describeResource(facts, catalog.release));
   return { kind: 'APIResourceList', ...(group === '' ? {} : { apiVersion: 'v1' }), groupVersion: apiVersion, resources };
 }
 
-function describeResource({ kind, verbs, subresources }: ResourceFacts): readonly object[] {
+function describeResource({ kind, verbs, subresources }: ResourceFacts, release: Release): readonly object[] {
   const { plural, singular, namespaced, shortNames, categories } = kind;
-  const hash = storageVersionHash(kind);
+  const hash = storageVersionHash(kind, release);
   const main = {
     name: plural,
     singularName: singular,

@@ -57,6 +57,10 @@ describe.each([
     expect(JSON.stringify(get('apis/admissionregistration.k8s.io/v1')).includes('mutatingadmissionpolicies')).toBe(isNewer);
   });
 
+  test('has the storage version hash of a real server', () => {
+    expect(JSON.stringify(get('apis/storage.k8s.io/v1'))).toContain(isNewer ? 'tIjydgKBC5w=' : 'Bl3MtjZ/n/s=');
+  });
+
   test.each([true, false])('serves a kind whose gate is %s only if it has that version of it', (isOn) => {
     const catalog = builtInCatalogOf(release.withGates({ MutatingAdmissionPolicy: isOn }));
     expect(catalog.findKind('mutatingadmissionpolicy') !== undefined).toBe(isNewer && catalog.release.has('MutatingAdmissionPolicy'));

@@ -53,6 +53,7 @@ export const minor36 = defineMinor({
   },
   changes: [
     // API server
+    'AttributesClassesStoredAsV1',
     'CustomStatusOwnsNoMetadata', // A writer of the status owns metadata of CRDs, and no longer of custom objects.
     'NewerFieldDescriptions',
     'AutoscalerV1OmitsZeroValue',

@@ -48,6 +48,7 @@ export const minor37 = defineMinor({
   },
   changes: [
     // API server
+    'MutatingPoliciesStoredAsV1',
     'ObjectsInPatchLists', // a mutating policy's JSONPatch may add a list of Object{}
     'MetricsV1',
     'CelNameLength', // the cost estimate of a CRD's rule knows how long a name can be
