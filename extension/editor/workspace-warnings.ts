@@ -160,6 +160,7 @@ export class WorkspaceWarnings {
     const { ignored, images, projects: _, ...cluster } = this.#settings;
     return (this.#warnings ??= new FileWarnings(new Map<string, FilledFile>([...this.#indexed, ...this.#open]), {
       purpose: 'editor',
+      release: this.#definitions.release,
       ignored,
       images,
       cluster,

@@ -38,7 +38,7 @@ export function chosenOf(project: NamedProject): NamedProject {
 
 export function checkProject(project: NamedProject, { unchecked, ...rest }: CheckOptions): CheckedProject {
   const { applications, manifests } = project;
-  const options = { ...rest, purpose: 'command' } as const;
+  const options = { ...rest, release: project.definitions.release, purpose: 'command' } as const;
   const objects = new Map<string, number>();
   const count = (named: string, more: number): unknown => more > 0 && objects.set(named, more + (objects.get(named) ?? 0));
   const optional = new Set(manifests.map(({ path }) => path));

@@ -36,6 +36,7 @@ interface Parts extends Rendered {
   readonly namespace: string;
   readonly check: CheckObject;
   readonly reader: ManifestReader;
+  readonly kubernetes: Types.ProblemOptions['release'];
 }
 
 interface Read {
@@ -183,7 +184,12 @@ export class CheckedSource implements Types.RenderedSource {
   *#warnings(options: Types.ProblemOptions): Generator<void, readonly Types.SourceProblem[]> {
     const { files, namespace } = this.#parts;
     const cluster = options.cluster && { ...options.cluster, namespace };
-    const found = yield* new FileWarnings(new Map([[this.#key, this.file()]]), { ...options, cluster, purpose: 'command' }).of(this.#key);
+    const found = yield* new FileWarnings(new Map([[this.#key, this.file()]]), {
+      ...options,
+      cluster,
+      release: this.#parts.kubernetes,
+      purpose: 'command',
+    }).of(this.#key);
     const warnings = (yield* this.#placer.place(found)).filter((warning) => !this.#placer.isOff(warning.code, warning));
     return warnings.map((warning) => {
       if (options.purpose !== 'editor' || warning.outcome === undefined || !/\.ya?ml$/.test(warning.path)) return warning;

@@ -38,7 +38,7 @@ export class SourceReader {
     const { release = releaseNameOf(source), namespace = 'default', set, values, preparation, build, rewrite } = options;
     const paths = new Set<string>();
     const files = remembering(given, paths);
-    const common = { source, files, paths, namespace, check: this.#check, reader: this.#reader };
+    const common = { kubernetes: this.release, source, files, paths, namespace, check: this.#check, reader: this.#reader };
     if (source.type === 'overlay') {
       const built = loadKustomize().renderOverlay(files, source.path, {
         ...build,

@@ -4,7 +4,7 @@ import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/reque
 import { statusPaths } from '../discovery/root-paths.ts';
 import type { Server } from '../server-state.ts';
 
-const NAME = 'kube-apiserver';
+const NAME = 'apiserver';
 const WARNING =
   'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
 
@@ -22,7 +22,7 @@ export function statusPage(server: Server, path: string, { headers }: ApiRequest
   const [, version] = (typeof accepted === 'string' && accepted.includes(`as=${kind}`) && /\bv=(v1(?:alpha|beta)1)/.exec(accepted)) || [];
   const raw =
     version === undefined
-      ? { contentType: 'text/plain; charset=utf-8', text: ['', `${NAME} ${path}`, WARNING, '', ...lines, ''].join('\n') }
+      ? { contentType: 'text/plain; charset=utf-8', text: ['', `${NAME} ${path}`, WARNING, ...lines, ''].join('\n') }
       : {
           contentType: 'application/json',
           text: JSON.stringify({ kind, apiVersion: `config.k8s.io/${version}`, metadata: { name: NAME }, ...fields }),
@@ -45,6 +45,7 @@ function statusOf({ sim: { clock }, startedUs, release }: Server): Page {
   const [weekday, day = '', month, year, time] = new Date(startTime).toUTCString().split(/,? /);
   const [minutes, seconds] = [uptimeSeconds / 60, uptimeSeconds].map((count) => String(Math.floor(count) % 60).padStart(2, '0'));
   const lines = [
+    '',
     `Started: ${weekday} ${month} ${day.replace(/^0/, ' ')} ${time} UTC ${year}`,
     `Up: ${Math.floor(uptimeSeconds / 3600)} hr ${minutes} min ${seconds} sec`,
     `Go version: ${fields.goVersion}`,
