@@ -32,6 +32,7 @@ export function refusalText({ decided, code }: SpanRow): string {
   const message = decided
     .replace(/^(?:Refused|Rejected): (?:Internal error occurred: )?/, '')
     .replace(/^[\w.]+ (?:"[^"]*" )?is (?:invalid|forbidden): /, '')
+    .replace(/^(policy '[^']*') with binding '[^']*' denied request: (?:expression '.*' resulted in error: )?/s, '$1: ')
     .replace(/failed to call webhook: (?:Post "[^"]*": )?| in API group "[^"]*"/, '');
   return brief(message.replace(/ \((?:pod or )?containers? [^)]*\)/g, ''), 140);
 }
