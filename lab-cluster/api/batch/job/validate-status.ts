@@ -82,7 +82,7 @@ function validateTimes(errors: Errors, { next, previous }: Change, completeChang
   }
   if (startTime === previous.status.startTime && !completionChanged) return;
   if (startTime !== undefined && completionTime !== undefined && dateOf(completionTime) < dateOf(startTime))
-    errors.push(invalid('status.completionTime', completionTime, 'completionTime cannot be set before startTime'));
+    errors.push(invalid('status.completionTime', completionTime, 'must be equal to or after `startTime`'));
 }
 
 function validateFinished(errors: Errors, { next, previous, finishedChanged }: Change): void {
@@ -95,7 +95,7 @@ function validateFinished(errors: Errors, { next, previous, finishedChanged }: C
   const uncounted = (pods?.succeeded ?? []).length + (pods?.failed ?? []).length;
   if ((finishedChanged || !deepEqual(pods, previous.status.uncountedTerminatedPods)) && uncounted > 0) {
     const internal = { Succeeded: pods?.succeeded ?? null, Failed: pods?.failed ?? null };
-    const rule = 'uncountedTerminatedPods needs to be empty for finished job';
+    const rule = 'must be empty for finished job';
     errors.push(invalid('status.uncountedTerminatedPods', internal, rule));
   }
 }
@@ -153,7 +153,7 @@ function validateTransition(errors: Errors, { next, previous }: Change, release:
     errors.push(invalid('status.succeeded', succeeded, 'cannot decrease the succeeded counter'));
   const completed = previous.status.completionTime;
   if (completionTime !== undefined && completed !== undefined && completionTime !== completed)
-    errors.push(invalid('status.completionTime', completionTime, 'completionTime cannot be mutated'));
+    errors.push(invalid('status.completionTime', completionTime, 'field is immutable'));
   const started = previous.status.startTime;
   // A Job that is resumed starts again.
   const isResuming = holds(previous.status, 'Suspended') && !holds(status, 'Suspended');

@@ -96,7 +96,7 @@ export function validateClaimStatusUpdate({ spec, status }: PersistentVolumeClai
   if ((spec.accessModes ?? []).length === 0) errors.push(required('Spec.accessModes'));
   for (const [resource, quantity] of Object.entries(status.capacity ?? {})) basicResource(errors, `status.capacity[${resource}]`, quantity);
   for (const [resource, resize] of Object.entries(status.allocatedResourceStatuses ?? {})) {
-    const at = 'status.allocatedResourceStatus';
+    const at = 'status.allocatedResourceStatuses';
     claimResource(errors, at, resource);
     if (!RESIZE_STATUSES.includes(resize)) errors.push(notSupported(at, resource, RESIZE_STATUSES));
   }

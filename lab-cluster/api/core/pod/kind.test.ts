@@ -160,7 +160,7 @@ describe('a status report with an invalid value', () => {
           },
         ],
       },
-      'status.containerStatuses[0].linux.uid: Invalid value: -1: must be between 0 and 2147483647, inclusive',
+      'status.containerStatuses[0].user.linux.uid: Invalid value: -1: must be between 0 and 2147483647, inclusive',
     ],
     [
       { conditions: [{ type: 'a b', status: 'True' }] },

@@ -1,6 +1,7 @@
 // Checks a decoded value against its kind's schema, with the rules and messages of the API server's strict decoder.
 // Models sigs.k8s.io/json and encoding/json's type errors.
 import type { Kind } from '../../kind.ts';
+import { append } from '../append.ts';
 import { nearestName } from '../names/nearest-name.ts';
 import { ManagedFieldsList } from '../object/managed-fields.ts';
 import { sortedValue } from '../object/sorted-value.ts';
@@ -9,6 +10,7 @@ import { base64Of, firstIllegalByte, isBase64 } from '../../../base/text/base64.
 import type { Release } from '../releases/release.ts';
 import { type GoTimeType, readGoTime } from '../time/go-time.ts';
 import { converterMessage } from './converter-message.ts';
+import { structsAround } from './embedded-structs.ts';
 import { type Path, printPath } from './field-path.ts';
 import {
   type FieldSchema,
@@ -45,7 +47,7 @@ export type ShapeReader = 'decoder' | 'converter';
 
 /** All errors in `object`, in document order. Does not change it. */
 export function checkShape(kind: Pick<Kind, 'apiVersion' | 'kind'>, object: unknown, release?: Release): readonly ShapeProblem[] {
-  return walk(structOfKind(kind, release), object, false, 'decoder');
+  return walk(structOfKind(kind, release), object, false, 'decoder', release);
 }
 
 /**
@@ -58,7 +60,7 @@ export function conformShape(
   release?: Release,
   reader: ShapeReader = 'decoder',
 ): readonly ShapeProblem[] {
-  return walk(structOfKind(kind, release), object, true, reader);
+  return walk(structOfKind(kind, release), object, true, reader, release);
 }
 
 /** Like `checkShape`, or with `prune` like `conformShape`, for a value that is no kind. */
@@ -83,11 +85,18 @@ interface Walk {
   problems: ShapeProblem[] | undefined;
   readonly prune: boolean;
   readonly reader: ShapeReader;
+  readonly release: Release | undefined;
 }
 
-function walk(struct: StructSchema | undefined, object: unknown, prune: boolean, reader: ShapeReader): readonly ShapeProblem[] {
+function walk(
+  struct: StructSchema | undefined,
+  object: unknown,
+  prune: boolean,
+  reader: ShapeReader,
+  release?: Release,
+): readonly ShapeProblem[] {
   if (struct === undefined) return NONE;
-  const state: Walk = { root: { form: 'struct', struct, goType: '' }, path: [], problems: undefined, prune, reader };
+  const state: Walk = { root: { form: 'struct', struct, goType: '' }, path: [], problems: undefined, prune, reader, release };
   if (typeof object !== 'object' || object === null || Array.isArray(object)) {
     return [
       {
@@ -232,7 +241,10 @@ function walkUnion(state: Walk, goType: string, value: unknown): unknown {
   for (const problem of broken === undefined ? (state.prune ? NONE : (inner.problems ?? NONE)) : [broken]) {
     const path = [...state.path, ...problem.path];
     const field = printPath(path);
-    const message = problem.message.replace(/(?<=into Go )(?:struct field \S+|value)/, () => `struct field ${goFieldPath(state)}`);
+    const message = problem.message.replace(
+      /(?<=into Go )(?:struct field \w*(\S+)|value)/,
+      (_, rest = '') => `struct field ${goFieldPath(state)}${state.release?.has('FullPathsInTypeErrors') ? rest.replace(/\.$/, '') : ''}`,
+    );
     if (problem === broken) report(state, { ...problem, path, field, message, stops: true });
     else report(state, { ...problem, path, field, message: `unknown field ${JSON.stringify(field)}`, isIgnored: true });
   }
@@ -359,7 +371,7 @@ function cannotUnmarshal(state: Walk, value: unknown, goType: string, shown: str
 }
 
 /** The innermost struct, then the fields that lead to the value, without indexes and keys of maps. */
-function goFieldPath({ root, path }: Walk): string {
+function goFieldPath({ root, path, release }: Walk): string {
   const names: string[] = [];
   let owner = root.form === 'struct' ? root.struct.name : '';
   let schema = root;
@@ -368,6 +380,7 @@ function goFieldPath({ root, path }: Walk): string {
     else if (schema.form === 'struct') {
       const field: FieldSchema | undefined = schema.struct.fields[step];
       if (field === undefined) break;
+      if (release?.has('FullPathsInTypeErrors')) append(names, structsAround(field));
       names.push(field.name);
       owner = field.owner;
       schema = field.value;

@@ -2,6 +2,7 @@
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { parsePath, valueAt } from '../../../api/shared/schema/field-path.ts';
+import { withoutEmbeddedStructs } from '../../../api/shared/schema/embedded-structs.ts';
 import { loadHelm } from '../../../clients/helm/load-helm.ts';
 import { applyManifests, type Outcome } from '../../../clients/kubectl/apply.ts';
 import { RestMapper } from '../../../clients/kubectl/resources.ts';
@@ -98,6 +99,6 @@ function record(run: Run, { ok, after, before, status, lines }: Outcome, manifes
   if (ok) return;
   const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
   const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
-  const field = parsePath(named ?? '');
+  const field = parsePath(withoutEmbeddedStructs(named ?? ''));
   run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message, place });
 }

@@ -12,7 +12,9 @@ const MAX_MESSAGE = 1024;
 
 export function validateExtendedClaimStatus(errors: Errors, { spec, status }: Pod): void {
   if (status.extendedResourceClaimStatus === undefined) return;
-  const { requestMappings = [], resourceClaimName = '' } = status.extendedResourceClaimStatus;
+  const { resourceClaimName = '' } = status.extendedResourceClaimStatus;
+  // The server fills in a missing list as null.
+  const requestMappings = status.extendedResourceClaimStatus.requestMappings ?? [];
   const at = 'status.extendedResourceClaimStatus';
   const entryIn = (field: string): string => `of an entry in spec.initContainers.${field} or spec.containers.${field}`;
   if (requestMappings.length === 0) errors.push(required(`${at}.requestMappings`, 'at least one request mapping is required'));

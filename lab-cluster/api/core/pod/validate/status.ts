@@ -141,7 +141,7 @@ function validateUsers(errors: Errors, at: string, statuses: readonly ContainerS
   for (const [index, { user }] of statuses.entries()) {
     const linux = user?.linux;
     if (linux === undefined) continue;
-    const here = `${at}[${index}].linux`;
+    const here = `${at}[${index}].user.linux`;
     if (os === 'windows') {
       errors.push(forbidden(here, 'cannot be set for a windows pod'));
       continue;

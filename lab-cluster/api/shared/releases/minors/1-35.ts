@@ -47,6 +47,7 @@ export const minor35 = defineMinor({
   },
   changes: [
     // API server
+    'FullPathsInTypeErrors', // with the names of embedded Go structs
     'FailedRulesShowValue', // of a custom resource, instead of its type
     'DevicesStoredAsV1',
     'LabelKeyWording', // Errors say "a valid label key", and count the length of labels in bytes.
