@@ -23,7 +23,7 @@ const USUAL = 0.97;
 const LEAST: Readonly<Record<string, number>> = {
   // A rollout ends between two commands here, because pods start sooner.
   'apply-flow': 0.94,
-  // There are no ResourceClaims, which a namespace controller also deletes.
+  // The namespace controller skips kinds that the cluster has never had, such as ResourceClaims.
   'namespace-delete': 0.95,
   'namespace-stuck': 0.95,
 };

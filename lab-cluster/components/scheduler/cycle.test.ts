@@ -1,7 +1,9 @@
 // Tests scheduling decisions: which node a pod gets, and the message if it gets none. The messages are those of a real scheduler.
 import { describe, expect, test } from 'vitest';
 import type { KubeNode } from '../../api/core/node/types.ts';
+import { featuresNeededBy } from '../../api/core/pod/declared-features.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
+import { RELEASES } from '../../api/shared/releases/release.ts';
 import type { LabelSelector } from '../../api/shared/selectors/label-selector.ts';
 import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
@@ -167,6 +169,15 @@ describe('the message for a pod without a node', () => {
     expect(reasonsFor({ lacksVolume: true })).toBe('3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)');
   });
 
+  test('the newest release prefers the node whose free volume has the most room', () => {
+    const on = (name: string, storage: string) =>
+      volume(name, { capacity: { storage }, nodeAffinity: { required: { nodeSelectorTerms: [onlyOn(name)] } } });
+    const claims = claimsWith({ delayed: [waiting('kubernetes.io/no-provisioner', [on('node-1', '10Gi'), on('node-2', '100Gi')])] });
+    expect(RELEASES.map((release) => decide(defaultProfile, { ...inputFor(three(), pod(), { claims }), release }).chosen).join()).toMatch(
+      /^node-1,node-1,node-1,node-2/,
+    );
+  });
+
   test('a pod goes where a free volume for its claim is, or to any node if the class can create one', () => {
     const local = volume('local', { nodeAffinity: { required: { nodeSelectorTerms: [onlyOn('node-3')] } } });
     const choose = (provisioner: string): number =>
@@ -269,4 +280,29 @@ describe('the explanation of a decision', () => {
     const decision = decide(defaultProfile, inputFor(cache, pod()));
     expect(decision.evaluated).toBe(420);
   });
+});
+
+test('from 1.36, the balance of a node scores by what the pod changes', () => {
+  const cache = cacheOf(node('node-1'), node('node-2'));
+  cache.putPod(asking({ memory: '4Gi' }), 'node-2');
+  const scores = RELEASES.slice(1, 3).map((release) => {
+    const table = explainDecision({
+      kind: 'scheduling-decision',
+      input: { ...inputFor(cache, asking({ cpu: '1' })), release },
+      profile: defaultProfile,
+    });
+    return table?.nodes.map(({ verdicts }) => verdicts.find(({ plugin }) => plugin === 'NodeResourcesBalancedAllocation')?.score).join();
+  });
+  expect(scores).toEqual(['87,87', '68,81']);
+});
+
+test('from 1.36, a pod goes only to nodes that declare the features it uses', () => {
+  const restartPolicyRules = [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [1] } }] as const;
+  const wanted = pod({ containers: [{ name: 'c', image: 'nginx', restartPolicy: 'Never', restartPolicyRules }] });
+  const newer = node('new');
+  const cache = cacheOf(node('old'), { ...newer, status: { ...newer.status, declaredFeatures: featuresNeededBy(wanted.spec) } });
+  const reasons = RELEASES.slice(1, 3).map((release) =>
+    [...decide(defaultProfile, { ...inputFor(cache, wanted), release }).reasons].join(),
+  );
+  expect(reasons).toEqual(['', "node(s) didn't match Pod's required features,1"]);
 });

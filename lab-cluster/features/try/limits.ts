@@ -8,7 +8,7 @@ import type { Why } from '../../cluster/view/why/why.ts';
 
 /** A real cluster has other nodes, drivers, controllers and metrics. */
 const OF_THIS_CLUSTER =
-  /provisioner|controller|metrics|load balancer|node affinity|no node has|Insufficient|free ports|seccomp|apparmor|sysctl|endpointslices|-stand-in|protocol (?:TCP|TLS|UDP) is not simulated/i;
+  /provisioner|controller|metrics|load balancer|node affinity|no node has|matching device|Insufficient|free ports|seccomp|apparmor|sysctl|endpointslices|-stand-in|protocol (?:TCP|TLS|UDP) is not simulated/i;
 const OF_PROGRAM = /exit code|still running|probe|backoff limit|deadline|hook/;
 /** The simulated interpreters lack most libraries. A Job that has deleted its pods shows no cause. */
 const UNPROVEN = /the program fails at line|backoff limit/;

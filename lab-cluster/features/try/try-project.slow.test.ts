@@ -56,9 +56,10 @@ test('runs an application that expects much of its cluster, and calls none of it
         'web',
         'spec: { parentRefs: [{ name: edge, namespace: net }], hostnames: [example.com], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }',
       ),
+      '{ apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, metadata: { name: tpu }, spec: { spec: { devices: { requests: [{ name: a, exactly: { deviceClassName: tpu.acme.io } }] } } } }',
       workload('gpu', {
         container: 'resources: { limits: { acme.io/gpu: 1, cpu: 30, memory: 40Gi } }',
-        pod: 'nodeSelector: { pool: gpu }',
+        pod: 'nodeSelector: { pool: gpu }, resourceClaims: [{ name: a, resourceClaimTemplateName: tpu }, { name: b, resourceClaimName: link }]',
       }),
       workload('media', { ...mounting('nfs: { server: nas, path: /media }'), image: 'media-server:1' }),
       workload('pinned, namespace: shop', {

@@ -10,7 +10,7 @@ export const EXPLAINED: Readonly<Record<string, string>> = {
   'status-scale/replicas-removed': AFTER_SCALE_APPLY,
   'status-scale/scale-wrong-kind': 'both reject the body with 400; the real message names a line of its own source',
   'object-errors/int64-too-big': 'numbers are doubles here, in which 2⁶³ is equal to the largest int64',
-  'local-ones/table': 'the group resource.k8s.io is not served, so it has no APIService',
+  'local-ones/table': 'in 1.34, the group resource.k8s.io gets its APIService with its first object',
   'answering/kubectl-get': 'the built-in kubectl sends other headers and no limit; a stock kubectl gives no difference',
   'conversion-fails/labels-delete-v2': CACHE_CONVERTS,
   'conversion-fails/invalid-delete-v2': CACHE_CONVERTS,

@@ -69,7 +69,8 @@ function shortageOf(
   all: readonly Offer[],
   byNode: readonly (readonly Offer[])[],
 ): DeviceCause | undefined {
-  const { request, name } = wish;
+  const { request } = wish;
+  const subject = wishesOf(wish.claim).length > 1 ? `its request ${wish.name}` : 'it';
   const matching = matchingOffers(wish, classes.get(request.deviceClassName), all);
   if ('because' in matching) return matching;
   const { count = 1, allocationMode } = request;
@@ -80,7 +81,7 @@ function shortageOf(
   if (!isEnough(() => true)) {
     const most = Math.max(...groups.map(({ length }) => length));
     if (most === 0) return { because: `no node can reach the ${total}`, next: `See where they are: ${SHOW_DEVICES}` };
-    return { because: `request ${name} needs ${count} devices on one node, and no node has more than ${most}`, next: 'Lower its count' };
+    return { because: `${subject} needs ${count} devices on one node, and no node has more than ${most}`, next: 'Ask for fewer devices' };
   }
   const pool = matching.find((offer) => offer.pool.problem)?.pool;
   if (!isEnough((offer) => !offer.pool.problem)) {
@@ -96,16 +97,17 @@ function shortageOf(
     .map((offer) => occupancy.blockers(offer, request))
     .filter((blockers) => blockers !== undefined);
   const holders = [...new Set(held.flat().flatMap((claim) => holdersOf(claim, wish.claim)))];
+  const whole = matching.length === 1 ? 'it' : 'they';
+  const some = ({ length }: readonly unknown[], one: string, many: string): string =>
+    `${length === matching.length ? whole : length} ${length === 1 ? one : many}`;
   const facts = [
     ...(held.length > 0
-      ? [
-          `${held.length} ${held.length === 1 ? 'is' : 'are'} ${holders.length > 0 ? `in use by ${listed(holders, 3)}` : 'too large for the shared counters'}`,
-        ]
+      ? [`${some(held, 'is', 'are')} ${holders.length > 0 ? `in use by ${listed(holders, 3)}` : 'too large for the shared counters'}`]
       : []),
-    ...(taints.length > 0 ? [`${taints.length} ${taints.length === 1 ? 'has' : 'have'} the taint ${listed([...new Set(taints)])}`] : []),
+    ...(taints.length > 0 ? [`${some(taints, 'has', 'have')} the taint ${listed([...new Set(taints)])}`] : []),
   ];
   return {
-    because: `request ${name} finds ${total}, but ${facts.join(', and ')}`,
+    because: `the cluster has ${total}${subject === 'it' ? '' : ` for ${subject}`}, but ${facts.join(', and ')}`,
     next:
       taints.length > 0
         ? 'Remove the taint, or add a toleration to the request'

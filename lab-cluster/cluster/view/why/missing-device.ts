@@ -20,8 +20,14 @@ export function missingDevice(pod: Pod, source: WhySource): DeviceCause | undefi
   const claims = claimsOfPod(pod, source);
   const awaited = claims.flatMap(allocatedDevices).find(({ bindingConditions }) => bindingConditions);
   if (awaited !== undefined && pod.status.nominatedNodeName) {
-    const because = `the scheduler is waiting for the driver ${awaited.driver} to report ${listed(awaited.bindingConditions ?? [])} for ${awaited.device}`;
+    const because = `the scheduler is waiting for the driver ${awaited.driver} to report ${listed(awaited.bindingConditions ?? [])} for the device ${awaited.device}`;
     return { because, steps: ['After ten minutes, it frees the device and starts again'] };
+  }
+  const shared = claims.find(({ status }) => status.allocation?.nodeSelector && status.reservedFor);
+  if (shared !== undefined && message.includes('resourceclaim not available')) {
+    const users = listed(shared.status.reservedFor?.map(({ name }) => name) ?? []);
+    const because = `it shares ResourceClaim ${shared.metadata.name} with ${users}, and no node that has those devices can take it`;
+    return { because, steps: [message.replace(/\. .*/s, '')], next: 'For devices of its own, give the pod a ResourceClaimTemplate' };
   }
   if (!isRejected) return undefined;
   const extended = extendedClaimOf(pod, classesByResource(pod, source.list('deviceclasses'))).claim;

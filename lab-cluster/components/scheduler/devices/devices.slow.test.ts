@@ -1,7 +1,9 @@
-// Tests dynamic resource allocation as a user meets it. In testdata/, `cluster VERSION` starts a cluster, and other lines go to a shell.
+// Tests dynamic resource allocation as a user meets it.
+// In testdata/, `cluster VERSION` starts a cluster, `cluster saved` resumes it, and other lines go to a shell.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { expectCaseFile } from '../../../testing/fixtures/case-file.ts';
@@ -21,11 +23,16 @@ states() { kubectl get pods --no-headers 2>/dev/null | awk '{print $1, $3}'; kub
 `;
 
 test.each(readdirSync(folder))('the commands of %s print their answers', async (name) => {
+  let cluster: Cluster | undefined;
   let runner: ScriptRunner | undefined;
   await expectCaseFile(join(folder, name), (line) => {
     const kubernetes = /^cluster (.*)/.exec(line)?.[1];
-    if (kubernetes !== undefined) runner = new ScriptRunner(bootedCluster({ kubernetes, workers: 2 }), { files });
-    const output = kubernetes === undefined ? runner?.run(HELPERS + line).output : '';
+    if (kubernetes !== undefined) {
+      cluster = bootedCluster({ workers: 2, ...(cluster && kubernetes === 'saved' ? { resume: cluster.save() } : { kubernetes }) });
+      runner = new ScriptRunner(cluster, { files });
+      return [];
+    }
+    const output = runner?.run(HELPERS + line).output;
     // Generated names change with each change of the simulation.
     return output ? [output.replace(/-[b-df-hj-np-tv-z2-9]{5}\b/g, '-*')] : [];
   });

@@ -22,7 +22,9 @@ export const outsideSimulation = defineCause({
       .flatMap(({ status }) => status?.conditions ?? [])
       .map(({ message = '' }) => message);
     const lack = waiting.find((text) =>
-      /Insufficient (?!cpu|memory)|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/.test(text),
+      /Insufficient (?!cpu|memory)|cannot allocate all claims|0\/(\d+) .* \1 node\(s\) didn't match (?:Pod|PersistentVolume)'s node affinity/.test(
+        text,
+      ),
     );
     if (lack !== undefined) return { because: `no simulated node fits its pods: ${lack.replace(/\. .*/, '')}` };
     // A container that has run and ended is a case for `keeps-restarting`.
