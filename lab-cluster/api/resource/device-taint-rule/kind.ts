@@ -51,11 +51,11 @@ export const deviceTaintRules: Kind<DeviceTaintRule> = defineKind<DeviceTaintRul
     }),
   columns: [
     nameColumn,
-    column('Key', 'The key of the taint.', ({ spec }) => spec.taint.key),
-    column('Value', 'The value of the taint.', ({ spec }) => spec.taint.value ?? ''),
-    column('Effect', 'What happens to claims that do not tolerate the taint.', ({ spec }) => spec.taint.effect),
+    column('Key', 'The key of the taint.', ({ spec }) => spec.taint?.key ?? ''),
+    column('Value', 'The value of the taint.', ({ spec }) => spec.taint?.value ?? ''),
+    column('Effect', 'What happens to claims that do not tolerate the taint.', ({ spec }) => spec.taint?.effect ?? ''),
     column('TimeAdded', 'Time since the taint got its effect.', ({ spec: { taint } }, dateUs) =>
-      taint.timeAdded === undefined ? '' : ageOf(taint.timeAdded, dateUs),
+      taint?.timeAdded === undefined ? '' : ageOf(taint.timeAdded, dateUs),
     ),
     ageColumn,
   ],

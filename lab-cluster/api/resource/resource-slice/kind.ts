@@ -66,8 +66,8 @@ export const resourceSlices: Kind<ResourceSlice> = defineKind<ResourceSlice>({
   columns: [
     nameColumn,
     column('Node', 'The node that has the devices.', ({ spec }) => spec.nodeName ?? ''),
-    column('Driver', 'The driver that offers the devices.', ({ spec }) => spec.driver),
-    column('Pool', 'The pool that the devices belong to.', ({ spec }) => spec.pool.name),
+    column('Driver', 'The driver that offers the devices.', ({ spec }) => spec.driver ?? ''),
+    column('Pool', 'The pool that the devices belong to.', ({ spec }) => spec.pool?.name ?? ''),
     ageColumn,
   ],
 });

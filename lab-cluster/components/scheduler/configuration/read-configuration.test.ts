@@ -34,6 +34,9 @@ test('without profiles, the scheduler has the default one', () => {
   expect(backOff).toEqual({ firstUs: 1_000_000, maxUs: 60_000_000 });
   expect(weightsOf(profiles[0])).toEqual({
     TaintToleration: 3,
+    // These two score only in later releases.
+    VolumeBinding: 1,
+    DynamicResources: 2,
     NodeAffinity: 2,
     NodeResourcesFit: 1,
     PodTopologySpread: 2,
@@ -55,7 +58,7 @@ test('a profile can disable plugins at one point or everywhere, and change weigh
     postFilter: { disabled: [{ name: DefaultPreemption }] }
 `);
   const [plain, own] = profiles;
-  expect([weightsOf(plain), filtersOf(plain).length]).toEqual([{}, 12]);
+  expect([weightsOf(plain), filtersOf(plain).length]).toEqual([{}, 14]);
   expect(weightsOf(own)).toEqual({
     InterPodAffinity: 5,
     NodeAffinity: 7,
