@@ -3,11 +3,12 @@ import { expect, it } from 'vitest';
 import { pathOf } from '../../api/kind.ts';
 import { createApiLab } from '../../testing/fixtures/api-lab.ts';
 import { sparseObjects } from '../../testing/fuzz/sparse-objects.ts';
+import { NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 
 const DRY = { dryRun: 'All' };
 
 it('accepts or rejects every object that has one empty field', () => {
-  const lab = createApiLab();
+  const lab = createApiLab({ release: NEWEST_RELEASE });
   lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   const failures: string[] = [];
   let count = 0;

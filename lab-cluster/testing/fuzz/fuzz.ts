@@ -136,7 +136,7 @@ class Observer {
   readonly removedNamespaces = new Set<string>();
 
   constructor(lab: ApiLab) {
-    for (const kind of kinds.filter(isStored)) {
+    for (const kind of lab.server.cache.catalog.kinds.filter(isStored)) {
       this.#streams.set(kind, lab.watch(`${kind.basePath}/${kind.plural}`, { timeoutSeconds: '1000000' }));
       this.#state.set(kind, new Map());
     }

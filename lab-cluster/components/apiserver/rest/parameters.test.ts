@@ -6,6 +6,7 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
+import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const codeAndMessage = ({ code, body }: ApiResponse): readonly [number, string | undefined] => [
@@ -58,6 +59,7 @@ describe('a repeated parameter', () => {
 
 describe('an object without a name', () => {
   it('is rejected for every kind, except a LimitRange, which gets a name', () => {
+    lab = createApiLab({ release: NEWEST_RELEASE });
     lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
     let seen = 0;
     for (const kind of kinds) {
