@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { type Kind, pathOf } from '../../../api/kind.ts';
 import { kinds } from '../../../api/registry.ts';
+import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import { createApiLab } from '../../../testing/fixtures/api-lab.ts';
 import { minimalObject } from '../../../testing/fixtures/minimal-objects.ts';
@@ -19,7 +20,7 @@ const POSTED: Readonly<Record<string, object>> = {
 const CONNECTING: ReadonlySet<string> = new Set(['attach', 'exec', 'portforward', 'proxy']);
 
 it('every kind and every subresource accepts a protobuf body', () => {
-  const lab = createApiLab();
+  const lab = createApiLab({ release: NEWEST_RELEASE });
   lab.post('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
   const send = (method: 'POST' | 'PUT', path: string, body: unknown): ApiResponse =>
     lab.ask({ method, path, headers: PROTOBUF, body: encodeProtobuf(body as object) });

@@ -62,6 +62,8 @@ test('a profile can disable plugins at one point or everywhere, and change weigh
   expect(weightsOf(own)).toEqual({
     InterPodAffinity: 5,
     NodeAffinity: 7,
+    VolumeBinding: 1,
+    DynamicResources: 2,
     NodeResourcesFit: 1,
     PodTopologySpread: 2,
     NodeResourcesBalancedAllocation: 1,
