@@ -4,6 +4,7 @@
 import type { CustomResourceDefinition } from '../../api/apiextensions/custom-resource-definition/types.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import { neededDefinitions, untilEstablished } from './apply-definitions.ts';
 import { applyObject, type ApplyTarget } from './apply-object.ts';
@@ -12,7 +13,8 @@ import { objectName, refusal, warning } from './kubectl-words.ts';
 import { collectionName, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
 import { isMap, stringAt } from './values.ts';
 
-const headers = { 'user-agent': userAgentOf('kubectl') };
+// Simplified: Apply in the editor and in `kubelab run` names the same version of kubectl in every cluster.
+const headers = { 'user-agent': userAgentOf(BASE_RELEASE, 'kubectl') };
 const fieldManager = 'kubectl-client-side-apply';
 
 export interface ApplyOptions {

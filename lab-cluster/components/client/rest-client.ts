@@ -3,6 +3,7 @@
 import { pathOf, type Kind } from '../../api/kind.ts';
 import type { Result, Status } from '../../api/shared/errors/status.ts';
 import type { Draft, KubeObject } from '../../api/shared/object/object.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../../api/shared/requests/request.ts';
 import { MAX_RETRIES, throttledMs } from '../../api/shared/requests/throttling.ts';
@@ -33,7 +34,8 @@ const patchHeaders: Readonly<Record<PatchType, NonNullable<ApiRequest['headers']
 };
 
 export function createClient(sim: Sim, transport: Transport, options: ClientOptions): Client {
-  const stamp = createStamp(options);
+  const { user, userAgent = userAgentOf(releaseOf(sim), options.name) } = options;
+  const stamp = createStamp(user, userAgent);
   const limiter = options.qps === undefined ? undefined : createRateLimiter(sim, { qps: options.qps, burst: options.burst ?? options.qps });
 
   const caller: Caller = { sim, transport, limiter };
@@ -42,7 +44,7 @@ export function createClient(sim: Sim, transport: Transport, options: ClientOpti
 
   return {
     name: options.name,
-    transport: withIdentity(transport, options),
+    transport: withIdentity(transport, user, userAgent),
     create(ctx, kind, object) {
       const { namespace, name, generateName } = object.metadata;
       const target = nameOf(kind, namespace, name ?? `${generateName ?? ''}*`);
@@ -124,7 +126,7 @@ function nameOfObject(kind: Kind, object: KubeObject): string {
 }
 
 /** A transport that adds the user and the user agent to every request and watch. */
-function withIdentity(transport: Transport, { name, user, userAgent = userAgentOf(name) }: ClientOptions): Transport {
+function withIdentity(transport: Transport, user: ClientOptions['user'], userAgent: string): Transport {
   // With a spread at the start, V8 would give each request a layout of its own.
   const stamp = (request: ApiRequest): ApiRequest =>
     Object.assign({}, request, { headers: Object.assign({}, request.headers, { 'user-agent': userAgent }), user });
@@ -135,7 +137,7 @@ function withIdentity(transport: Transport, { name, user, userAgent = userAgentO
 }
 
 /** The same for typed calls, whose results have no warnings. */
-function createStamp({ name, user, userAgent = userAgentOf(name) }: ClientOptions): (request: ApiRequest) => ApiRequest {
+function createStamp(user: ClientOptions['user'], userAgent: string): (request: ApiRequest) => ApiRequest {
   const plain = { 'user-agent': userAgent };
   const stamped = new Map<ApiRequest['headers'], ApiRequest['headers']>(
     Object.values(patchHeaders).map((known) => [known, Object.assign({}, known, plain)]),

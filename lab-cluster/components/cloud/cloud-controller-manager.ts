@@ -5,6 +5,7 @@ import { nodes } from '../../api/core/node/kind.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import { services } from '../../api/core/service/kind.ts';
 import { keyOf } from '../../api/shared/object/object.ts';
+import { releaseOf } from '../../api/shared/releases/process-release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { Transport } from '../client/client.ts';
 import { componentUser } from '../client/component-user.ts';
@@ -36,7 +37,7 @@ export function startCloudControllerManager(sim: Sim, options: CloudControllerMa
   const client = createClient(lane, transport, {
     name: 'service-controller',
     user,
-    userAgent: userAgentOf('cloud-controller-manager'),
+    userAgent: userAgentOf(releaseOf(sim), 'cloud-controller-manager'),
     qps: 20,
     burst: 30,
   });

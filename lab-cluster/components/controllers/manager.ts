@@ -67,7 +67,7 @@ export function startControllerManager(sim: Sim, options: ControllerManagerOptio
 
 /** Only one manager runs controllers. The others wait until it no longer renews its Lease. */
 function leadership(sim: Sim, transport: Transport, contest: Contest): Task<void> {
-  const identity = { name: MANAGER, user: managerUser, userAgent: userAgentOf(MANAGER, 'leader-election') };
+  const identity = { name: MANAGER, user: managerUser, userAgent: userAgentOf(releaseOf(sim), MANAGER, 'leader-election') };
   const client = createClient(sim, transport, identity);
   const recorder = createEventRecorder(sim, client, { component: MANAGER });
   return waitForLeadership(sim, { name: MANAGER, client, recorder, releases: false, contest });
@@ -77,7 +77,7 @@ function startControllers(sim: Sim, transport: Transport, options: ControllerMan
   const sharedClient = createClient(sim, transport, {
     name: MANAGER,
     user: managerUser,
-    userAgent: userAgentOf(MANAGER, 'shared-informers'),
+    userAgent: userAgentOf(releaseOf(sim), MANAGER, 'shared-informers'),
   });
   const informers = createInformerFactory(sim, sharedClient);
   const { keySecret, podRanges } = options;
@@ -105,7 +105,7 @@ function prepare(sim: Sim, shared: Shared, controller: Controller): () => void {
   const client = createClient(lane, transport, {
     name: controller.name,
     user,
-    userAgent: userAgentOf(MANAGER, user.name),
+    userAgent: userAgentOf(releaseOf(sim), MANAGER, user.name),
     ...(controller.clientLimits ?? clientLimits),
   });
   const bare: Tools = {

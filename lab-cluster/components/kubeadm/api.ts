@@ -60,7 +60,7 @@ export class Api {
     const connected = handshake(sim.machine, this.credentials, dateMsOf(call));
     if (!connected.ok) return failed(connected.problem);
     const { identity } = connected.value;
-    const headers = { ...request.headers, ...identity.headers, 'user-agent': userAgentOf('kubeadm') };
+    const headers = { ...request.headers, ...identity.headers, 'user-agent': userAgentOf(call.release, 'kubeadm') };
     const span = sim.trace.start('request', ctx, { verb, object });
     const sent = yield* createNetTransport(sim).send({ ...request, ...identity, headers }, span);
     const result = resultOf<T>(sent);

@@ -67,7 +67,7 @@ function run(sim: Sim, options: SchedulerOptions, settings: Settings): void {
   const identity = {
     name: 'kube-scheduler',
     user,
-    userAgent: userAgentOf('kube-scheduler', 'scheduler'),
+    userAgent: userAgentOf(releaseOf(sim), 'kube-scheduler', 'scheduler'),
     qps: options.qps ?? QPS,
     burst: options.burst ?? BURST,
   };

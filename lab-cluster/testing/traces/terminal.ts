@@ -1,6 +1,7 @@
 // The terminal in which a recorded session is typed again. Each request runs the cluster until it is answered.
 import { type Kind, pathOf } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import type { ApiRequest, ApiResponse, ObjectList, UserInfo } from '../../api/shared/requests/request.ts';
 import type { Cluster } from '../../index.ts';
@@ -33,7 +34,7 @@ export class Terminal {
 
   send(request: ApiRequest): ApiResponse {
     const { cluster, user } = this;
-    const headers = { 'user-agent': userAgentOf('kubectl'), ...request.headers };
+    const headers = { 'user-agent': userAgentOf(BASE_RELEASE, 'kubectl'), ...request.headers };
     let response: ApiResponse | undefined;
     cluster.apply({ type: 'api', request: { ...request, headers, ...(user && { user }) } }, (output) => {
       if (output.type === 'api') ({ response } = output);

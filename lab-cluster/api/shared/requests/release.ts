@@ -1,10 +1,13 @@
-// The release of Kubernetes that the lab simulates, and the user agents of its components.
-
-/** The recorded answers come from this release. All simulated components have this version. */
-export const RELEASE = 'v1.34.9';
+// The user agents of components, which name their release.
+import type { Release } from '../releases/release.ts';
 
 /** The User-Agent header of a component. Models client-go/rest.DefaultKubernetesUserAgent, and AddUserAgent for `part`. */
-export function userAgentOf(component: string, part?: string): string {
-  const agent = `${component}/${RELEASE} (linux/amd64) kubernetes/lab`;
+export function userAgentOf({ version }: Release, component: string, part?: string): string {
+  const agent = `${component}/${version} (linux/amd64) kubernetes/lab`;
   return part === undefined ? agent : `${agent}/${part}`;
+}
+
+/** For the requests that the API server sends to itself. */
+export function ownHeaders(release: Release): Readonly<Record<string, string>> {
+  return { 'user-agent': userAgentOf(release, 'kube-apiserver') };
 }

@@ -216,7 +216,7 @@ export class Context {
     const whole = {
       ...credentials,
       ...request,
-      headers: { 'user-agent': userAgentOf('kubectl'), ...credentials.headers, ...request.headers },
+      headers: { 'user-agent': userAgentOf(this.release, 'kubectl'), ...credentials.headers, ...request.headers },
     };
     const log = { level: this.globals.v, server, dateMs: this.dateMs, pid: this.process.pid };
     yield* this.complain(requestLog(log, whole));

@@ -6,7 +6,7 @@ import { services } from '../../../api/core/service/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Micros, Task, Timer } from '../../../base/sim/sim.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
@@ -19,7 +19,6 @@ const DISCOVERY_US = 60_000_000;
 const FIRST_RETRY_US = 250_000;
 /** API servers that disagree overwrite each other's condition. The pause limits how fast. */
 const CORRECTION_US = 1_000_000;
-const HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 
 /** Checks now, and after each change that matters. */
 export function keepAvailability(server: Server): void {
@@ -154,7 +153,10 @@ class Checker {
     const lastTransitionTime = known?.status === finding.status ? known.lastTransitionTime : this.#server.sim.clock.timestamp;
     const status = { conditions: [{ type: 'Available', lastTransitionTime, ...finding }, ...conditions.filter((each) => each !== known)] };
     const path = pathOf(apiServices, undefined, this.#name, 'status');
-    return (yield* this.#server.ask({ method: 'PUT', path, headers: HEADERS, body: { ...apiService, status } }, ctx)).code < 300;
+    return (
+      (yield* this.#server.ask({ method: 'PUT', path, headers: ownHeaders(this.#server.release), body: { ...apiService, status } }, ctx))
+        .code < 300
+    );
   }
 
   #current(): APIService | undefined {

@@ -6,7 +6,7 @@ import { type ConfigMap, configMaps } from '../../../api/core/config-map/kind.ts
 import { pathOf } from '../../../api/kind.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { FRONT_PROXY_CLIENT, frontProxyAuthority, GUESSABLE_AUTHORITY } from '../../../base/x509/front-proxy.ts';
@@ -18,7 +18,6 @@ type Data = Readonly<Record<string, string>>;
 
 const NAMED = { name: 'extension-apiserver-authentication', namespace: 'kube-system' };
 const EMPTY = { apiVersion: 'v1', kind: 'ConfigMap', metadata: NAMED };
-const HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 const FIRST_WAIT_MS = 100;
 const MAX_WAIT_MS = 60_000;
 /** A saved cluster gets one more authority each time another server opens it. */
@@ -82,7 +81,7 @@ function* write(server: Server, ctx: Context): Task<boolean> {
     present === undefined
       ? ({ method: 'POST', path: pathOf(configMaps, namespace) } as const)
       : ({ method: 'PUT', path: pathOf(configMaps, namespace, name) } as const);
-  const { code } = yield* server.ask({ ...target, headers: HEADERS, body: { ...(present ?? EMPTY), data } }, ctx);
+  const { code } = yield* server.ask({ ...target, headers: ownHeaders(server.release), body: { ...(present ?? EMPTY), data } }, ctx);
   return code < 300;
 }
 

@@ -7,7 +7,7 @@ import { namespaces } from '../../../api/core/namespace/kind.ts';
 import { priorityClasses, SYSTEM_PRIORITY_CLASSES } from '../../../api/scheduling/priority-class/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import { type Kind, pathOf } from '../../../api/kind.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { ApiRequest, UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -102,7 +102,7 @@ function* ensureRoles(server: Server, ctx: Context): Task<void> {
 function* ensure(server: Server, ctx: Context, kind: Kind, namespace: string | undefined, object: Initial): Task<void> {
   for (;;) {
     const { name } = object.metadata;
-    const own = { user: SELF, headers: { 'user-agent': userAgentOf('kube-apiserver') } } as const;
+    const own = { user: SELF, headers: ownHeaders(server.release) } as const;
     const read: ApiRequest = { method: 'GET', path: pathOf(kind, namespace, name), ...own };
     const found = yield* ask(server, ctx, 'get', kind, namespace, name, read);
     if (found === 200) return;

@@ -3,7 +3,7 @@
 // Simplified: a single API server has no such Lease, because its renewals would be a large part of an idle cluster's writes.
 import { type Lease, leases } from '../../../api/coordination/lease/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { base32 } from '../../../base/text/base32.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -16,7 +16,6 @@ const COMPONENT = 'kube-apiserver';
 const IDENTITY = 'apiserver.kubernetes.io/identity';
 const DURATION_SECONDS = 3600;
 const RENEWAL_MS = 10_000;
-const headers = { 'user-agent': userAgentOf(COMPONENT) };
 
 /** Runs as long as the server. */
 export function* keepIdentityLease(server: Server, ctx: Context): Task<void> {
@@ -29,7 +28,10 @@ export function* keepIdentityLease(server: Server, ctx: Context): Task<void> {
     const known = cache.get(leases, registryKey(leases, NAMESPACE, name));
     const body = { apiVersion: leases.apiVersion, kind: leases.kind, metadata: known?.metadata ?? { name, labels }, spec };
     const path = known === undefined ? pathOf(leases, NAMESPACE) : pathOf(leases, NAMESPACE, name);
-    const written = yield* server.ask({ method: known === undefined ? 'POST' : 'PUT', path, headers, body }, ctx);
+    const written = yield* server.ask(
+      { method: known === undefined ? 'POST' : 'PUT', path, headers: ownHeaders(server.release), body },
+      ctx,
+    );
     if (written.code < 300) yield* deleteExpired(server, ctx, name);
     yield* sleep(sim, RENEWAL_MS, true);
   }
@@ -41,7 +43,7 @@ function* deleteExpired(server: Server, ctx: Context, own: string): Task<void> {
   const isExpired = ({ metadata, spec }: Lease): boolean =>
     metadata.labels?.[IDENTITY] === COMPONENT && metadata.name !== own && (spec.renewTime ?? '') < limit;
   for (const { metadata } of server.cache.of(leases).list(NAMESPACE, isExpired))
-    yield* server.ask({ method: 'DELETE', path: pathOf(leases, NAMESPACE, metadata.name), headers }, ctx);
+    yield* server.ask({ method: 'DELETE', path: pathOf(leases, NAMESPACE, metadata.name), headers: ownHeaders(server.release) }, ctx);
 }
 
 /** The hash covers each text after its length in two bytes. */

@@ -23,7 +23,6 @@ export interface InstalledAddon {
 export const ADDON_RECORD = '/etc/kubernetes/addons/installed';
 const RETRY_MS = 500;
 const MAX_TRIES = 40;
-const HEADERS = { 'user-agent': userAgentOf('kubeadm') };
 
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
   const { disk } = server.sim.machine;
@@ -67,6 +66,11 @@ function exists({ cache }: Server, { apiVersion, kind: name, metadata }: Install
 function* create(server: Server, object: InstalledAddon['objects'][number], ctx: Context): Task<void> {
   const kind = kindOf(object.apiVersion, object.kind);
   if (kind === undefined) return;
-  const request = { method: 'POST', path: pathOf(kind, object.metadata.namespace), headers: HEADERS, body: object } as const;
+  const request = {
+    method: 'POST',
+    path: pathOf(kind, object.metadata.namespace),
+    headers: { 'user-agent': userAgentOf(server.release, 'kubeadm') },
+    body: object,
+  } as const;
   while ((yield* server.ask(request, ctx)).code >= 500) yield* sleep(server.sim, RETRY_MS);
 }

@@ -4,7 +4,7 @@ import { endpoints } from '../../../api/core/endpoints/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import { type Kind, pathOf } from '../../../api/kind.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import { prefixEnd } from '../../etcd/api.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -15,7 +15,6 @@ const PREFIX = '/registry/masterleases/';
 const TTL_SECONDS = 15;
 const INTERVAL_MS = 10_000;
 const PORTS = [{ name: 'https', port: 6443, protocol: 'TCP' }];
-const HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 
 /** Runs as long as the server. On SIGTERM the server removes its address first. */
 export function keepOwnEndpoint(server: Server, life: Context): void {
@@ -53,5 +52,5 @@ function* setField(server: Server, ctx: Context, kind: Kind, field: string, valu
   const present = server.cache.get(kind, registryKey(kind, 'default', 'kubernetes'));
   if (present === undefined || deepEqual(Reflect.get(present, field), value)) return;
   const body = { ...present, [field]: value };
-  yield* server.ask({ method: 'PUT', path: pathOf(kind, 'default', 'kubernetes'), headers: HEADERS, body }, ctx);
+  yield* server.ask({ method: 'PUT', path: pathOf(kind, 'default', 'kubernetes'), headers: ownHeaders(server.release), body }, ctx);
 }

@@ -3,10 +3,10 @@
 import type { CustomResourceDefinition } from '../../../api/apiextensions/custom-resource-definition/types.ts';
 import { type APIService, apiServices } from '../../../api/apiregistration/api-service/kind.ts';
 import { pathOf } from '../../../api/kind.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
-import { OWN_HEADERS } from './write-status.ts';
 
 const MANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 
@@ -24,14 +24,19 @@ export function* register(server: Server, ctx: Context, group: string, definitio
     if (cache.get(registryKey(apiServices, undefined, name)) !== undefined) continue;
     const spec = { group, version, groupPriorityMinimum: 1000, versionPriority: 100 };
     const body = { apiVersion: apiServices.apiVersion, kind: apiServices.kind, metadata: { name, labels: { [MANAGED]: 'true' } }, spec };
-    codes.push((yield* server.ask({ method: 'POST', path: pathOf(apiServices, undefined), headers: OWN_HEADERS, body }, ctx)).code);
+    codes.push(
+      (yield* server.ask({ method: 'POST', path: pathOf(apiServices, undefined), headers: ownHeaders(server.release), body }, ctx)).code,
+    );
   }
   for (const { metadata } of cache.list(
     undefined,
     (one) => one.spec.group === group && isRegistration(one) && !versions.has(one.spec.version ?? ''),
   )) {
     codes.push(
-      (yield* server.ask({ method: 'DELETE', path: pathOf(apiServices, undefined, metadata.name), headers: OWN_HEADERS }, ctx)).code,
+      (yield* server.ask(
+        { method: 'DELETE', path: pathOf(apiServices, undefined, metadata.name), headers: ownHeaders(server.release) },
+        ctx,
+      )).code,
     );
   }
   if (codes.length > 0) yield* server.cache.waitUntilFresh(ctx);

@@ -3,13 +3,11 @@ import { customResourceDefinitions } from '../../../api/apiextensions/custom-res
 import type { CustomResourceDefinition } from '../../../api/apiextensions/custom-resource-definition/types.ts';
 import { withCondition } from '../../../api/custom/conditions.ts';
 import { pathOf } from '../../../api/kind.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { Server } from '../server-state.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { StatusChange } from './names.ts';
-
-export const OWN_HEADERS = { 'user-agent': userAgentOf('kube-apiserver') };
 
 export function definitionNamed({ cache }: Server, name: string): CustomResourceDefinition | undefined {
   return cache.get(customResourceDefinitions, registryKey(customResourceDefinitions, undefined, name));
@@ -33,7 +31,7 @@ export function* writeStatus(
     status: { conditions, ...(acceptedNames === undefined ? {} : { acceptedNames: { ...acceptedNames, shortNames, categories } }) },
   };
   const path = pathOf(customResourceDefinitions, undefined, metadata.name, 'status');
-  const headers = { ...OWN_HEADERS, 'content-type': 'application/merge-patch+json' };
+  const headers = { ...ownHeaders(server.release), 'content-type': 'application/merge-patch+json' };
   const { code } = yield* server.ask({ method: 'PATCH', path, headers, body }, ctx);
   yield* server.cache.waitUntilFresh(ctx);
   return code;

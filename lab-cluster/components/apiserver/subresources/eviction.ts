@@ -9,7 +9,7 @@ import type { Condition, KubeObject } from '../../../api/shared/object/object.ts
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
-import { userAgentOf } from '../../../api/shared/requests/release.ts';
+import { ownHeaders } from '../../../api/shared/requests/release.ts';
 import type { ApiRequest } from '../../../api/shared/requests/request.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Result, Status } from '../../../api/shared/errors/status.ts';
@@ -143,7 +143,7 @@ function* spend(call: ResourceCall, server: Server, pod: Pod, name: string, dryR
     const request: ApiRequest = {
       method: 'PUT',
       path: pathOf(podDisruptionBudgets, namespace, name, 'status'),
-      headers: { 'user-agent': userAgentOf('kube-apiserver') },
+      headers: ownHeaders(server.release),
       body: cloneValue({ ...budget, status }),
     };
     const answer = yield* server.ask(request, call.ctx);

@@ -16,13 +16,10 @@ export function featureGatesProblem(gates: GateSwitches, release: Release): stri
   return problems.length === 0 ? undefined : aggregate(problems);
 }
 
-/** The names of the gates that would change something in a real component, but not here. `release` has its default gates. */
-export function gatesWithoutEffect(gates: GateSwitches, release: Release): readonly string[] {
-  const simulated: readonly string[] = SIMULATED_GATES;
-  return Object.keys(gates).filter((name) => !simulated.includes(name) && release.gates.get(name)?.isOn !== gates[name]);
-}
-
-/** For a component's list of settings that are not simulated. */
+/** For a component's list of settings that are not simulated: the gates that would change something in a real one. */
 export function gateNotes(release: Release): readonly string[] {
-  return gatesWithoutEffect(release.switches, release.withDefaultGates).map((name) => `the feature gate ${name}`);
+  const simulated: readonly string[] = SIMULATED_GATES;
+  return Object.entries(release.switches).flatMap(([name, isOn]) =>
+    simulated.includes(name) || release.withDefaultGates.gates.get(name)?.isOn === isOn ? [] : [`the feature gate ${name}`],
+  );
 }

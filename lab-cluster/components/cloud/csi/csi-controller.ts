@@ -4,6 +4,7 @@ import { persistentVolumeClaims } from '../../../api/core/persistent-volume-clai
 import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../../api/shared/object/object.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { userAgentOf } from '../../../api/shared/requests/release.ts';
 import { storageClasses } from '../../../api/storage/storage-class/kind.ts';
 import { volumeAttachments } from '../../../api/storage/volume-attachment/kind.ts';
@@ -33,7 +34,13 @@ export function startCsiController(sim: Sim, transport = createNetTransport(sim)
   const informers = createInformerFactory(sim, createClient(sim, transport, { name: NAME, user }));
   const toolsOf = (sidecar: string, component: string): DriverTools => {
     const lane = sim.child(sidecar);
-    const client = createClient(lane, transport, { name: sidecar, user, userAgent: userAgentOf(sidecar), qps: 20, burst: 30 });
+    const client = createClient(lane, transport, {
+      name: sidecar,
+      user,
+      userAgent: userAgentOf(releaseOf(sim), sidecar),
+      qps: 20,
+      burst: 30,
+    });
     const ask = function* (ctx: Context, request: DiskRequest): Task<CloudAnswer> {
       const answer = yield* lane.net.call<CloudAnswer>(cloudAddress, request, ctx, CLOUD_TIMEOUT_MS);
       return answer.ok ? answer.value : { ok: false, message: 'the cloud provider does not answer' };

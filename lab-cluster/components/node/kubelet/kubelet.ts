@@ -58,7 +58,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
   const allocatable = allocatableOf(settings, options.capacity);
   // The installed certificate has the machine's name, whatever --hostname-override says.
   const user = { name: `system:node:${given.nodeName}`, groups: ['system:nodes', 'system:authenticated'] };
-  const identity = { name: sim.name, user, userAgent: userAgentOf('kubelet'), qps: QPS, burst: BURST };
+  const identity = { name: sim.name, user, userAgent: userAgentOf(releaseOf(sim), 'kubelet'), qps: QPS, burst: BURST };
   const client = createClient(sim, options.transport, identity);
   // Events have a separate client, so that many events do not delay status updates.
   const recorder = createEventRecorder(sim, createClient(sim, options.transport, identity), {

@@ -3,7 +3,7 @@
 import type { KubeNode, NodeCondition, NodeStatus } from '../../../api/core/node/types.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { Draft } from '../../../api/shared/object/object.ts';
-import { RELEASE } from '../../../api/shared/requests/release.ts';
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import type { Pressure } from './eviction/signals.ts';
 import type { MachineIdentity } from './machine-identity.ts';
@@ -79,7 +79,7 @@ export function nodeStatus(facts: NodeFacts, previous: readonly NodeCondition[])
       containerRuntimeVersion: facts.runtimeVersion,
       kernelVersion: '6.8.0-lab',
       kubeProxyVersion: '',
-      kubeletVersion: options.version ?? RELEASE,
+      kubeletVersion: options.version ?? BASE_RELEASE.version,
       machineID: identity.machineId,
       operatingSystem: 'linux',
       osImage: 'Learning Lab Linux',

@@ -1,6 +1,7 @@
 // Gets a kubelet its client certificate: it sends a CertificateSigningRequest with the bootstrap token, and waits for the signature.
 // Models pkg/kubelet/certificate/bootstrap and client-go/util/certificate. Simplified: the certificate is not rotated.
 import { certificateSigningRequests } from '../../../../api/certificates/certificate-signing-request/kind.ts';
+import { releaseOf } from '../../../../api/shared/releases/process-release.ts';
 import { userAgentOf } from '../../../../api/shared/requests/release.ts';
 import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
 import type { Context, Sim, Task } from '../../../../base/sim/sim.ts';
@@ -43,7 +44,7 @@ export function* requestCertificate(sim: Sim, bootstrap: Bootstrap, ctx: Context
   const report = (problem: string | undefined): void =>
     reportTrouble(sim, PLACE, 'Failed while requesting a signed certificate from the control plane', problem);
   const user = { name: 'system:anonymous', groups: [] };
-  const options = { name: sim.name, user, userAgent: userAgentOf('kubelet') };
+  const options = { name: sim.name, user, userAgent: userAgentOf(releaseOf(sim), 'kubelet') };
   const client = createClient(sim, new ApiConnection(sim, transport, credentials, report), options);
   // The certificate opens the cluster's real port, so its key must not follow from the seed alone.
   const key = clusterPkiOf(sim.machine).key(sim.rng.uuid());
