@@ -43,6 +43,7 @@ function unpack(name: string): Sample & { readonly dir: string } {
 }
 
 async function expectWhole(user: ClusterUser, { uids }: Sample): Promise<void> {
+  expect(await user.call('GET', '/version')).toMatchObject({ gitVersion: 'v1.34.9+kubelab' });
   for (const [collection, expected] of Object.entries(uids)) {
     const { items } = await user.call<ObjectList>('GET', collection);
     expect(items.map(({ metadata }) => metadata.uid)).toEqual(expected);
@@ -97,7 +98,7 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   const lab = editor();
   const keep = { dir: path.join(sample.dir, 'cluster'), holder: 'window' };
   expect(await lab.call('keep', keep)).toEqual({ outcome: 'kept', options: expect.objectContaining({ workers: 1 }) });
-  const { keyRisk, past } = await lab.call('start', { timeOfDay: true, speed: 'max' });
+  const { keyRisk, past } = await lab.call('start', { kubernetes: 'latest', timeOfDay: true, speed: 'max' });
   const user = new ClusterUser(await lab.call('serve', { dir: path.join(sample.dir, 'serve') }), sample.files['serve/kubeconfig']);
   await expectWhole(user, sample);
   expect([keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
@@ -138,8 +139,11 @@ test('a lesson continues at its task', async () => {
   const { dir, folder } = unpack('lesson');
   const lab = editor();
   await lab.call('keep', { dir, holder: 'window' });
-  expect(await lab.call('startLesson', { folder, options: { timeOfDay: true } })).toMatchObject({ isContinued: true });
+  expect(await lab.call('startLesson', { folder, options: { kubernetes: 'latest', timeOfDay: true } })).toMatchObject({
+    isContinued: true,
+  });
   expect(lab.cluster?.objectAt('pods/default/hello')).toBeDefined();
+  expect(lab.cluster?.parts.store.release.version).toBe('v1.34.9');
 });
 
 test('a session file of the same cluster opens with its objects and credentials, and says that its keys are shared', async () => {

@@ -75,6 +75,7 @@ export function createWhySource({ kernel, store, application, isUp, faults }: Wh
     },
     componentTroubles: timeUs === undefined ? () => (troubles ??= componentTroubles(kernel, systemPods())) : undefined,
     nodeWithout: (controller) => (timeUs === undefined ? machineWithout(kernel.machines, controller)?.name : undefined),
+    serverRelease: timeUs === undefined ? store.release : undefined,
     notSimulated(node) {
       const machine = timeUs === undefined ? kernel.machines.find(({ name }) => name === node) : undefined;
       return machine === undefined ? new Map() : notSimulatedOn(machine);

@@ -122,3 +122,33 @@ test('kube-proxy takes the scheduler of IPVS from its file, and names the flags 
     ignored: ['--proxy-mode'],
   });
 });
+
+test.each([
+  ['1.34', 'kubelet --pod-infra-container-image=x', '', 'starts'],
+  ['1.35', 'kubelet --pod-infra-container-image=x', '', 'unknown flag: --pod-infra-container-image'],
+  ['1.36', 'kubelet --containerd=x', '', 'starts'],
+  ['1.37', 'kubelet --containerd=x', '', 'unknown flag: --containerd'],
+  ['1.35', 'kubelet --feature-gates=PodIndexLabel=true', '', 'unrecognized feature gate: PodIndexLabel'],
+  ['1.35', 'kubelet', 'featureGates: { ImageVolume: false }', 'starts'],
+  ['1.36', 'kubelet', 'featureGates: { ImageVolume: false }', 'ImageVolume to false, feature is locked to true'],
+  ['1.36', 'kubelet --feature-gates=ContainerRestartRules=false', '', 'depends on features that are disabled: [ContainerRestartRules]'],
+  ['1.35', 'kubelet', 'memoryReservationPolicy: Some', 'starts'],
+  ['1.36', 'kubelet', 'memoryReservationPolicy: Some', 'option "Some" specified for memoryReservationPolicy'],
+  ['1.36', 'kubelet', 'memoryReservationPolicy: TieredReservation', 'requires MemoryQoS feature gate'],
+  ['1.36', 'kubelet', 'imageMinimumGCAge: -2m', 'imageMinimumGCAge -2m0s must not be negative'],
+  ['1.37', 'kube-proxy --proxy-mode=ipvs', '', 'starts'],
+  ['1.37', 'kube-proxy --proxy-mode=ipvs --feature-gates=KubeProxyIPVS=false', '', 'must be iptables, nftables or blank'],
+])('in %s, %s with the file "%s": %s', (version, line, text, answer) => {
+  const machine = { ...machineWith({ [CONFIG]: HEAD + text }), release: releaseNamed(version) ?? BASE_RELEASE };
+  const argv = line.split(' ');
+  const planned =
+    argv[0] === 'kubelet' ? planStart([...KUBELET, ...argv.slice(1)], machine, () => {}) : planProxy(argv, machine.read, machine.release);
+  expect(answerOf(planned)).toContain(answer);
+});
+
+test("a kubelet's flag switches single gates of its file, and it names those that are not simulated", () => {
+  expect(plan(`${HEAD}featureGates: { ImageVolume: false, QOSReserved: true }`, '--feature-gates=ImageVolume=true')).toMatchObject({
+    release: { switches: { ImageVolume: true, QOSReserved: true } },
+    notSimulated: ['the feature gate QOSReserved'],
+  });
+});

@@ -11,6 +11,7 @@ test.each([
 ])('a task of an earlier release continues %s', (_, text, isReplayed) => {
   const { cluster, options, files } = restoreDesk(text);
   expect(options.resume === undefined).toBe(isReplayed);
+  expect(cluster.parts.store.release.version).toBe('v1.34.9');
   expect(cluster.objectAt('configmaps/default/of-exam')).toBeDefined();
   expect(JSON.stringify(files)).toContain('my answer');
 });

@@ -9,12 +9,20 @@ export class WatchedRun {
   readonly cluster: Cluster;
   /** Number of checked writes. A run without any tests nothing. */
   checkedWrites = 0;
-  readonly #checkers: readonly Checker[] = checkers.map((create) => create());
-  readonly #objects = new Map<string, Map<string, KubeObject>>();
-  #revision = 0;
+  readonly #checkers: readonly Checker[];
+  readonly #objects: Map<string, Map<string, KubeObject>>;
+  #revision: number;
 
-  constructor(cluster: Cluster) {
+  /** `saved`: the run whose saved state the cluster continues. */
+  constructor(cluster: Cluster, saved?: WatchedRun) {
     this.cluster = cluster;
+    // What checkers know about objects stays true, but all processes are new.
+    this.#checkers = checkers.map((create, index) => {
+      const known = saved && saved.#checkers[index];
+      return known === undefined || 'onStep' in known ? create() : known;
+    });
+    this.#objects = saved === undefined ? new Map() : saved.#objects;
+    this.#revision = saved === undefined ? 0 : saved.#revision;
     this.#checkWrites();
   }
 
@@ -54,9 +62,19 @@ export class WatchedRun {
     this.settled();
   }
 
+  /** All stored objects, by `plural/namespace/name`. */
+  get objects(): ReadonlyMap<string, KubeObject> {
+    return new Map([...this.#objects.values()].flatMap((byName) => [...byName]));
+  }
+
   #step(): void {
-    const world = { cluster: this.cluster, objects: this.#objects };
     this.cluster.step();
+    this.checkStep();
+  }
+
+  /** Call this after each event if other code runs the cluster. */
+  checkStep(): void {
+    const world = { cluster: this.cluster, objects: this.#objects };
     this.#report((checker) => checker.onStep?.(world));
     this.#checkWrites();
   }

@@ -1,6 +1,8 @@
 // Collects what an object's result rests on: the assumptions of the model, and what the containers behind it have run instead.
+import type { KubeNode } from '../../../api/core/node/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import { releaseOfVersion } from '../../../api/shared/releases/release.ts';
 import { DESCRIBE_IMAGE } from '../../../clients/application/assumptions/known-image.ts';
 import { servicesBehind } from '../../../clients/application/assumptions/assumed-backends.ts';
 import { unknownProgramText } from '../../../clients/application/assumptions/unknown-program.ts';
@@ -18,8 +20,21 @@ export function assumptionsOf(object: KubeObject, source: WhySource): readonly A
   const parents = workloadOf(object) === undefined ? servicesBehind(object, application.around) : [object];
   // The replicas of a workload run the same programs.
   const pods = parents.flatMap((parent) => podsBehind(parent, source).slice(0, 1));
-  const all = [...application.assumptionsOf(object), ...pods.flatMap((pod) => ofContainers(pod, source)), ...ofSettings(object, source)];
+  const all = [
+    ...application.assumptionsOf(object),
+    ...pods.flatMap((pod) => ofContainers(pod, source)),
+    ...ofSettings(object, source),
+    ...ofSkew(object, source),
+  ];
   return [...new Map(all.map((assumption) => [assumption.text, assumption])).values()];
+}
+
+/** Nothing in Kubernetes stops such a kubelet, so its Node looks healthy. */
+function ofSkew(object: KubeObject, { serverRelease: server }: WhySource): readonly Assumed[] {
+  const kubelet = object.kind === 'Node' ? releaseOfVersion((object as KubeNode).status.nodeInfo?.kubeletVersion ?? '') : undefined;
+  if (kubelet === undefined || server === undefined || server.tables.includes(kubelet.table)) return [];
+  const text = `a kubelet of ${kubelet.minor} works with an API server of ${server.minor}, although the version skew policy forbids that`;
+  return [{ about: 'setting', text, next: 'Upgrade the control plane first' }];
 }
 
 /** A Node has those of all its programs, and a pod those of its own. */

@@ -3,6 +3,7 @@
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Application } from '../../../clients/application/application.ts';
 import type { StartProblem } from '../../../components/node/images/conditions/condition-types.ts';
 import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
@@ -69,6 +70,8 @@ export interface WhySource {
   readonly componentTroubles?: (() => readonly ComponentTrouble[]) | undefined;
   /** A node whose controller manager leaves this controller out, if no other one runs it. */
   readonly nodeWithout?: (controller: string) => string | undefined;
+  /** That of the API server. Absent for a past instant. */
+  readonly serverRelease?: Release | undefined;
   /** The flags and fields that the programs on a node have been given, and that have no effect here. By process. */
   readonly notSimulated?: (node: string) => ReadonlyMap<string, readonly string[]>;
   /** Whether the machine of a node is off or has no network. Undefined if it works. */
