@@ -146,3 +146,16 @@ test('a pod stays ready while its kubelet restarts', () => {
   expect(runner.run('ssh node-1 sudo systemctl restart kubelet').exitCode).toBe(0);
   expect([before, readiness()]).toEqual([expect.stringContaining('True'), before]);
 });
+
+test('a setting of the kubelet limits the time between restarts', () => {
+  const configure = (period: string): string => {
+    const line = `crashLoopBackOff: {maxContainerRestartPeriod: ${period}}`;
+    return runner.run(`ssh node-1 "sudo sed -i 's/^crashLoopBackOff.*/${line}/' /var/lib/kubelet/config.yaml
+      sudo systemctl restart kubelet; sleep 5; sudo journalctl -u kubelet -n 9"`).output;
+  };
+  expect(configure('6m')).toContain('(got: 360 seconds) must be set between 1s and 300s');
+  configure('2s');
+  create('crash', [sh('c', 'exit 1')]);
+  const restarts = runner.run(`sleep 90; kubectl get pod crash -o jsonpath='{.status.containerStatuses[0].restartCount}'`).stdout;
+  expect(Number(restarts)).toBeGreaterThan(8);
+});

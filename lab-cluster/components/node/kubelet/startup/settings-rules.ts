@@ -36,9 +36,12 @@ const RANGES: readonly Range[] = [
 
 /** All rules that the kubelet checks before it starts anything. `fields` has the defaults of those that take effect. */
 export function validationProblem(fields: Fields, release: Release): string | undefined {
-  const problems = [...numberProblems(fields), ...otherProblems(fields), ...releaseProblems(fields, release)].map(
-    (problem) => `invalid configuration: ${problem}`,
-  );
+  const problems = [
+    ...numberProblems(fields),
+    ...otherProblems(fields),
+    ...backOffProblems(fields, release),
+    ...releaseProblems(fields, release),
+  ].map((problem) => `invalid configuration: ${problem}`);
   for (const taint of fields['registerWithTaints'] as readonly (Partial<Record<string, string | null>> | null)[]) {
     const [key = '', value = '', effect = ''] = ['key', 'value', 'effect'].map((name) => taint?.[name] ?? '');
     if (qualifiedName(key).length > 0 || !/^(?:NoSchedule|PreferNoSchedule|NoExecute|)$/.test(effect))
@@ -141,4 +144,13 @@ function* reservationProblems(settings: KubeletConfiguration): Iterable<string> 
 
 function isAmount(value: string): boolean {
   return isQuantity(value) && milliValue(value) >= 0;
+}
+
+function backOffProblems(fields: Fields, release: Release): readonly string[] {
+  const period = fieldAt(fields, 'crashLoopBackOff.maxContainerRestartPeriod');
+  if (typeof period !== 'string') return [];
+  const name = 'CrashLoopBackOff.MaxContainerRestartPeriod';
+  if (!release.has('KubeletCrashLoopBackOffMax')) return [`FeatureGate KubeletCrashLoopBackOffMax not enabled, ${name} must not be set`];
+  const seconds = durationUs(period) / 1_000_000;
+  return seconds >= 1 && seconds <= 300 ? [] : [`${name} (got: ${seconds} seconds) must be set between 1s and 300s`];
 }

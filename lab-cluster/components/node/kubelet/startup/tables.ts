@@ -53,13 +53,13 @@ export const kubeletFields = defineSettings({
     mergeDefaultEvictionSettings:bool nodeLeaseDurationSeconds:int32 nodeStatusReportFrequency:duration
     nodeStatusUpdateFrequency:duration podsPerCore:int32 port:int32 providerID readOnlyPort:int32 registerNode:bool
     registerWithTaints[].effect registerWithTaints[].key registerWithTaints[].value staticPodPath staticPodURL staticPodURLHeader:map
-    syncFrequency:duration systemReserved:map featureGates:map`,
+    syncFrequency:duration systemReserved:map featureGates:map crashLoopBackOff.maxContainerRestartPeriod:duration`,
   notSimulated: `authentication.webhook.cacheTTL:duration=0s authentication.webhook.enabled:bool=true
     authorization.webhook.cacheAuthorizedTTL:duration=0s authorization.webhook.cacheUnauthorizedTTL:duration=0s
     cgroupDriver:string=systemd cgroupRoot cgroupsPerQOS:bool configMapAndSecretChangeDetectionStrategy containerLogMaxFiles:int32
     containerLogMaxSize containerLogMaxWorkers:int32 containerLogMonitorInterval:duration contentType cpuCFSQuota:bool
     cpuCFSQuotaPeriod:duration cpuManagerPolicy cpuManagerPolicyOptions:map cpuManagerReconcilePeriod:duration=0s
-    crashLoopBackOff.maxContainerRestartPeriod:duration enableContentionProfiling:bool enableControllerAttachDetach:bool
+    enableContentionProfiling:bool enableControllerAttachDetach:bool
     enableDebugFlagsHandler:bool enableDebuggingHandlers:bool enableProfilingHandler:bool enableSystemLogHandler:bool
     enableSystemLogQuery:bool enforceNodeAllocatable:strings eventBurst:int32 eventRecordQPS:int32 failCgroupV1:bool
     hairpinMode healthzBindAddress:string=127.0.0.1 imageMaximumGCAge:duration=0s imagePullCredentialsVerificationPolicy
