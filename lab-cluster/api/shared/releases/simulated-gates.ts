@@ -42,8 +42,6 @@ export const SIMULATED_GATES = [
   'HostnameOverride',
   'InPlacePodLevelResourcesVerticalScaling',
   'InPlacePodVerticalScalingInitContainers',
-  'NodeDeclaredFeatures',
-  'PodCertificateRequest',
   'ResourceHealthStatus',
   'RestartAllContainersOnContainerExits',
   'SELinuxMount',
