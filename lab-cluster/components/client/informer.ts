@@ -3,13 +3,13 @@
 import { pathOf, type Kind } from '../../api/kind.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { WatchEvent } from '../../api/shared/requests/request.ts';
+import { isUnused, onFirstUse } from '../../api/unused-kinds.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 import { finished, Promised, sleep } from '../../base/sim/task.ts';
 import type { Client } from './client.ts';
 import { InformerStore } from './informer-store.ts';
 import type { Informer, InformerHandlers } from './informer-types.ts';
 import { listQuery, nameOf } from './rest-client.ts';
-import { isUnused, onFirstUse } from './unused-kinds.ts';
 
 export interface InformerOptions {
   readonly namespace?: string;

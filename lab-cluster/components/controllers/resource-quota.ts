@@ -9,10 +9,10 @@ import { kinds } from '../../api/registry.ts';
 import { keyOf, type KubeObject } from '../../api/shared/object/object.ts';
 import type { ResourceList } from '../../api/shared/quantities/resource-list.ts';
 import { addLists, equalLists, maskList } from '../../api/shared/quantities/resource-sums.ts';
+import { isUnknown } from '../../api/unused-kinds.ts';
 import type { Informer, InformerHandlers } from '../client/informer-types.ts';
 import { done, retry } from '../client/reconcile-loop.ts';
 import type { Context } from '../../base/sim/sim.ts';
-import { isUnknown } from '../client/unused-kinds.ts';
 import { defineController, type Tools, type Watch, watchWith } from './define-controller.ts';
 
 const BY_NAMESPACE = 'namespace';

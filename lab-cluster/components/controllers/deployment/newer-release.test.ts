@@ -23,7 +23,10 @@ test('workloads keep their pods, and only a new ReplicaSet gets another hash', (
   expect(before.pods).toHaveLength(3);
 
   setInstalledRelease(cluster.parts.kernel, NEWEST_RELEASE);
-  for (const process of ['kube-apiserver', 'kube-controller-manager']) cluster.apply({ type: 'kill', process });
+  for (const process of ['kube-apiserver', 'kube-controller-manager']) {
+    cluster.apply({ type: 'kill', process });
+    cluster.apply({ type: 'restart', process });
+  }
   client.run(90);
   expect({ pods: pods(), sets: sets() }).toEqual(before);
 

@@ -37,7 +37,7 @@ const OTHER_VERBS: ReadonlyMap<string, string> = new Map(
 );
 /** Resources that roles name although this cluster does not serve them. */
 const UNSERVED =
-  /^(?:podsecuritypolicies|users|groups|userextras|uids|signers|minions|thirdpartyresources|podpresets|localsubjectaccessreviews)$/;
+  /^(?:podsecuritypolicies|users|groups|userextras|uids|signers|minions|thirdpartyresources|podpresets|resourceclasses|localsubjectaccessreviews)$/;
 /** The API server checks these verbs in the namespace of the binding or the pod, also for a cluster-wide object. */
 export const VERBS_WITHIN_NAMESPACE = /^(?:bind|use)$/;
 

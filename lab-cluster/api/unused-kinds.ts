@@ -1,11 +1,11 @@
 // Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and so save the
 // requests about it. Saved histories from before the lab had the kind stay valid, too.
 // Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a message.
-import { isServedBy } from '../../api/catalog.ts';
-import type { Kind } from '../../api/kind.ts';
-import { releaseOf } from '../../api/shared/releases/process-release.ts';
-import { slot } from '../../base/sim/machine.ts';
-import type { Context, Sim } from '../../base/sim/sim.ts';
+import { isServedBy } from './catalog.ts';
+import type { Kind } from './kind.ts';
+import { releaseOf } from './shared/releases/process-release.ts';
+import { slot } from '../base/sim/machine.ts';
+import type { Context, Sim } from '../base/sim/sim.ts';
 
 interface Sleeper {
   readonly resource: string;
