@@ -67,7 +67,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
   const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
   const diffs = new DiffDocuments(columns);
   const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
-  const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses });
+  const documents = new ObjectDocuments({ api, store, reader, clock: lab, columns, addresses, kubernetes });
   const clusterView = new ClusterView({ extensionUri: extension.extensionUri, lab, documents, columns, addresses, reader, manifests });
   const log = createLog();
   const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });

@@ -1,6 +1,7 @@
 // Shows objects of the cluster as read-only documents: their present or earlier YAML, and their description. Open documents are updated.
+import type { KubernetesVersion } from '../project/kubernetes-version.ts';
 import { vscode } from '../vscode.ts';
-import type { KubeObject, ObjectList } from '../../lab-cluster/index.ts';
+import { chosenRelease, type KubeObject, type ObjectList } from '../../lab-cluster/index.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import { describe } from '../kube/describe.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -29,6 +30,7 @@ interface Sources {
   readonly clock: Clock;
   readonly columns: Columns;
   readonly addresses: ServiceAddresses;
+  readonly kubernetes: KubernetesVersion;
 }
 
 export class ObjectDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
@@ -37,12 +39,14 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   readonly #clock: Clock;
   readonly #columns: Columns;
   readonly #addresses: ServiceAddresses;
+  readonly #kubernetes: KubernetesVersion;
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly #subscriptions: vscode.Disposable[];
   readonly #touched = new Set<string>();
   readonly #flush = throttle(refreshMs, () => this.#send());
 
-  constructor({ api, store, reader, clock, columns, addresses }: Sources) {
+  constructor({ api, store, reader, clock, columns, addresses, kubernetes }: Sources) {
+    this.#kubernetes = kubernetes;
     this.#columns = columns;
     this.#addresses = addresses;
     this.#api = api;
@@ -82,7 +86,14 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   }
 
   async #text(view: string, ref: ObjectRef, revision: string | undefined): Promise<string> {
-    if (view === 'describe') return describe(this.#api, ref, this.#clock.nowMs(), this.#addresses.of(`${ref.namespace}/${ref.name}`));
+    if (view === 'describe')
+      return describe(
+        this.#api,
+        ref,
+        this.#clock.nowMs(),
+        this.#addresses.of(`${ref.namespace}/${ref.name}`),
+        chosenRelease(this.#kubernetes.usual),
+      );
     const object = await this.#read(ref, revision);
     return typeof object === 'string' ? object : this.#reader.call('render', { object });
   }

@@ -91,7 +91,7 @@ commands: |
   kubectl get pods -o nope
   KUBECTL_KYAML=false kubectl get pods -o kyaml
   kubectl version -o kyaml
-  kubectl edit sa robot -o kyaml
+  printf '#!/bin/sh\ngrep name: "$1"; sed -i /^....name:..b/s/b/c/ "$1"' > ed; chmod +x ed; KUBE_EDITOR=./ed kubectl edit sa robot -o kyaml | head -11
   kubectl auth whoami --as=ann --as-user-extra=acme.com/team=a --as-user-extra=acme.com/team=b --as-user-extra=odd -o kyaml
   kubectl auth whoami --as-user-extra=a=b 2>&1 | cut -c1-40
   kubectl config set-context other -n shop; kubectl config view -o jsonpath='{.contexts[?(@.name=="other")].context.namespace}'
@@ -111,7 +111,8 @@ commands: |
   kubectl wait pod/one --for=create --for=condition=Ready --for=jsonpath='{.status.phase}'=Running
   kubectl wait pod/one --for=condition=Ready --for=condition=Nope --timeout=0
   kubectl wait pod/one
-  kubectl apply -f others.yaml -f boat.yaml --dry-run=client
+  kubectl apply -f web.yaml -f boat.yaml --dry-run=client
+  kubectl apply -f others.yaml --dry-run=client # differs: as without a dry run, a stock kubectl patches a pod whose volumes the server has extended
   kubectl apply -f web.yaml --dry-run=client -o jsonpath='{.spec.template.spec.containers}'
   kubectl create configmap m --dry-run=client -o yaml | kubectl apply -f - --dry-run=client
   kubectl rollout undo deployment/web

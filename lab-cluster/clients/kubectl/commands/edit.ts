@@ -1,6 +1,6 @@
 // `kubectl edit`: opens objects in the user's editor and sends the changes. After an error it opens the file again, with the reasons.
 // Models kubectl/pkg/cmd/util/editor.
-import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
+import { createPrinter, kyamlFormat } from '../print/printer.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { asSent, fileFlags, findObjects, type Target } from '../cli/builder.ts';
@@ -10,7 +10,6 @@ import { caught, fail, failIfAny, KubectlError } from '../cli/errors.ts';
 import { readText, writeText } from '../cli/files.ts';
 import type { CommandLine } from '../cli/flags.ts';
 import { objectsOfFile } from '../cli/manifest-files.ts';
-import { jsonText } from '../../../api/shared/go/go-values.ts';
 import { mergePatchBetween } from '../json-merge-patch.ts';
 import { hasGoType, qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
@@ -30,7 +29,13 @@ const editFlags = {
   ...validateFlag,
   ...saveConfigFlag,
   ...recordFlag,
-  output: { type: 'string', short: 'o', values: ['yaml', 'json'], help: 'The format of the file: yaml or json.' },
+  output: {
+    type: 'string',
+    short: 'o',
+    values: ['yaml', 'json'],
+    help: 'The format of the file: yaml or json.',
+    since: ['KyamlByDefault', { values: ['yaml', 'kyaml', 'json'], help: 'The format of the file: yaml, kyaml or json.' }],
+  },
   'output-patch': { type: 'boolean', help: 'Print the patch.' },
   subresource: { type: 'string', values: ['status', 'scale', 'resize'], help: 'Edit this subresource of the object.' },
 } as const;
@@ -52,7 +57,7 @@ export const edit = defineCommand({
   flags: editFlags,
   *run(ctx, line) {
     const { args, flags } = line;
-    if (!['', 'yaml', 'json'].includes(flags.output)) fail("the flag 'output' must be one of yaml|json");
+    if (!['', 'yaml', 'json', ...kyamlFormat(ctx)].includes(flags.output)) fail("the flag 'output' must be one of yaml|json");
     const writer = yield* createWriter(ctx, line, 'kubectl-edit');
     const { targets, errors } = yield* findObjects(ctx, { ...flags, args, listsByDefault: true });
     failIfAny(errors);
@@ -63,7 +68,7 @@ export const edit = defineCommand({
         flags.subresource === '' ? target.object : yield* ctx.request({ method: 'GET', path: subpath(target, flags.subresource) });
       edits.push({ target, original: asSent({ ...object, metadata: { ...object.metadata, managedFields: undefined } }) });
     }
-    const path = temporaryPath(ctx.process, 'kubectl-edit-', `.${flags.output || 'yaml'}`);
+    const path = temporaryPath(ctx.process, 'kubectl-edit-', flags.output === 'json' ? '.json' : '.yaml');
     try {
       yield* editUntilSaved(writer, edits, path, flags);
       ctx.process.files.remove(toBytes(path));
@@ -78,8 +83,8 @@ export const edit = defineCommand({
 function* editUntilSaved(writer: Writer, edits: readonly Edited[], path: string, flags: EditFlags): Task<void> {
   const { ctx } = writer;
   const originals = edits.map(({ original }) => original);
-  const shown = originals.length === 1 ? originals[0] : { apiVersion: 'v1', items: originals, kind: 'List', metadata: {} };
-  const first = flags.output === 'json' ? `${jsonText(shown)}\n` : yamlText(shown);
+  const shown = (originals.length === 1 && originals[0]) || { apiVersion: 'v1', items: originals, kind: 'List', metadata: {} };
+  const first = createPrinter(ctx, { output: flags.output || 'yaml' })(shown);
   let [text, reasons] = [first, ''];
   for (;;) {
     writeText(ctx.process, path, flags.output === 'json' ? text : `${HEADER}${reasons}${text}`);

@@ -49,10 +49,8 @@ function oneContainer(container: Fields, status: Fields | undefined, pod: Fields
       optional(title, probeText(container.at(`${title.toLowerCase()}Probe`), release)),
     ),
     ...section('Environment Variables from', container.list('envFrom').map(environmentSource)),
-    ...sectionOrNone(
-      'Environment',
-      container.list('env').flatMap((variable) => variableLines(variable, container, pod)),
-    ),
+    container.list('env').length === 0 ? 'Environment:\t<none>' : 'Environment:',
+    ...indented(container.list('env').flatMap((variable) => variableLines(variable, container, pod))),
     ...sectionOrNone('Mounts', container.list('volumeMounts').map(mountLine).sort()),
     ...section(
       'Devices',
