@@ -87,6 +87,14 @@ test.each([
   },
 );
 
+test('a resumed Job starts its pods with the resources and placement that it got while suspended', () => {
+  const sh = shellOf('1.36');
+  const spec = { nodeSelector: { disk: 'fast' }, containers: [{ name: 'web', resources: { requests: { cpu: '200m' } } }] };
+  const changes = [{ suspend: true }, { template: { spec } }, { suspend: false }].map((change) => `sleep 10; ${patch('job', change)}`);
+  const shown = "sleep 5; kubectl get pods -o jsonpath='{.items[*].spec.nodeSelector.disk} {.items[*].spec..cpu}'";
+  expect(sh(['kubectl create job web --image=nginx', ...changes, shown].join('\n'))).toBe('fast 200m');
+});
+
 test.each([
   ['1.34', { terminating: '', hasStartTime: true, unused: ['', '', '', ''], onDelete: '1/' }],
   ['1.37', { terminating: '1 0', hasStartTime: false, unused: ['', 'PodUsingPVC', 'PodUsingPVC', 'NoPodsUsingPVC'], onDelete: '1/1' }],

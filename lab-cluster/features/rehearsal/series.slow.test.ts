@@ -68,3 +68,13 @@ test('an application that does not start is started only once for all series', a
   expect(second?.timeline.options).toBe(first?.timeline.options);
   expect(second).toMatchObject({ seconds: 0, events: first?.events });
 });
+
+test.each([
+  [1, 'single-replica', expect.anything()],
+  [2, 'all-pods-replaced', { text: 'Set maxUnavailable to 1', proof: 'Proven by a second run.' }],
+])('a StatefulSet whose replicas and maxUnavailable are both %i has the finding %s', async (count, cause, repair) => {
+  const limit = `replicas: ${count}\n  updateStrategy: { rollingUpdate: { maxUnavailable: ${count} } }`;
+  const text = solo.replace('Deployment', 'StatefulSet').replace('replicas: 1', limit);
+  const report = await reportOf(text, { only: ['rollout'], choice: { kubernetes: '1.37' } });
+  expect(report.findings).toMatchObject([{ cause, repair }]);
+});

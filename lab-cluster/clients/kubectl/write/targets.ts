@@ -1,4 +1,5 @@
 // Finds the objects that a writing command changes, and handles each of them, also after an error.
+import { structJsonText } from '../../../api/shared/go/go-values.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { findObjects, type Found, planQueries, type Query, selectedFiles, type Selection, type Target } from '../cli/builder.ts';
@@ -44,7 +45,8 @@ export function* readManifests(ctx: Context, selection: Selection & { readonly v
       const missing = ['apiVersion', 'kind'].filter((key) => !stringAt(object, key)).map((key) => `${key} not set`);
       if (object instanceof KubectlError) found.push(object);
       else if (isValidated && missing.length > 0) found.push(invalidManifest(file.source, missing));
-      else found.push(...(yield* planQueries(ctx, { selector, files: [{ source: file.source, text: JSON.stringify(object) }] })).queries);
+      else
+        found.push(...(yield* planQueries(ctx, { selector, files: [{ source: file.source, text: structJsonText(object, 0) }] })).queries);
     }
   return {
     manifests: found.filter((query): query is Manifest => !(query instanceof KubectlError)),
@@ -67,7 +69,7 @@ export function* findTargets(ctx: Context, selection: Selection & { readonly loc
   const errors: KubectlError[] = [];
   for (const file of yield* selectedFiles(ctx, selection))
     for (const object of objectsOfFile(file)) {
-      const files = [{ source: file.source, text: JSON.stringify(object) }];
+      const files = [{ source: file.source, text: structJsonText(object, 0) }];
       for (const query of object instanceof KubectlError ? [object] : (yield* planQueries(ctx, { files })).queries) {
         if (query instanceof KubectlError) errors.push(query);
         else targets.push({ ...query, name: query.name ?? '', object: { metadata: {}, ...(object as JsonMap) } as unknown as KubeObject });
