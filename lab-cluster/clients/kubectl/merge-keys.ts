@@ -1,7 +1,7 @@
 // How lists in built-in kinds are merged: the field that identifies an item, and the maps that keep only the keys of the patch.
 // These are the patchStrategy and patchMergeKey tags of the Kubernetes API. All other lists are replaced as a whole.
 
-/** For these, the field name is enough: no built-in kind has a list with the same name that is merged differently. */
+/** For these, the field name is enough, apart from `replacedLists`. */
 const mergeKeyByField: Readonly<Record<string, string>> = {
   containers: 'name',
   initContainers: 'name',
@@ -23,9 +23,12 @@ const mergeKeyByField: Readonly<Record<string, string>> = {
   variables: 'name',
 };
 
+const replacedLists = ['ServiceAccount.imagePullSecrets', 'MutatingAdmissionPolicy.variables'];
+
 /** The field that identifies an item of the list at `path`. Undefined if the list is replaced as a whole. */
 export function mergeKeyOf(kind: string, path: readonly string[]): string | undefined {
   const field = path.at(-1) ?? '';
+  if (replacedLists.includes(`${kind}.${field}`)) return undefined;
   if (field !== 'ports') return mergeKeyByField[field];
   const owner = path.at(-2);
   if (owner === 'containers' || owner === 'initContainers') return 'containerPort';

@@ -14,11 +14,12 @@ test.each(listGroups())('answers the commands of %s.yaml as a stock kubectl does
   ).toEqual(group.commands.map(({ text }) => text));
 
   const ours = runOurKubectl(group, dateMs);
+  const always = group.masks ?? [];
   const differences: string[] = [];
   for (const [index, { command, masks, transcript }] of answers.entries()) {
     const own = ours[index]?.transcript ?? '';
     const reason = group.commands[index]?.reason;
-    if (reason === undefined) expect.soft(masked(own, masks), command).toBe(transcript);
+    if (reason === undefined) expect.soft(masked(own, [...masks, ...always]), command).toBe(masked(transcript, always));
     else differences.push(`# ${reason}\n$ ${command}\n${masked(own, ['logHeader'])}\n`);
   }
   // Where our kubectl differs for a known reason, a golden file holds its own answer.

@@ -11,6 +11,14 @@ describe('three-way patch', () => {
     expect(threeWayPatch('Deployment', wanted, wanted, { spec: { replicas: 3, paused: false }, status: { replicas: 3 } })).toEqual({});
   });
 
+  test.each([
+    ['ServiceAccount', 'imagePullSecrets'],
+    ['MutatingAdmissionPolicy', 'variables'],
+  ])('replaces the whole list of a %s, although other kinds merge their %s', (kind, field) => {
+    const [before, after] = [{ [field]: [{ name: 'a' }] }, { [field]: [{ name: 'a' }, { name: 'b' }] }];
+    expect(threeWayPatch(kind, before, after, before)).toEqual(after);
+  });
+
   test('changes fields that differ, and keeps fields that were never applied', () => {
     const patch = threeWayPatch(
       'Deployment',

@@ -1,4 +1,5 @@
 // Tests what the controllers of newer releases do, as a user sees it with kubectl.
+import { WatchedRun } from '../../testing/soak/watched-run.ts';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { GateSwitches } from '../../api/shared/releases/release.ts';
@@ -84,6 +85,20 @@ test.each([
     expect(sh('kubelab why sts/web').includes('allows only 2 unavailable pods')).toBe(isOn && podManagementPolicy === 'Parallel');
     expect(sh(rollOut('1.28'))).toBe(repaired);
     expect(sh('kubectl events --for sts/web')).toContain('Delete Pod web-3 in StatefulSet web successful');
+  },
+);
+
+test.each(['Parallel', 'OrderedReady'])(
+  'the invariants hold while a %s StatefulSet replaces several pods at once',
+  (podManagementPolicy) => {
+    const run = new WatchedRun(bootedCluster({ kubernetes: '1.37', workers: 1 }));
+    const runner = new ScriptRunner(run.cluster);
+    const set = workload({ replicas: 3, podManagementPolicy, updateStrategy: { rollingUpdate: { maxUnavailable: 2 } } });
+    for (const step of [apply('apps/v1', 'StatefulSet', set), 'kubectl set image sts/web c=nginx:1.28']) {
+      runner.run(step);
+      run.converge(120_000_000);
+    }
+    expect(runner.run(IMAGES).output).toBe('1.28 1.28 1.28');
   },
 );
 

@@ -16,6 +16,8 @@ export interface Group {
   readonly settleSeconds: number;
   /** False for a cluster without CoreDNS, kube-proxy and metrics, which is cheaper. */
   readonly addons?: boolean;
+  /** Masks for all answers, so that they do not depend on the cluster's history. */
+  readonly masks?: readonly string[];
   readonly files?: Readonly<Record<string, string>>;
   /** A script that our kubectl runs first, also on the cluster of the stock kubectl. */
   readonly setup?: string;

@@ -2,6 +2,7 @@
 kubernetes: "1.36"
 settleSeconds: 5
 addons: false
+masks: [uid, time, version, suffix, address, eventName]
 files:
   web.yaml: |
     apiVersion: apps/v1

@@ -12,6 +12,7 @@ const MASKS: Readonly<Record<string, readonly [RegExp, string]>> = {
   version: [/(resourceVersion"?: ?"|Resource Version: +)\d+/g, '$1VERSION'],
   address: [/\b10\.\d+\.\d+\.\d+ */g, 'ADDRESS '],
   suffix: [/-[bcdfghjklmnpqrstvwxz24-9]{5}\b/g, '-SUFFIX'],
+  eventName: [/\.[\da-f]{16}\b/g, '.EVENT'],
   nodePort: [/(?<=:|nodePort"?: ?)3[012]\d{3}\b/g, 'NODEPORT'],
   age: [/(?<= {2})(\d+[smhd]){1,2}( {2,}|$)/gm, 'AGE  '],
   logHeader: [/(?<=^. [IWE])\d{4} [\d:.]+ +\d+ [\w-]+\.go:\d+\]/gm, 'HEADER]'],
