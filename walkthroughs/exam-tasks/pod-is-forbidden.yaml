@@ -23,7 +23,7 @@ start: |
       spec:
         containers:
           - name: main
-            image: alpine/kubectl:1.34.1
+            image: alpine/kubectl:1.37.1
             command: [sh, -c, "while true; do kubectl get pods -o name; sleep 10; done"]
   END
 text: |

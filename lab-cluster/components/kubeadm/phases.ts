@@ -39,7 +39,9 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
     const each = parts.map((part) => single(part.name.slice(name.length + 1), part.summary, [part]));
     return {
       name,
-      summary: `Has the parts ${each.map((part) => part.name).join(', ')}`,
+      summary: parts.some(({ isIn }) => isIn !== undefined)
+        ? 'Has parts, which its own --help lists'
+        : `Has the parts ${each.map((part) => part.name).join(', ')}`,
       subcommands: [single('all', 'Runs all parts', parts), ...each],
     };
   });

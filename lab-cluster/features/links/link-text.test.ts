@@ -44,3 +44,8 @@ test('neither reads nor writes a link beyond the limits', () => {
 test.each(unreadableLinks)('rejects a link with %s', (_, text, reason) => {
   expect(() => readLink(text)).toThrow(reason);
 });
+
+test('a link with a version of Kubernetes has a format that an older kubelab rejects', () => {
+  const versioned = { ...link, options: { kubernetes: '1.36.3' } };
+  expect([fragmentOf(versioned).slice(0, 7), readLink(fragmentOf(versioned))]).toEqual(['link=2.', versioned]);
+});
