@@ -37,6 +37,7 @@ kubectl get pdb.hpa
 kubectl get pods -L app -o custom-columns=NAME:.metadata.name
 kubectl get pods --proxy-url=x
 kubectl exec db-0 sh -- echo ran
+kubectl exec db-0 --as=system:kube-scheduler -- true; kubectl port-forward db-0 80 --as=system:kube-scheduler
 for node in node-1 node-2; do kubectl top pod --field-selector spec.nodeName=$node --no-headers | cut -c1-4; done
 kubectl run r --image=nginx --port=80 --expose --dry-run=client
 for flag in --restart=x --port=x --image=X; do kubectl run r --image=nginx $flag; done

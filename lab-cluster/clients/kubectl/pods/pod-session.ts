@@ -83,7 +83,13 @@ function* connect(ctx: Context, request: SessionRequest): Task<Session> {
     return yield* ctx.connect({ ...request, method: 'GET', headers: { 'sec-websocket-protocol': 'v5.channel.k8s.io' } });
   } catch (error) {
     if (caught(error).status === undefined) throw error;
+  }
+  try {
     return yield* ctx.connect({ ...request, method: 'POST' });
+  } catch (error) {
+    if (caught(error).status === undefined || !ctx.release.has('SessionErrorsWithoutStatus')) throw error;
+    const prefix = request.path.endsWith('/portforward') ? 'error upgrading connection: ' : '';
+    return fail(`${prefix}unable to upgrade connection: ${caught(error).message}`);
   }
 }
 

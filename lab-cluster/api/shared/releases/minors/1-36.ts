@@ -89,6 +89,7 @@ export const minor36 = defineMinor({
     'KubeletChecksImageAge',
     'MemoryReservationPolicy',
     // kubectl
+    'SessionErrorsWithoutStatus', // a rejected exec, attach or port-forward says "unable to upgrade connection"
     'KubercLeavesAlpha', // it also sets the policy for credential plugins
     'Kustomize58',
     'ApplyDryRunMerges',
