@@ -1,12 +1,12 @@
 // Names this release, and the commit that it was built from.
 
 /** As in package.json. A session file names it. */
-export const RELEASE = '0.5.0';
+export const RELEASE = '0.6.0';
 
 /** The build defines it in a Git checkout. Code that runs from source has no such name. */
 declare const BUILD_COMMIT: string | undefined;
 
-/** For `--version` and bug reports: `0.5.0 (commit abc1234)`, or only the version if the commit is unknown. */
+/** For `--version` and bug reports: `0.6.0 (commit abc1234)`, or only the version if the commit is unknown. */
 export function describeBuild(): string {
   return typeof BUILD_COMMIT === 'string' ? `${RELEASE} (commit ${BUILD_COMMIT})` : RELEASE;
 }
