@@ -65,7 +65,7 @@ export { knownImages } from './components/node/images/known-images.ts';
 export { readImageText } from './components/node/images/image-file.ts';
 export { nearestName } from './api/shared/names/nearest-name.ts';
 export { canContinue, replay, type ReplayEnd, replaySteps } from './cluster/time/replay.ts';
-export { INSTALLED_RELEASE, releaseToInstall, savedRelease, withExactRelease } from './cluster/saved/saved-release.ts';
+export { INSTALLED_RELEASE, releaseToInstall, savedRelease, saveRelease, withExactRelease } from './cluster/saved/saved-release.ts';
 export { presentRelease } from './cluster/observe/versions.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
@@ -156,4 +156,4 @@ export {
   type ReleaseChoice,
   releaseTitle,
 } from './api/shared/releases/choice.ts';
-export { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from './api/shared/releases/release.ts';
+export { BASE_RELEASE, NEWEST_RELEASE, type Release, releaseOfVersion, RELEASES } from './api/shared/releases/release.ts';

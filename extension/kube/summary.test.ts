@@ -175,5 +175,10 @@ describe('summary', () => {
 });
 
 function budget(disruptionsAllowed: number): KubeObject {
-  return { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'x' }, status: { disruptionsAllowed } } as KubeObject;
+  return {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'x' },
+    status: { disruptionsAllowed },
+  } as unknown as KubeObject;
 }

@@ -2,8 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { BASE_RELEASE, type Release, releaseOfVersion, RELEASES } from '../api/shared/releases/release.ts';
-import { saveRelease } from '../cluster/saved/saved-release.ts';
 import { loadEtcdApi } from '../components/etcd-api/load-etcd-api.ts';
 import { createSecret } from '../host/node/platform.ts';
 import {
@@ -14,6 +12,11 @@ import {
   runtimeNames,
   type SavedState,
   withKeys,
+  BASE_RELEASE,
+  type Release,
+  releaseOfVersion,
+  RELEASES,
+  saveRelease,
 } from '../index.ts';
 import { STATE_FILE } from '../host/node/disk/data-directory.ts';
 import { holdDirectory } from '../host/node/disk/directory-lock.ts';

@@ -48,7 +48,7 @@ export interface LabState {
 }
 
 /** What the API server runs. */
-interface RunningRelease extends Pick<ReleaseChoice, 'featureGates'> {
+export interface RunningRelease extends Pick<ReleaseChoice, 'featureGates'> {
   /** Such as `v1.36.3`. */
   readonly version: string;
   readonly minor: string;

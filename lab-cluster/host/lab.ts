@@ -14,7 +14,7 @@ import { ClusterGateway } from './cluster-gateway.ts';
 import type { CurrentCluster } from './gateway-sessions.ts';
 import type { LabExtras } from './lab-extras.ts';
 import type { LabFeature } from './lab-feature.ts';
-import type { LabMessage, LabState } from './lab-messages.ts';
+import type { LabMessage, LabState, RunningRelease } from './lab-messages.ts';
 import type { LabOptions } from './methods/start-options.ts';
 import { Pace, type Platform } from './pace.ts';
 import type { CallMethod } from './served-methods.ts';
@@ -373,10 +373,10 @@ export class Lab {
   }
 }
 
-const descriptions = new WeakMap<Release, NonNullable<LabState['kubernetes']>>();
+const descriptions = new WeakMap<Release, RunningRelease>();
 
 /** One object for each release, because the state is made and compared after every slice. */
-function described(release: Release): NonNullable<LabState['kubernetes']> {
+function described(release: Release): RunningRelease {
   const { version, minor, switches: featureGates } = release;
   const description = descriptions.get(release) ?? { version, minor, featureGates, detail: releaseDetail(release) };
   descriptions.set(release, description);

@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { chosenRelease } from '../../api/shared/releases/choice.ts';
+import { chosenRelease } from '../../index.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import type { Gateway } from '../../host/gateway.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';

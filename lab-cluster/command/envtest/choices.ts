@@ -1,9 +1,8 @@
 // The flags of `kubelab envtest`: the version of the API server, and what runs beside it.
 import path from 'node:path';
-import { chosenRelease } from '../../api/shared/releases/choice.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { type Values, wholeNumber } from '../../features/cluster-commands/command-line.ts';
-import { checkedWarnings, type ClusterOptions, type ImageDefinition, type ReleaseChoice } from '../../index.ts';
+import { checkedWarnings, chosenRelease, type ClusterOptions, type ImageDefinition, type ReleaseChoice } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { expandPath } from '../user-paths.ts';

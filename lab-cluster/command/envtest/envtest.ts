@@ -1,7 +1,7 @@
 // `kubelab envtest DIR` writes the scripts that controller-runtime's envtest starts. They call `kubelab envtest --as PROGRAM … -- FLAGS`.
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
-import { chosenRelease } from '../../api/shared/releases/choice.ts';
+import { chosenRelease } from '../../index.ts';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { readCommandLine } from '../../features/cluster-commands/command-line.ts';
 import { errorCode } from '../../host/node/disk/error-code.ts';

@@ -9,7 +9,7 @@ import type { Client } from '../client/client.ts';
 import type { InformerFactory } from '../client/informer-factory.ts';
 import type { Informer } from '../client/informer-types.ts';
 import { createInformer, type StartableInformer } from '../client/informer.ts';
-import type { Context, Sim } from '../../base/sim/sim.ts';
+import type { Context, Sim, Task } from '../../base/sim/sim.ts';
 
 /** `ctx` is the change of the definition. */
 type Follower = (informer: Informer, ctx: Context) => void;

@@ -1,5 +1,6 @@
 // Carries out StorageVersionMigrations: an empty patch makes the API server store each object in today's form.
 // Models pkg/controller/storageversionmigrator. Simplified: one worker does the work of its three controllers.
+import { parseDateMs } from '../../base/sim/parse-date.ts';
 import { customResourceDefinitions } from '../../api/apiextensions/custom-resource-definition/kind.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Status } from '../../api/shared/errors/status.ts';
@@ -20,7 +21,7 @@ const PATIENCE_MS = 60_000;
 const POLL_MS = 5000;
 
 interface Pass {
-  readonly tools: Tools;
+  readonly tools: Tools<unknown>;
   readonly ctx: Context;
   readonly migration: StorageVersionMigration;
   readonly kind: Kind | undefined;
@@ -46,7 +47,7 @@ export const storageVersionMigrator = defineController({
     const pass = { tools, ctx, migration, kind };
     if (statesOf(migration).length === 0) return yield* report(pass, 'Running');
     if (kind === undefined) {
-      const ageMs = Date.parse(tools.sim.clock.timestamp) - Date.parse(migration.metadata.creationTimestamp);
+      const ageMs = parseDateMs(tools.sim.clock.timestamp) - parseDateMs(migration.metadata.creationTimestamp);
       if (ageMs < PATIENCE_MS) return requeueAfter(POLL_MS, { saw: `the cluster has no ${resource}`, decided: 'wait for the resource' });
       return yield* report(pass, 'Failed', 'resource does not exist in discovery');
     }

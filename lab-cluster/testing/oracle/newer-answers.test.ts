@@ -1,3 +1,4 @@
+// Replays the answers of real API servers that differ from those of 1.34.
 import { expect, test } from 'vitest';
 import { RELEASES } from '../../api/shared/releases/release.ts';
 import { createSimulatedConnection } from '../clients/simulated-connection.ts';

@@ -1,5 +1,6 @@
 // Rules for PodCertificateRequests and the answers of their signers. Models pkg/apis/certificates/validation/validation.go.
 // Simplified: the sizes of the fields, the curve of a key, and the names in an issued certificate are not checked.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { bytesOfBase64 } from '../../../base/text/base64.ts';
 import { bigOf } from '../../../base/x509/big-bytes.ts';
 import { type ParsedRequest, parseRequest } from '../../../base/x509/certificate-request.ts';
@@ -109,11 +110,11 @@ function timeErrors({ spec, status }: PodCertificateRequest, { notBeforeMs, notA
   const { notBefore = '', notAfter = '', beginRefreshAt = '' } = status;
   const { maxExpirationSeconds: longest = DAY_SECONDS } = spec;
   const seconds = (notAfterMs - notBeforeMs) / 1000;
-  const refreshMs = Date.parse(beginRefreshAt);
+  const refreshMs = parseDateMs(beginRefreshAt);
   const errors = [
-    Date.parse(notBefore) !== notBeforeMs &&
+    parseDateMs(notBefore) !== notBeforeMs &&
       invalid('status.notBefore', notBefore, 'must be set to the NotBefore time encoded in the leaf certificate'),
-    Date.parse(notAfter) !== notAfterMs &&
+    parseDateMs(notAfter) !== notAfterMs &&
       invalid('status.notAfter', notAfter, 'must be set to the NotAfter time encoded in the leaf certificate'),
     seconds < HOUR_SECONDS && invalid(CHAIN, seconds * 1e9, 'leaf certificate lifetime must be >= 1 hour'),
     seconds > longest && invalid(CHAIN, seconds * 1e9, `leaf certificate lifetime must be <= spec.maxExpirationSeconds (${longest})`),

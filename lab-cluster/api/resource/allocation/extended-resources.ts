@@ -1,5 +1,6 @@
 // Turns requests such as `example.com/gpu: 1` into a claim, if a DeviceClass provides that resource.
 // Models pkg/scheduler/framework/plugins/dynamicresources/extendeddynamicresources.go.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { podRequests } from '../../core/pod/pod-resources.ts';
 import type { Pod } from '../../core/pod/types.ts';
 import { wholeValue } from '../../shared/quantities/quantity.ts';
@@ -16,7 +17,7 @@ export interface ExtendedClaim {
 /** The name of the class for each such resource of the pod. Of several classes, the newest wins. */
 export function classesByResource({ spec }: Pod, classes: Iterable<DeviceClass>): ReadonlyMap<string, string> {
   const requests = podRequests(spec);
-  const createdMs = ({ metadata }: DeviceClass): number => Date.parse(metadata.creationTimestamp ?? '');
+  const createdMs = ({ metadata }: DeviceClass): number => parseDateMs(metadata.creationTimestamp ?? '');
   const found = new Map<string, string>();
   for (const { metadata, spec: own } of [...classes].sort(
     (a, b) => createdMs(a) - createdMs(b) || (a.metadata.name < b.metadata.name ? 1 : -1),

@@ -1,4 +1,5 @@
 // DeviceTaintRule: taints devices without a change to their driver. Models pkg/registry/resource/devicetaintrule.
+import { writable } from '../../shared/object/writable.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, column, nameColumn } from '../../shared/columns.ts';
 import { tooMany } from '../../shared/errors/field-errors.ts';
@@ -24,7 +25,7 @@ export const deviceTaintRules: Kind<DeviceTaintRule> = defineKind<DeviceTaintRul
   showsDeleted: true,
   subresources: ['status'],
   setDefaults: (rule) => {
-    (rule.spec ??= {}).taint ??= { key: '', effect: '' };
+    writable((rule.spec ??= {})).taint ??= { key: '', effect: '' };
     rule.status ??= {};
   },
   prepareForCreate: (rule) => {

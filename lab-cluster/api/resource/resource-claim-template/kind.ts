@@ -1,4 +1,5 @@
 // ResourceClaimTemplate: each pod that names it gets a claim of its own. Models pkg/registry/resource/resourceclaimtemplate.
+import { writable } from '../../shared/object/writable.ts';
 import { defineKind, type Kind } from '../../kind.ts';
 import { ageColumn, nameColumn } from '../../shared/columns.ts';
 import { type FieldError, forbidden, invalid } from '../../shared/errors/field-errors.ts';
@@ -24,7 +25,7 @@ export const resourceClaimTemplates: Kind<ResourceClaimTemplate> = defineKind<Re
   simplified: 'Pods get their claims from it; the simulated GPUs do no work, and their driver ignores config.',
   subresources: [],
   setDefaults: (template) => {
-    const spec = (template.spec ??= {});
+    const spec = writable((template.spec ??= {}));
     spec.metadata ??= {};
     setClaimDefaults((spec.spec ??= { devices: {} }));
   },

@@ -5,7 +5,7 @@ import { featuresNeededByUpdate } from '../../../api/core/pod/declared-features.
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { forbiddenStatus } from '../../../api/shared/errors/status-errors.ts';
-import type { Status } from '../../../api/shared/errors/status.ts';
+import type { Status, StatusCause } from '../../../api/shared/errors/status.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import type { AdmissionEnv, AdmissionPlugin, AdmissionRequest } from './plugin.ts';
@@ -36,7 +36,7 @@ export const podResizeValidator: AdmissionPlugin<Pod> = {
     checkNode(request, env, ({ metadata, status }) => {
       const refusal = (reason: string, why: string): Status => {
         const plain = forbiddenStatus(request.kind, request.name, why);
-        return { ...plain, details: { ...plain.details, causes: [{ reason }] } };
+        return { ...plain, details: { ...plain.details, causes: [{ reason } as StatusCause] } };
       };
       const system = metadata.labels?.['kubernetes.io/os'] ?? 'linux';
       if (system !== 'linux')

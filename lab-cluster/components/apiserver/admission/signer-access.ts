@@ -1,4 +1,5 @@
 // Whether a user may approve or sign for a signer, given by its full name or its whole domain. Models pkg/certauthorization.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
 import type { Authorizers } from '../authz/authorize.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
@@ -35,7 +36,7 @@ export function podCertificateAccess(request: AdmissionRequest, { authorizers }:
   const { kind, name, user, object, oldObject } = request;
   if (deepEqual(object.status, oldObject?.status)) return undefined;
   const [{ signerName = '' }, { notBefore }] = [object.spec, object.status];
-  if (notBefore && Math.abs(Date.parse(notBefore) - Date.parse(clock.timestamp)) >= CLOCK_SKEW_MS)
+  if (notBefore && Math.abs(parseDateMs(notBefore) - parseDateMs(clock.timestamp)) >= CLOCK_SKEW_MS)
     return invalidStatus(kind, name, [
       invalid('status.notBefore', notBefore, "must be set to within 5 minutes of kube-apiserver's current time"),
     ]);

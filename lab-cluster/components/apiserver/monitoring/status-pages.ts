@@ -1,5 +1,6 @@
 // Answers /statusz and /flagz, as text or as an object. Models apiserver/pkg/server/{statusz,flagz}.
 // Simplified: /flagz omits flags that have their default, and the separators never vary.
+import { scanFlags } from '../../../base/text/flags.ts';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { statusPaths } from '../discovery/root-paths.ts';
 import type { Server } from '../server-state.ts';
@@ -58,9 +59,11 @@ function statusOf({ sim: { clock }, startedUs, release }: Server): Page {
 
 function flagsOf({ settings, release }: Server): Page {
   const { argv = [], authorizationModes, issuer, serviceRange, nodePorts } = settings;
-  const given = [...argv.join('\n').matchAll(/^--([\w-]+)(?:(?:=|\n(?!-))(.*))?/gm)].map(
-    ([, name = '', value = 'true']) => [name, value] as const,
-  );
+  const tokens = [...scanFlags(argv, { style: 'pflag', find: (written) => written.replace(/^-+/, ''), valueKind: () => 'optional' })];
+  const given = tokens.flatMap((token, index) => {
+    const next = tokens[index + 1];
+    return token.type === 'flag' ? [[token.flag, token.value ?? (next?.type === 'operand' ? next.word : 'true')] as const] : [];
+  });
   const flags = {
     'authorization-mode': authorizationModes.join(),
     'feature-gates': Object.entries(release.switches)

@@ -19,7 +19,7 @@ import { copyJson, jsonTypeName } from '../encoding/json-value.ts';
 import { explainedPatch } from '../patch/explained-patch.ts';
 import { operationsProblem } from '../patch/json-patch.ts';
 import { type Allowed, annotate, annotationKey, end, endFailed } from './ask.ts';
-import { fromVersion } from './subject.ts';
+import { fromVersion, type Subject } from './subject.ts';
 import type { Kind } from '../../../api/kind.ts';
 
 /** Undefined: the object stays as it is. */

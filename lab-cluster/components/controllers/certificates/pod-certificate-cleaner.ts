@@ -1,5 +1,6 @@
 // Deletes old PodCertificateRequests, answered or not. Models pkg/controller/certificates/cleaner/pcrcleaner.go.
 // Simplified: upstream looks for them only every five minutes.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
 import { done, requeueAfter, retry } from '../../client/reconcile-loop.ts';
 import { defineController, watch } from '../define-controller.ts';
@@ -21,7 +22,7 @@ export const podCertificateCleaner = defineController({
     const request = tools.informer(podCertificateRequests).get(key);
     if (request === undefined) return done({ saw: `${key} is gone`, decided: 'nothing to do' });
     const { namespace, name, uid, creationTimestamp } = request.metadata;
-    const leftMs = Date.parse(creationTimestamp) + LIFETIME_MS - Date.parse(tools.sim.clock.timestamp);
+    const leftMs = parseDateMs(creationTimestamp) + LIFETIME_MS - parseDateMs(tools.sim.clock.timestamp);
     if (leftMs > 0) return requeueAfter(leftMs, { saw: `${name} is recent`, decided: 'keep it for now' });
     const report = { saw: `${name} is 15 minutes old`, decided: 'delete it' };
     const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, { preconditions: { uid } });

@@ -41,6 +41,6 @@ export const trustBundlePublisher = defineController({
   },
 });
 
-function wantedName(tools: Tools): string {
+function wantedName(tools: Tools<unknown>): string {
   return bundlePrefixOf(SIGNER) + hexOf(sha256(tools.rootCertificate()).subarray(0, 12));
 }

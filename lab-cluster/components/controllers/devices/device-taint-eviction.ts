@@ -1,5 +1,6 @@
 // Deletes pods whose devices have a NoExecute taint that their claims do not tolerate, and reports the progress in DeviceTaintRules.
 // Models pkg/controller/devicetainteviction.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { Supply } from '../../../api/resource/allocation/supply.ts';
@@ -98,7 +99,7 @@ function evictionTimeMs({ tolerations }: AllocatedDevice, taint: DeviceTaint): n
     effect === undefined ? [] : tolerationSeconds,
   );
   if (seconds.includes(Infinity)) return Infinity;
-  return Date.parse(taint.timeAdded ?? '') + (seconds.length === 0 ? 0 : Math.min(...seconds) * 1000);
+  return parseDateMs(taint.timeAdded ?? '') + (seconds.length === 0 ? 0 : Math.min(...seconds) * 1000);
 }
 
 function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outcome> {
@@ -114,7 +115,7 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
     return done({ saw: `no taint of a device threatens pod ${key}`, decided: 'nothing to do' });
   }
   const saw = `device ${deviceKey(first.result)} of pod ${key} has the taint ${deviceTaintText(first.taint)}`;
-  const waitMs = first.atMs - Date.parse(sim.clock.timestamp);
+  const waitMs = first.atMs - parseDateMs(sim.clock.timestamp);
   if (waitMs > 0) {
     memory.planned.add(key);
     queue.addAfter(key, waitMs, { ...ctx, background: true });

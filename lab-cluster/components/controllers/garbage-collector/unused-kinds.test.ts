@@ -14,7 +14,7 @@ test.each([
   const cluster = bootedCluster({ kubernetes, workers: 1 });
   const client = new ClusterClient(cluster);
   const names = (): readonly string[] => client.list(TEMPLATES).map(({ metadata }) => metadata.name);
-  const isWatched = (): boolean => cluster.spans({}).some(({ object }) => object === 'resourceclaimtemplates');
+  const isWatched = (): boolean => cluster.spans(0, cluster.nowUs, 100_000, true).some(({ object }) => object === 'resourceclaimtemplates');
   const create = (name: string, ...ownerReferences: object[]): void =>
     client.post(TEMPLATES, { metadata: { name, ownerReferences }, spec: { spec: {} } });
   client.post('/api/v1/namespaces', { metadata: { name: 'shop' } });

@@ -9,13 +9,13 @@ import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { readYaml } from '../../../api/shared/yaml/yaml-reader.ts';
 import { checkCreate, conformToKind } from '../../../api/validate-object.ts';
-import type { Context, Sim } from '../../../base/sim/sim.ts';
+import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { decodeText } from '../../../base/text/file-text.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
 import { writeJournal } from '../journal.ts';
 import { hexIdentifier } from '../runtime/identifier.ts';
-import { type Kubelet, newWorker } from './kubelet-state.ts';
+import { type Kubelet, newWorker, type PodWorker } from './kubelet-state.ts';
 import { referencedResource } from './static-pod-references.ts';
 import { recordWatched } from './status-manager.ts';
 

@@ -1,6 +1,7 @@
 // Gets the contents of the projections clusterTrustBundle and podCertificate. Models pkg/kubelet/{clustertrustbundle,podcertificate}.
 // Simplified: every key is ECDSAP256. The kubelet looks for the signer's answer only when it mounts or updates the volume, and sends no
 // event for an overdue renewal.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { clusterTrustBundles } from '../../../api/certificates/cluster-trust-bundle/kind.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
 import type { CertificateProjection, TrustBundleProjection } from '../../../api/core/pod/spec/volume.ts';
@@ -80,7 +81,7 @@ export function* podCredential(
   states.set(id, state);
   yield* readAnswer(ctx, readers, pod, state);
   if (state.refusal !== undefined) return state.refusal;
-  const isDue = state.issued === undefined || Date.parse(state.issued.refreshAt) <= Date.parse(sim.clock.timestamp);
+  const isDue = state.issued === undefined || parseDateMs(state.issued.refreshAt) <= parseDateMs(sim.clock.timestamp);
   if (isDue) state.pending ??= yield* sendRequest(ctx, readers, pod, source);
   return state.issued ?? 'credential bundle is not issued yet';
 }

@@ -1,5 +1,6 @@
 // Writes the chosen devices as the allocation of a claim, and reads whether their drivers have made them ready.
 // Models dynamic-resource-allocation/structured/internal/incubating, and isClaimReadyForBinding of the plugin DynamicResources.
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { NodeSelector } from '../../../api/core/pod/spec/affinity.ts';
 import { shareOf } from '../../../api/resource/allocation/occupancy.ts';
 import { type Choice, namesRequest, type Stock } from '../../../api/resource/allocation/search.ts';
@@ -89,7 +90,7 @@ export function bindingState(claim: ResourceClaim, now: string): boolean | strin
       return `device binding failed: claim=${metadata.name}, reason=${failed.reason}, message=${JSON.stringify(failed.message ?? '')}`;
     if ((result.bindingConditions ?? []).every((wanted) => met.some(({ type }) => type === wanted))) continue;
     return (
-      Date.parse(now) - Date.parse(status.allocation?.allocationTimestamp ?? now) > BINDING_TIMEOUT_MS &&
+      parseDateMs(now) - parseDateMs(status.allocation?.allocationTimestamp ?? now) > BINDING_TIMEOUT_MS &&
       `device binding timeout: claim=${metadata.name}`
     );
   }

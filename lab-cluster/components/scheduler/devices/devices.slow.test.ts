@@ -28,7 +28,8 @@ test.each(readdirSync(folder))('the commands of %s print their answers', async (
   await expectCaseFile(join(folder, name), (line) => {
     const kubernetes = /^cluster (.*)/.exec(line)?.[1];
     if (kubernetes !== undefined) {
-      cluster = bootedCluster({ workers: 2, ...(cluster && kubernetes === 'saved' ? { resume: cluster.save() } : { kubernetes }) });
+      const resume = kubernetes === 'saved' ? cluster?.save() : undefined;
+      cluster = bootedCluster({ workers: 2, ...(resume ? { resume } : { kubernetes }) });
       runner = new ScriptRunner(cluster, { files });
       return [];
     }
