@@ -19,6 +19,7 @@ import {
   type ResourceClaim,
 } from '../../../api/resource/types.ts';
 import { type Condition, keyOf } from '../../../api/shared/object/object.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
@@ -118,7 +119,7 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
   const waitMs = first.atMs - parseDateMs(sim.clock.timestamp);
   if (waitMs > 0) {
     memory.planned.add(key);
-    queue.addAfter(key, waitMs, { ...ctx, background: true });
+    queue.addAfter(key, waitMs, ctx, 'background');
     return done({ saw, decided: `its claim tolerates that for another ${waitMs / 1000} s` });
   }
   const { namespace, name, uid } = pod.metadata;

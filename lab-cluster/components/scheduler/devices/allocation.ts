@@ -14,6 +14,7 @@ import {
 } from '../../../api/resource/types.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
+import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 
 const BINDING_TIMEOUT_MS = 600_000;
