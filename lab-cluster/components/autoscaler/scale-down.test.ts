@@ -39,6 +39,7 @@ test.each<[string, Partial<ScaleDownInput>]>([
   ['half of its memory requested', { pods: [replica({ spec: requesting({ memory: '4Gi' }) })] }],
   ['a pod without a controller', { pods: [replica({ metadata: { ownerReferences: [] } })] }],
   ['a pod that is not safe to evict', { pods: [replica(), replica({ metadata: { annotations: { [SAFE]: 'false' } } }, 'q')] }],
+  ['a pod with a device', { pods: [replica({ spec: { resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] } })] }],
   ['a pod with a hostPath', { pods: [replica({ spec: volume({ hostPath: { path: '/x' } }) })] }],
   ['a pod with an emptyDir', { pods: [replica({ spec: volume({ emptyDir: {} }) })] }],
   ['a system pod without a budget of its own', { pods: [system], budgets: [budget(1), budget(1, 'kube-system', { app: 'other' })] }],

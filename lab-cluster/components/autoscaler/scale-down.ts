@@ -5,6 +5,7 @@ import { podRequests } from '../../api/core/pod/pod-resources.ts';
 import { isPodTerminal } from '../../api/core/pod/readiness.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { PodDisruptionBudget } from '../../api/policy/pod-disruption-budget/kind.ts';
+import { usesDevices } from '../../api/resource/pod-claims.ts';
 import { controllerOf } from '../../api/shared/object/object.ts';
 import { milliValue } from '../../api/shared/quantities/quantity.ts';
 import { matchesSelector } from '../../api/shared/selectors/selector.ts';
@@ -59,7 +60,8 @@ function utilizationOf({ status: { allocatable = {} } }: KubeNode, pods: readonl
 }
 
 function canMove(node: KubeNode, pods: readonly Pod[], { nodes, pods: all, budgets, claimsOf }: ScaleDownInput): boolean {
-  if (pods.some((pod) => !isEvictable(pod, budgets))) return false;
+  // Simplified: upstream moves a pod with devices if another node has free ones.
+  if (pods.some((pod) => usesDevices(pod) || !isEvictable(pod, budgets))) return false;
   for (const { metadata, spec, status } of budgets) {
     const protectedCount = pods.filter(
       (pod) => pod.metadata.namespace === metadata.namespace && matchesSelector(spec.selector, pod.metadata.labels),
