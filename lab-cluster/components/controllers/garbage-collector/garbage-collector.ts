@@ -75,6 +75,11 @@ function kindNamed(
   return found !== undefined && isUnknown(sim, found) ? undefined : found;
 }
 
+/** An older API server, or one with the kind's gate off, also answers 404 for an object that etcd still has. It names no object then. */
+function isAbsent({ needs }: Kind, { reason, details }: Status): boolean {
+  return reason === 'NotFound' && (needs === undefined || details?.name !== undefined);
+}
+
 function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<Outcome> {
   const node = tools.memory.get(uid);
   if (node === undefined) return done({ saw: 'the object no longer exists', decided: 'nothing to do' });
@@ -88,7 +93,7 @@ function* reconcile(tools: Tools<OwnerGraph>, ctx: Context, uid: string): Task<O
     return done({ saw: `the cluster has no kind ${node.kind}`, decided: 'keep the object' });
   }
   const live = yield* tools.client.get(ctx, kind, node.namespace, node.name);
-  if (!live.ok && live.status.reason !== 'NotFound') return retry(live.status);
+  if (!live.ok && !isAbsent(kind, live.status)) return retry(live.status);
   if (!live.ok || live.value.metadata.uid !== node.uid) {
     for (const touched of tools.memory.forget(node.uid)) tools.queue.add(touched.uid, ctx);
     return done({ saw: `${label(node)} does not exist`, decided: 'check the objects that it owned' });
@@ -229,7 +234,7 @@ function* classify(tools: Tools<OwnerGraph>, ctx: Context, node: GraphNode, refe
       continue;
     }
     const owner = yield* tools.client.get(ctx, kind, kind.namespaced ? node.namespace : undefined, reference.name);
-    if (!owner.ok && owner.status.reason !== 'NotFound') return owner;
+    if (!owner.ok && !isAbsent(kind, owner.status)) return owner;
     if (!owner.ok || owner.value.metadata.uid !== reference.uid) {
       if (!isElsewhere) tools.memory.markAbsent(reference.uid);
       gone.push(reference);
