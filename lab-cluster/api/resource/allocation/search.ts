@@ -1,6 +1,7 @@
 // Searches the devices of one node for a combination that fulfils all claims of a pod. Pure.
 // Models Allocate of dynamic-resource-allocation/structured/internal/incubating.
 // Simplified: the search gives up after a number of tries, and not after ten seconds.
+import type { Release } from '../../shared/releases/release.ts';
 import { keyOf } from '../../shared/object/object.ts';
 import { selects } from '../selector.ts';
 import { alternativesOf, type DeviceClass, type DeviceConstraint, type ExactRequest, MAX_RESULTS, type ResourceClaim } from '../types.ts';
@@ -9,11 +10,15 @@ import type { Offer } from './supply.ts';
 import { repellingTaint } from './taints.ts';
 
 const MAX_TRIES = 20_000;
+const MISSING_KEY_HINT =
+  '. consider using CEL optional chaining (.? followed by orValue()) or guarding the check with has() for optional fields';
 
 export interface Stock {
   readonly classes: ReadonlyMap<string, DeviceClass>;
   /** A search leaves it as it was. */
   readonly occupancy: Occupancy;
+  /** For the wording of errors. */
+  readonly release?: Release | undefined;
 }
 
 /** One way to fulfil a request. */
@@ -99,10 +104,10 @@ function hasTooFew(requests: readonly (readonly Option[])[]): boolean {
 }
 
 /** A text is an error. */
-function optionOf({ classes, occupancy }: Stock, wish: Wish, offers: readonly Offer[]): Option | string {
+function optionOf({ classes, occupancy, release }: Stock, wish: Wish, offers: readonly Offer[]): Option | string {
   const { claim, request, name } = wish;
   const matching = offers.flatMap((offer) => {
-    const verdict = offer.pool.problem === undefined && verdictOf(classes.get(request.deviceClassName), wish, offer);
+    const verdict = offer.pool.problem === undefined && verdictOf(classes.get(request.deviceClassName), wish, offer, release);
     return verdict === false ? [] : { offer, error: verdict === true ? undefined : verdict };
   });
   const candidates = matching.filter(
@@ -115,13 +120,21 @@ function optionOf({ classes, occupancy }: Stock, wish: Wish, offers: readonly Of
   return matching.find(({ error }) => error)?.error ?? { wish, candidates, count: Math.max(1, matching.length) };
 }
 
-function verdictOf(deviceClass: DeviceClass | undefined, { claim, request }: Wish, offer: Offer): boolean | string {
+function verdictOf(
+  deviceClass: DeviceClass | undefined,
+  { claim, request }: Wish,
+  offer: Offer,
+  release: Release | undefined,
+): boolean | string {
   for (const selectors of [deviceClass?.spec.selectors, request.selectors]) {
     for (const [index, { cel }] of (selectors ?? []).entries()) {
       const verdict = selects(cel?.expression ?? '', offer.id.driver, offer.device);
       if (verdict === true) continue;
+      if (verdict === false) return false;
       const owner = selectors === request.selectors ? `claim ${keyOf(claim)}` : `class ${request.deviceClassName}`;
-      return verdict && `${owner}: selector #${index}: CEL runtime error: ${verdict.error}`;
+      const isDetailed = release?.has('SelectorErrorsNameDevice') === true;
+      const hint = isDetailed && verdict.error.includes('no such key:') ? MISSING_KEY_HINT : '';
+      return `${owner}: selector #${index}${isDetailed ? ` on device ${offer.key}` : ''}: CEL runtime error: ${verdict.error}${hint}`;
     }
   }
   return shareOf(offer, request) !== undefined;

@@ -31,7 +31,8 @@ export function deviceShortage(claims: readonly ResourceClaim[], source: WhySour
       next: near ? `Correct deviceClassName to ${near}` : INSTALL,
     };
   }
-  const supply = new Supply(source.list('resourceslices'), source.list('devicetaintrules'));
+  const hasRules = source.serverRelease?.has('DRADeviceTaintRules') !== false;
+  const supply = new Supply(source.list('resourceslices'), hasRules ? source.list('devicetaintrules') : []);
   const byNode = source.list<KubeNode>('nodes').map(({ metadata: { name, labels = {} } }) => supply.offersFor({ name, labels }));
   const results = byNode.map((offers) => searchDevices(stock, claims, offers));
   const error = results.find((result) => result.type === 'error')?.message;

@@ -1,6 +1,7 @@
 // Deletes pods whose devices have a NoExecute taint that their claims do not tolerate, and reports the progress in DeviceTaintRules.
 // Models pkg/controller/devicetainteviction.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { Supply } from '../../../api/resource/allocation/supply.ts';
@@ -55,12 +56,22 @@ export const deviceTaintEvictionController = defineController<Memory>({
       tools.memory.published = undefined;
       return spec.devices?.some(({ taints }) => taints) === true ? affectedKeys(tools, consumers(tools)) : none;
     }),
-    watchFor(deviceTaintRules, (rule, tools: Tools<Memory>) => [...affectedKeys(tools, consumers(tools)), rule.metadata.name]),
+    watchFor(deviceTaintRules, (rule, tools: Tools<Memory>) =>
+      followsRules(tools) ? [...affectedKeys(tools, consumers(tools)), rule.metadata.name] : none,
+    ),
   ],
   memory: () => ({ published: undefined, planned: new Set(), evicted: new Map() }),
   nameOf: (key) => `${key.includes('/') ? pods.plural : deviceTaintRules.plural}/${key}`,
   reconcile: (tools, ctx, key) => (key.includes('/') ? evictIfDue(tools, ctx, key) : reportProgress(tools, ctx, key)),
 });
+
+function followsRules({ sim }: Tools<Memory>): boolean {
+  return releaseOf(sim).has('DRADeviceTaintRules');
+}
+
+function activeRules(tools: Tools<Memory>): readonly DeviceTaintRule[] {
+  return followsRules(tools) ? [...tools.informer(deviceTaintRules).list()] : [];
+}
 
 function consumers(tools: Tools<Memory>, claims: Iterable<ResourceClaim> = tools.informer(resourceClaims).list()): readonly Pod[] {
   const keys = [...claims].flatMap(({ metadata, status }) =>
@@ -81,7 +92,7 @@ function publishedOffers(tools: Tools<Memory>): Supply['offers'] {
 
 function allTaints(tools: Tools<Memory>, id: DeviceId): readonly DeviceTaint[] {
   tools.memory.published ??= new Map(publishedOffers(tools).map(({ key, taints }) => [key, taints]));
-  return [...(tools.memory.published.get(deviceKey(id)) ?? []), ...taintsByRules([...tools.informer(deviceTaintRules).list()], id)];
+  return [...(tools.memory.published.get(deviceKey(id)) ?? []), ...taintsByRules(activeRules(tools), id)];
 }
 
 /** The taints that will end the pod, the earliest first. */
@@ -108,7 +119,7 @@ function* evictIfDue(tools: Tools<Memory>, ctx: Context, key: string): Task<Outc
   const pod = tools.informer(pods).get(key);
   const evictions = pod === undefined ? [] : evictionsOf(tools, pod, (id) => allTaints(tools, id));
   const [first] = evictions;
-  const rules = [...tools.informer(deviceTaintRules).list()];
+  const rules = activeRules(tools);
   for (const { metadata } of rules) queue.addAfter(metadata.name, 1000, ctx);
   if (pod === undefined || first === undefined) {
     if (memory.planned.delete(key) && pod && !pod.metadata.deletionTimestamp)

@@ -1,5 +1,6 @@
 // The ResourceClaim controller: creates the claims of pods from templates, and frees their devices when the pods are done.
 // Models pkg/controller/resourceclaim/controller.go.
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import { isPodTerminal } from '../../../api/core/pod/readiness.ts';
 import type { PodResourceClaim } from '../../../api/core/pod/spec/pod-spec.ts';
@@ -159,7 +160,9 @@ function* claimFromTemplate(
       ? whole
       : [pod.metadata.name, name].map((part) => part.slice(0, (part.length * MAX_PREFIX) / whole.length)).join('-');
   const annotations = { ...template.metadata?.annotations, [ENTRY_NAME]: name };
-  const metadata = { ...template.metadata, generateName, namespace, annotations, ownerReferences: [controllerReference(pod)] };
+  const { blockOwnerDeletion: _, ...loose } = controllerReference(pod);
+  const owner = releaseOf(tools.sim).has('ClaimsDoNotBlockPodDeletion') ? loose : controllerReference(pod);
+  const metadata = { ...template.metadata, generateName, namespace, annotations, ownerReferences: [owner] };
   const created = yield* tools.client.create(ctx, resourceClaims, {
     apiVersion: resourceClaims.apiVersion,
     kind: resourceClaims.kind,

@@ -71,11 +71,17 @@ export class DeviceCache {
         if (claim.status.allocation !== undefined || isExtended(claim)) listeners.changed(ctx);
       },
     });
-    for (const informer of Object.values(this.#informers)) informer.start();
+    for (const informer of this.#watched) informer.start();
+  }
+
+  /** Without their gate, the scheduler has no right to read rules. */
+  get #watched() {
+    const hasRules = releaseOf(this.#sim).has('DRADeviceTaintRules');
+    return Object.values(this.#informers).filter((informer) => hasRules || informer !== this.#informers.rules);
   }
 
   *waitForSync(): Task<void> {
-    for (const informer of Object.values(this.#informers)) yield* informer.waitForSync();
+    for (const informer of this.#watched) yield* informer.waitForSync();
   }
 
   readonly get = (key: string): ResourceClaim | undefined => this.#claims.get(key);

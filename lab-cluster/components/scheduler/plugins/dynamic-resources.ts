@@ -54,7 +54,7 @@ export const dynamicResources = definePlugin<DeviceState, DeviceState>({
 });
 
 function prepareDevices(input: CycleInput): Prepared<DeviceState> {
-  const { devices } = input;
+  const { devices, release } = input;
   if (devices === undefined) return SKIP;
   const { claims, classes } = devices;
   if (typeof claims === 'string') return { refusal: unfit(claims) };
@@ -65,7 +65,7 @@ function prepareDevices(input: CycleInput): Prepared<DeviceState> {
     .find(({ request }) => !classes.has(request.deviceClassName));
   if (classless !== undefined)
     return { refusal: unfit(`request ${classless.name}: device class ${classless.request.deviceClassName} does not exist`) };
-  return { state: { input, devices, claims, classes, occupancy: new Occupancy(devices.allClaims), unavailable: new Set() } };
+  return { state: { input, release, devices, claims, classes, occupancy: new Occupancy(devices.allClaims), unavailable: new Set() } };
 }
 
 function isUnallocated({ status }: ResourceClaim): boolean {

@@ -80,6 +80,7 @@ export const minor35 = defineMinor({
     'ExactStatefulSetAvailability', // checked when minReadySeconds are over, and not that long after a pass
     // devices
     'DeviceErrorsReworded',
+    'ClaimsDoNotBlockPodDeletion', // A claim from a template has no blockOwnerDeletion.
     'DeviceTaintEffectNone',
     'DeviceTolerationsGated', // Before, claims kept their tolerations without the gate.
     'CounterSetsInOwnSlices',

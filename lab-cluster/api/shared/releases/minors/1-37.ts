@@ -51,6 +51,7 @@ export const minor37 = defineMinor({
     'MutatingPoliciesStoredAsV1',
     'ObjectsInPatchLists', // a mutating policy's JSONPatch may add a list of Object{}
     'MetricsV1',
+    'CelSetsCountDuplicates', // A set or map list no longer equals a list that repeats one of its items.
     'CelNameLength', // the cost estimate of a CRD's rule knows how long a name can be
     'DeclarativeErrors', // Errors of declarative validation replace the handwritten ones.
     'StatefulSetNamesImmutableFields',
@@ -79,6 +80,7 @@ export const minor37 = defineMinor({
     // devices
     'DeviceTaintRuleV1',
     'SlicesSelectableByPool',
+    'SelectorErrorsNameDevice', // They also have a hint about missing attributes.
     'ClassConfigForAllRequests', // Such a configuration names no requests in the allocation.
     // kubeadm and flags
     'KubeadmWithoutV1beta3',

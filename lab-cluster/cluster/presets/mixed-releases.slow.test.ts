@@ -1,0 +1,64 @@
+// Tests control planes whose components differ in release, and kinds whose informers sleep until their first object.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ScriptRunner } from '../../features/computer/script-runner.ts';
+import type { Cluster } from '../../index.ts';
+import { bootedCluster } from '../../testing/fixtures/boot.ts';
+
+const files = { 'driver.yaml': readFileSync('walkthroughs/samples/devices/gpu-driver.yaml', 'utf8') };
+
+/** The shell returns the output of its last script. The others must print no error. */
+function shellOf(cluster: Cluster): (...scripts: readonly string[]) => string {
+  const runner = new ScriptRunner(cluster, { files });
+  return (...scripts) => {
+    for (const script of scripts.slice(0, -1)) expect(runner.run(script, 900_000).stderr, script).toBe('');
+    return runner.run(scripts.at(-1) ?? '').output.trim();
+  };
+}
+
+const create = (kind: string, spec: string, apiVersion = 'resource.k8s.io/v1'): string =>
+  `printf 'apiVersion: ${apiVersion}\\nkind: ${kind}\\nmetadata: {name: a}\\nspec: {${spec}}' | kubectl create -f -`;
+const edit = (component: string, change: string): string =>
+  `ssh control-plane "sed -i '${change}' /etc/kubernetes/manifests/${component}.yaml"; sleep 100`;
+const moveTo = (component: string, version: string): string => edit(component, `s/:v1.*/:v${version}/`);
+
+const DRIVER = 'kubectl apply -f driver.yaml; sleep 20';
+const RULE = create('DeviceTaintRule', 'deviceSelector: {}, taint: {key: broken, effect: NoExecute}');
+const TEMPLATE = create('ResourceClaimTemplate', 'spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu.example.com}}]}}');
+const POD = create('Pod', 'containers: [{name: a, image: nginx}], resourceClaims: [{name: a, resourceClaimTemplateName: a}]', 'v1');
+const PHASE = "sleep 20; kubectl get pods -o jsonpath='{.items[*].status.phase}'";
+
+test('a controller manager acts on a new kind only after its own upgrade, and keeps dependents when the API server goes back', () => {
+  const sh = shellOf(bootedCluster({ preset: 'kubeadm', kubernetes: '1.36', workers: 1 }));
+  expect(sh(DRIVER, moveTo('kube-apiserver', '1.37.1'), RULE, TEMPLATE, POD, PHASE)).toBe('Running');
+  expect(sh(moveTo('kube-controller-manager', '1.37.1'), PHASE)).toBe('');
+
+  const uid = sh("kubectl get devicetaintrule a -o jsonpath='{.metadata.uid}'");
+  const metadata = { ownerReferences: [{ apiVersion: 'resource.k8s.io/v1', kind: 'DeviceTaintRule', name: 'a', uid }] };
+  const dependent = `kubectl create configmap a; kubectl patch configmap a -p '${JSON.stringify({ metadata })}'`;
+  const back = ['kube-apiserver', 'kube-controller-manager'].map((component) => moveTo(component, '1.36.3'));
+  expect(sh(dependent, ...back, POD, PHASE)).toBe('Running');
+  expect(sh('kubectl get configmap a -o name')).toBe('configmap/a');
+});
+
+test('a resumed scheduler ignores DeviceTaintRules without their gate', () => {
+  const cluster = bootedCluster({ kubernetes: '1.37', featureGates: { DRADeviceTaintRules: false }, workers: 1 });
+  expect(shellOf(cluster)(DRIVER, TEMPLATE, RULE)).toContain('created');
+  expect(shellOf(bootedCluster({ resume: cluster.save(), workers: 1 }))('sleep 30', POD, PHASE)).toBe('Running');
+});
+
+test('informers wake when a restored snapshot has the first object of their kind', () => {
+  const options = { preset: 'kubeadm', workers: 1 };
+  const cluster = bootedCluster(options);
+  const restore = "ssh control-plane 'cat > a.db; etcdutl snapshot restore a.db --data-dir /var/lib/restored' < a.db";
+  shellOf(cluster)(DRIVER, TEMPLATE, `etcdctl snapshot save a.db; ${restore}; kubectl delete resourceclaimtemplate a`);
+  const sh = shellOf(bootedCluster({ ...options, resume: cluster.save() }));
+  expect(sh('kubectl get resourceclaimtemplates -o name')).toBe('');
+  expect(sh(edit('etcd', 's,path: /var/lib/etcd,path: /var/lib/restored,'), POD, PHASE)).toBe('Running');
+});
+
+test('informers wake with several API servers', () => {
+  const sh = shellOf(bootedCluster({ preset: 'stacked', workers: 1 }));
+  expect(sh(DRIVER, TEMPLATE, POD, PHASE)).toBe('Running');
+  expect(sh('kubectl get apiservice v1.resource.k8s.io')).toMatch(/Local +True/);
+});
