@@ -1,7 +1,8 @@
 // Tests equality and concatenation of lists whose schema calls them sets or maps.
-import { describe } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { valueOf } from '../../testing/fixtures/cel-answers.ts';
 import { testLines } from '../../testing/fixtures/line-table.ts';
+import { BASE_RELEASE, NEWEST_RELEASE } from '../shared/releases/release.ts';
 import { unorderedList } from './unordered-lists.ts';
 import { fromJson } from './values.ts';
 
@@ -30,7 +31,11 @@ describe('maps', () => {
   testLines(table, withLists);
 });
 
-function withLists(expression: string): string {
+test.each(["set == ['a', 'a']", 'ports == [ports[0], ports[0]]'])('%s is true only in older releases', (expression) => {
+  expect([BASE_RELEASE, NEWEST_RELEASE].map((release) => withLists(expression, release))).toEqual(['true', 'false']);
+});
+
+function withLists(expression: string, release = BASE_RELEASE): string {
   const ports = [fromJson({ id: 1, port: 80 }), fromJson({ id: 2, port: 53 })];
-  return valueOf(expression, { set: unorderedList(['a', 'b']), ports: unorderedList(ports, ['id']) });
+  return valueOf(expression, { set: unorderedList(['a', 'b'], release), ports: unorderedList(ports, release, ['id']) });
 }

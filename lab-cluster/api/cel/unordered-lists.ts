@@ -1,6 +1,7 @@
 // Lists whose order does not matter: those with `x-kubernetes-list-type` `set` or `map`.
 // Models apiserver/pkg/cel/common/valuesunstructured.go.
-// Simplified: in all releases a set can equal a list with duplicates, which Kubernetes corrects in 1.37.
+// Simplified: sets of lists or objects can be compared and joined, which is an error upstream.
+import type { Release } from '../shared/releases/release.ts';
 import {
   CelDuration,
   CelMap,
@@ -15,13 +16,14 @@ import {
 } from './values.ts';
 
 /** `keys` are the fields that identify an element of a map list. Without them the list is a set. */
-export function unorderedList(items: readonly Value[], keys?: readonly string[]): readonly Value[] {
+export function unorderedList(items: readonly Value[], release: Release, keys?: readonly string[]): readonly Value[] {
   const keyOf = (item: Value): string =>
     identityOf(keys !== undefined && item instanceof CelMap ? keys.map((key) => item.get(key) ?? null) : item);
   const byKey = (list: readonly Value[]): Map<string, Value> => new Map(list.map((item) => [keyOf(item), item]));
   const rules: ListRules = {
     equals(left, right) {
       const known = byKey(left);
+      if (byKey(right).size < known.size && release.has('CelSetsCountDuplicates')) return false;
       return right.every((item) => {
         const match = known.get(keyOf(item));
         return match !== undefined && isEqual(match, item);

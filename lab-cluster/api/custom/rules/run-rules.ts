@@ -123,9 +123,9 @@ type Variables = (name: string) => Value | undefined;
 
 function runNode(run: Run, node: RuleNode, place: Place): void {
   const { schema, rules } = node;
-  const self = celValueOf(place.value, schema);
+  const self = celValueOf(place.value, schema, run.release);
   const hasOld = node.usesOldSelf && place.old !== undefined && place.old !== null;
-  const oldSelf = hasOld ? celValueOf(place.old, schema) : undefined;
+  const oldSelf = hasOld ? celValueOf(place.old, schema, run.release) : undefined;
   const plain: Variables = (name) => (name === 'self' ? self : name === 'oldSelf' ? oldSelf : undefined);
   const optional: Variables = (name) => (name === 'oldSelf' ? (hasOld ? new CelOptional(oldSelf) : NONE) : plain(name));
   const fail = (detail: string): number => run.errors.push(invalid(place.path, schema.type ?? '', detail));

@@ -7,13 +7,14 @@ import type { JSONSchemaProps } from '../../apiextensions/custom-resource-defini
 import { goQuote } from '../../shared/errors/field-errors.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { isPlainObject } from '../../shared/object/plain-object.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { bytesOfBase64, firstIllegalByte, isBase64 } from '../../../base/text/base64.ts';
 import { durationNanos } from '../schema/duration-format.ts';
 import { escapedName, propertyName } from './names.ts';
 import { asSeen, elementSchema, propertySchema } from './schema-types.ts';
 
 /** A value that does not match its schema becomes an error. Ratcheting lets such values through. */
-export function celValueOf(value: unknown, schema: JSONSchemaProps): Value {
+export function celValueOf(value: unknown, schema: JSONSchemaProps, release: Release): Value {
   if (value === null) return schema.nullable === true ? null : invalidData('got null for schema with nullable=false');
   if (schema['x-kubernetes-int-or-string'] === true) {
     const isValid = typeof value === 'string' || Number.isInteger(value);
@@ -21,9 +22,13 @@ export function celValueOf(value: unknown, schema: JSONSchemaProps): Value {
   }
   switch (schema.type ?? '') {
     case 'object':
-      return isPlainObject(value) ? new SchemaMap(value, schema) : invalidData('expected a map for the provided schema with type=object');
+      return isPlainObject(value)
+        ? new SchemaMap(value, schema, release)
+        : invalidData('expected a map for the provided schema with type=object');
     case 'array':
-      return Array.isArray(value) ? listOf(value, schema) : invalidData('expected an array for the provided schema with type=array');
+      return Array.isArray(value)
+        ? listOf(value, schema, release)
+        : invalidData('expected an array for the provided schema with type=array');
     case 'string':
       return typeof value === 'string' ? formatted(value, schema.format) : wrongType('string', value);
     case 'number':
@@ -49,14 +54,15 @@ function wrongType(wanted: string, value: unknown): CelError {
   return invalidData(`expected ${wanted}, got ${typeof value === 'number' ? number : typeof value === 'object' ? container : scalar}`);
 }
 
-function listOf(list: readonly unknown[], schema: JSONSchemaProps): Value {
+function listOf(list: readonly unknown[], schema: JSONSchemaProps, release: Release): Value {
   const itemSchema = asSeen(schema.items ?? {});
-  const items = list.map((item) => celValueOf(item, itemSchema));
+  const items = list.map((item) => celValueOf(item, itemSchema, release));
   const listType = schema['x-kubernetes-list-type'];
-  if (listType === 'set') return unorderedList(items);
+  if (listType === 'set') return unorderedList(items, release);
   return listType === 'map'
     ? unorderedList(
         items,
+        release,
         schema['x-kubernetes-list-map-keys']?.map((key) => escapedName(key) ?? key),
       )
     : items;
@@ -92,15 +98,17 @@ function invalidTime(text: string, format: string): CelError {
 class SchemaMap extends CelMap {
   readonly #object: Readonly<Record<string, unknown>>;
   readonly #schema: JSONSchemaProps;
+  readonly #release: Release;
   /** Undefined for objects. */
   readonly #valueSchema: JSONSchemaProps | undefined;
   readonly #converted = new Map<string, Value>();
   #names: readonly string[] | undefined;
 
-  constructor(object: Readonly<Record<string, unknown>>, schema: JSONSchemaProps) {
+  constructor(object: Readonly<Record<string, unknown>>, schema: JSONSchemaProps, release: Release) {
     super();
     this.#object = object;
     this.#schema = schema;
+    this.#release = release;
     this.#valueSchema = elementSchema(schema);
   }
 
@@ -144,7 +152,7 @@ class SchemaMap extends CelMap {
     const schema = this.#schemaOf(name);
     // A property that is null counts as absent.
     if (value === undefined || schema === undefined || (value === null && this.#valueSchema === undefined)) return undefined;
-    const converted = celValueOf(value, asSeen(schema));
+    const converted = celValueOf(value, asSeen(schema), this.#release);
     this.#converted.set(name, converted);
     return converted;
   }
