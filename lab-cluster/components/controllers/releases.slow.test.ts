@@ -51,7 +51,7 @@ test.each([
 test('an autoscaler wakes a workload that it scaled to zero, but not one that the user did', () => {
   const sh = shellOf('1.37');
   autoscale(sh, { minReplicas: 0 });
-  expect(sh(get('hpa', '{.status.observedGeneration}'))).toBe('1');
+  expect(sh(get('hpa', '{.status.observedGeneration} {.status.conditions[0].observedGeneration}'))).toBe('1 1');
   expect(sh('kubelab why hpa/web')).toContain('Check that a metrics adapter serves this metric');
   expect([sh(replicasAt(0)), sh(condition('hpa', 'ScaledToZero'))]).toEqual(['0', 'ScaledToZero']);
   expect(sh('kubelab why deploy/web')).not.toContain('turns autoscaling off');

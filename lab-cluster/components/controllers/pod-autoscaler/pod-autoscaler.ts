@@ -289,7 +289,7 @@ function selectPods(pass: Pass, selector: string): { readonly pods: readonly Pod
 function setCounts(pass: Pass, current: number, desired: number, metrics: readonly MetricStatus[] | null): void {
   const { lastScaleTime, conditions } = pass.status;
   pass.status = {
-    ...(releaseOf(pass.tools.sim).has('HPAGeneration') && { observedGeneration: pass.stored.metadata.generation ?? 0 }),
+    ...observed(pass),
     ...(lastScaleTime === undefined ? {} : { lastScaleTime }),
     ...(conditions === undefined ? {} : { conditions }),
     ...(current === 0 ? {} : { currentReplicas: current }),
@@ -303,11 +303,15 @@ function setCondition(pass: Pass, type: string, status: Condition['status'], rea
   const present = conditions.find((one) => one.type === type);
   const isSame = present?.status === status && present.lastTransitionTime !== undefined;
   const lastTransitionTime = isSame ? present.lastTransitionTime : pass.tools.sim.clock.timestamp;
-  const next = { type, status, lastTransitionTime, reason, message } as Condition;
+  const next = { type, status, lastTransitionTime, reason, message, ...observed(pass) } as Condition;
   pass.status = {
     ...pass.status,
     conditions: present === undefined ? [...conditions, next] : conditions.map((one) => (one === present ? next : one)),
   };
+}
+
+function observed({ tools, stored }: Pass): { readonly observedGeneration?: number } {
+  return releaseOf(tools.sim).has('HPAGeneration') ? { observedGeneration: stored.metadata.generation ?? 0 } : {};
 }
 
 function* writeStatus({ tools, ctx, stored, status }: Pass): Task<void> {
