@@ -6,6 +6,7 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
+import { podMetrics } from '../../../api/metrics/pod-metrics/kind.ts';
 import { METRICS_SERVICE } from '../../../api/metrics/api-service-name.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
 import type { Context, NetFault, Task } from '../../../base/sim/sim.ts';
@@ -43,8 +44,8 @@ export function serviceProblem({ cache }: Server, { spec }: APIService): Finding
 }
 
 /** Whether the Service leads to pods of the metrics server, whose answers the API server makes itself. */
-export function leadsToMetricsServer({ cache }: Server, { metadata, spec }: APIService): boolean {
-  if (metadata.name !== METRICS_SERVICE) return false;
+export function leadsToMetricsServer({ cache }: Server, { spec }: APIService): boolean {
+  if (spec.group !== podMetrics.group || !cache.catalog.isServed(`${spec.group}/${spec.version}`)) return false;
   const { namespace, name } = spec.service ?? {};
   const targets = slicesOf(cache, namespace, name).flatMap(({ endpoints }) =>
     (endpoints ?? []).map(({ targetRef }) => targetRef?.name ?? ''),
