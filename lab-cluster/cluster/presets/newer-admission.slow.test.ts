@@ -5,7 +5,8 @@ import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { minimalObject } from '../../testing/fixtures/minimal-objects.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-const runner = new ScriptRunner(bootedCluster({ preset: 'kubeadm', workers: 1, kubernetes: '1.37' }));
+const cluster = bootedCluster({ preset: 'kubeadm', workers: 1, kubernetes: '1.37' });
+const runner = new ScriptRunner(cluster);
 const run = (script: string): string => runner.run(script).output.trim();
 const onNode = (script: string): string => run(`ssh control-plane <<'END'\n${script}\nEND`);
 const apply = (text: string): string => run(`kubectl apply -f - <<'END'\n${text}\nEND`);
@@ -65,9 +66,10 @@ test('a migration stores custom objects in the new version, and fails for an unk
   expect(run('kubectl get crd boats.example.com -o jsonpath={.status.storedVersions}')).toBe('["v2"]');
 });
 
-test('a request for a pod certificate is deleted after 15 minutes', () => {
+test('a request for a pod certificate is deleted after 15 minutes, and the cluster is idle meanwhile', () => {
   apply(JSON.stringify(minimalObject('certificates.k8s.io', 'v1', 'PodCertificateRequest')));
   expect(run('sleep 880; kubectl get podcertificaterequests')).toContain('Pending');
+  expect(cluster.parts.kernel.idle).toBe(true);
   expect(run('sleep 30; kubectl get podcertificaterequests')).toBe('No resources found in default namespace.');
 });
 
@@ -105,10 +107,13 @@ test('a newer API server adds its rules to the default roles', () => {
   expect(ask()).toBe('yes');
 });
 
-test('1.37 serves the metrics in both versions', () => {
+test('1.37 serves the metrics in both versions, also after a user adds an APIService for v1', () => {
   const managed = new ScriptRunner(bootedCluster({ kubernetes: '1.37', workers: 1, addons: true }));
   const versions = managed.run(
     'sleep 90; kubectl get nodes.v1.metrics.k8s.io,nodes.v1beta1.metrics.k8s.io node-1 -o jsonpath={..apiVersion}',
   );
   expect(versions.output).toBe('v1 metrics.k8s.io/v1 metrics.k8s.io/v1beta1');
+  managed.run('kubectl get apiservice v1beta1.metrics.k8s.io -o yaml | sed s/v1beta1/v1/ | kubectl create -f -; sleep 10');
+  expect(managed.run('kubectl get apiservice v1.metrics.k8s.io').output).toContain('True');
+  expect(managed.run('kubectl get --raw /apis/metrics.k8s.io/v1/nodes/node-1').output).toContain('"kind":"NodeMetrics"');
 });

@@ -2,7 +2,7 @@
 // Simplified: upstream looks for them only every five minutes.
 import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { podCertificateRequests } from '../../../api/certificates/pod-certificate-request/kind.ts';
-import { done, requeueAfter, retry } from '../../client/reconcile-loop.ts';
+import { done, retry } from '../../client/reconcile-loop.ts';
 import { defineController, watch } from '../define-controller.ts';
 
 const LIFETIME_MS = 15 * 60_000;
@@ -23,7 +23,10 @@ export const podCertificateCleaner = defineController({
     if (request === undefined) return done({ saw: `${key} is gone`, decided: 'nothing to do' });
     const { namespace, name, uid, creationTimestamp } = request.metadata;
     const leftMs = parseDateMs(creationTimestamp) + LIFETIME_MS - parseDateMs(tools.sim.clock.timestamp);
-    if (leftMs > 0) return requeueAfter(leftMs, { saw: `${name} is recent`, decided: 'keep it for now' });
+    if (leftMs > 0) {
+      tools.queue.addAfter(key, leftMs, ctx, 'background');
+      return done({ saw: `${name} is recent`, decided: 'keep it for now' });
+    }
     const report = { saw: `${name} is 15 minutes old`, decided: 'delete it' };
     const deleted = yield* tools.client.delete(ctx, podCertificateRequests, namespace, name, { preconditions: { uid } });
     return deleted.ok ? done({ ...report, wrote: `podcertificaterequests/${key}` }) : retry(deleted.status, report);
