@@ -34,10 +34,10 @@ export const minor37 = defineMinor({
     'deprecated off locked': `DeclarativeValidationTakeover`,
     'deprecated on': `KubeProxyIPVS`,
     'deprecated on locked': `DisableCPUQuotaWithExclusiveCPUs`,
-    removed: `AnonymousAuthConfigurableEndpoints AnyVolumeDataSource APIServerTracing AuthorizeWithSelectors BtreeWatchCache
-      ConsistentListFromCache GangScheduling JobBackoffLimitPerIndex JobPodReplacementPolicy JobSuccessPolicy LogarithmicScaleDown
-      OrderedNamespaceDeletion PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PreventStaticPodAPIReferences
-      RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints SidecarContainers AuthorizeNodeWithSelectors
+    removed: `AnonymousAuthConfigurableEndpoints AnyVolumeDataSource APIServerTracing AuthorizeNodeWithSelectors AuthorizeWithSelectors
+      BtreeWatchCache ConsistentListFromCache GangScheduling JobBackoffLimitPerIndex JobPodReplacementPolicy JobSuccessPolicy
+      LogarithmicScaleDown OrderedNamespaceDeletion PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PreventStaticPodAPIReferences
+      RelaxedDNSSearchValidation ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints SidecarContainers
       StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf StructuredAuthenticationConfiguration
       WorkloadAwarePreemption`,
     'stable on': `ClusterTrustBundle ClusterTrustBundleProjection DRADeviceTaintRules DRADeviceTaints PodCertificateRequest SELinuxMount
