@@ -9,7 +9,7 @@ import { oidText } from '../../../base/x509/der.ts';
 import { pemBlocks, pemOf } from '../../../base/x509/pem.ts';
 import { partsOf } from '../../../base/x509/private-key.ts';
 import { type FieldError, invalid, invalidTogether, notSupported, required } from '../../shared/errors/field-errors.ts';
-import { dns1123Subdomain, qualifiedName } from '../../shared/names/names.ts';
+import { dns1123Subdomain, domainPrefixedKey } from '../../shared/names/names.ts';
 import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import { validateConditions } from '../../shared/object/validate-conditions.ts';
 import { follow } from '../../shared/validation/common-rules.ts';
@@ -29,7 +29,7 @@ export function validateRequest(request: PodCertificateRequest): readonly FieldE
   const { signerName = '', maxExpirationSeconds: seconds = DAY_SECONDS } = spec;
   addSignerErrors(errors, 'spec.signerName', signerName);
   for (const key of Object.keys(spec.unverifiedUserAnnotations ?? {}))
-    follow(errors, 'spec.unverifiedUserAnnotations', key.toLowerCase(), prefixedKey);
+    follow(errors, 'spec.unverifiedUserAnnotations', key.toLowerCase(), domainPrefixedKey);
   for (const owner of ['pod', 'serviceAccount', 'node'] as const) {
     follow(errors, `spec.${owner}Name`, spec[`${owner}Name`] ?? '', dns1123Subdomain);
     if (!spec[`${owner}UID`]) errors.push(invalid(`spec.${owner}UID`, '', 'must not be empty'));
@@ -38,11 +38,6 @@ export function validateRequest(request: PodCertificateRequest): readonly FieldE
   if (seconds < HOUR_SECONDS || seconds > longest)
     errors.push(invalid('spec.maxExpirationSeconds', seconds, `must be in the range [${HOUR_SECONDS}, ${longest}]`));
   return [...errors, ...keyErrors(request)];
-}
-
-function prefixedKey(key: string): readonly string[] {
-  const problems = qualifiedName(key);
-  return problems.length > 0 || key.includes('/') ? problems : ['must be a domain-prefixed key (such as "acme.io/foo")'];
 }
 
 function stubOf({ spec }: PodCertificateRequest): ParsedRequest {

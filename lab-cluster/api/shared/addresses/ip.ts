@@ -29,9 +29,10 @@ export function legacyIp(value: string, release: Release, stored?: readonly stri
 }
 
 export function legacyCidr(value: string, release: Release, stored?: readonly string[]): readonly string[] {
-  if (stored?.includes(value) === true) return NO_PROBLEMS;
   const cidr = parseCidr(value);
-  return cidr === undefined ? NO_CIDR : ifStrict(ambiguityOfCidr(value, cidr), release);
+  const problems = cidr === undefined ? NO_CIDR : ifStrict(ambiguityOfCidr(value, cidr), release);
+  // The search comes last, because a NetworkPolicy can have thousands of ranges.
+  return problems.length > 0 && stored?.includes(value) === true ? NO_PROBLEMS : problems;
 }
 
 function ifStrict(problems: readonly string[] | undefined, release: Release): readonly string[] {

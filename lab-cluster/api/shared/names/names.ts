@@ -91,6 +91,11 @@ export function dns1123Subdomain(value: string): readonly string[] {
   return problems;
 }
 
+export function domainPrefixedKey(key: string): readonly string[] {
+  const problems = qualifiedName(key);
+  return problems.length > 0 || key.includes('/') ? problems : ['must be a domain-prefixed key (such as "acme.io/foo")'];
+}
+
 /** A subdomain, in the words of declarative validation. */
 export function longName(value: string): readonly string[] {
   return dns1123Subdomain(value).map(inBytes);

@@ -3,7 +3,7 @@
 import { addSignerErrors } from '../../../certificates/certificate-signing-request/validate.ts';
 import { invalid, notSupported, required } from '../../../shared/errors/field-errors.ts';
 import { internalForm } from '../../../shared/go/internal-form.ts';
-import { dns1123Subdomain, qualifiedName } from '../../../shared/names/names.ts';
+import { dns1123Subdomain, domainPrefixedKey } from '../../../shared/names/names.ts';
 import { type Errors, follow, printedLabelSelector, validateSelector } from '../../../shared/validation/common-rules.ts';
 import type { CertificateProjection, TrustBundleProjection } from '../spec/volume.ts';
 
@@ -25,28 +25,18 @@ export function validateBundleChoice(errors: Errors, at: string, bundle: TrustBu
       errors.push(invalid(`${at}.labelSelector`, printedLabelSelector(labelSelector), 'labelSelector must be unset if name is specified'));
   } else if (signerName !== undefined) {
     if (signerName === '') errors.push(required(`${at}.signerName`, 'must be a valid signer name'));
-    validateSigner(errors, at, signerName);
+    addSignerErrors(errors, `${at}.signerName`, signerName);
     validateSelector(errors, `${at}.labelSelector`, labelSelector);
   } else errors.push(required(at, 'either name or signerName must be specified'));
 }
 
 export function validateCertificateSettings(errors: Errors, at: string, source: CertificateProjection): void {
   const { signerName = '', keyType = '', maxExpirationSeconds: seconds = MIN_SECONDS, userAnnotations } = source;
-  validateSigner(errors, at, signerName);
+  addSignerErrors(errors, `${at}.signerName`, signerName);
   for (const key in userAnnotations) follow(errors, `${at}.userAnnotations`, key.toLowerCase(), domainPrefixedKey);
   if (!KEY_TYPES.includes(keyType)) errors.push(notSupported(`${at}.keyType`, keyType, KEY_TYPES));
   const max = /(^|\.)kubernetes\.io\//.test(signerName) ? DAY_SECONDS : MAX_DAYS * DAY_SECONDS;
   const bound = seconds < MIN_SECONDS ? `>= ${MIN_SECONDS}` : seconds > max ? `<= ${max}` : undefined;
   if (bound !== undefined)
     errors.push(invalid(`${at}.maxExpirationSeconds`, seconds, `if provided, maxExpirationSeconds must be ${bound}`));
-}
-
-function validateSigner(errors: Errors, at: string, name: string): void {
-  if (name === '') errors.push(required(`${at}.signerName`));
-  else addSignerErrors(errors, `${at}.signerName`, name);
-}
-
-function domainPrefixedKey(key: string): readonly string[] {
-  const problems = qualifiedName(key);
-  return problems.length > 0 || key.includes('/') ? problems : ['must be a domain-prefixed key (such as "acme.io/foo")'];
 }
