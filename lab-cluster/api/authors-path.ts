@@ -21,6 +21,8 @@ export function positionOf({ field, value, detail }: Pick<FieldError, 'field' | 
   return { path, field: printPath(path) };
 }
 
+const CPU_TARGET = ['spec', 'targetCPUUtilizationPercentage'];
+
 function builtInPath(field: string, value: unknown, object: unknown): Path {
   const path = [...parsePath(field)];
   const last = path.length - 1;
@@ -28,6 +30,8 @@ function builtInPath(field: string, value: unknown, object: unknown): Path {
   if (path[last - 1] === 'template' && (path[last] === 'labels' || path[last] === 'annotations')) path.splice(last, 0, 'metadata');
   // The server copies `clusterIP` into the list `clusterIPs`.
   if (path[1] === 'clusterIPs' && valueAt(object, ['spec', 'clusterIPs']) === undefined) return ['spec', 'clusterIP'];
+  // The server validates an autoscaler of v1 as one of v2.
+  if (path.at(-1) === 'averageUtilization' && valueAt(object, CPU_TARGET) !== undefined) return CPU_TARGET;
   // A path with names in braces is about several fields of one item. Point to the item.
   const braces = path.findIndex((step) => typeof step === 'string' && step.includes('{'));
   if (braces !== -1) return path.slice(0, braces);

@@ -11,7 +11,7 @@ import { type ManifestProblem, ofOtherVersion, problem } from './manifest-proble
 import { isServedGroup, kindOf } from './registry.ts';
 import { lostFields } from './release-notes/lost-fields.ts';
 import { withReleaseNotes } from './release-notes/release-notes.ts';
-import { absentKindNote, isNewValue } from './release-notes/schema-notes.ts';
+import { absentKindNote, isFieldElsewhere, isNewValue } from './release-notes/schema-notes.ts';
 import { fieldErrorBody, type FieldError } from './shared/errors/field-errors.ts';
 import type { StatusCause } from './shared/errors/status.ts';
 import { nearestName } from './shared/names/nearest-name.ts';
@@ -20,6 +20,7 @@ import type { KubeObject } from './shared/object/object.ts';
 import type { Release } from './shared/releases/release.ts';
 import { type Path, parsePath, printPath, valueAt } from './shared/schema/field-path.ts';
 import { type ShapeProblem, checkShape, conformShape } from './shared/schema/schema.ts';
+import { asStored } from './stored-version.ts';
 import { checkCreate } from './validate-object.ts';
 
 /** Finds all problems in one document. Those that prevent decoding come first. Never throws, for any input. */
@@ -110,14 +111,18 @@ function checkObject(kind: Kind, object: Readonly<Record<string, unknown>>, rele
   const problems = shape.map((one): ManifestProblem => {
     if (project !== undefined && one.what === 'unknown' && mayBeFieldElsewhere(kind, one))
       return ofOtherRelease(shapeProblem(one), project);
-    const isElsewhere = one.what === 'unknown' && kind.custom === undefined && fieldAt(kind, one.path) !== undefined;
+    const isElsewhere = one.what === 'unknown' && kind.custom === undefined && isFieldElsewhere(kind, one.path, valueAt(object, one.path));
     return isElsewhere ? { ...shapeProblem(one), isOfOtherVersion: true } : shapeProblem(one);
   });
   if (shape.some((one) => one.what !== 'unknown')) return problems;
   const misspelt = shape.filter((_, index) => problems[index]?.isOfOtherVersion !== true && problems[index]?.otherReleaseOf === undefined);
   const draft = draftOf(kind, object, misspelt, release);
   kind.assignForCheck?.(draft);
-  const { errors: all, warnings } = checkCreate(kind, draft, release);
+  // A version without rules of its own has those of the stored version.
+  const { errors: all, warnings } =
+    kind.storedAs === undefined || kind.validate !== undefined
+      ? checkCreate(kind, draft, release)
+      : checkCreate(kind.storedAs.kind, asStored(kind, cloneValue(draft), release), release);
   // The server does not check the metadata of objects that it never stores.
   const errors = kind.computed === true ? all.filter(({ field }) => !field.startsWith('metadata.')) : all;
   const mended = misspelt.flatMap(({ path, suggestion }) => (suggestion === undefined ? [] : [[...path.slice(0, -1), suggestion]]));

@@ -15,6 +15,7 @@ const policy = (cidr: string): unknown =>
 const MUTATION = `spec: {reinvocationPolicy: Never, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{}'}}],
   matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}}`;
 const mutation = object('admissionregistration.k8s.io/v1 MutatingAdmissionPolicy', MUTATION);
+const CLAIM = 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}';
 const AUTOSCALER = 'scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}, maxReplicas: 5';
 
 const CASES: readonly (readonly [title: string, manifest: unknown, gates?: GateSwitches])[] = [
@@ -26,6 +27,17 @@ const CASES: readonly (readonly [title: string, manifest: unknown, gates?: GateS
     pod('volumes: [{name: a, image: {reference: a}}, {name: b, emptyDir: {}}]', 'volumeMounts: [{name: a, mountPath: /a}]'),
   ],
   ['restart rules', pod('', 'restartPolicy: Never, restartPolicyRules: [{action: Restart, exitCodes: {operator: In, values: [42]}}]')],
+  [
+    'a dropped field with a later value',
+    pod('', 'restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In}}]'),
+  ],
+  ['a dropped field with a wrong value', pod('hostnameOverride: A_b')],
+  ['a new field with the value of another', pod('', 'livenessProbe: {httpGet: {port: 80, protocol: HTTPS}}')],
+  [
+    'a drop in all releases, without a gate',
+    object('v1 PersistentVolumeClaim', `spec: {${CLAIM}, dataSource: {kind: VolumeSnapshot, name: a}}`),
+  ],
+  ['the rules of the stored version', object('autoscaling/v1 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, minReplicas: 6}`)],
   ['tolerance', object('autoscaling/v2 HorizontalPodAutoscaler', `spec: {${AUTOSCALER}, behavior: {scaleUp: {tolerance: 50m}}}`)],
   ['an error after a drop', pod('volumes: [{name: a}]', 'env: [{name: A, valueFrom: {fileKeyRef: {volumeName: a, path: a, key: A}}}]')],
   ['a gate that is off in all releases', pod('', 'lifecycle: {stopSignal: SIGUSR1}')],
@@ -54,6 +66,20 @@ test('names the releases that accept, drop or reject a part', async () => {
     ),
   ]);
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`${import.meta.dirname}/notes.golden.txt`);
+});
+
+test('a release that drops a field does not count as rejecting it', () => {
+  const template = object('v1 PodTemplate', `template: {${podSpec('volumes: [{name: a, image: {}}]')}}`);
+  expect(checkManifest(template, onlyBuiltInOf(releaseNamed('1.37') ?? expect.unreachable()))).toMatchObject([
+    { releaseNote: 'As written, it is rejected from Kubernetes 1.37.' },
+  ]);
+});
+
+test('a release that lacks a field does not count as keeping it', () => {
+  const probed = pod('', 'livenessProbe: {httpGet: {port: 80, protocol: TCP}}');
+  expect(checkManifest(probed, onlyBuiltInOf(releaseNamed('1.37') ?? expect.unreachable()))).toMatchObject([
+    { releaseNote: '`protocol` is dropped in Kubernetes 1.37. No version up to 1.37 keeps it by default.' },
+  ]);
 });
 
 const CONTAINER =

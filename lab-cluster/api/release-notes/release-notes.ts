@@ -16,6 +16,9 @@ const peersOf = perRelease((chosen) => RELEASES.map((one) => (one.minor === chos
 /** Each problem is compared with all others, so more would take too long. */
 const MAX_COMPARED = 200;
 const OFF_BY_DEFAULT = 'a feature gate that is off by default';
+/** No version or gate changes this. */
+const UNKNOWN_DATA_SOURCE =
+  '`dataSource` is dropped, so the volume starts empty. Name a PersistentVolumeClaim, or a VolumeSnapshot with `apiGroup: snapshot.storage.k8s.io`. Use `dataSourceRef` for other kinds.';
 
 /** The problems with the chosen release, and notes about the others. An object with errors gets hints at these, and no notes. */
 export function withReleaseNotes(kind: Kind, chosen: Release, check: CheckWith): Problems {
@@ -55,6 +58,7 @@ class Comparison {
           `${this.#dropSentence(cause)}, so ${subjectOf(one.path).replace('This', 'this')} is rejected. ${this.#remedy(cause)}`,
         );
       if (!isDrop(one)) return isError(one) ? this.#withHint(one) : one;
+      if (one.field === 'spec.dataSource') return ofOtherVersion(one, UNKNOWN_DATA_SOURCE);
       return [...causes.values()].includes(one) ? [] : ofOtherVersion(one, `${this.#dropSentence(one)}. ${this.#remedy(one)}`);
     });
   }
@@ -105,13 +109,23 @@ class Comparison {
   }
 
   #remedy(drop: ManifestProblem): string {
-    const chosen = this.#chosen;
     const keeps = (release: Release): boolean =>
-      !this.#problems(release).some((one) => (isDrop(one) || one.isOfOtherVersion === true) && isInside(drop.path, one.path));
-    const gate = this.#checks.with(chosen).asked.find((name) => chosen.gates.get(name)?.isOn === false && keeps(withGate(chosen, name)));
-    const keeping = this.#releases.filter(keeps);
-    const ways = [...(keeping.length > 0 ? [during(keeping)] : []), ...(gate === undefined ? [] : [`with the feature gate \`${gate}\``])];
-    return ways.length > 0 ? `It works ${ways.join(', or ')}.` : `No version up to ${NEWEST_RELEASE.minor} keeps it by default.`;
+      !this.#problems(release).some((one) => (isDrop(one) || one.reason === 'UnknownField') && isInside(drop.path, one.path));
+    const works = (release: Release): boolean =>
+      keeps(release) && !this.#problems(release).some((one) => isError(one) && isInside(one.path, drop.path));
+    const [working, keeping] = [this.#waysTo(works), this.#waysTo(keeps)];
+    if (working !== '') return `It works ${working}.`;
+    return keeping === '' ? `No version up to ${NEWEST_RELEASE.minor} keeps it by default.` : `The field is supported ${keeping}.`;
+  }
+
+  /** Such as `from 1.35, or with the feature gate …`. Empty if nothing helps. */
+  #waysTo(helps: (release: Release) => boolean): string {
+    const chosen = this.#chosen;
+    const gate = this.#checks.with(chosen).asked.find((name) => chosen.gates.get(name)?.isOn === false && helps(withGate(chosen, name)));
+    const helping = this.#releases.filter(helps);
+    return [...(helping.length > 0 ? [during(helping)] : []), ...(gate === undefined ? [] : [`with the feature gate \`${gate}\``])].join(
+      ', or ',
+    );
   }
 
   #withHint(error: ManifestProblem): ManifestProblem {
@@ -121,7 +135,7 @@ class Comparison {
       const [first] = accepting;
       if (first === undefined) return error;
       const isLater = this.#releases.indexOf(first) > this.#releases.indexOf(this.#chosen);
-      const rejecting = this.#releases.filter((release) => !accepting.includes(release));
+      const rejecting = this.#releases.slice(this.#releases.indexOf(first)).filter((release) => !accepting.includes(release));
       const verdict = isLater ? `works ${during(accepting, KUBERNETES)}` : `is rejected ${during(rejecting, KUBERNETES)}`;
       return { ...error, releaseNote: `As written, it ${verdict}.` };
     }
@@ -145,9 +159,9 @@ class Comparison {
     const fates = Object.entries({ rejected: rejecting, dropped: dropping }).filter(([, releases]) => releases.length > 0);
     const fate = (product?: string): string => fates.map(([verb, releases]) => `${verb} ${during(releases, product)}`).join(', and ');
     const isField = isDrop(found) || found.reason === 'UnknownField';
-    const subject = isField ? subjectOf(found.path) : 'This';
+    const subject = isField ? subjectOf(found.path) : found.reason === 'FieldValueRequired' ? 'This' : 'This value';
     if (later.every((release) => working.includes(release))) return `${subject} works ${during(working, KUBERNETES)}. It is ${fate()}.`;
-    const rule = found.message.replace(/^[\w ]+: (?:(?:".*?"|\S+): )?|\.$/g, '');
+    const rule = found.message.replace(/^[\w ]+: (?:(?:".*?"|\S+): )?| \(e\.g\. .*|\.$/g, '');
     const why = isField ? '' : `: ${rule === 'Required value' ? `${subjectOf(found.path)} is required` : rule}`;
     return `${subject} is ${fate(KUBERNETES)}${why}.`;
   }

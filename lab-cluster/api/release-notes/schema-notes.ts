@@ -36,6 +36,13 @@ export function releasesWithField({ apiVersion, kind }: TypeName, path: Path): r
   return RELEASES.filter((release) => fieldSchemaAt({ apiVersion, kind, release }, path) !== undefined);
 }
 
+/** Whether another release has this field, and could take its value. `protocol: HTTPS` in a probe is a mistake in all of them. */
+export function isFieldElsewhere(kind: TypeName, path: Path, value: unknown): boolean {
+  const field = fieldSchemaAt(kind, path);
+  const named = goNamed(field?.go.type ?? '');
+  return field !== undefined && (named?.isEnum !== true || named.constants.some((constant) => constant === value));
+}
+
 /** Whether it is a constant of the field's type that the oldest release lacks. */
 export function isNewValue(kind: TypeName, path: Path, value: unknown): boolean {
   const type = fieldSchemaAt(kind, path)?.go.type.replace(/^\[\]/, '') ?? '';

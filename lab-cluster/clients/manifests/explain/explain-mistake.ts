@@ -1,5 +1,6 @@
 // Says in a sentence or two what is wrong and how to repair it. The words come from the kind of error and the schema.
 import { fieldsAt, formAt } from '../../../api/field-lookup.ts';
+import { kindOf } from '../../../api/registry.ts';
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import { valueAt } from '../../kubectl/values.ts';
 import { dotted, entriesAt } from '../assist/known-objects.ts';
@@ -86,7 +87,8 @@ function kindSentence({ kind: { apiVersion, kind }, path, intent, finding: { sug
   if (severity === 'warning')
     return `Did you mean ${code(suggestion)}? No CustomResourceDefinition has ${code(kind)} in ${code(apiVersion)}.`;
   if (path[0] === 'kind') return faultAndRepair(`There is no kind ${code(kind)}.`, `Write ${code(suggestion)}.`);
-  const fault = /beta\d$/.test(apiVersion) ? 'This beta version is no longer served.' : `${code(apiVersion)} has no ${kind}.`;
+  const state = kindOf(suggestion ?? '', kind)?.needs === undefined ? 'no longer served' : 'not served by default';
+  const fault = /beta\d$/.test(apiVersion) ? `This beta version is ${state}.` : `${code(apiVersion)} has no ${kind}.`;
   return faultAndRepair(fault, `Write ${code(suggestion)}.`);
 }
 

@@ -35,6 +35,11 @@ test('an error keeps its advice, and gains a hint', () => {
   ]);
 });
 
+test('the beta version of a recent kind is off, and not removed', () => {
+  const { problems } = finished(new ManifestReader(checkManifest).read('a', manifest('DeviceClass', 'a', '', 'resource.k8s.io/v1beta2')));
+  expect(problems).toMatchObject([{ explanation: 'This beta version is not served by default. Write `resource.k8s.io/v1`.' }]);
+});
+
 test.each([
   ['/chart/templates/pod.yaml', '/chart/Chart.yaml', 'apiVersion: v2\nname: a\nversion: 1.0.0\n'],
   ['/base/pod.yaml', '/base/kustomization.yaml', 'resources: [pod.yaml]\n'],
