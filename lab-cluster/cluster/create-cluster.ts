@@ -70,9 +70,7 @@ const DEFAULT_WORKERS = 3;
 export function createCluster(options: ClusterOptions = {}): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf(options, starts);
-  setTiming(kernel, options.timing);
-  const release = releaseToInstall(options);
-  setInstalledRelease(kernel, release);
+  const release = installedRelease(kernel);
   const preset = presetOf(options);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   const signing = signingOf(options);
@@ -160,13 +158,17 @@ function installedAddons(machines: Machines, addons: readonly Addon[], release: 
   return machines.nodes.includes(machines.controlPlane) ? [...addons, kubeadmObjects(machines, release)] : addons;
 }
 
-function kernelOf({ seed = 1, eventsBefore = 0, traceLimit, calendarMs }: ClusterOptions, starts: number): ReturnType<typeof createKernel> {
-  return createKernel({
+function kernelOf(options: ClusterOptions, starts: number): Kernel {
+  const { seed = 1, eventsBefore = 0, traceLimit, calendarMs } = options;
+  const kernel = createKernel({
     seed: seedOfStart(seed, starts),
     eventsBefore,
     ...(traceLimit === undefined ? {} : { traceLimit }),
     ...(calendarMs === undefined ? {} : { calendarMs }),
   });
+  setTiming(kernel, options.timing);
+  setInstalledRelease(kernel, releaseToInstall(options));
+  return kernel;
 }
 
 /** The keys stay the same when a saved cluster starts again. */
