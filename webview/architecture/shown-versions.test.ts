@@ -29,6 +29,7 @@ test('components show their versions only while these differ, at every size', ()
   };
   expect(tagged(510, 480)).toEqual([]);
   new ScriptRunner(cluster, {}).run('ssh control-plane sed -i s/v1.34.9/v1.35.6/ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 60');
-  for (const keys of [tagged(500, 264), tagged(510, 480), tagged(1200, 700)])
+  expect(tagged(500, 264)).toEqual(expect.arrayContaining(['api', 'controllers', 'scheduler', 'node node-1']));
+  for (const keys of [tagged(510, 480), tagged(1200, 700)])
     expect(keys).toEqual(expect.arrayContaining(['api', 'controllers', 'scheduler', 'kubelet node-1', 'proxy node-1']));
 });

@@ -2,6 +2,7 @@
 import type { Version } from '../../lab-cluster/clients/drawing/architecture/architecture-types.ts';
 import type { ComponentRow } from '../../lab-cluster/index.ts';
 import { compareNames } from '../store/picture.ts';
+import { apiServer } from '../store/instances.ts';
 
 /** By process. etcd has its own numbers, so its members are compared only with each other. */
 export function versionsOf(rows: readonly ComponentRow[]): ReadonlyMap<string, Version> {
@@ -10,9 +11,12 @@ export function versionsOf(rows: readonly ComponentRow[]): ReadonlyMap<string, V
     const own = rows.filter(({ name, version }) => version !== undefined && name.startsWith('etcd') === isEtcd);
     const all = [...new Set(own.map(({ version = '' }) => version))].sort(compareNames);
     const isMinorEnough = new Set(all.map(minorOf)).size === all.length;
-    for (const { name, version = '' } of own) {
-      const names = [version, version.replace('v', ''), isMinorEnough ? minorOf(version) : version.slice(version.lastIndexOf('.'))];
-      shown.set(name, { names, isNewest: all.length > 1 && version === all.at(-1) });
+    for (const { name, host, version = '' } of own) {
+      const names = [version.replace('v', ''), isMinorEnough ? minorOf(version) : version.slice(version.lastIndexOf('.'))];
+      // kubeadm upgrades a node's etcd before its API server.
+      const isBesideNewest = (row: ComponentRow): boolean =>
+        row.host === host && row.name.startsWith(apiServer) && shown.get(row.name)?.isNewest === true;
+      shown.set(name, { names, isNewest: all.length > 1 ? version === all.at(-1) : isEtcd && rows.some(isBesideNewest) });
     }
   }
   return shown;

@@ -138,7 +138,7 @@ tasks:
         mistake: kubectl delete pods --field-selector status.phase=Pending
       - say: Run `kubectl rollout undo deployment/web` once. A second undo would return to the broken version.
     solution: kubectl rollout undo deployment/web
-    explanation: "`undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more."
+    explanation: "`undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more. kubectl warns because `undo` does not change what you last applied, so correct your file too."
     trace: { object: pods, labels: app=web }
 
   - title: Update without losing a pod

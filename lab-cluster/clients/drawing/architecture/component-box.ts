@@ -99,16 +99,18 @@ export function addBox(sheet: Sheet, wish: BoxWish): void {
     // In one line, a trouble or a version matters more than the long name.
     const choices =
       (wish.process.trouble !== '' || look.version) && !hasJobRow && !isStacked ? names.slice(kind === 'proxy' ? 0 : -1) : names;
-    const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room, { ...look.name, size: 12 }) : [];
+    const forTag = look.version && !hasJobRow && !isStacked && box.width >= 130 ? 47 : 0;
+    const large = mayBeLarge ? longestThatFits(pen.measure, choices.slice(0, 1), room - forTag, { ...look.name, size: 12 }) : [];
     const words = (width: number): readonly Run[] => longestThatFits(pen.measure, look.words, width, look.wordsLook);
     const hasBelow = isStacked && (look.version !== undefined || words(room - (isPill ? 4 : 1)).length > 0);
     const faces = choices.flatMap((text): Run[][] => [
       [{ ...look.name, text, size: 11 }],
       [{ ...look.name, text, size: 11, face: 'regular' }],
     ]);
-    const whole = large.length > 0 ? large : firstThatFits(pen.measure, faces, room);
+    const whole = large.length > 0 ? large : firstThatFits(pen.measure, faces, room - forTag);
     const used = pen.text(whole.length > 0 ? whole : nameThatFits(pen, choices, room, look.name), x, icon.y - (hasBelow ? 6 : 0));
-    if (hasJobRow) paintWords(pen, look, at(box.x + 8, icon.y + 19), box.width - 11 - reserved);
+    const jobX = look.version ? x : box.x + 8;
+    if (hasJobRow) paintWords(pen, look, at(jobX, icon.y + (look.version ? 17 : 19)), box.right - jobX - 3 - reserved);
     else if (isStacked) paintWords(pen, look, at(x, icon.y + 7), room - (isPill ? 4 : 1));
     else if (wish.role) pen.text(words(room - used - 24), x + used + 12, icon.y);
     else paintWords(pen, look, at(box.right - besideName - (isPill ? 12 : 6), icon.y), room - used - (isPill ? 17 : 9), 'end');

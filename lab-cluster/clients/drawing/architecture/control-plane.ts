@@ -98,7 +98,7 @@ function chipsOf(sheet: Sheet) {
     if (state && level < 3) return [own, { text: `\u00a0${state}`, size: 11, ...STATUS_LOOKS[tone] }];
     if (kubelet.version === undefined || level > 2) return [own];
     const look: TextLook = kubelet.version.isNewest ? { ink: 'okText', face: 'strong' } : JOB;
-    return [own, { text: `\u00a0${kubelet.version.names[level]}`, size: 11, ...look }];
+    return [own, { text: `\u00a0${kubelet.version.names[level < 2 ? 0 : 1]}`, size: 11, ...look }];
   };
   const widthAt = (level: number, machine: ShownMachine): number => widthOf(sheet.scene.measure, runsAt(level, machine)) + 24;
   const totalAt = (level: number): number => machines.reduce((sum, machine) => sum + widthAt(level, machine) + 4, 0);

@@ -33,6 +33,7 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
   const y = frame.y + (sheet.plan.isTall ? 13 : 11);
   const facts = machineFacts(sheet, machine);
   const [cpu, memory] = meters;
+  const { version } = machine.kubelet;
   const label = cpu ? `${facts.label}. Pods request ${requested.cpu}% of its CPU and ${requested.memory}% of its memory.` : facts.label;
   sheet.add('frames', { key: `node ${name}`, box: frame, ...facts, label }, (pen) => {
     paintFrame(sheet, pen, machine, frame, 'machine');
@@ -42,6 +43,10 @@ function addNode(sheet: Sheet, machine: ShownMachine, node: NodePlan): void {
       pen.solids.push(boxAt(line.x, y - 6, line.width, 12));
       pen.text(nameThatFits(pen, machineNames(name), cpu.x - line.x - 4, { ...STRONG, size: 12 }), line.x, y);
       paintStatus(pen, status, at(line.right, y), line.right - memory.right - 6);
+    } else if (version && status.tone === 'ok' && !sheet.plan.isTall && node.kubelet.height < 32) {
+      // The kubelet's box has no room for its version.
+      paintHeader(pen, machineNames(name), { tone: 'absent', status: [] }, line);
+      paintVersion(pen, version, at(line.right + 2, y), line.width - pen.measure(name, 12, 'strong') - 4, 'end');
     } else paintHeader(pen, machineNames(name), status, line);
     if (cpu) pen.rect(node.pods, 8, { fill: 'paper', stroke: 'runLow' });
     if (cpu) paintMeter(pen, cpu, ['CPU requested', 'CPU'], requested.cpu);
