@@ -35,7 +35,8 @@ export function filesDiagram(drawn: DrawnObjects, options: FilesDiagramOptions):
   const origins = new Map(drawn.objects.map(({ object, origin }) => [object, origin]));
   const written = new Set([...origins.keys()].map(nameKeyOf));
   const objects = [...origins.keys(), ...stored.filter((object) => !written.has(nameKeyOf(object)))];
-  const application = createApplication({ scope: 'files', objects, unreadable: drawn.unreadable, images });
+  const release = drawn.objects.find(({ origin }) => origin !== undefined)?.origin?.written.release;
+  const application = createApplication({ scope: 'files', objects, unreadable: drawn.unreadable, images, release });
   const placeOf = (object: KubeObject, path: FieldPath): Place | undefined => {
     const origin = origins.get(object);
     if (origin === undefined) return undefined;

@@ -51,7 +51,7 @@ export function modelWithNeeds(input: NeedsInput): { readonly application: Appli
     if (object !== undefined) objects.push(object);
     else if (isNamed(manifest)) unreadable.push({ kind: manifest.kind, name: manifest.metadata.name });
   }
-  const application = createApplication({ objects, unreadable, scope: 'files', ...(images && { images }) });
+  const application = createApplication({ objects, unreadable, scope: 'files', release: input.kubernetes, ...(images && { images }) });
   return { application, needs: needsOfModel(application, input) };
 }
 

@@ -12,7 +12,7 @@ export const unwrittenEnvFile = defineRule<Mistake>(
       const { volumeName, path } = valueFrom.fileKeyRef;
       const writes = (other: PlacedContainer): boolean =>
         other !== placed &&
-        (placed.role === 'main' || other.role !== 'main') &&
+        (placed.role === 'main' || (other.role !== 'main' && containers.indexOf(other) < containers.indexOf(placed))) &&
         other.container.volumeMounts?.some((mount) => mount.name === volumeName && mount.readOnly !== true) === true;
       if (containers.some(writes)) continue;
       return yield {
