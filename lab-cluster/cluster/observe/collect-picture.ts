@@ -84,6 +84,7 @@ export class PictureMaker {
     const rows = this.#withVersions(withInstances(this.#components(timeUs), this.#sources, timeUs), timeUs);
     const components = timeUs === undefined ? this.#withTroubles(rows, pods) : rows;
     const picture = buildPicture({
+      release: observer.release,
       revision,
       timeUs: timeUs ?? kernel.nowUs,
       components,

@@ -83,7 +83,7 @@ function explainObject(source: ExplainSource, name: string): Explanation {
   const stored = source.object(name);
   if (stored === undefined) return explainAbsent(source, name);
   const object = withDistinctKind(stored);
-  const { state, trouble } = objectTexts(object);
+  const { state, trouble } = objectTexts(object, source.catalog.release);
   const why = whyOf(source.why, object);
   const isolation = source.isolation(object);
   return {

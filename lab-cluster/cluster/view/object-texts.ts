@@ -6,6 +6,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { kindOf } from '../../api/registry.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { customState } from './custom-state.ts';
 import type { Workload } from './loop-row.ts';
 import { podRow } from './pod-row.ts';
@@ -29,11 +30,11 @@ export function isExtension(object: KubeObject): boolean {
   return isCustomObject(object) || object.kind === 'CustomResourceDefinition' || object.kind === 'APIService';
 }
 
-export function objectTexts(object: KubeObject): ObjectTexts {
+export function objectTexts(object: KubeObject, release?: Release): ObjectTexts {
   if (isExtension(object)) return extensionWords(object);
   switch (object.kind) {
     case 'Pod':
-      return podWords(object as Pod);
+      return podWords(object as Pod, release);
     case 'Deployment':
     case 'ReplicaSet':
     case 'StatefulSet':
@@ -70,8 +71,8 @@ const taskWords: Readonly<Record<string, string>> = {
   HorizontalPodAutoscaler: 'Pods',
 };
 
-function podWords(pod: Pod): ObjectTexts {
-  const row = podRow(pod, '');
+function podWords(pod: Pod, release: Release | undefined): ObjectTexts {
+  const row = podRow(pod, '', undefined, undefined, release);
   const ready = row.containers.filter(({ state }) => state === 'ready').length;
   const where = row.node === '' ? 'without a node' : `on ${row.node}`;
   const address = row.ip === '' ? '' : `, address ${row.ip}`;

@@ -1,5 +1,6 @@
 // Tests the rows that are computed from stored objects, and that unchanged rows are not sent again.
 import { describe, expect, test } from 'vitest';
+import { RELEASES } from '../../api/shared/releases/release.ts';
 import type { Deployment } from '../../api/apps/deployment/types.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
 import type { CronJob } from '../../api/batch/cron-job/types.ts';
@@ -121,6 +122,15 @@ function input(part: Partial<PictureInput>): PictureInput {
 
 describe('a pod', () => {
   const rowOf = (one: Pod) => buildPicture(input({ pods: [one] })).pods[0];
+  test('with a completed and a failed container has the status that its release prints', () => {
+    const containerStatuses = ['Completed', 'Error'].map((reason, exitCode) => ({
+      restartCount: 0,
+      state: { terminated: { reason, exitCode } },
+    }));
+    const pods = [pod('a', { phase: 'Failed', containerStatuses } as never)];
+    expect(RELEASES.slice(0, 2).map((release) => buildPicture(input({ pods, release })).pods[0]?.status)).toEqual(['Completed', 'Error']);
+  });
+
   test('that is ready has no reason text', () => {
     expect(rowOf(pod('a', ready))).toMatchObject({
       status: 'Running',

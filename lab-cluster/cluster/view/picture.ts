@@ -1,5 +1,6 @@
 // Builds the picture of a cluster at one time from the stored objects and running processes. Unchanged objects give the identical
 // rows again, so delta.ts can compare rows by identity.
+import type { Release } from '../../api/shared/releases/release.ts';
 import type { ReplicaSet } from '../../api/apps/replica-set/kind.ts';
 import type { CronJob } from '../../api/batch/cron-job/types.ts';
 import type { Job } from '../../api/batch/job/types.ts';
@@ -25,6 +26,8 @@ import { type OwnerIndex, ownerIndex, workloadOf } from './workload.ts';
 export interface PictureInput {
   readonly revision: number;
   readonly timeUs: number;
+  /** That of the API server, which decides the status of a pod in `kubectl get`. */
+  readonly release?: Release;
   readonly components: readonly ComponentRow[];
   readonly etcd: readonly EtcdMemberRow[];
   readonly etcdStatus: EtcdStatus;
@@ -52,7 +55,7 @@ export function buildPicture(input: PictureInput): ClusterPicture {
   const workloadOfPod = stored.map((pod) => workloadOf(pod, owners));
   const versions = podVersions(stored, workloadOfPod, { workloads, replicaSets: owners.ReplicaSet.values() });
   const pods = stored.map((pod, index) => {
-    const row = podRow(pod, workloadOfPod[index] ?? '', probes.get(pod.metadata.uid), versions[index]);
+    const row = podRow(pod, workloadOfPod[index] ?? '', probes.get(pod.metadata.uid), versions[index], input.release);
     countUnready(unready, row, pod.status.phase === 'Failed');
     if (row.node !== '') addLoad(loadOf(loads, row.node), pod);
     return row;

@@ -2,6 +2,7 @@
 import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import { printedStatus } from '../../api/core/pod/printed-status.ts';
 import { isPodReady, podCondition } from '../../api/core/pod/readiness.ts';
+import type { Release } from '../../api/shared/releases/release.ts';
 import { FAILED_PROBE, type FailedProbe } from './failed-probe.ts';
 import type { ContainerDot, PodRow } from './picture-types.ts';
 import { containerFailure, podHealth } from './pod-health.ts';
@@ -9,18 +10,19 @@ import { containerFailure, podHealth } from './pod-health.ts';
 interface Known {
   readonly row: PodRow;
   readonly failure: string | undefined;
+  readonly release: Release | undefined;
 }
 
 const rows = new WeakMap<Pod, Known>();
 
 /** Returns the same row for the same pod, as long as its workload, its version and the failure of its probe do not change. */
-export function podRow(pod: Pod, workload: string, failedProbe?: FailedProbe, version?: PodRow['version']): PodRow {
+export function podRow(pod: Pod, workload: string, failedProbe?: FailedProbe, version?: PodRow['version'], release?: Release): PodRow {
   const known = rows.get(pod);
-  if (known !== undefined && known.row.workload === workload && known.row.version === version && isSame(known, pod, failedProbe))
+  if (known?.row.workload === workload && known.row.version === version && known.release === release && isSame(known, pod, failedProbe))
     return known.row;
-  const plain = makeRow(pod, workload, failedProbe);
+  const plain = makeRow(pod, workload, failedProbe, release);
   const row = version === undefined ? plain : { ...plain, version };
-  rows.set(pod, { row, failure: failedProbe?.message });
+  rows.set(pod, { row, failure: failedProbe?.message, release });
   return row;
 }
 
@@ -30,9 +32,9 @@ function isSame({ row, failure }: Known, pod: Pod, failedProbe: FailedProbe | un
   return failedProbe === undefined || podHealth(pod, failedProbe).health === row.health;
 }
 
-function makeRow(pod: Pod, workload: string, failedProbe: FailedProbe | undefined): PodRow {
+function makeRow(pod: Pod, workload: string, failedProbe: FailedProbe | undefined, release: Release | undefined): PodRow {
   const { metadata, spec, status } = pod;
-  const word = printedStatus(pod);
+  const word = printedStatus(pod, release);
   const health = podHealth(pod, failedProbe);
   const isUnhealthy = health.healthReason === FAILED_PROBE && failedProbe !== undefined;
   const statuses = status.containerStatuses ?? [];
