@@ -115,7 +115,7 @@ export const screenSizes: readonly Step[] = [
       const pod = frame.locator('[data-object^="pods/default/crash-"]');
       await pod.waitFor();
       for (let tens = 0; tens < 3; tens += 1) await runCommand(page, 'Skip 10 Seconds');
-      await pod.and(frame.getByRole('img', { name: /CrashLoopBackOff/ })).waitFor();
+      await pod.and(frame.getByRole('img', { name: /Error|CrashLoopBackOff/ })).waitFor();
       await takeScreens(context, 'crash');
     },
   },

@@ -49,6 +49,8 @@ export function runKubeProxy(
   }
   log('I', 'server.go:219', `"Successfully retrieved NodeIPs" NodeIPs=["${sim.machine.address}"]`);
   log('I', 'server_linux.go:132', `"Using ${settings.mode} Proxier"`);
+  if (!plan.namesMode && release.has('ExplicitProxyMode'))
+    print('kubelab: a real kube-proxy warns that no mode is set, because the default will change from iptables to nftables');
   const advice = adviceFor(plan);
   if (advice !== undefined) log('E', 'server_linux.go:193', `"${advice.note}"`);
   log('I', 'server.go:527', `"Version info" version="${release.version}"`);
@@ -59,22 +61,19 @@ export function runKubeProxy(
     transport,
     settings,
     advice,
+    exit(ctx, message) {
+      log('I', 'node.go:197', message);
+      ended(ctx, 1);
+    },
     clusterCidr: plan.clusterCidr || EVERYWHERE,
   });
 }
 
-function adviceFor({ release, settings, namesMode }: ProxyPlan): KubeProxyOptions['advice'] {
-  if (!namesMode && release.has('ExplicitProxyMode'))
-    return {
-      reason: 'KubeProxyDefaultMode',
-      note: "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you must explicitly specify 'mode: iptables' in the kube-proxy config file, or '--proxy-mode iptables' on the kube-proxy command line.",
-    };
+function adviceFor({ release, settings }: ProxyPlan): KubeProxyOptions['advice'] {
   if (settings.mode !== 'ipvs' || !release.has('IpvsDeprecated')) return undefined;
   return {
     reason: 'IPVSDeprecation',
-    note: release.has('IpvsRemovalPlanned')
-      ? "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead."
-      : "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.",
+    note: "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.",
   };
 }
 

@@ -7,6 +7,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import { endpointSlices } from '../../../api/discovery/endpoint-slice/kind.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Transport } from '../../client/client.ts';
 import { createInformerFactory, type InformerFactory } from '../../client/informer-factory.ts';
 import type { Informer } from '../../client/informer-types.ts';
@@ -15,6 +16,7 @@ import { createSeriesRecorder } from '../../client/series-recorder.ts';
 import { NETFILTER_SLOT } from '../../../base/sim/netfilter.ts';
 import type { Context, Sim, Task, Timer } from '../../../base/sim/sim.ts';
 import { afterLag } from '../../../base/sim/timing.ts';
+import { nodeReference } from '../node-reference.ts';
 import { HealthServer } from './health-server.ts';
 import { hasHints } from './service-endpoints.ts';
 import { type ProxySettings, rulesetFor } from './proxy-mode.ts';
@@ -33,6 +35,8 @@ export interface KubeProxyOptions {
   readonly clusterCidr?: string;
   /** A warning about the mode, for an event of the Node. */
   readonly advice?: { readonly reason: string; readonly note: string } | undefined;
+  /** Logs the message and ends the container. */
+  readonly exit?: (ctx: Context, message: string) => void;
 }
 
 const DEFAULT_CLUSTER_CIDR = '10.244.0.0/16';
@@ -48,13 +52,29 @@ export function startKubeProxy(sim: Sim, options: KubeProxyOptions): void {
   const client = createClient(sim, options.transport, { name: 'kube-proxy', user });
   const factory = createInformerFactory(sim, client);
   const proxier = new Proxier(sim, options, factory);
+  if (releaseOf(sim).has('ProxyExitsOnNodeChange')) exitOnNodeChange(factory, options);
   factory.startAll();
-  const node = { kind: 'Node', metadata: { name: options.nodeName, uid: options.nodeName } };
+  const node = nodeReference(releaseOf(sim), options.nodeName);
   const recorder = createSeriesRecorder(sim, client, 'kube-proxy');
   const start = { ...sim.startedBy, background: true };
   if (options.advice !== undefined) recorder.event(start, node, { type: 'Warning', action: 'StartKubeProxy', ...options.advice });
   recorder.event(start, node, { type: 'Normal', reason: 'Starting', action: 'StartKubeProxy', note: '' });
   sim.spawn(firstSync(factory.waitForSync(), proxier));
+}
+
+/** Models NodeManager of pkg/proxy/node.go. */
+function exitOnNodeChange(factory: InformerFactory, { nodeName, exit }: KubeProxyOptions): void {
+  const ipsOf = ({ status: { addresses = [] } }: KubeNode): string => {
+    const found = addresses.find(({ type }) => type === 'InternalIP') ?? addresses.find(({ type }) => type === 'ExternalIP');
+    return found === undefined ? 'null' : `["${found.address}"]`;
+  };
+  factory.informer(nodes, { fieldSelector: `metadata.name=${nodeName}` }).handle({
+    update(next, previous, ctx) {
+      const [now, before] = [ipsOf(next), ipsOf(previous)];
+      if (now !== before) exit?.(ctx, `"NodeIPs changed for the node" node="${nodeName}" newNodeIPs=${now} oldNodeIPs=${before}`);
+    },
+    delete: (_, ctx) => exit?.(ctx, `"Node is being deleted" node="${nodeName}"`),
+  });
 }
 
 /** Keeps the old rules until both lists have arrived. Rules from incomplete lists would break working Services. */

@@ -32,6 +32,8 @@ export interface ImageRequest {
     readonly fieldPath?: string;
   };
   readonly credentials: Omit<PullRequest, 'image'>;
+  /** Called before the pull of an image that the node lacks. */
+  readonly onDownload: () => void;
 }
 
 export class ImagePuller {
@@ -79,6 +81,7 @@ export class ImagePuller {
       return { ok: false, reason: 'ImagePullBackOff', message: `${text}: ErrImagePull: ${this.#lastErrors.get(key) ?? ''}` };
     }
     this.#recordEvent(ctx, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
+    if (present === undefined) request.onDownload();
     return yield* this.#pull(ctx, request, name, key);
   }
 

@@ -8,6 +8,7 @@ import type { Client } from '../../client/client.ts';
 import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
+import { nodeReference } from '../node-reference.ts';
 import type { CriImage } from '../runtime/cri.ts';
 import type { Pressure } from './eviction/signals.ts';
 import { declaredFeaturesOf } from './kubelet-features.ts';
@@ -15,7 +16,7 @@ import { machineIdentity } from './machine-identity.ts';
 import { changedPressures, extendedChanges, hasPressures, nodeDraft, type NodeFacts, nodeStatus, nodeStatusPatch } from './node-status.ts';
 import type { KubeletOptions } from './options.ts';
 import type { RuntimeClient } from './runtime-client.ts';
-import { capacityOf, type KubeletConfiguration, type NodeResources, periodMs } from './settings.ts';
+import { asReported, capacityOf, type KubeletConfiguration, type NodeResources, periodMs } from './settings.ts';
 import { forgetTrouble, reportTrouble, troubleOf } from './trouble.ts';
 
 const LEASE_NAMESPACE = 'kube-node-lease';
@@ -285,8 +286,8 @@ export class NodeAgent {
     const { sim, options, settings, allocatable } = this.#parts;
     return {
       options,
-      capacity: capacityOf(settings, options.capacity),
-      allocatable,
+      capacity: asReported(capacityOf(settings, options.capacity), releaseOf(sim)),
+      allocatable: asReported(allocatable, releaseOf(sim)),
       address: sim.machine.address,
       port: settings.port,
       identity: machineIdentity(sim.machine),
@@ -305,10 +306,9 @@ export class NodeAgent {
     }
   }
 
-  /** The kubelet records events about its node before the Node exists, so it uses the name as the uid. */
   #recordEvent(ctx: Context, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void {
-    const name = this.#parts.options.nodeName;
-    this.#parts.recorder.event(ctx, { kind: 'Node', metadata: { name, uid: name } }, type, reason, message);
+    const { sim, options, recorder } = this.#parts;
+    recorder.event(ctx, nodeReference(releaseOf(sim), options.nodeName, this.#node?.metadata.uid), type, reason, message);
   }
 }
 

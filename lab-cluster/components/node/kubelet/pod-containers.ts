@@ -23,7 +23,9 @@ import { withoutEntry } from './rare-map.ts';
 import { capacityOf, type KubeletConfiguration, maxRestartPeriodMs } from './settings.ts';
 import { subPathProblem } from './sub-paths.ts';
 
-export type StartResult = { readonly ok: true; readonly text: string } | ({ readonly ok: false } & WaitingReason);
+export type StartResult =
+  | { readonly ok: true; readonly text: string }
+  | ({ readonly ok: false; readonly backOffLeftMs?: number } & WaitingReason);
 
 const CRASH_FIRST_MS = 10_000;
 const CRASH_EXPIRY_MS = 600_000;
@@ -137,6 +139,7 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   noteDeadline(kubelet.sim, { kind: 'retry', object: `pods/${namespace}/${name}`, sinceUs, atUs: sinceUs + delayMs * 1000 });
   return {
     ok: false,
+    backOffLeftMs: Math.ceil(delayMs - (nowUs - sinceUs) / 1000),
     reason: 'CrashLoopBackOff',
     message: `back-off ${goDuration(delayMs)} restarting failed container=${container.name} pod=${podName}`,
   };

@@ -4,6 +4,7 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import type { WaitingReason } from './container-status.ts';
 import type { ImageRequest, ImageResult } from './image-puller.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
+import { reportSandboxReady } from './pod-report.ts';
 import { pullCredentials } from './pull-secrets.ts';
 
 export interface UnpulledVolume {
@@ -24,7 +25,10 @@ export function* pullImage(
   const secrets = pod.spec.imagePullSecrets && (yield* pullCredentials(kubelet, pod, wanted.image, ctx));
   const warnsLate = kubelet.release.has('PullSecretEventOnlyAfterFailure');
   if (!warnsLate) secrets?.warnOfMissing();
-  const result = yield* kubelet.puller.ensure(ctx, { pod, wanted, credentials: secrets?.credentials ?? {} });
+  const onDownload = (): void => {
+    if (worker.epoch === epoch && kubelet.release.has('SandboxConditionBeforePull')) reportSandboxReady(kubelet, worker, ctx);
+  };
+  const result = yield* kubelet.puller.ensure(ctx, { pod, wanted, credentials: secrets?.credentials ?? {}, onDownload });
   if (warnsLate && !result.ok && result.reason === 'ErrImagePull') secrets?.warnOfMissing();
   if (worker.epoch !== epoch) return undefined;
   worker.interruptible = false;

@@ -42,6 +42,17 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
   return `status ${status.phase ?? ''}: ${describeContainers(status)}`;
 }
 
+/** Models OnPodSandboxReady. Simplified: only before a download. Other pods get the condition a moment later, with their next status. */
+export function reportSandboxReady(kubelet: Kubelet, worker: PodWorker, ctx: Context): void {
+  const status = worker.wanted ?? worker.reported;
+  const { conditions = [] } = status;
+  const old = conditions.find(({ type }) => type === 'PodReadyToStartContainers');
+  if (old?.status !== 'False') return;
+  const { message: _, ...rest } = old;
+  const ready = { ...rest, status: 'True', lastTransitionTime: kubelet.sim.clock.timestamp } as const;
+  setPodStatus(kubelet, worker, { ...status, conditions: conditions.with(conditions.indexOf(old), ready) }, ctx);
+}
+
 export function isStarted(worker: PodWorker, container: CriContainer): boolean {
   return worker.probes.get(container.id)?.isStarted ?? true;
 }

@@ -26,7 +26,7 @@ import { withEntry, withoutEntry, emptyMap } from './rare-map.ts';
 import { containersToRemove } from './restart-all.ts';
 import { findHandler } from './runtime-handler.ts';
 import { sandboxConfig } from './sandbox-config.ts';
-import { maxRestartPeriodMs } from './settings.ts';
+import { periodMs } from './settings.ts';
 import { setPodStatus } from './status-manager.ts';
 import { keepVolumesFresh } from './volume-refresh.ts';
 import { mountVolumes } from './volumes.ts';
@@ -37,7 +37,7 @@ const MOUNT_RETRY_FIRST_MS = 500;
 const MOUNT_RETRY_MAX_MS = 122_000;
 /** The first retries run in the foreground, because the missing object may be created soon. */
 const URGENT_MOUNTS = 3;
-/** The kubelet repeats a failed pass after 10 to 15 s. Simplified: from 1.35 on, upstream sleeps up to a minute during a back-off. */
+/** The kubelet repeats a failed pass after 10 to 15 s. */
 const RETRY_MS = 10_000;
 /** Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the time. */
 const RESTART_ALL_MS = 1_000;
@@ -108,6 +108,7 @@ function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActio
   const done: string[] = [];
   const problems: string[] = [];
   const failures: string[] = [];
+  let backOffMs = Infinity;
   for (const action of actions.start) {
     const volume = unpulled?.findLast(({ name }) => action.container.volumeMounts?.some((mount) => mount.name === name));
     const result = yield* startContainer(kubelet, worker, { sandbox, unpulled: volume }, action, ctx);
@@ -118,13 +119,14 @@ function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActio
     } else {
       worker.waiting = withEntry(worker.waiting, action.container.name, { reason: result.reason, message: result.message });
       problems.push(`${action.container.name}: ${result.reason}`);
+      backOffMs = Math.min(backOffMs, result.backOffLeftMs ?? Infinity);
       const isPull = result.reason.includes('ImagePull');
       failures.push(isPull ? `image ${(volume ?? action.container).image} cannot be pulled` : `${action.container.name}: ${result.reason}`);
       if (action.init) break;
     }
   }
-  const isBackOff = problems.some((problem) => problem.endsWith('CrashLoopBackOff'));
-  const retryMs = isBackOff ? Math.min(RETRY_MS, maxRestartPeriodMs(kubelet.settings)) : RETRY_MS;
+  const awaitsBackOff = backOffMs < Infinity && kubelet.release.has('SyncAtBackOffEnd');
+  const retryMs = awaitsBackOff ? Math.min(backOffMs, periodMs(kubelet.settings.syncFrequency)) : RETRY_MS;
   if (problems.length > 0) retry(kubelet, worker, retryMs, ctx);
   const did =
     problems.length > 0
@@ -133,7 +135,7 @@ function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActio
   return {
     did,
     saw,
-    decided: decision(actions, problems, retryMs / 1000),
+    decided: decision(actions, problems, Math.ceil(retryMs / 1000)),
     wrote: [...done, wrote].filter((text) => text !== '').join('; '),
   };
 }

@@ -207,10 +207,9 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
 type AddCondition = (type: string, yes: boolean, reason?: string, message?: string) => void;
 
 function addSandboxReady({ runtime, release }: ConditionInputs, add: AddCondition): void {
-  const isReady = readySandbox(runtime) !== undefined;
-  if (isReady || !release.has('SandboxConditionHasMessage')) return add('PodReadyToStartContainers', isReady);
-  const message = runtime.sandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready';
-  add('PodReadyToStartContainers', false, 'PodSandboxNotReady', message);
+  // Simplified: the changelog names no reason, and no message for a sandbox that has stopped.
+  const message = runtime.sandboxes.length === 0 && release.has('SandboxConditionHasMessage') ? 'no pod sandbox exists' : undefined;
+  add('PodReadyToStartContainers', readySandbox(runtime) !== undefined, undefined, message);
 }
 
 function addRestartingAll({ pod, runtime, previous, computed }: ConditionInputs, add: AddCondition): void {

@@ -1,4 +1,5 @@
 // The fields of a KubeletConfiguration that have an effect, their defaults, and the resources that they leave for pods.
+import type { Release } from '../../../api/shared/releases/release.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { remembered } from '../../../base/text/remembered.ts';
 import { milliValue, subtractQuantities } from '../../../api/shared/quantities/quantity.ts';
@@ -115,6 +116,12 @@ export function capacityOf({ maxPods, podsPerCore }: KubeletConfiguration, size?
   const { cpu, memory } = { ...machineResources, ...size };
   const pods = podsPerCore > 0 ? Math.min(maxPods, podsPerCore * Number(cpu)) : maxPods;
   return { cpu, 'ephemeral-storage': machineResources['ephemeral-storage'], memory, pods: String(pods) };
+}
+
+/** In the units of the Node's status. */
+export function asReported(resources: NodeResources, release: Release): NodeResources {
+  if (!release.has('DecimalEphemeralCapacity')) return resources;
+  return { ...resources, 'ephemeral-storage': String(milliValue(resources['ephemeral-storage']) / 1000) };
 }
 
 /** What the machine has of a resource, without the amounts that are reserved for its own programs. It can be negative. */

@@ -1,6 +1,7 @@
 // Tests in a whole cluster how a node runs the pods in its manifest folder.
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
+import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../../testing/fixtures/cluster-client.ts';
 
@@ -54,4 +55,23 @@ test('a static pod gets its whole grace period when its file is removed', () => 
   client.post(PODS, editor('edit', script));
   client.run(90);
   expect(client.get<Pod>(`${PODS}/edit`).status.phase).toBe('Succeeded');
+});
+
+test('a static pod that refers to an API object does not run, and the journal says why', () => {
+  const runner = new ScriptRunner(bootedCluster({ workers: 1 }));
+  const specs = {
+    account: { serviceAccountName: 'robot' },
+    claim: { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] },
+    empty: { serviceAccountName: '', imagePullSecrets: [], resourceClaims: null },
+    projection: { volumes: [{ name: 'v', projected: { sources: [{ configMap: { name: 'settings' } }] } }] },
+    variable: { initContainers: [{ name: 'i', image: 'busybox', envFrom: [{ secretRef: { name: 'login' } }] }] },
+  };
+  for (const [name, more] of Object.entries(specs)) {
+    const spec = { containers: [{ name: 'c', image: 'nginx:1.27' }], ...more };
+    runner.writeFile(`${name}.json`, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }));
+    runner.run(`ssh node-1 sudo tee /etc/kubernetes/manifests/${name}.json < ${name}.json`);
+  }
+  expect(runner.run('sleep 25; kubectl get pods -o name').output).toBe('pod/empty-node-1\n');
+  const named = runner.run('ssh node-1 sudo journalctl -u kubelet').output.match(/(?<=static pods may not reference )\w+/g);
+  expect(new Set(named)).toEqual(new Set(['serviceaccounts', 'persistentvolumeclaims', 'configmaps', 'secrets']));
 });

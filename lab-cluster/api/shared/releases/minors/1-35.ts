@@ -67,6 +67,8 @@ export const minor35 = defineMinor({
     'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     'CelListExtensions', // new expressions may use sort(), slice() and more, one release after stored ones
     // pods and nodes
+    'NodeEventsWithoutUid', // Before, kubelet and kube-proxy wrote the node's name as its uid.
+    'SyncAtBackOffEnd', // A crashed container keeps the status Error during a short back-off.
     'ContainerEventsOmitName', // `Container created`, `Container started`
     'ContainersInheritPodLimits', // Simplified: upstream has it in 1.34, too.
     'ProbeResultsSurviveKubeletRestart',

@@ -71,6 +71,7 @@ export const minor36 = defineMinor({
     'PeerAndStorageHealthChecks',
     'ReservedStaticNames', // a warning for policies and webhook configurations named *.static.k8s.io
     // pods and nodes
+    'SandboxConditionBeforePull',
     'ClaimStatusErrorNamesClaim',
     'InitContainerResizePolicyChecked',
     'RestartRuleErrorsReworded',

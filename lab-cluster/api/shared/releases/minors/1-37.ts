@@ -64,6 +64,9 @@ export const minor37 = defineMinor({
     'OneDefaultStorageClassInTable',
     'UpdatesWithoutNamespace', // an object whose namespace is gone can still be updated
     // pods and nodes
+    'DecimalEphemeralCapacity',
+    'KubeletEventsHaveNodeUid',
+    'ProxyExitsOnNodeChange',
     'PullSecretEventOnlyAfterFailure',
     'SandboxConditionHasMessage',
     'SidecarStorageLimitsEnforced',

@@ -1,5 +1,6 @@
 // Ends pods when their node runs out of memory, disk space or process numbers, and reports the pressure in the node's conditions.
 // Models pkg/kubelet/eviction/eviction_manager.go.
+import { nodeReference } from '../../node-reference.ts';
 import { qosClassOf } from '../../../../api/core/pod/pod-resources.ts';
 import { toleratesAny } from '../../../../api/core/pod/placement.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
@@ -154,8 +155,8 @@ export class EvictionManager {
   }
 
   #recordNodeEvent(ctx: Context, reason: string, message: string): void {
-    const name = this.#kubelet.options.nodeName;
-    this.#kubelet.recorder.event(ctx, { kind: 'Node', metadata: { name, uid: name } }, 'Warning', reason, message);
+    const { release, options, node, recorder } = this.#kubelet;
+    recorder.event(ctx, nodeReference(release, options.nodeName, node?.metadata.uid), 'Warning', reason, message);
   }
 }
 
