@@ -62,6 +62,7 @@ test.each([
   ['draw @/a.yaml --kubernetes 1.36', '', 0, '1st'],
   ['run @/a.yaml --nodes 1', 'kubernetes: 1.36', 0, 'seed 1, Kubernetes 1.36'],
   ['try @/a.yaml --format json', 'kubernetes: 1.36', 2, '"kubernetes": "v1.36.3"'],
+  ['test @/a.yaml --only start', 'kubernetes: 1.36', 2, 'The cluster runs Kubernetes 1.36.'],
   ['shell @/a.sh --feature-gates No=true', '', 1, '--feature-gates: Kubernetes 1.34 has no feature gate No'],
   ['serve --session a --kubernetes 1.35', '', 1, 'leave out --kubernetes'],
 ])('kubelab %s, with the config "%s"', async (line, config, code, text) => {
