@@ -26,6 +26,10 @@ const SCRIPTS = {
     }
     after 3 25; after 5 120
     kubectl delete pod crash > /dev/null`,
+  'a pod in a back-off after failed liveness probes': `kubectl run probed --image=nginx:1.27 --override-type=strategic > /dev/null \\
+      --overrides='{"spec":{"containers":[{"name":"probed","livenessProbe":{"tcpSocket":{"port":9},"periodSeconds":1}}]}}'
+    kubectl wait pod/probed --for=jsonpath='{.status.containerStatuses[0].restartCount}'=4 --timeout=10m > /dev/null
+    sleep 25; kubectl get pod probed ${STATUS}; kubectl delete pod probed > /dev/null`,
   'a private image that the node already has': `image=registry.lab.example/dana/app:1
     { printf 'FROM busybox\\nCMD sleep 999' | docker build -t $image -f - .
       docker login registry.lab.example -u dana -p right; docker push $image

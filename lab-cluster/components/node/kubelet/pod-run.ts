@@ -14,7 +14,7 @@ import { prepareClaims } from './device-claims.ts';
 import { fieldPathOf, type Kubelet, type PodWorker, mustStop, retryLater } from './kubelet-state.ts';
 import { runPreStop } from './lifecycle-hooks.ts';
 import { networkNotReady } from './node-status.ts';
-import { computePodActions, type PodActions } from './pod-actions.ts';
+import { computePodActions, type PodActions, type StartAction } from './pod-actions.ts';
 import { newestContainer, newestSandbox } from './pod-cache.ts';
 import { startContainer } from './pod-containers.ts';
 import { pullVolumeImages } from './pod-images.ts';
@@ -127,6 +127,10 @@ function* startContainers(kubelet: Kubelet, worker: PodWorker, actions: PodActio
   }
   const awaitsBackOff = backOffMs < Infinity && kubelet.release.has('SyncAtBackOffEnd');
   const retryMs = awaitsBackOff ? Math.min(backOffMs, periodMs(kubelet.settings.syncFrequency)) : RETRY_MS;
+  // After a failed probe, upstream meets the back-off one pass earlier, so the status already shows it.
+  const wasKilled = ({ container }: StartAction): boolean =>
+    worker.unhealthy.has(newestContainer(kubelet.cache.get(worker.uid), container.name)?.id ?? '');
+  if (awaitsBackOff && actions.start.some(wasKilled)) reportStatus(kubelet, worker, ctx);
   if (problems.length > 0) retry(kubelet, worker, retryMs, ctx);
   const did =
     problems.length > 0
