@@ -31,6 +31,19 @@ const CASES: readonly (readonly [title: string, manifest: unknown, gates?: GateS
     'a dropped field with a later value',
     pod('', 'restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In}}]'),
   ],
+  [
+    'restart rules of a sidecar',
+    pod(
+      'initContainers: [{name: b, image: b, restartPolicy: Always, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In}}]}]',
+    ),
+  ],
+  [
+    'a field that only a release in between drops',
+    object(
+      'resource.k8s.io/v1 ResourceClaim',
+      'spec: {devices: {requests: [{name: a, exactly: {deviceClassName: a, tolerations: [{key: a}]}}]}}',
+    ),
+  ],
   ['a dropped field with a wrong value', pod('hostnameOverride: A_b')],
   ['a new field with the value of another', pod('', 'livenessProbe: {httpGet: {port: 80, protocol: HTTPS}}')],
   [

@@ -13,7 +13,9 @@ const OPTIONAL_KINDS = ['scheduling.k8s.io Workload', 'scheduling.k8s.io PodGrou
 /** For some releases, oldest first: `from 1.35`, `in 1.34`, `in 1.34 and 1.35` or `in 1.34 to 1.36`. */
 export function during(releases: readonly Release[], product = ''): string {
   const [first, last] = [releases[0]?.minor, releases.at(-1)?.minor];
-  if (last === NEWEST_RELEASE.minor) return `from ${product}${first}`;
+  // "From" must hold for every later release, so it starts after the last gap.
+  const gap = RELEASES.findLastIndex(({ minor }) => !releases.some((one) => one.minor === minor));
+  if (last === NEWEST_RELEASE.minor) return `from ${product}${RELEASES[gap + 1]?.minor}`;
   return `in ${product}${first}${releases.length === 1 ? '' : ` ${releases.length === 2 ? 'and' : 'to'} ${last}`}`;
 }
 
