@@ -146,6 +146,9 @@ export interface AllocatedDevice extends DeviceId, BindingConditions {
   readonly consumedCapacity?: ResourceList;
 }
 
+/** A namespace needs this label for claims with `adminAccess`. */
+export const ADMIN_ACCESS_LABEL = 'resource.kubernetes.io/admin-access';
+
 export interface Allocation {
   readonly devices: { readonly results?: readonly AllocatedDevice[]; readonly config?: readonly DeviceConfiguration[] };
   readonly nodeSelector?: NodeSelector;

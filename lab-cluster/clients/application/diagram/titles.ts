@@ -77,6 +77,7 @@ export const titles: Readonly<Record<MistakeName, string>> = {
   'node-port-out-of-range': 'The node port is out of range.',
   'node-resolver': 'The pod cannot resolve Services.',
   'peers-wait-for-each-other': 'The pods wait for each other.',
+  'admin-access-denied': 'The namespace forbids admin access.',
   'pod-security-violated': 'Pod Security rejects the pods.',
   'policy-blocks-call': 'The policy drops this call.',
   'policy-has-service-port': 'The policy has the wrong port.',

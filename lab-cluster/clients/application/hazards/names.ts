@@ -45,6 +45,7 @@ export const hazardNames = {
   'node-port-out-of-range': 'A nodePort is outside the range that clusters allow by default.',
   'node-resolver': 'A pod uses the resolver of its node, and calls a Service by name.',
   'peers-wait-for-each-other': 'The pods of a StatefulSet need a quorum to become ready, and cannot find each other before that.',
+  'admin-access-denied': 'A claim asks for admin access to devices in a namespace that does not allow it.',
   'pod-security-violated': 'A pod does not meet the Pod Security level that its namespace enforces.',
   'policy-blocks-call': 'NetworkPolicies block a connection that a workload or an Ingress needs.',
   'policy-has-service-port': 'A NetworkPolicy names the port of a Service instead of that of its pods.',

@@ -1,6 +1,7 @@
 // Lists the rules that find what is valid, but will fail or can hang.
 import type { Mistake } from '../model-types.ts';
 import type { Rule } from '../rule.ts';
+import { deviceAdminAccess } from './access/device-admin-access.ts';
 import { forbiddenKubectl } from './access/forbidden-kubectl.ts';
 import { namespacedBinding } from './access/namespaced-binding.ts';
 import { roleRules } from './access/role-rules.ts';
@@ -111,6 +112,7 @@ export const hazardRules: readonly Rule<Mistake>[] = [
   nginxNames,
   backendProtocol,
   namespacedBinding,
+  deviceAdminAccess,
   roleRules,
   autoscalerWithoutRequest,
   blockingBudget,

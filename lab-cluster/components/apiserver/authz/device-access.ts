@@ -2,7 +2,7 @@
 import { namespaces } from '../../../api/core/namespace/kind.ts';
 import { resourceClaimTemplates } from '../../../api/resource/resource-claim-template/kind.ts';
 import { resourceClaims } from '../../../api/resource/resource-claim/kind.ts';
-import { allocatedDevices, type ResourceClaim, type ResourceClaimSpec } from '../../../api/resource/types.ts';
+import { ADMIN_ACCESS_LABEL, allocatedDevices, type ResourceClaim, type ResourceClaimSpec } from '../../../api/resource/types.ts';
 import { type FieldError, forbidden } from '../../../api/shared/errors/field-errors.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { type AdmissionEnv, type AdmissionRequest, isAbout } from '../admission/plugin.ts';
@@ -10,19 +10,18 @@ import { registryKey } from '../storage/registry-key.ts';
 import type { Access } from './access.ts';
 import { forbiddenFor } from './authorize.ts';
 
-const ADMIN_LABEL = 'resource.kubernetes.io/admin-access';
-
 export function deviceAccessErrors(request: AdmissionRequest, env: AdmissionEnv, verb: string): readonly FieldError[] {
   const admin = (list: string, index: number): readonly FieldError[] => {
     if (
       index < 0 ||
-      env.cache.get(namespaces, registryKey(namespaces, undefined, request.namespace ?? ''))?.metadata.labels?.[ADMIN_LABEL] === 'true'
+      env.cache.get(namespaces, registryKey(namespaces, undefined, request.namespace ?? ''))?.metadata.labels?.[ADMIN_ACCESS_LABEL] ===
+        'true'
     )
       return [];
     return [
       forbidden(
         `${list}[${index}].adminAccess`,
-        `admin access to devices requires the \`${ADMIN_LABEL}: true\` label on the containing namespace`,
+        `admin access to devices requires the \`${ADMIN_ACCESS_LABEL}: true\` label on the containing namespace`,
       ),
     ];
   };
