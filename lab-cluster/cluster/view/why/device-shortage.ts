@@ -6,7 +6,7 @@ import { type Offer, Supply } from '../../../api/resource/allocation/supply.ts';
 import { deviceTaintText, repellingTaint } from '../../../api/resource/allocation/taints.ts';
 import { selects } from '../../../api/resource/selector.ts';
 import type { DeviceClass, ResourceClaim } from '../../../api/resource/types.ts';
-import { nearestName } from '../../../api/shared/names/nearest-name.ts';
+import { editDistance, nearestName } from '../../../api/shared/names/nearest-name.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import type { Finding, WhySource } from './question.ts';
 
@@ -25,7 +25,11 @@ export function deviceShortage(claims: readonly ResourceClaim[], source: WhySour
     .map(({ request }) => request.deviceClassName)
     .find((name) => !classes.has(name));
   if (absent !== undefined) {
-    const near = nearestName(absent, [...classes.keys()]);
+    // The classes of one vendor share most of their name, yet select different devices.
+    const near = nearestName(
+      absent,
+      [...classes.keys()].filter((name) => name.includes(absent) || editDistance(absent, name, 2) <= 2),
+    );
     return {
       because: `DeviceClass ${absent} does not exist${near ? `; ${near} exists` : ''}`,
       next: near ? `Correct deviceClassName to ${near}` : INSTALL,

@@ -4,6 +4,7 @@ import { toleratesAny } from '../../../api/core/pod/placement.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue, spellMilli } from '../../../api/shared/quantities/quantity.ts';
+import { isExtendedResource } from '../../../api/shared/quantities/resource-names.ts';
 import { matchesLabels } from '../../../api/shared/selectors/selector.ts';
 import type { SchedulerTable } from '../../../components/scheduler/table-types.ts';
 import { differingLabels } from '../../../clients/application/nearest-labels.ts';
@@ -66,6 +67,8 @@ function tooLarge({ spec }: Pod, nodes: readonly KubeNode[]): Obstacle | undefin
       most === 0
         ? `The pod requests ${resource}, and no node has any`
         : `The pod requests ${spellMilli(resource, wanted)} ${resource}, and the largest node has ${spellMilli(resource, most)}`;
+    if (most === 0 && isExtendedResource(resource))
+      return { fact, next: `Install a device plugin or DRA driver that offers ${resource}, or remove the request` };
     return { fact, next: `Lower spec.containers[].resources.requests.${resource}, or add a larger node` };
   }
   return undefined;
