@@ -145,11 +145,12 @@ export function* waitForKubelet(call: Call, { timeouts: { kubeletHealthCheck: li
 export function* componentState(call: Call, component: string, sinceUs = 0): Task<Answer<undefined>> {
   const { clock, machine } = call.sim;
   yield* call.process.work(1);
-  const runs = [...containerTable(machine).containers.values()].some(
-    ({ name, state, startedAtUs }) =>
-      name === component && state === 'running' && startedAtUs >= sinceUs && clock.nowUs - startedAtUs >= SETTLED_US,
+  const running = [...containerTable(machine).containers.values()].filter(
+    ({ name, state, startedAtUs }) => name === component && state === 'running' && startedAtUs >= sinceUs,
   );
-  return runs ? DONE : notYet(`${component} does not run. See: crictl ps -a, crictl logs ID, journalctl -u kubelet`);
+  if (running.some(({ startedAtUs }) => clock.nowUs - startedAtUs >= SETTLED_US)) return DONE;
+  if (running.some(({ attempt }) => attempt === 0)) return notYet(`${component} is still starting`);
+  return notYet(`${component} does not run. See: crictl ps -a, crictl logs ID, journalctl -u kubelet`);
 }
 
 /** `api`: its credentials are used for the API server of this machine. */

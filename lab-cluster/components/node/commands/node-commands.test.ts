@@ -32,6 +32,12 @@ test('sudo runs a command, and curl reaches a pod', () => {
   expect(onNode(`curl -s ${lab.pod('web').status.podIP} | grep title`)).toContain('Welcome to nginx!');
 });
 
+test("pager prints the list of repositories, and apt accepts another name of Kubernetes' host", () => {
+  const list = '/etc/apt/sources.list.d/kubernetes.list';
+  expect(onNode(`sed -i s/k8s.io/kubernetes.io/ ${list}; pager ${list}`)).toContain('//pkgs.kubernetes.io/');
+  expect(onNode('apt-get update; echo $?')).toMatch(/^Hit:1 .*\n.*Done\n0\n$/);
+});
+
 test('ps shows the processes of the pods, and iptables-save the rules of the node', () => {
   expect(onNode('ps -ef')).toMatch(/^UID .* CMD\n[^]*sleep 100000/);
   expect(onNode('iptables-save | grep -c KUBE-SERVICES')).toMatch(/^[1-9]/);

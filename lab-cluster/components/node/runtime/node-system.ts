@@ -36,7 +36,7 @@ const ADDED_TOOLS = [
   ...['dig', 'hd', 'hexdump', 'killall', 'less', 'nc', 'netstat', 'nslookup', 'ping', 'route', 'strings', 'watch', 'wget', 'xxd'],
   // These replace the stand-ins of Debian's images.
   ...['mkswap', 'swapoff', 'swapon', 'whereis'],
-  ...['nano', 'vi', 'vim', 'yq'],
+  ...['nano', 'vi', 'vim', 'yq', 'pager'],
 ];
 
 /** Simplified: a user of the node's shell is root already, and needs no password. */

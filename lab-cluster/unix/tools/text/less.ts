@@ -1,4 +1,4 @@
-// less and more: print files.
+// less, more and Debian's pager: print files.
 // Simplified: they do not stop after a screen, also in a terminal, which scrolls back itself.
 import { errorText } from '../../files/error-text.ts';
 import { textTool } from '../../text/tool-io.ts';
@@ -30,4 +30,4 @@ const run = textTool({
   },
 });
 
-export const less = defineTool({ names: ['less', 'more'], run });
+export const less = defineTool({ names: ['less', 'more', 'pager'], run });

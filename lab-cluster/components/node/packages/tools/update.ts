@@ -11,6 +11,8 @@ import { DOCKER_KEY, REPOSITORY_KEY } from '../../../client/repository-key.ts';
 const SOURCES = '/etc/apt/sources.list';
 const TRUSTED = '/etc/apt/trusted.gpg.d';
 const DOCKER = /^https:\/\/download\.docker\.com\/linux\/(?:debian|ubuntu)$/;
+/** Simplified: apt prints the usual host for these other names of it. */
+const OTHER_HOSTS = /\/\/(?:pkgs|packages)\.kubernetes\.io\//;
 /** It exists after an update that has read Docker's repository. */
 export const DOCKER_INDEX_FILE = '/var/lib/apt/lists/download.docker.com_Packages';
 
@@ -30,7 +32,7 @@ export const update: Action = function* (call) {
           `E: Malformed entry ${index + 1} in list file ${list} (URI)`,
           'E: The list of sources could not be read.',
         ]);
-      const repository = url.replace(/\/$/, '');
+      const repository = url.replace(OTHER_HOSTS, '//pkgs.k8s.io/').replace(/\/$/, '');
       listed.add(repository);
       const problem = problemOf(files, repository, options);
       if (problem.length === 0) hits.add(repository);
