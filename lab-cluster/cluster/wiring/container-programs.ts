@@ -74,7 +74,9 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   'dra-example-driver': {
     processName: ({ config }) => `dra-example-driver/${config.podName}`,
     run: (sim, container) => {
-      const { transport, user } = podOptions(sim, container);
+      const { transport, user: account } = podOptions(sim, container);
+      // A pod's token names its node. The admission policy of the driver's chart reads that.
+      const user = { ...account, extra: { 'authentication.kubernetes.io/node-name': [sim.machine.name] } };
       startExampleDriver(sim, createClient(sim, transport, { name: 'dra-example-kubeletplugin', user }), container);
     },
   },

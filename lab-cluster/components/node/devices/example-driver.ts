@@ -17,6 +17,14 @@ import { registerDevicePlugin } from './plugin-registry.ts';
 
 const REGISTRY = '/var/lib/kubelet/plugins_registry';
 const MAX_DEVICES = 128;
+/** Only these values of the driver's other settings are simulated. */
+const FIXED_SETTINGS = {
+  DEVICE_PROFILE: 'gpu',
+  GPU_PARTITIONS: '0',
+  GPU_ALLOW_MULTIPLE_ALLOCATIONS: 'false',
+  GPU_DEVICE_STATUS: 'false',
+  BINDING_CONDITIONS: 'false',
+};
 
 export function startExampleDriver(sim: Sim, client: Client, container: ComponentContainer): void {
   const [nodeName, count] = [container.variable('NODE_NAME'), container.variable('NUM_DEVICES') || '8'];
@@ -26,14 +34,26 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
     );
     return void sim.clock.after(0, false, () => container.ended(sim.startedBy, 1));
   }
+  for (const [name, simulated] of Object.entries(FIXED_SETTINGS)) {
+    const value = container.variable(name) || simulated;
+    if (value !== simulated) container.print(`kubelab: ${name}=${value} is not simulated, so the driver publishes plain GPUs`);
+  }
+  const port = Number(container.variable('HEALTHCHECK_PORT'));
+  if (port > 0) container.listen([{ address: '0.0.0.0', port, isTls: false, grpcServices: ['', 'liveness'] }]);
   const driver = container.variable('DRIVER_NAME') || 'gpu.example.com';
   const devices = Array.from({ length: Number(count) }, (_, index) => madeUpGpu(nodeName, index));
   if (
     container.mounted(`${container.variable('KUBELET_REGISTRAR_DIRECTORY_PATH') || REGISTRY}/socket`)?.hostPath === `${REGISTRY}/socket`
   ) {
-    registerDevicePlugin(sim, driver, (value) => {
-      const index = devices.findIndex(({ name }) => name === value);
-      return index < 0 ? `requested GPU is not allocatable: ${value}` : new Map([[`GPU_DEVICE_${index}`, value]]);
+    registerDevicePlugin(sim, driver, ({ device, adminAccess = false }) => {
+      const index = devices.findIndex(({ name }) => name === device);
+      if (index < 0) return `requested GPU is not allocatable: ${device}`;
+      return new Map([
+        [`GPU_DEVICE_${index}`, device],
+        ['DRA_ADMIN_ACCESS', `${adminAccess}`],
+        ['DRA_RESOURCE_DRIVER_NAME', driver],
+        ['KUBERNETES_NODE_NAME', nodeName],
+      ]);
     });
   } else container.print(`kubelab: the kubelet cannot find this driver, because the pod does not mount ${REGISTRY} of its node`);
   const spec = { driver, nodeName, pool: { name: nodeName, generation: 1, resourceSliceCount: 1 }, devices };

@@ -46,7 +46,8 @@ function* askDrivers({ sim, client }: Kubelet, { pod, key }: PodWorker, ctx: Con
     if (!read.ok) return `fetch ResourceClaim ${claim}: ${read.status.message}`;
     if (!isReservedFor(read.value, pod))
       return `pod ${name} (${uid}) is not allowed to use ResourceClaim ${claim} (${read.value.metadata.uid})`;
-    for (const { driver, device, request } of allocatedDevices(read.value)) {
+    for (const device of allocatedDevices(read.value)) {
+      const { driver, request } = device;
       const plugin = pluginRegistryOf(sim).plugins.get(driver);
       if (plugin?.isAlive() !== true) return `DRA driver ${driver} is not registered`;
       const variables = plugin.prepare(device);

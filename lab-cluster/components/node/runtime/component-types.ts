@@ -42,6 +42,8 @@ export interface ComponentSocket {
   readonly paths?: readonly string[];
   /** The HTTP status for the other paths. */
   readonly otherStatus?: number;
+  /** A gRPC probe succeeds for these services. */
+  readonly grpcServices?: readonly string[];
 }
 
 /** What a component knows of its container. */

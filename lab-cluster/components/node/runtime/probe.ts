@@ -26,8 +26,12 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   const { port } = action;
   const failure = probeFailures.get(container.config)?.(action);
   if (failure !== undefined) return { success: false, output: failure };
+  const { sockets } = container.program;
   if (action.kind === 'grpc') {
-    return isUnknownServer(sim, container, port) ? { success: true, output: 'service healthy' } : yield* probeGrpc(sim, ip, action, ctx);
+    const isServed = sockets?.some((socket) => socket.port === port && socket.grpcServices?.includes(action.service));
+    return isServed || isUnknownServer(sim, container, port)
+      ? { success: true, output: 'service healthy' }
+      : yield* probeGrpc(sim, ip, action, ctx);
   }
   const { host = ip } = action;
   const isForNode = isLoopback(host) || host === '0.0.0.0';
@@ -35,7 +39,6 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   const connect = (toPort: number): ReturnType<typeof connectFromNode> =>
     isForNode ? connectOnNode(sim, toPort) : connectFromNode(sim, ip, toPort);
   const reachesPod = !isForNode || ip === sim.machine.address;
-  const { sockets } = container.program;
   if (sockets !== undefined) return answerOfSockets(sockets, host, action);
   if (action.kind === 'tcp')
     return reachesPod && isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, host, port);
