@@ -23,6 +23,11 @@ test.each(Object.entries(FLOW_SCENARIOS))('tells the scenario %s', async (name, 
   await expect(flowText(flow)).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata', `${name}.txt`));
 });
 
+test('a nominated pod that waits for its claim does not count as bound', () => {
+  const { cluster, root } = playScenario({ action: FLOW_SCENARIOS['stateful-set']?.action ?? '', options: { kubernetes: 'latest' } });
+  expect(flowText(flowOf(cluster, root))).toContain('It binds the pod to the node once the claim is ready.');
+});
+
 test('an apply during the boot has its ten steps, and is never red while it runs', () => {
   const cluster = bootedCluster({ addons: true });
   const afterStep = (): void => {

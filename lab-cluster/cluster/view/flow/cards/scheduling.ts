@@ -7,8 +7,12 @@ import { nodeTable } from '../node-table.ts';
 import { distinct, nameOf, say, strong } from '../wording.ts';
 
 export const scheduling = defineCard({
-  find: (span, tree) =>
-    span.kind === 'decide' && nodeOf(span) !== '' ? [{ span, topic: '', writes: tree.writes(span).slice(0, 1) }] : undefined,
+  find(span, tree) {
+    if (span.kind !== 'decide' || nodeOf(span) === '') return undefined;
+    // A pod that waits for a claim first gets its nominatedNodeName, which does not bind it.
+    const writes = tree.writes(span).filter(({ request }) => request.object !== `${span.object}/status`);
+    return [{ span, topic: '', writes: writes.slice(0, 1) }];
+  },
   describe(acts, tree) {
     const [{ span, writes }, ...others] = acts;
     const [write] = writes;
