@@ -75,7 +75,7 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
     lab.expectStart();
     // A rehearsal or a link brings its own options and date. With today's date, its new pods would seem stuck for years.
     const release = shelf === 'rehearsal-cluster' || shelf === 'link-cluster' ? undefined : await kubernetes.forNewCluster();
-    const wanted = release === undefined ? { workers: 1 } : options();
+    const wanted = release === undefined ? { workers: 1, ...kubernetes.usual } : options();
     const open = async (): Promise<void> => {
       const kept = await keeper.open(shelf, { afresh });
       if (isIsolated || shelf === 'link-cluster' || keeper.linkFolder !== undefined) await lab.call('isolate', null);

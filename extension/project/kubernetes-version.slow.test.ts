@@ -1,6 +1,7 @@
 // Tests which version of Kubernetes the editor checks for, starts and shows.
 import { expect, test } from 'vitest';
 import { NEWEST_RELEASE } from '../../lab-cluster/index.ts';
+import { linkWith } from '../../lab-cluster/testing/sessions/bad-links.node.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 
@@ -40,4 +41,12 @@ test('a saved cluster keeps its version, and the status bar leads to a new one',
     await user.answers('Change the version', 'Kubernetes 1.36', 'managed', 'Replace Cluster').runs('startPreset');
     await user.showsTree('explorer');
     expect(user.tree('explorer').lines()[0]).toContain('Control plane · v1.36.3');
+  }));
+
+test('a link without a version opens as 1.34, and a reset of its cluster follows the setting', () =>
+  withUser({ hasCluster: false, settings: { 'kubelab.kubernetes': 'latest' } }, async (user) => {
+    await user.answers('Open Link').runs('openLink', linkWith({ options: { workers: 1 } }));
+    expect(user.app.lab.state?.kubernetes?.minor).toBe('1.34');
+    await user.runs('reset');
+    expect(user.app.lab.state?.kubernetes?.minor).toBe(NEWEST_RELEASE.minor);
   }));
