@@ -34,11 +34,12 @@ test("etcdctl accepts the server's own certificate as the authority, but no othe
   expect([put('server.crt'), put('peer.crt')]).toEqual(['OK', 'Error: context deadline exceeded']);
 });
 
-test('a release of etcd 3.6 brings its clients, and the error for another release names the simulation', () => {
+test('a simulated release of etcd brings its clients, and the error for another release names the simulation', () => {
   const url = (tag: string): string => `https://github.com/etcd-io/etcd/releases/download/${tag}/etcd-${tag}-linux-amd64.tar.gz`;
   expect(on('node-1', `curl -sL ${url('v3.6.5')} | tar xz; etcd-v3.6.5-linux-amd64/etcdctl version | head -1`)).toBe(
     'etcdctl version: 3.6.5',
   );
+  expect(on('node-1', `curl -sL ${url('v3.7.0')} | tar tz | head -1`)).toBe('etcd-v3.7.0-linux-amd64/etcdctl');
   expect(on('node-1', `wget ${url('v3.4.1')} 2>&1 | grep -o 'ERROR.*'`)).toBe('ERROR 404: Not Found in the simulated internet of kubelab.');
 });
 
