@@ -10,6 +10,8 @@ export const versions: readonly Step[] = [
     name: 'the status bar shows the version of the cluster, and a note says from which version a field works',
     async act({ page, folder, shoot }) {
       await statusItem(page, /v1\.\d\d/).waitFor();
+      // The list draws only the rows in sight, and the warnings of other open files would come first.
+      await runCommand(page, 'View: Close All Editors');
       const file = path.join(folder, 'till.yaml');
       writeFileSync(file, deploymentText('till', 1, 'nginx:1.27', '      hostnameOverride: till.shop.example\n'));
       await openFile(page, 'till.yaml');
