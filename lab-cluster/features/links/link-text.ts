@@ -31,7 +31,7 @@ export function readLink(text: string): Link {
   if (text.length > MAX_LINK_CHARACTERS) throw new Error(TOO_LONG);
   // Mail programs break long lines.
   const [, format = '', packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
-  if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link=1."');
+  if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link="');
   if (!FORMATS.includes(format))
     throw new Error(`it has format ${format}, and this release reads formats ${FORMATS.join(' and ')}: use a newer one`);
   let bytes = '';
