@@ -2,12 +2,15 @@
 // It needs only Node and npm.
 // npm run test:all (--all) then runs `npm run check` and the rest: slow tests, real clients, kills, browsers, packages, VS Code and Windows.
 // With --rest it leaves out the quick suite.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
 import { desktopCommand } from './lib/desktop.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
+import { root } from './lib/paths.mjs';
 import { createReport, readCounts } from './lib/report.mjs';
 import { ensureWebkit } from './lib/webkit.mjs';
 
@@ -15,7 +18,7 @@ const started = performance.now();
 const say = (line) => console.log(line);
 const times = [];
 const failures = [];
-/** The output comes at the end of the phase, so that it does not mix with that of the other lane. */
+/** The output comes at the end of the phase, so that it does not mix with that of the other lane. Until then, read out/logs/. */
 const IN_A_LANE = { show: false };
 const report = createReport();
 const env = { ...process.env };
@@ -69,12 +72,20 @@ async function timed(name, act) {
 
 /** Runs a script as a phase and adds its counts. Returns whether it succeeded. */
 async function script(name, args, { show } = { show: true }) {
-  const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show, env }));
+  const logFile = show ? '' : emptyLog(name);
+  const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show, env, logFile }));
   if (!show) say(`\n── ${name} has ended\n${result.output}`);
   report.add(readCounts(result.output, result.code));
   failures.push(...(result.output.match(/^FLAKY .*/gm) ?? []));
   if (result.code !== 0) failures.push(`FAILED PHASE ${name}`, ...failureLines(result.output));
   return result.code === 0;
+}
+
+function emptyLog(name) {
+  const file = path.join(root, 'out/logs', `${name.replaceAll(' ', '-')}.log`);
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, '');
+  return file;
 }
 
 /** The first failed tests with their errors. They are repeated at the end, because a long log is often cut. */

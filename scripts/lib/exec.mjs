@@ -1,13 +1,14 @@
 // Runs other programs, and returns or shows their output.
 import { spawn } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
 import { root } from './paths.mjs';
 import { launchOf } from './programs.mjs';
 
 /**
- * Runs a program to its end and returns its output. `show` also prints the output.
+ * Runs a program to its end and returns its output. `show` also prints the output, and `logFile` gets it as it comes.
  * Resolves to `{ code, output, ms }`, also if the program fails.
  */
-export function run(command, args, { cwd = root, env = process.env, show = false } = {}) {
+export function run(command, args, { cwd = root, env = process.env, show = false, logFile = '' } = {}) {
   const started = performance.now();
   return new Promise((resolve) => {
     const { file, words, isVerbatim } = launchOf(command, args, env);
@@ -16,6 +17,7 @@ export function run(command, args, { cwd = root, env = process.env, show = false
     const keep = (chunk, to) => {
       chunks.push(chunk);
       if (show) to.write(chunk);
+      if (logFile !== '') appendFileSync(logFile, chunk);
     };
     child.stdout.on('data', (chunk) => keep(chunk, process.stdout));
     child.stderr.on('data', (chunk) => keep(chunk, process.stderr));
