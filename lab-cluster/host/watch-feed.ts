@@ -1,4 +1,5 @@
 // Sends watch events to observers outside the simulation: first the present objects, then the changes of each slice.
+import { collectionPath, storedResources } from '../clients/kubectl/resources.ts';
 import { type Cluster, type KubeObject, type ObjectList, objectOf, type WatchEvent } from '../index.ts';
 import { Backlog } from './backlog.ts';
 import type { LabFeature } from './lab-feature.ts';
@@ -31,9 +32,8 @@ export class WatchFeed implements LabFeature {
 
   /** Watches a collection, in one namespace or in all. The next `afterChange` sends the first events. */
   open(cluster: Cluster, id: number, path: string): void {
-    const response = cluster.read({ method: 'GET', path });
-    if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
-    if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
+    // A built-in kind that this release lacks counts as empty. Its objects can appear after an upgrade.
+    if (!storedResources.some((resource) => collectionPath(resource) === path)) checkCollection(cluster, path);
     if (this.#open.size === 0) this.#generation = cluster.parts.store.generation;
     const prefix = `${objectOf({ method: 'GET', path })}/`;
     const plural = prefix.slice(0, prefix.indexOf('/'));
@@ -95,4 +95,10 @@ export class WatchFeed implements LabFeature {
     }
     return frames;
   }
+}
+
+function checkCollection(cluster: Cluster, path: string): void {
+  const response = cluster.read({ method: 'GET', path });
+  if (response.code !== 200) throw new Error(`cannot watch ${path}: HTTP ${response.code}`);
+  if (!Array.isArray((response.body as Partial<ObjectList>).items)) throw new Error(`cannot watch ${path}: it is not a collection`);
 }

@@ -102,6 +102,6 @@ test('bytes, big integers, infinite numbers and maps that look like their tags s
 });
 
 test('options belong either to the history or to the host', () => {
-  const options = { seed: 2, traceLimit: 5, resume: {} } as ClusterOptions;
+  const options = { seed: 2, traceLimit: 5, resume: { files: {} } } as ClusterOptions;
   expect([historyOptionsOf(options), hostOptionsOf(options)]).toStrictEqual([{ seed: 2 }, { traceLimit: 5 }]);
 });
