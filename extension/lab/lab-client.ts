@@ -35,7 +35,7 @@ type TerminalEvent = Extract<LabMessage, { event: 'terminal' }>;
 type SavingEvent = Extract<LabMessage, { event: 'saving' }>;
 type ExamEvent = Extract<LabMessage, { event: 'exam' }>;
 type WatchMessage = Extract<LabMessage, { event: 'watch' }>;
-type StartedLesson = Pick<LabMethods['startLesson']['result'], 'files' | 'isContinued'>;
+type StartedLesson = Pick<LabMethods['startLesson']['result'], 'files' | 'isContinued' | 'edition'>;
 
 export interface WatchHandler {
   frames(frames: readonly WatchEvent[]): void;

@@ -298,12 +298,14 @@ export class Course implements vscode.Disposable {
     if (keeper.keepsOwnCluster)
       vscode.window.setStatusBarMessage('Your cluster is saved. Click “Lesson’s cluster” to switch back.', 10_000);
     const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
-    const started = lab.startLesson({ folder, task, options }, keep).then(async ({ files: changed, isContinued: isKept = false }) => {
-      await saveFiles(globalStorage(extension));
-      const names = isKept ? [] : await files.replace({ ...lesson.files, ...changed });
-      await reloadFiles(files.folder);
-      return { isContinued: isKept, replaced: names };
-    });
+    const started = lab
+      .startLesson({ folder, task, options }, keep)
+      .then(async ({ files: changed, isContinued: isKept = false, edition }) => {
+        await saveFiles(globalStorage(extension));
+        const names = isKept ? [] : await files.replace({ ...lesson.files, ...changed });
+        await reloadFiles(files.folder);
+        return { isContinued: isKept, replaced: names, played: edition ?? lesson };
+      });
     const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
     const arrange = async (): Promise<void> => {
       // A solution may write the file, and the learner may have removed it before a reload.
@@ -313,14 +315,14 @@ export class Course implements vscode.Disposable {
       const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
       await this.#layout.arrange(files.folder, file, lesson.kind, started);
     };
-    const [{ isContinued, replaced }] = await Promise.all([started, arrange()]);
+    const [{ isContinued, replaced, played }] = await Promise.all([started, arrange()]);
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
     this.#running = new RunningLesson({
       services,
       layout: this.#layout,
       entry,
-      lesson,
+      lesson: played,
       files,
       state,
       replaced,

@@ -23,7 +23,7 @@ export interface FolderContent {
 
 /** Scripts and manifests. A file without an extension may be a script, too. */
 const SUBMISSION_PART = /\.(?:sh|ya?ml|json)$|(?:^|\/)[^./]+$/i;
-const LESSON_PART = /^(?:lesson\.yaml$|(?:files|setup|images)\/)/;
+const LESSON_PART = /^(?:lesson\.yaml$|(?:files|setup|images|earlier)\/)/;
 const MAX_ENTRIES = 10_000;
 
 /** `named` is a folder, its lesson.yaml, or a lesson of the course. Throws an error with the problems of the lesson. */

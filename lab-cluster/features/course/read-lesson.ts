@@ -66,6 +66,13 @@ export function readLesson(given: LessonFolder): ReadLesson {
   return problems.length === 0 ? { lesson: misread.length === 0 ? lesson : { ...lesson, misread } } : { problems };
 }
 
+/** The lesson as it was before its goals changed: each file of `earlier/` is a former lesson.yaml. */
+export function earlierEditions(folder: LessonFolder): readonly Lesson[] {
+  return Object.values(below(folder, 'earlier'))
+    .map((text) => readLesson({ ...folder, [LESSON_FILE]: text }))
+    .flatMap((read) => ('lesson' in read ? [read.lesson] : []));
+}
+
 /** Binary files and a teacher's notes may have any bytes. */
 function misreadFiles(folder: LessonFolder): NonNullable<Lesson['misread']> {
   return Object.entries(folder).flatMap(([path, text]) => {

@@ -44,10 +44,16 @@ export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], writt
   };
 }
 
-/** Undefined if goals of the lesson have changed since the attempts were saved. A task may have got more goals at its end. */
+/** Undefined if goals of the lesson have changed since the attempts were saved. A task may have other hints, and more goals at its end. */
 export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | undefined {
-  const counts = (JSON.parse(saved.goals) as readonly (readonly unknown[][])[]).map(([goals]) => goals?.length);
-  const checks = checksOf(lesson).map(([goals, hints], task) => [goals.slice(0, counts[task]), hints]);
+  const before = JSON.parse(saved.goals) as ReturnType<typeof checksOf>;
+  const present = checksOf(lesson);
+  const places = present.map(([, hints], task) => placesIn(hints, before[task]?.[1] ?? []));
+  // The present checks in their saved order. A removed hint keeps its place, so that the later marks keep theirs.
+  const checks = present.map(([goals, hints], task) => [
+    goals.slice(0, before[task]?.[0].length),
+    places[task]?.map((place, index) => hints[place] ?? before[task]?.[1][index]),
+  ]);
   if (saved.goals !== JSON.stringify(checks)) return undefined;
   return saved.attempts.map((attempt, task) => {
     const objects = objectsIn(checks[task]);
@@ -55,8 +61,19 @@ export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | 
     return {
       ...attempt,
       goals: lesson.tasks[task]?.goals.map((_, index) => attempt.goals[index] ?? added) ?? [],
+      hints: attempt.hints.map((index) => places[task]?.[index] ?? -1).filter((place) => place >= 0),
       marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])),
     };
+  });
+}
+
+/** The present index of each saved hint, or -1. Hints with equal conditions keep their order. */
+function placesIn(present: readonly unknown[], saved: readonly unknown[]): readonly number[] {
+  const free = present.map((when) => JSON.stringify(when ?? null));
+  return saved.map((when) => {
+    const place = free.indexOf(JSON.stringify(when));
+    if (place >= 0) free[place] = '';
+    return place;
   });
 }
 

@@ -1,9 +1,10 @@
 // Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
 import { LessonFeed } from '../lesson-feed.ts';
 import { Keeper } from '../keeper.ts';
-import type { Lesson } from '../../features/course/lesson.ts';
+import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
 import { LessonRun, optionsOf, prepare, solvedRun } from '../../features/course/lesson-run.ts';
 import { Progress } from '../../features/course/progress.ts';
+import { earlierEditions } from '../../features/course/read-lesson.ts';
 import { loadAttempts } from '../../features/course/saved-attempts.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
@@ -12,8 +13,8 @@ import { files, lessonIn } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 import { type LabOptions, params } from './start-options.ts';
 
-/** `files`: those of the learner that the solutions of the earlier tasks changed. */
-export type StartedLesson = LabState & { readonly files: Lesson['files']; readonly isContinued?: true };
+/** `files`: those of the learner that the solutions of the earlier tasks changed. `edition`: an earlier one, if that continues. */
+export type StartedLesson = LabState & { readonly files: Lesson['files']; readonly isContinued?: true; readonly edition?: Lesson };
 
 const RESTART_LIMIT_US = 30_000_000;
 
@@ -27,7 +28,8 @@ export const startLesson = defineMethod({
   params: { folder: files, task: optional(wholeFrom(0, 50, 'the index of a task')), options: optional(labOptions) },
   run(lab, { folder, task = 0, options = {} }) {
     const lesson = lessonIn(folder);
-    return (continueSaved(lab, lesson, options) ?? startAtTask(lab, lesson, task, options)).then((started) => {
+    const continued = continueSaved(lab, lesson, options) ?? continueEarlier(lab, folder, options);
+    return (continued ?? startAtTask(lab, lesson, task, options)).then((started) => {
       // The editor needs the progress before the answer.
       lab.feature(LessonFeed).update();
       return started;
@@ -50,6 +52,12 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
   };
   const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
+}
+
+function continueEarlier(lab: Lab, folder: LessonFolder, options: LabOptions): Promise<StartedLesson> | undefined {
+  const saved = lab.feature(Keeper).kept?.lesson;
+  const edition = saved && earlierEditions(folder).find((lesson) => loadAttempts(lesson, saved) !== undefined);
+  return edition && continueSaved(lab, edition, options)?.then((started) => ({ ...started, edition }));
 }
 
 /** Of `options`, only the speed, the date and the images count. */

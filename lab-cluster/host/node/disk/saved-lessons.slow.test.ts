@@ -23,19 +23,19 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 const openSaved: OpenSaved = (request, report) => Promise.resolve(openSavedFolder(request, report));
 const ignore = (): void => {};
 
-/** Starts a lesson. `reload` closes its window, and continues it in a new one. */
-async function start(name: string) {
+/** Starts a lesson. `reload` closes its window, and continues it in a new one. `edition`: the lesson file of the first window. */
+async function start(name: string, edition = 'lesson.yaml') {
   const dir = mkdtempSync(path.join(root, 'window-'));
   const folder = readFolder(fileURLToPath(new URL(`../../../../walkthroughs/${name}`, import.meta.url))).files;
-  const open = async (): Promise<Lab> => {
+  const open = async (file = 'lesson.yaml'): Promise<Lab> => {
     const lab = new Lab({ post: ignore, platform: nodePlatform, callMethod: ignore, features, extras: { openSaved } });
     await lab.feature(Keeper).open({ dir, holder: 'test' });
-    await startLesson.run(lab, { folder });
+    await startLesson.run(lab, { folder: { ...folder, 'lesson.yaml': folder[file] ?? '' } });
     lab.pace.set({ paused: true });
     return lab;
   };
   const window = {
-    lab: await open(),
+    lab: await open(edition),
     get run() {
       return new LessonRun(window.lab.feature(LessonFeed).progress, {});
     },
@@ -106,5 +106,15 @@ test('a fault counts as repaired after a reload, and pulled images start while t
   await window.reload();
   window.run.finish(4);
   expect(window.lab.feature(LessonFeed).progress.current).toBe(5);
+  await window.lab.feature(Keeper).close();
+});
+
+test('a lesson whose goals have changed continues in its earlier edition', async () => {
+  const window = await start('lessons/44-upgrades', 'earlier/patch-release.yaml');
+  window.run.solve();
+  await window.reload();
+  const { run } = window;
+  expect(window.lab.cluster.parts.store.release.version).toBe('v1.34.9');
+  for (const task of [1, 2, 3, 4]) expect([run.progress.current, run.solve()]).toEqual([task, undefined]);
   await window.lab.feature(Keeper).close();
 });
