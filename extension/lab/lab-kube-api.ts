@@ -10,6 +10,10 @@ export class LabKubeApi implements KubeApi {
     this.#lab = lab;
   }
 
+  get release(): KubeApi['release'] {
+    return this.#lab.state?.kubernetes;
+  }
+
   request(request: ApiRequest): Promise<ApiResponse> {
     return this.#lab.call('api', request);
   }

@@ -13,8 +13,6 @@ import { objectName, refusal, warning } from './kubectl-words.ts';
 import { collectionName, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
 import { isMap, stringAt } from './values.ts';
 
-// Simplified: Apply in the editor and in `kubelab run` names the same version of kubectl in every cluster.
-const headers = { 'user-agent': userAgentOf(BASE_RELEASE, 'kubectl') };
 const fieldManager = 'kubectl-client-side-apply';
 
 export interface ApplyOptions {
@@ -101,6 +99,10 @@ function failed(lines: readonly string[], ref?: ObjectRef, status?: Status): Out
   return { ok: false, lines, change: 'failed', ...(ref && { ref }), ...(status && { status }) };
 }
 
+function headersOf({ release = BASE_RELEASE }: KubeApi): Readonly<Record<string, string>> {
+  return { 'user-agent': userAgentOf(release, 'kubectl') };
+}
+
 /** The query parameters of a write. */
 function writeQuery({ dryRun }: ApplyOptions): Readonly<Record<string, string>> {
   return { fieldManager, fieldValidation: 'Strict', ...(dryRun === true && { dryRun: 'All' }) };
@@ -156,7 +158,7 @@ async function applyOne(api: KubeApi, target: ApplyTarget, options: ApplyOptions
       step = steps.next();
       continue;
     }
-    const response = await api.request({ ...step.value, headers: { ...headers, ...step.value.headers } });
+    const response = await api.request({ ...step.value, headers: { ...headersOf(api), ...step.value.headers } });
     lines.push(...(response.warnings ?? []).map(warning));
     step = steps.next(response);
   }
@@ -172,7 +174,7 @@ async function deleteOne(api: KubeApi, target: ApplyTarget, options: ApplyOption
   const response = await api.request({
     method: 'DELETE',
     path: objectPath(resource, namespace, name),
-    headers: { ...headers, 'content-type': 'application/json' },
+    headers: { ...headersOf(api), 'content-type': 'application/json' },
     body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
   });
   if (isFailure(response)) return failed([refusal(response.body, 'deleting', options.source)], refOf(target), response.body);

@@ -14,6 +14,8 @@ export interface WatchSession {
 }
 
 export interface KubeApi {
+  /** The cluster's release, which Apply names as the version of its kubectl. */
+  readonly release?: { readonly version: string } | undefined;
   request(request: ApiRequest): Promise<ApiResponse>;
   /** Watches a collection. The existing objects come first, in at least one call of `frames`, even if there are none. */
   watch(path: string, listener: WatchListener): WatchSession;
@@ -22,6 +24,9 @@ export interface KubeApi {
 /** The cluster view shows all writes that are sent through the result as one request. */
 export function apiForFile(api: KubeApi, file: FileMark): KubeApi {
   return {
+    get release() {
+      return api.release;
+    },
     request: (request) => api.request(withFileMark(request, file)),
     watch: (path, listener) => api.watch(path, listener),
   };

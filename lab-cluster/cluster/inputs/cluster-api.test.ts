@@ -19,3 +19,11 @@ test('applies a definition before its objects, and deletes it after them', async
   const deleted = await deleteManifests(api, mapper, [definitionManifest('Boat'), boat], options);
   expect(deleted.map(({ ref, change }) => `${ref?.name} ${change}`)).toEqual(['ada deleted', 'boats.harbor.example deleted']);
 });
+
+test("names the cluster's release as the version of kubectl", async () => {
+  const cluster = bootedCluster({ kubernetes: '1.36', workers: 0, addons: false });
+  const api = new ClusterApi(cluster);
+  const manifest = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } };
+  await applyManifests(api, new RestMapper(api), [manifest], { source: 'f', namespace: 'default' });
+  expect(JSON.stringify(cluster.inputs.at(-1))).toContain('kubectl/v1.36.3 ');
+});

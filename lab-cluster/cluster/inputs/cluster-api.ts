@@ -16,6 +16,10 @@ export class ClusterApi implements KubeApi {
     this.#cluster = cluster;
   }
 
+  get release(): KubeApi['release'] {
+    return this.#cluster.parts.store.release;
+  }
+
   request(request: ApiRequest): Promise<ApiResponse> {
     if (request.method === 'GET') return Promise.resolve(this.#cluster.read(request));
     let response: ApiResponse | undefined;

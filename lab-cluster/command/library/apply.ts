@@ -39,6 +39,7 @@ type Definitions = Parameters<typeof untilEstablished>[1][number][];
 
 function apiOf({ lab, waits }: LibraryContext): KubeApi {
   return {
+    release: lab.cluster.parts.store.release,
     request(request) {
       const answer = lab.waitForAnswer<ApiResponse>((cluster, resolve) =>
         cluster.apply({ type: 'api', request }, (output) => output.type === 'api' && resolve(output.response)),

@@ -74,6 +74,9 @@ async function ask<T>(lab: Lab, { request, unsaved }: ParamsOf<typeof named>, an
 function kubeApiOf(lab: Lab): KubeApi {
   const { request, pause } = apiOf(lab);
   return {
+    get release() {
+      return lab.cluster.parts.store.release;
+    },
     request,
     watch(path, listener) {
       let polls = MAX_POLLS;
