@@ -10,6 +10,9 @@ testLines(
     ['b', 'a', 'b'].distinct().sort() => ["a", "b"]
     ['ccc', 'a', 'bb'].sortBy(s, size(s)).reverse() => ["ccc", "bb", "a"]
     [[[1]], [[2]]].flatten() => [[1], [2]]
+    [[[1]], [[2]]].flatten(2) => [1, 2]
+    [[1]].flatten(0) => [[1]]
+    [lists.range(2000)].map(l, l.map(x, l).flatten().size()) => error: operation cancelled: actual cost limit exceeded
     [lists.range(-1), lists.range(3).slice(1, 3)] => [[], [1, 2]]
     lists.range(9000000000000) => error: operation cancelled: actual cost limit exceeded`,
   valueOf,

@@ -49,8 +49,17 @@ function slice(list: List, start: bigint, end: bigint): Value {
   return end > list.length ? failed(`list is length ${list.length}`) : list.slice(Number(start), Number(end));
 }
 
-function flatten(list: List, depth: bigint): List {
-  return depth === 0n ? list : list.flatMap((item) => (isList(item) ? flatten(item, depth - 1n) : [item]));
+/** Simplified: cel-go has no bound here. The cost counts only the outer list, whose items can all be one long list. */
+function flatten(list: List, depth: bigint): Value {
+  const flat: Value[] = [];
+  let steps = 0;
+  const add = (item: Value, levels: number): boolean => {
+    if (++steps > PER_CALL_LIMIT) return false;
+    if (levels >= 0 && isList(item)) return item.every((inner) => add(inner, levels - 1));
+    flat.push(item);
+    return true;
+  };
+  return add(list, Number(depth)) ? flat : OVER_LIMIT;
 }
 
 function distinct(list: List): List {
