@@ -57,6 +57,12 @@ export function deviceShortage(claims: readonly ResourceClaim[], source: WhySour
       steps: causes.map(({ because }, index) => `Request ${wishes[index]?.name}: ${because}`),
     };
   }
+  if (results.some(({ type }) => type === 'gave-up'))
+    return {
+      because: 'the search for devices timed out before it had tried all combinations',
+      steps: ['Suitable devices may exist. kubelab stops after a fixed number of tries, so a real scheduler may get further'],
+      next: 'Use fewer requests or narrower selectors, and put the strictest request first',
+    };
   const constraints = claims
     .flatMap(({ spec }) => spec.devices.constraints ?? [])
     .map(({ matchAttribute, distinctAttribute }) =>
