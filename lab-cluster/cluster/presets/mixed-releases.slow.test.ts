@@ -62,3 +62,22 @@ test('informers wake with several API servers', () => {
   expect(sh(DRIVER, TEMPLATE, POD, PHASE)).toBe('Running');
   expect(sh('kubectl get apiservice v1.resource.k8s.io')).toMatch(/Local +True/);
 });
+
+test('1.37 counts a pod with empty resources by its containers, and warns of ignored options', () => {
+  const sh = shellOf(bootedCluster({ kubernetes: '1.37', workers: 1 }));
+  const pod = create('Pod', 'resources: {}, containers: [{name: a, image: nginx, resources: {requests: {cpu: 1m}}}]', 'v1');
+  expect(sh('kubectl create quota q --hard=pods=0 --scopes=BestEffort; sleep 5', pod)).toBe('pod/a created');
+  const core = '/api/v1/namespaces/default';
+  const token = `echo '{"spec":{"attestations":{"a":["b"]}}}' | kubectl create --raw ${core}/serviceaccounts/default/token -f -`;
+  expect(sh(token)).toContain('Warning: kubelab: spec.attestations is not simulated');
+  const unsafe = `kubectl delete --raw '${core}/pods/a?ignoreStoreReadErrorWithClusterBreakingPotential=true'`;
+  expect(sh(unsafe)).toContain('Warning: kubelab: unsafe deletion is not simulated');
+  expect(sh('kubectl run -f a').match(/^Flag.* deprecated/gm)).toHaveLength(2);
+  expect(sh('kubectl run --filename a').match(/^Flag.* deprecated/gm)).toEqual(['Flag --filename has been deprecated']);
+});
+
+test('the phase kubeconfig skips a worker, and warns if it would have to change the server', () => {
+  const sh = shellOf(bootedCluster({ kubernetes: '1.35', preset: 'stacked', workers: 1, addons: true }));
+  expect(sh('sleep 10; ssh node-1 kubeadm upgrade node phase kubeconfig')).toContain('Skipping phase');
+  expect(sh('ssh control-plane kubeadm upgrade node phase kubeconfig')).toContain('the kubelet keeps using 10.0.0.9:6443');
+});

@@ -82,6 +82,11 @@ export function qosClassOf(spec: PodSpec, release?: Release): QosClass {
   return !any ? 'BestEffort' : guaranteed ? 'Guaranteed' : 'Burstable';
 }
 
+/** The class that the API server gave the pod, by the rules of its release. Models GetPodQOS. */
+export function qosClassOfPod({ spec, status }: { readonly spec: PodSpec; readonly status?: { readonly qosClass?: QosClass } }): QosClass {
+  return status?.qosClass ?? qosClassOf(spec);
+}
+
 export function hasPodResources({ resources }: PodSpec): boolean {
   return Object.keys({ ...resources?.requests, ...resources?.limits }).length > 0;
 }

@@ -22,6 +22,7 @@ import { createWriter, type Place, recordFlag, saveConfigFlag, writeFlags, type 
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
+const DEPRECATED = 'has been deprecated, it is ignored by kubectl run and will be removed in a future release\n';
 
 const runFlags = {
   ...writeFlags,
@@ -32,6 +33,7 @@ const runFlags = {
   ...detachKeysFlag,
   ...deletionFlags,
   wait: { ...deletionFlags.wait, default: true },
+  filename: { type: 'strings', short: 'f', isHidden: true, help: 'Has no effect.' },
   image: { type: 'string', help: 'The image of the container. Required.' },
   'image-pull-policy': { type: 'string', values: PULL_POLICIES, help: 'Always, IfNotPresent or Never.' },
   command: { type: 'boolean', help: "The words after -- replace the image's entry point, not only its arguments." },
@@ -59,6 +61,10 @@ export const run = defineCommand({
   *run(ctx, line) {
     const [name, ...words] = line.args;
     const flags = { ...line.flags, attach: line.given.has('attach') ? line.flags.attach : line.flags.stdin };
+    if (line.given.has('filename') && ctx.release.has('RunFilenameDeprecated')) {
+      const isLong = ctx.process.argv.some((word) => word.startsWith('--filename'));
+      yield* ctx.complain(`${isLong ? '' : `Flag shorthand -f ${DEPRECATED}`}Flag --filename ${DEPRECATED}`);
+    }
     requireFlags(line, ['image']);
     const writer = yield* createWriter(ctx, line, 'kubectl-run');
     if (name === undefined || line.dashAt === 0) throw misuse(ctx, 'NAME is required for run');

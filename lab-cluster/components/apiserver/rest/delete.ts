@@ -90,6 +90,7 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
   const { nowUs, calendar } = server.sim.clock;
   const now = { nowUs, calendar };
   let finishing = false;
+  if (isUnsafe(call, options)) warn(call, 'kubelab: unsafe deletion is not simulated: every stored object counts as readable');
   const mark = (existing: KubeObject): Attempt => {
     if (isUnsafe(call, options)) return { type: 'fail', status: invalidStored(kind, existing.metadata, DECODABLE) };
     const problem = checkPreconditions(kind, existing, options) ?? admitDelete(call, server, existing, options);

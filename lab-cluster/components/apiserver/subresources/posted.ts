@@ -19,6 +19,7 @@ export function unlistedKind<T extends KubeObject>(group: string, kind: string):
 
 export interface TokenRequest extends KubeObject {
   readonly spec: {
+    readonly attestations?: object;
     readonly audiences?: readonly string[];
     readonly expirationSeconds?: number;
     readonly boundObjectRef?: { readonly kind?: string; readonly apiVersion?: string; readonly name?: string; readonly uid?: string };

@@ -12,6 +12,7 @@ import type { Result, Status } from '../../../api/shared/errors/status.ts';
 import { writable } from '../../../api/shared/object/writable.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { ResourceCall } from '../call.ts';
+import { warn } from '../pipeline.ts';
 import { parseWriteQuery } from '../rest/options.ts';
 import { registryKey } from '../storage/registry-key.ts';
 import { type Answer, refusal } from '../rest/read.ts';
@@ -57,6 +58,8 @@ function* issueToken(call: ResourceCall, server: Server): Task<Answer> {
   if (!query.ok) return refusal(call, query.status);
   const posted = readPosted(call, tokenRequestKind, query.value);
   if (!posted.ok) return refusal(call, posted.status);
+  if (Object.keys(posted.value.spec.attestations ?? {}).length > 0)
+    warn(call, 'kubelab: spec.attestations is not simulated: it is not checked, and the token has no such claims');
   writable(posted.value.spec).expirationSeconds ??= DEFAULT_SECONDS;
   const sent = { kind: tokenRequestKind, object: posted.value, query: query.value };
   const refused = yield* admitPosted(call, server, sent, 'mutate');

@@ -55,6 +55,19 @@ const controlPlane: Phase<Upgrade> = {
   },
 };
 
+/** Simplified: a real kubeadm points a kubelet that uses the load balancer at the API server of its own node. */
+const kubeconfig: Phase<Upgrade> = {
+  name: 'kubeconfig',
+  summary: "Checks the server in the kubelet's kubeconfig. Changing it is not simulated",
+  isIn: (kubeadm) => kubeadm.has('KubeadmMinorUpgrade'),
+  *run({ call, cluster: { controlPlaneEndpoint }, isControlPlane }) {
+    if (!isControlPlane) return yield* call.say('[upgrade/kubeconfig] Skipping phase. Not a control plane node.');
+    if (controlPlaneEndpoint && call.readFile(KUBELET_CONF)?.includes(`//${controlPlaneEndpoint}`) === true)
+      return yield* call.warn(`kubelab: the phase kubeconfig is not simulated, so the kubelet keeps using ${controlPlaneEndpoint}`);
+    yield* call.say('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
+  },
+};
+
 const kubeletConfig: Phase<Upgrade> = {
   name: 'kubelet-config',
   summary: "Writes the kubelet's configuration from the ConfigMap kubelet-config",
@@ -121,6 +134,7 @@ const apply = workflowCommand<Upgrade>({
         yield* uploadKubelet(call, api, yield* files.storedKubeletConfiguration(api, 'failed to get component configs'));
       },
     },
+    kubeconfig,
     kubeletConfig,
     { name: 'bootstrap-token', summary: 'Writes the rights for joining', run: ({ call, api }) => allowJoining(call, api) },
     ...addons,
@@ -159,6 +173,7 @@ const node = workflowCommand<Upgrade>({
       },
     },
     controlPlane,
+    kubeconfig,
     kubeletConfig,
     ...addons,
     postUpgrade,

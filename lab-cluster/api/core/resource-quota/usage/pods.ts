@@ -4,7 +4,7 @@ import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
 import type { ResourceList } from '../../../shared/quantities/resource-list.ts';
 import { isExtendedResource } from '../../../shared/quantities/resource-names.ts';
 import { podAmounts } from '../../pod/pod-amounts.ts';
-import { qosClassOf } from '../../pod/pod-resources.ts';
+import { qosClassOfPod } from '../../pod/pod-resources.ts';
 import type { PodAffinityTerm } from '../../pod/spec/affinity.ts';
 import type { Container } from '../../pod/spec/container.ts';
 import type { Pod } from '../../pod/types.ts';
@@ -119,9 +119,9 @@ function isInScope(pod: Pod, scope: ScopeRequirement): boolean {
     case 'NotTerminating':
       return spec.activeDeadlineSeconds === undefined;
     case 'BestEffort':
-      return qosClassOf(spec) === 'BestEffort';
+      return qosClassOfPod(pod) === 'BestEffort';
     case 'NotBestEffort':
-      return qosClassOf(spec) !== 'BestEffort';
+      return qosClassOfPod(pod) !== 'BestEffort';
     case 'PriorityClass':
       return matchesName(spec.priorityClassName ?? '', scope);
     case 'CrossNamespacePodAffinity':

@@ -97,6 +97,7 @@ export const minor37 = defineMinor({
     'ExplainMaxDepth',
     'GetRejectsLabelsInCustomColumns',
     'ProxyUrlFlag',
+    'RunFilenameDeprecated',
     'RunPrintsLogsOnce',
     'RunWithoutGenerators', // other errors, and the pod is printed before its Service
     'TopSelectsPodFields',

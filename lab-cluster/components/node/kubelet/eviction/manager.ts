@@ -1,7 +1,7 @@
 // Ends pods when their node runs out of memory, disk space or process numbers, and reports the pressure in the node's conditions.
 // Models pkg/kubelet/eviction/eviction_manager.go.
 import { nodeReference } from '../../node-reference.ts';
-import { qosClassOf } from '../../../../api/core/pod/pod-resources.ts';
+import { qosClassOfPod } from '../../../../api/core/pod/pod-resources.ts';
 import { toleratesAny } from '../../../../api/core/pod/placement.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { Context, Micros, Task } from '../../../../base/sim/sim.ts';
@@ -72,7 +72,7 @@ export class EvictionManager {
     const { pressures } = this;
     if (pressures.length === 0 || isCritical(pod)) return undefined;
     const isMemoryOnly = pressures.every((pressure) => pressure === 'MemoryPressure');
-    const mayUseMemory = qosClassOf(pod.spec) !== 'BestEffort' || toleratesAny(pod.spec.tolerations ?? [], MEMORY_TAINT);
+    const mayUseMemory = qosClassOfPod(pod) !== 'BestEffort' || toleratesAny(pod.spec.tolerations ?? [], MEMORY_TAINT);
     if (isMemoryOnly && mayUseMemory) return undefined;
     return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
   }
