@@ -36,9 +36,10 @@ export function namesRelease({ kubernetes, featureGates }: { readonly kubernetes
   return kubernetes !== undefined || featureGates !== undefined;
 }
 
-export function saveRelease(release: Release): Saved['files'] {
+/** An upgraded cluster has the text for the default release too, because the text selects the newer format. */
+export function saveRelease(release: Release, isUpgraded = false): Saved['files'] {
   const options = optionsFor(release);
-  return namesRelease(options) ? { [INSTALLED_RELEASE]: JSON.stringify(options) } : {};
+  return isUpgraded || namesRelease(options) ? { [INSTALLED_RELEASE]: JSON.stringify(options) } : {};
 }
 
 /** Nodes that were added after an upgrade have another one than the cluster. */

@@ -1,6 +1,6 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
-import { installedRelease } from '../../api/shared/releases/process-release.ts';
+import { hasRunLaterRelease, installedRelease, noteLaterRelease } from '../../api/shared/releases/process-release.ts';
 import { saveData, type SavedData, saveHistory } from '../../components/etcd/saved-data.ts';
 import { BACKUPS, loadBackups, saveBackups } from '../faults/backups.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -52,7 +52,7 @@ export function saveState(
     etcd: history === undefined ? etcd : { ...etcd, history },
     files: {
       ...files,
-      ...saveRelease(installedRelease(kernel)),
+      ...saveRelease(installedRelease(kernel), hasRunLaterRelease(kernel)),
       ...saveMachineReleases(machines.nodes, installedRelease(kernel)),
       ...saveMachines(machines),
       ...saveControlPlane(machines),
@@ -82,6 +82,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
     )
       controlPlane.disk.set(name, content);
   }
+  if (INSTALLED_RELEASE in saved.files) noteLaterRelease(kernel);
   loadImages(machines, saved.files[IMAGES]);
   loadBalancers(machines, saved.files[BALANCERS]);
   if (saved.files[SAME_PODS] !== undefined) loadPods(machines, saved.etcd);

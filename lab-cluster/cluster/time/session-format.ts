@@ -9,7 +9,7 @@ import { packetAction } from '../inputs/packet-action.ts';
 import { trafficAction } from '../traffic/traffic-action.ts';
 import type { TrafficOrder } from '../traffic/traffic-types.ts';
 import type { Place } from './replay.ts';
-import { namesRelease, savedRelease, withExactRelease } from '../saved/saved-release.ts';
+import { INSTALLED_RELEASE, savedRelease, withExactRelease } from '../saved/saved-release.ts';
 import type { SavedState } from '../saved/saved-state.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
 import { MAX_SESSION_BYTES } from './session-limits.ts';
@@ -79,7 +79,7 @@ export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: r
   const state = cluster.save();
   if (state === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
   const options = historyOptionsOf(all);
-  const format = namesRelease(options) ? 2 : 1;
+  const format = INSTALLED_RELEASE in state.files ? 2 : 1;
   const textWith = (recording: unknown): string =>
     taggedJson({ kubelab: 'session', format, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
   const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };

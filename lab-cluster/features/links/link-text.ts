@@ -7,7 +7,7 @@ import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 
-/** Format 2 is format 1 with a release of Kubernetes in the options. */
+/** Format 2 is format 1 with a release of Kubernetes in the options, or with a cluster that was upgraded to a later minor. */
 const FORMATS = ['1', '2'];
 const TOO_LARGE = `it holds more than ${LINK_LIMITS.unpackedBytes >> 20} MiB`;
 const DAMAGED = 'it is damaged or incomplete. Chat and email apps can truncate a long link, so ask for it as a file';
@@ -16,14 +16,14 @@ export const MAX_LINK_CHARACTERS = 4 * 1024 * 1024;
 export const TOO_LONG = `it has more than ${MAX_LINK_CHARACTERS} characters`;
 
 /** Throws an error if `readLink` would reject the result. */
-export function fragmentOf(link: Link): string {
+export function fragmentOf(link: Link, isUpgraded = false): string {
   const json = taggedJson(checkedLink(link));
   if (utf8Length(json) > LINK_LIMITS.unpackedBytes) throw new Error(TOO_LARGE);
   const bytes = utf8ByteText(json);
   const packed = base64OfLatin([...compress(bytes, [tightBlocks(bytes), LAST_BLOCK])].join(''));
   // An address comes before it.
   if (packed.length > MAX_LINK_CHARACTERS - 4096) throw new Error(TOO_LONG);
-  return `link=${namesRelease(link.options) ? 2 : 1}.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `link=${isUpgraded || namesRelease(link.options) ? 2 : 1}.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
 /** `text` is an address, or only its fragment. The address itself is never used. */

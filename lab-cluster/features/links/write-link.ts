@@ -1,4 +1,5 @@
 // Makes the link to the present instant of a cluster.
+import { hasRunLaterRelease } from '../../api/shared/releases/process-release.ts';
 import { RELEASE } from '../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { historyOptionsOf, inputEntry } from '../../cluster/time/session-format.ts';
@@ -22,7 +23,8 @@ export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<
   if (tooMany !== undefined) throw new Error(`it ${tooMany}`);
   const write = (own: ClusterOptions, history: LinkHistory): WrittenLink => {
     const link = { release: RELEASE, options: { ...historyOptionsOf(own) }, ...work, instantUs, history };
-    return { fragment: fragmentOf(link), instantUs, secrets: secretsIn(link, cluster), isExact: history.end !== undefined };
+    const fragment = fragmentOf(link, hasRunLaterRelease(cluster.parts.kernel));
+    return { fragment, instantUs, secrets: secretsIn(link, cluster), isExact: history.end !== undefined };
   };
   const inputs = cluster.inputs.map(inputEntry);
   try {

@@ -1,6 +1,6 @@
 // Reads the saved state of a cluster, in the format of any version of kubelab. It never changes the file.
 import { existsSync, readFileSync } from 'node:fs';
-import { isRuntimeName, savedRelease } from '../../../index.ts';
+import { INSTALLED_RELEASE, isRuntimeName, savedRelease } from '../../../index.ts';
 import { historyOf, StateSum } from '../../state-sum.ts';
 import { decodeLine, type HeadRecord, type StateRecord } from './state-format.ts';
 import { readHead1, readState1 } from './state-format-1.ts';
@@ -106,6 +106,6 @@ function readState(file: string, length: number, head: Line, lines: Iterable<Lin
   return {
     state: { timeUs, starts, files, etcd: { revision, term, index, leases, whole: true, keys: sum.present, ...(history && { history }) } },
     ...(torn && { ignored: { number: torn.number, offset: torn.offset, isUnfinished: torn.offset + torn.bytes.length === length } }),
-    ...(bytes === length && { end: { bytes, firstBytes, batches: last.batch, revision } }),
+    ...(bytes === length && { end: { bytes, firstBytes, batches: last.batch, revision, namesRelease: INSTALLED_RELEASE in files } }),
   };
 }

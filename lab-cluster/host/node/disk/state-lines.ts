@@ -15,6 +15,8 @@ export interface LogEnd {
   /** The size of the head and the first batch. */
   readonly firstBytes: number;
   readonly batches: number;
+  /** Whether the head has the format for states that name their release. */
+  readonly namesRelease: boolean;
   readonly revision: number;
 }
 

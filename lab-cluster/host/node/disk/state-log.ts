@@ -3,7 +3,7 @@ import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isDeepStrictEqual, promisify } from 'node:util';
-import type { SavedState } from '../../../index.ts';
+import { INSTALLED_RELEASE, type SavedState } from '../../../index.ts';
 import { flushDirectory, renameOver } from './durable-files.ts';
 import { encodeBatch, encodeHead, type StateHead } from './state-format.ts';
 import type { LogEnd } from './state-lines.ts';
@@ -19,6 +19,7 @@ export class StateLog {
   #firstBytes = 0;
   #batches = 0;
   #revision = 0;
+  #namesRelease = false;
   #generation: number | undefined;
   /** The leases and files in the last batch that had them, as JSON. */
   #leases = '';
@@ -42,6 +43,7 @@ export class StateLog {
     }
     log.#firstBytes = log.#bytes;
     log.#revision = state.etcd.revision;
+    log.#namesRelease = INSTALLED_RELEASE in state.files;
     log.#generation = state.etcd.generation;
     return log;
   }
@@ -58,6 +60,7 @@ export class StateLog {
     log.#firstBytes = end.firstBytes;
     log.#batches = end.batches;
     log.#revision = end.revision;
+    log.#namesRelease = end.namesRelease;
     log.#generation = generation;
     return log;
   }
@@ -72,9 +75,9 @@ export class StateLog {
     return this.#revision;
   }
 
-  /** False if etcd was restored from a backup since this log began. */
-  isContinuedBy({ etcd }: SavedState): boolean {
-    return etcd.generation === this.#generation;
+  /** False if etcd was restored from a backup since this log began, or if an upgrade needs another format in the head. */
+  isContinuedBy({ etcd, files }: SavedState): boolean {
+    return etcd.generation === this.#generation && Object.hasOwn(files, INSTALLED_RELEASE) === this.#namesRelease;
   }
 
   /** True if most of the file is data that later changes have replaced. */
