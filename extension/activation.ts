@@ -150,6 +150,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
 
 /** The copies of objects are valid only for the running cluster. */
 function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): readonly { dispose(): void }[] {
+  let release: unknown;
   return [
     store.hold(definitionsPlural),
     lab.onNewCluster(() => {
@@ -158,6 +159,9 @@ function connectStore(lab: LabClient, store: LiveStore, mapper: RestMapper): rea
     }),
     lab.onState((state) => {
       if (state === null) store.disconnect();
+      // An upgraded API server serves more kinds.
+      if (state?.kubernetes?.detail !== release) mapper.reset();
+      release = state?.kubernetes?.detail;
     }),
   ];
 }
