@@ -44,7 +44,9 @@ test('a controller manager acts on a new kind only after its own upgrade, and ke
 test('a resumed scheduler ignores DeviceTaintRules without their gate', () => {
   const cluster = bootedCluster({ kubernetes: '1.37', featureGates: { DRADeviceTaintRules: false }, workers: 1 });
   expect(shellOf(cluster)(DRIVER, TEMPLATE, RULE)).toContain('created');
-  expect(shellOf(bootedCluster({ resume: cluster.save(), workers: 1 }))('sleep 30', POD, PHASE)).toBe('Running');
+  expect(shellOf(bootedCluster({ resume: cluster.save() ?? expect.fail('nothing was saved'), workers: 1 }))('sleep 30', POD, PHASE)).toBe(
+    'Running',
+  );
 });
 
 test('informers wake when a restored snapshot has the first object of their kind', () => {
@@ -52,7 +54,7 @@ test('informers wake when a restored snapshot has the first object of their kind
   const cluster = bootedCluster(options);
   const restore = "ssh control-plane 'cat > a.db; etcdutl snapshot restore a.db --data-dir /var/lib/restored' < a.db";
   shellOf(cluster)(DRIVER, TEMPLATE, `etcdctl snapshot save a.db; ${restore}; kubectl delete resourceclaimtemplate a`);
-  const sh = shellOf(bootedCluster({ ...options, resume: cluster.save() }));
+  const sh = shellOf(bootedCluster({ ...options, resume: cluster.save() ?? expect.fail('nothing was saved') }));
   expect(sh('kubectl get resourceclaimtemplates -o name')).toBe('');
   expect(sh(edit('etcd', 's,path: /var/lib/etcd,path: /var/lib/restored,'), POD, PHASE)).toBe('Running');
 });

@@ -39,9 +39,9 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: dra-example-driver-role-binding
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: dra-example-driver-role}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: dra-example-driver-role }
 subjects:
-  - {kind: ServiceAccount, name: dra-example-driver-service-account, namespace: dra-tutorial}
+  - { kind: ServiceAccount, name: dra-example-driver-service-account, namespace: dra-tutorial }
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
@@ -56,10 +56,10 @@ metadata:
   namespace: dra-tutorial
 spec:
   selector:
-    matchLabels: {app.kubernetes.io/name: dra-example-driver}
+    matchLabels: { app.kubernetes.io/name: dra-example-driver }
   template:
     metadata:
-      labels: {app.kubernetes.io/name: dra-example-driver}
+      labels: { app.kubernetes.io/name: dra-example-driver }
     spec:
       serviceAccountName: dra-example-driver-service-account
       priorityClassName: dra-driver-high-priority
@@ -67,17 +67,17 @@ spec:
         - name: plugin
           image: registry.k8s.io/dra-example-driver/dra-example-driver:v0.2.0
           command: [dra-example-kubeletplugin]
-          securityContext: {privileged: true}
+          securityContext: { privileged: true }
           env:
-            - {name: NUM_DEVICES, value: "2"}
-            - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-            - {name: CDI_ROOT, value: /var/run/cdi}
+            - { name: NUM_DEVICES, value: "2" }
+            - { name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
+            - { name: CDI_ROOT, value: /var/run/cdi }
           volumeMounts:
             # The kubelet finds drivers in this folder.
-            - {name: registry, mountPath: /var/lib/kubelet/plugins_registry}
-            - {name: plugins, mountPath: /var/lib/kubelet/plugins}
-            - {name: cdi, mountPath: /var/run/cdi}
+            - { name: registry, mountPath: /var/lib/kubelet/plugins_registry }
+            - { name: plugins, mountPath: /var/lib/kubelet/plugins }
+            - { name: cdi, mountPath: /var/run/cdi }
       volumes:
-        - {name: registry, hostPath: {path: /var/lib/kubelet/plugins_registry}}
-        - {name: plugins, hostPath: {path: /var/lib/kubelet/plugins}}
-        - {name: cdi, hostPath: {path: /var/run/cdi}}
+        - { name: registry, hostPath: { path: /var/lib/kubelet/plugins_registry } }
+        - { name: plugins, hostPath: { path: /var/lib/kubelet/plugins } }
+        - { name: cdi, hostPath: { path: /var/run/cdi } }

@@ -22,10 +22,10 @@ metadata:
 spec:
   replicas: 2
   selector:
-    matchLabels: {app: trainer}
+    matchLabels: { app: trainer }
   template:
     metadata:
-      labels: {app: trainer}
+      labels: { app: trainer }
     spec:
       terminationGracePeriodSeconds: 1
       resourceClaims:

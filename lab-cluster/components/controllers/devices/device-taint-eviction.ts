@@ -1,6 +1,5 @@
 // Deletes pods whose devices have a NoExecute taint that their claims do not tolerate, and reports the progress in DeviceTaintRules.
 // Models pkg/controller/devicetainteviction.
-import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';

@@ -1,6 +1,5 @@
 // Writes the chosen devices as the allocation of a claim, and reads whether their drivers have made them ready.
 // Models dynamic-resource-allocation/structured/internal/incubating, and isClaimReadyForBinding of the plugin DynamicResources.
-import { parseDateMs } from '../../../base/sim/parse-date.ts';
 import type { NodeSelector } from '../../../api/core/pod/spec/affinity.ts';
 import { shareOf } from '../../../api/resource/allocation/occupancy.ts';
 import { type Choice, namesRequest, type Stock } from '../../../api/resource/allocation/search.ts';
