@@ -1,10 +1,9 @@
 // Default values for a pod. Writes only absent fields, so a pod that already has all defaults does not change.
 // Models pkg/apis/core/v1/defaults.go and zz_generated.defaults.go.
 import { type Editable, writable } from '../../shared/object/writable.ts';
-import { milliValue, spellMilli } from '../../shared/quantities/quantity.ts';
-import type { Release } from '../../shared/releases/release.ts';
+import { spellMilli } from '../../shared/quantities/quantity.ts';
 import { readImageTag } from './image-reference.ts';
-import { containerRequests, containerTotals, hasPodResources } from './pod-resources.ts';
+import { containerRequests } from './pod-resources.ts';
 import type { Container, LifecycleHandler, Probe } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { Volume } from './spec/volume.ts';
@@ -15,12 +14,12 @@ const GRACE_SECONDS = 30;
 const FILE_MODE = 0o644;
 const TOKEN_SECONDS = 3600;
 
-export function setPodDefaults(pod: Pod, release: Release): void {
+export function setPodDefaults(pod: Pod): void {
   const draft: { spec?: PodSpec; status?: Pod['status'] } = pod;
   const spec: Editable<PodSpec> = (draft.spec ??= { containers: [] });
   draft.status ??= {};
   setPodSpecDefaults(spec);
-  setRequestDefaults(spec, release);
+  setRequestDefaults(spec);
   // A negative grace period means one second.
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;
   spec.enableServiceLinks ??= true;
@@ -138,33 +137,10 @@ function isSourceless(volume: Volume): boolean {
 }
 
 /** A container that has a limit but no request for a resource requests as much as the limit. */
-function setRequestDefaults(spec: PodSpec, release: Release): void {
+function setRequestDefaults(spec: PodSpec): void {
   for (const container of spec.containers) fillRequests(container);
   if (spec.initContainers !== undefined) for (const container of spec.initContainers) fillRequests(container);
-  if (Object.keys(spec.resources?.limits ?? {}).length > 0 && !release.has('PodLevelResourcesFixDefaulting')) fillPodRequests(spec);
-}
-
-/**
- * Newer releases complete the pod-level resources after admission, which may add containers. The pod also gets each limit that all its
- * containers have. Models DefaultPodLevelResources of pkg/api/pod/util.go. Simplified: huge pages follow the rule of memory.
- */
-export function withPodLevelDefaults(written: PodSpec, release: Release): PodSpec {
-  if (written.resources === undefined || !hasPodResources(written) || !release.has('PodLevelResourcesFixDefaulting')) return written;
-  const spec = { ...written, resources: { ...written.resources } };
-  fillPodRequests(spec);
-  const containers = [...spec.containers, ...(spec.initContainers ?? [])];
-  for (const [resource, milli] of Object.entries(containerTotals(spec, 'limits'))) {
-    if (!isForPods(resource) || containers.some(({ resources }) => resources?.limits?.[resource] === undefined)) continue;
-    const limit = spellMilli(resource, Math.max(milli, milliValue(spec.resources.requests?.[resource])));
-    spec.resources.limits = { [resource]: limit, ...spec.resources.limits };
-  }
-  return spec;
-}
-
-/** An older client does not know pod-level resources, and omits them in its updates. */
-export function withStoredPodResources(next: PodSpec, { resources }: PodSpec, release: Release): PodSpec {
-  const isOmitted = next.resources === undefined && resources !== undefined;
-  return isOmitted && release.has('PodLevelResourcesFixDefaulting') ? { ...next, resources } : next;
+  if (Object.keys(spec.resources?.limits ?? {}).length > 0) fillPodRequests(spec);
 }
 
 /** Pod-level requests default to the sum of the containers' requests, or else to the pod's limit. Models defaultPodRequests. */

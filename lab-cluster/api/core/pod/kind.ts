@@ -6,7 +6,7 @@ import { deepEqual } from '../../shared/object/equal-and-clone.ts';
 import type { Editable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import { warningsOfAppArmor } from './app-armor-annotations.ts';
-import { setPodDefaults, withPodLevelDefaults, withStoredPodResources } from './defaults.ts';
+import { setPodDefaults } from './defaults.ts';
 import { withoutDisabledStatus } from './disabled-fields.ts';
 import { preparePod } from './prepare-for-create.ts';
 import { printedReadiness, printedRestarts, printedStatus } from './printed-status.ts';
@@ -47,9 +47,8 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   setDefaults: setPodDefaults,
   defaultsOnlySpec: true,
   prepareForCreate: preparePod,
-  prepareForUpdate: (next, previous, release) => {
+  prepareForUpdate: (next, previous) => {
     next.status = previous.status;
-    next.spec = withStoredPodResources(next.spec, previous.spec, release);
     next.metadata = { ...next.metadata, generation: generationAfter(next, previous) };
   },
   prepareForStatusUpdate: prepareStatus,
@@ -62,10 +61,7 @@ export const pods: Kind<Pod> = defineKind<Pod>({
       validate: validateEphemeralUpdate,
     },
     resize: {
-      prepare: (next, previous, _, release) => {
-        const spec = resizedSpec(withStoredPodResources(next.spec, previous.spec, release), previous.spec, release);
-        replaceSpec(next, previous, withPodLevelDefaults(spec, release));
-      },
+      prepare: (next, previous, _, release) => replaceSpec(next, previous, resizedSpec(next.spec, previous.spec, release)),
       validate: validateResize,
     },
   },

@@ -132,9 +132,8 @@ function verdictOf(
       if (verdict === true) continue;
       if (verdict === false) return false;
       const owner = selectors === request.selectors ? `claim ${keyOf(claim)}` : `class ${request.deviceClassName}`;
-      const isDetailed = release?.has('SelectorErrorsNameDevice') === true;
-      const hint = isDetailed && verdict.error.includes('no such key:') ? MISSING_KEY_HINT : '';
-      return `${owner}: selector #${index}${isDetailed ? ` on device ${offer.key}` : ''}: CEL runtime error: ${verdict.error}${hint}`;
+      const hint = release?.has('MissingAttributeHint') === true && verdict.error.includes('no such key:') ? MISSING_KEY_HINT : '';
+      return `${owner}: selector #${index}: CEL runtime error: ${verdict.error}${hint}`;
     }
   }
   return shareOf(offer, request) !== undefined;

@@ -42,7 +42,6 @@ export const SIMULATED_GATES = [
   'HostnameOverride',
   'InPlacePodLevelResourcesVerticalScaling',
   'InPlacePodVerticalScalingInitContainers',
-  'PodLevelResourcesFixDefaulting',
   'ResourceHealthStatus',
   'RestartAllContainersOnContainerExits',
   'SELinuxMount',

@@ -83,7 +83,7 @@ export const minor37 = defineMinor({
     // devices
     'DeviceTaintRuleV1',
     'SlicesSelectableByPool',
-    'SelectorErrorsNameDevice', // They also have a hint about missing attributes.
+    'MissingAttributeHint', // in the error of a device selector
     'ClassConfigForAllRequests', // Such a configuration names no requests in the allocation.
     // kubeadm and flags
     'KubeadmWithoutV1beta3',
