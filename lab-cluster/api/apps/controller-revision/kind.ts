@@ -45,8 +45,8 @@ export const controllerRevisions: Kind<ControllerRevision> = defineKind<Controll
 /** Models ValidateControllerRevision of pkg/apis/apps/validation. */
 function validateControllerRevision({ data, revision }: ControllerRevision): readonly FieldError[] {
   const errors: Errors = [];
-  if (data === undefined || data === null) errors.push(required('data', 'data is mandatory'));
   notNegative(errors, 'revision', revision);
+  if (data === undefined || data === null) errors.push(required('data', 'data is mandatory'));
   return errors;
 }
 

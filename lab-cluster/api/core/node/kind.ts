@@ -45,7 +45,8 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
   },
   prepareForCreate: (node, release) => {
     dropFromSpec(node);
-    dropDeclaredFeatures(node, undefined, release);
+    // Upstream keeps this field in a status update, even without the gate.
+    if (!release.has('NodeDeclaredFeatures')) dropUnlessStored(node, undefined, ['status', 'declaredFeatures']);
     if (node.status.config === undefined) return;
     const { config: _, ...status } = node.status;
     node.status = status;
@@ -54,9 +55,8 @@ export const nodes: Kind<KubeNode> = defineKind<KubeNode>({
     next.status = previous.status;
     dropFromSpec(next);
   },
-  prepareForStatusUpdate: (next, previous, _now, release) => {
+  prepareForStatusUpdate: (next, previous) => {
     next.spec = previous.spec;
-    dropDeclaredFeatures(next, previous, release);
   },
   validate: validateNode,
   validateUpdate: validateNodeUpdate,
@@ -88,10 +88,6 @@ function dropFromSpec(node: KubeNode): void {
   dropUnlessStored(node, undefined, ['spec', 'configSource']);
   // Simplified: the gate InPlacePodVerticalScalingSchedulerPreemption is always off.
   dropUnlessStored(node, undefined, ['spec', 'podPreemptionPolicy']);
-}
-
-function dropDeclaredFeatures(node: KubeNode, previous: KubeNode | undefined, release: Release): void {
-  if (!release.has('NodeDeclaredFeatures')) dropUnlessStored(node, previous, ['status', 'declaredFeatures']);
 }
 
 function printedKernel({ status: { nodeInfo } }: KubeNode, release: Release): string {

@@ -26,9 +26,6 @@ export function validateNode(node: KubeNode, release: Release): readonly FieldEr
   if (ranges.length < 2) return errors;
   const families = new Set(ranges.map((range) => parseCidr(range)?.ip.family));
   if (families.size < 2 || ranges.length > 2) errors.push(invalid(RANGES, ranges, 'may specify no more than one CIDR for each IP family'));
-  for (const [index, range] of ranges.entries()) {
-    if (ranges.indexOf(range) < index) errors.push(duplicate(`${RANGES}[${index}]`, range));
-  }
   return errors;
 }
 

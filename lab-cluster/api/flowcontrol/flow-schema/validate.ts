@@ -7,7 +7,7 @@ import type { FlowResourceRule, FlowRule, FlowSchema, FlowSubject } from './type
 
 const METHODS = ['ByNamespace', 'ByUser'];
 const SUBJECTS = ['Group', 'ServiceAccount', 'User'];
-const VERBS = ['*', 'create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
+const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
 const MAX_PRECEDENCE = 10_000;
 
 export function validateFlowSchema({ metadata, spec }: FlowSchema): readonly FieldError[] {

@@ -77,6 +77,6 @@ function warningsOfIngress({ metadata, spec }: Ingress, previous?: Ingress): rea
 
 function warningsOfIngressStatus({ status }: Ingress): readonly string[] {
   return (status.loadBalancer?.ingress ?? []).flatMap(({ ip }, index) =>
-    ip ? warningsOfIp(`status.loadBalancer.ingress[${index}].ip`, ip) : [],
+    ip ? warningsOfIp(`status.loadBalancer.ingress[${index}]`, ip) : [],
   );
 }

@@ -111,7 +111,8 @@ function validatePort(errors: Errors, at: string, { protocol, port, endPort }: N
   } else if (typeof port === 'number') {
     for (const problem of portNumber(port)) errors.push(invalid(`${at}.port`, port, problem));
     if (endPort === undefined) return;
-    if (endPort < port) errors.push(invalid(`${at}.endPort`, endPort, 'must be greater than or equal to `port`'));
+    // Upstream prints the value of `port` here.
+    if (endPort < port) errors.push(invalid(`${at}.endPort`, port, 'must be greater than or equal to `port`'));
     for (const problem of portNumber(endPort)) errors.push(invalid(`${at}.endPort`, endPort, problem));
   } else {
     if (endPort !== undefined) errors.push(invalid(`${at}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));

@@ -92,14 +92,16 @@ export function warningsOfIp(field: string, value: string): readonly string[] {
 
 /** Models GetWarningsForCIDR. */
 export function warningsOfCidr(field: string, value: string): readonly string[] {
-  const cidr = parseCidr(value);
-  if (cidr === undefined) return NO_PROBLEMS;
+  const written = parseCidr(value);
+  if (written === undefined) return NO_PROBLEMS;
   const [address = '', bits = ''] = value.split('/');
+  // The prefix of an IPv4-mapped range also counts the 96 bits before the IPv4 address.
+  const cidr = isMapped(address, written.ip) && written.bits >= 96 ? { ...written, bits: written.bits - 96 } : written;
   const warnings: string[] = [];
   const text = JSON.stringify(value);
   const canonical = JSON.stringify(printCidr(cidr));
   if (!isSameIp(masked(cidr), cidr.ip)) {
-    const single = JSON.stringify(`${printIp(cidr.ip)}/${cidr.ip.family === 4 ? 32 : 128}`);
+    const single = JSON.stringify(`${printIp(cidr.ip)}/${address.includes(':') ? 128 : 32}`);
     warnings.push(`${field}: CIDR value ${text} is ambiguous in this context (should be ${canonical} or ${single}?)`);
   }
   if (hasLeadingZeros(address) || /^0\d/.test(bits) || isMapped(address, cidr.ip)) {

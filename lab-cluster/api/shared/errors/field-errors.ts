@@ -42,8 +42,9 @@ export function notSupported(field: string, value: unknown, supported: readonly 
   return { type: 'FieldValueNotSupported', field, value, detail };
 }
 
+/** An empty path stands for the whole object. Upstream prints it as `[]`. */
 export function forbidden(field: string, detail: string): FieldError {
-  return { type: 'FieldValueForbidden', field, detail };
+  return { type: 'FieldValueForbidden', field: field || '[]', detail };
 }
 
 export function duplicate(field: string, value: unknown): FieldError {

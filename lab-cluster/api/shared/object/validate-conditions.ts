@@ -13,7 +13,7 @@ export function validateConditions(errors: Errors, at: string, conditions: reado
   const seen = new Set<string>();
   for (const [index, condition] of conditions.entries()) {
     const here = `${at}[${index}]`;
-    if (seen.has(condition.type)) errors.push(duplicate(here, condition.type));
+    if (seen.has(condition.type)) errors.push(duplicate(`${here}.type`, condition.type));
     seen.add(condition.type);
     validateCondition(errors, here, condition);
   }
@@ -22,10 +22,8 @@ export function validateConditions(errors: Errors, at: string, conditions: reado
 function validateCondition(errors: Errors, at: string, condition: Condition): void {
   const { type = '', reason = '', message = '', observedGeneration = 0, lastTransitionTime } = condition;
   const status: string = condition.status ?? '';
-  if (type === '') errors.push(required(`${at}.type`, 'is required'));
-  else follow(errors, `${at}.type`, type, qualifiedName);
-  if (status === '') errors.push(required(`${at}.status`));
-  else if (!STATUSES.includes(status)) errors.push(notSupported(`${at}.status`, status, STATUSES));
+  follow(errors, `${at}.type`, type, qualifiedName);
+  if (!STATUSES.includes(status)) errors.push(notSupported(`${at}.status`, status, STATUSES));
   if (observedGeneration < 0) errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
   if (!lastTransitionTime) errors.push(required(`${at}.lastTransitionTime`));
   if (reason === '') errors.push(required(`${at}.reason`));

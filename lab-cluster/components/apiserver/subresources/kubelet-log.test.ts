@@ -33,7 +33,7 @@ test('reports why there is no log', () => {
   expect([...answers, lab.get(LOG)].map(outcomeOf)).toEqual([
     '204',
     '400 parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006"',
-    '422 PodLogOptions "web" is invalid: : Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
+    '422 PodLogOptions "web" is invalid: []: Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
     '500 Get "https://192.0.2.11:10250/containerLogs/default/web/app": dial tcp 192.0.2.11:10250: connect: connection refused',
     '400 container "app" in pod "web" is waiting to start',
   ]);

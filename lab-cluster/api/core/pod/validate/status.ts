@@ -4,7 +4,6 @@ import { legacyIp } from '../../../shared/addresses/ip.ts';
 import { type FieldError, duplicate, forbidden, invalid } from '../../../shared/errors/field-errors.ts';
 import { internalForm } from '../../../shared/go/internal-form.ts';
 import { dns1123Subdomain, qualifiedName } from '../../../shared/names/names.ts';
-import { deepEqual } from '../../../shared/object/equal-and-clone.ts';
 import type { Condition } from '../../../shared/object/object.ts';
 import type { Release } from '../../../shared/releases/release.ts';
 import { type Errors, IMMUTABLE, follow } from '../../../shared/validation/common-rules.ts';
@@ -130,10 +129,6 @@ function validateAddresses(errors: Errors, type: 'PodIP' | 'HostIP', addresses: 
         'may specify no more than one IP for each IP family',
       ),
     );
-  for (const [index, address] of addresses.entries()) {
-    const earlier = addresses.slice(0, index).some((other) => deepEqual(other, address));
-    if (earlier) errors.push(duplicate(`${at}[${index}]`, internalForm(type, address)));
-  }
 }
 
 /** Models validateContainerStatusUsers. */
