@@ -44,7 +44,10 @@ test('a snapshot of 1.37 is restored as 1.37, with the etcdctl of its etcd', asy
   const [file, dir] = [path.join(root, 'a.db'), path.join(root, 'restored')];
   writeFileSync(file, source.run('base64 a.db').output, 'base64');
   expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', dir], { out: () => {}, err: () => {} })).toBe(0);
-  const restored = bootedCluster({ workers: 1, resume: readStateFile(path.join(dir, 'state.jsonl'))?.state });
+  const restored = bootedCluster({
+    workers: 1,
+    resume: readStateFile(path.join(dir, 'state.jsonl'))?.state ?? expect.fail('nothing was saved'),
+  });
   const { output } = new ScriptRunner(restored, {}).run('kubectl get configmap kept -o name; etcdctl version; etcdutl version | head -1');
   expect(output).toBe('configmap/kept\netcdctl version: 3.7.0\nAPI version: 3.7\netcdutl version: 3.7.0\n');
 });
