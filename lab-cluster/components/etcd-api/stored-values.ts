@@ -9,6 +9,7 @@ import { objectText } from '../../api/shared/go/json-text.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { BASE_RELEASE, NEWEST_RELEASE, RELEASES } from '../../api/shared/releases/release.ts';
+import { structOfKind } from '../../api/shared/schema/schema-types.ts';
 import { fillStatus } from '../../api/shared/schema/fill-status.ts';
 import { storedKindOf } from '../../api/stored-version.ts';
 import { validateCreate } from '../../api/validate-object.ts';
@@ -113,6 +114,12 @@ export function decodeStored(key: string, bytes: Bytes): { readonly kind: Kind; 
   return decoded;
 }
 
+/** The decoder adds an empty status, even to a kind that has one only in later releases. */
+function dropLaterStatus(kind: Kind, object: KubeObject & { status?: object }): void {
+  const oldest = structOfKind(kind, BASE_RELEASE);
+  if (oldest !== undefined && oldest.fields['status'] === undefined && Object.keys(object.status ?? {}).length === 0) delete object.status;
+}
+
 function decodePlain(key: string, bytes: Bytes): ReturnType<typeof decodeStored> {
   const isProtobuf = bytes.startsWith(ENVELOPE);
   if (!key.startsWith(REGISTRY) || !(isProtobuf || bytes.trimStart().startsWith('{'))) return undefined;
@@ -127,6 +134,7 @@ function decodePlain(key: string, bytes: Bytes): ReturnType<typeof decodeStored>
     // etcd does not know the release of the API server. So it reads the newest fields, and adds only the oldest defaults.
     kind.setDefaults?.(object, BASE_RELEASE);
     fillStatus(kind, object);
+    dropLaterStatus(kind, object);
     // Protobuf has lost the empty serviceName, which is no default.
     if (kind.kind === 'StatefulSet' && isProtobuf) kind.prepareForUpdate?.(object, { ...object }, NEWEST_RELEASE);
     return { kind, object };

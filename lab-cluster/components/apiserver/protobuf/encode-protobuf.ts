@@ -1,6 +1,7 @@
 // Encodes an answer as protobuf like Go: an envelope, and in it the object, field by field.
 // Models apimachinery/pkg/runtime/serializer/protobuf and the generated Marshal methods.
 // Simplified: of the unset times that are not pointers, only creationTimestamp is written. Readers decode both to the same value.
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import {
   emptyOf,
   type FieldSchema,
@@ -75,17 +76,23 @@ function encodeStruct(object: Value, struct: StructSchema, type: string): WireWr
     const schema = struct.fields[field.name];
     if (schema === undefined) continue;
     const value = object[field.name];
-    encodeField(writer, number, schema.value, value === undefined ? absentValue(schema) : value);
+    encodeField(writer, number, schema.value, value === undefined ? absentValue(struct, schema) : value);
   }
   return writer;
 }
 
 /** The value that Go has for a field that is missing in JSON: an empty value, or nothing if the field is a pointer. */
-function absentValue(field: FieldSchema): unknown {
+function absentValue(owner: StructSchema, field: FieldSchema): unknown {
   const { value, name, go } = field;
-  if (value.form === 'struct') return isAlwaysThere(field) ? {} : undefined;
+  if (value.form === 'struct') return isAlwaysThere(field) && !isAddedLater(owner, name) ? {} : undefined;
   if (value.form !== 'scalar' || go.isPointer) return undefined;
   return name === 'creationTimestamp' ? null : emptyOf(value.scalar);
+}
+
+/** An object without such a field may be of an older release, and must not gain it on its way through a snapshot. */
+function isAddedLater(owner: StructSchema, name: string): boolean {
+  const oldest = structOf(owner.name, BASE_RELEASE);
+  return oldest !== undefined && oldest.fields[name] === undefined;
 }
 
 function encodeField(writer: WireWriter, number: number, schema: ValueSchema, value: unknown): void {
