@@ -66,6 +66,7 @@ export const minor37 = defineMinor({
     // pods and nodes
     'DecimalEphemeralCapacity',
     'KubeletEventsHaveNodeUid',
+    'OtherPodResourceDefaults', // We do not know them, so manifests only get a note.
     'ProxyExitsOnNodeChange',
     'PullSecretEventOnlyAfterFailure',
     'SandboxConditionHasMessage',
