@@ -39,7 +39,9 @@ export class StopView {
         if (index === 0 && this.#place !== undefined) return { ...common, ...this.#place };
         const name = `${frame.object?.metadata.name ?? 'step'}.yaml`;
         const source = { name, path: name, sourceReference: this.#firstSource + index, origin: `at ${clockText(frame.timeUs, true)}` };
-        const changed = frame.changes.find(({ path }) => path !== 'metadata.generation')?.path ?? '';
+        // A change of the spec says most. A binding, for example, also adds labels.
+        const paths = frame.changes.map(({ path }) => path).filter((path) => path !== 'metadata.generation');
+        const changed = paths.find((path) => path.startsWith('spec.')) ?? paths[0] ?? '';
         const field = (index === 0 && this.#field) || changed;
         const line = field === '' ? 0 : await this.#services.reader.call('lineOfField', { text: await this.#textOf(frame), field });
         return { ...common, source, line: line + 1 };
