@@ -44,7 +44,7 @@ interface Shell {
 
 /** All invariants are checked. With `earlier`, it saves that cluster and continues it. */
 function start(options: ClusterOptions, earlier?: Shell): Shell {
-  const resume = earlier && (JSON.parse(JSON.stringify(earlier.cluster.save())) as SavedState);
+  const resume = earlier && (JSON.parse(JSON.stringify(earlier.cluster.save(undefined, 'all'))) as SavedState);
   const cluster = createCluster({ ...options, ...(resume && { resume }) });
   const watched = new WatchedRun(cluster, earlier?.watched);
   watched.runUntil(cluster.nowUs + (resume ? 40_000_000 : 10_000_000));
