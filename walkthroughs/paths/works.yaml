@@ -1,0 +1,48 @@
+title: How Kubernetes works
+label: How it works
+summary: From one container to a cluster.
+note: for beginners
+stages:
+  - title: Basics
+    rows:
+      - { lesson: what-a-cluster-is }
+      - { lesson: containers }
+      - { lesson: yaml }
+      - { lesson: first-pod }
+      - { lesson: desired-state }
+      - { lesson: deployments, drill: shop-does-not-start }
+  - title: Applications
+    rows:
+      - { lesson: services, drill: service-refuses }
+      - { lesson: configmaps-and-secrets }
+      - { lesson: volumes }
+      - { lesson: probes, drill: running-but-not-ready }
+      - { lesson: debugging }
+  - title: Scheduling
+    rows:
+      - { lesson: scheduling, drill: report-is-pending }
+      - { lesson: requests-and-limits }
+      - { lesson: namespaces-and-quota }
+  - title: Network
+    rows:
+      - { lesson: dns }
+      - { lesson: pod-network }
+      - { lesson: load-balancers }
+      - { lesson: ingress, drill: shop-is-not-found }
+  - title: Failures
+    rows:
+      - { lesson: node-failure }
+      - { lesson: stateless-components }
+      - { lesson: kubelet, drill: node-is-not-ready }
+      - { lesson: faults }
+      - { lesson: time }
+  - title: etcd
+    rows:
+      - { lesson: etcd }
+      - { lesson: raft }
+      - { lesson: quorum }
+  - title: Your own
+    rows:
+      - { lesson: custom-resources }
+      - { lesson: controller }
+      - { lesson: real-cluster }
