@@ -30,6 +30,7 @@ export class Installation {
       'webview/main.js': 'clusterView()',
       'webview/lesson.js': 'lessonPage()',
       'webview/exam.js': 'examPage()',
+      'webview/home.js': 'homePage()',
       'webview/rehearsal.js': 'rehearsalPage()',
     };
     this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });

@@ -1,0 +1,46 @@
+// Reads and writes the addresses of Home's pages and of the course's steps. Pure, and shared with the hosts.
+
+export type Route =
+  | { readonly page: 'home' | 'exams' | 'teach' | 'playground' }
+  /** Without `path`: the learner's own path. Without `stage`: the stage of its next step. Stages count from 1. */
+  | { readonly page: 'paths'; readonly path?: string | undefined; readonly stage?: number | undefined }
+  | { readonly page: 'review'; readonly attempt: string; readonly task?: string | undefined }
+  /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. */
+  | { readonly page: 'step'; readonly step: string };
+
+/** Undefined for any other fragment, such as that of a shared link. */
+export function readRoute(hash: string): Route | undefined {
+  const parts = partsOf(hash);
+  if (parts === undefined || parts.length > 3) return undefined;
+  const [page, first, second] = parts;
+  if (page === undefined) return { page: 'home' };
+  if (page === 'paths') return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
+  if (first === undefined) return page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
+  if (page === 'review') return { page, attempt: first, task: second };
+  return ['lesson', 'drill', 'task'].includes(page) && second === undefined ? { page: 'step', step: `${page}/${first}` } : undefined;
+}
+
+export function hashOf(route: Route): string {
+  if (route.page === 'paths') return joined('paths', route.path, route.stage);
+  if (route.page === 'review') return joined('review', route.attempt, route.task);
+  if (route.page === 'step') return joined(...route.step.split(/\/(.*)/s, 2));
+  return route.page === 'home' ? '#/' : joined(route.page);
+}
+
+/** Home draws these pages itself. The host opens the others. */
+export function isHomePage({ page }: Route): boolean {
+  return page !== 'step' && page !== 'playground';
+}
+
+function joined(...parts: readonly (string | number | undefined)[]): string {
+  return `#/${parts.flatMap((part) => (part === undefined ? [] : [encodeURIComponent(part)])).join('/')}`;
+}
+
+function partsOf(hash: string): readonly string[] | undefined {
+  if (!hash.startsWith('#/')) return undefined;
+  try {
+    return hash.slice(2).split('/').filter(Boolean).map(decodeURIComponent);
+  } catch {
+    return undefined;
+  }
+}
