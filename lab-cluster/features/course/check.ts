@@ -8,12 +8,33 @@ import type { Deed } from './deeds.ts';
 export interface Check {
   readonly key: string;
   readonly fields: unknown;
+  readonly words?: Words;
+}
+
+/** How the author describes a check. These words never change its result. */
+export interface Words {
+  /** A noun phrase for what an expression, a pattern or a script asks for. */
+  readonly wanted?: string | undefined;
+  /** A noun phrase for what a script prints. */
+  readonly about?: string | undefined;
+  /** A sentence for a script that fails. */
+  readonly failed?: string | undefined;
+}
+
+/** The two sides of a missed goal, each as a value or a short phrase. */
+export interface Miss {
+  /** What is compared, such as `spec.replicas of Deployment web`. */
+  readonly about?: string;
+  readonly wanted: string;
+  readonly actual: string;
 }
 
 export interface Verdict {
   readonly holds: boolean;
   /** What the cluster is like, in one sentence, whether the check holds or not. */
   readonly text: string;
+  /** If the check holds, this is the miss of a `not` around it. */
+  readonly miss?: Miss | undefined;
   /** The check cannot hold again. */
   readonly isLost?: boolean;
 }
@@ -57,13 +78,13 @@ export interface CheckKind {
   readonly key: string;
   /** Adds its problems to `reader`. */
   readonly read: (reader: FieldReader, readInner: (reader: FieldReader) => Check) => unknown;
-  readonly test: (fields: never, world: World) => Verdict;
+  readonly test: (fields: never, world: World, words: Words) => Verdict;
 }
 
 export function defineCheck<Fields>(kind: {
   readonly key: string;
   readonly read: (reader: FieldReader, readInner: (reader: FieldReader) => Check) => Fields;
-  readonly test: (fields: Fields, world: World) => Verdict;
+  readonly test: (fields: Fields, world: World, words: Words) => Verdict;
 }): CheckKind {
   return kind;
 }

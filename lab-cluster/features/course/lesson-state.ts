@@ -1,5 +1,6 @@
 // How far a learner is in the running lesson. The worker sends it with the event `lesson` whenever it changes.
 import type { SpanId } from '../../base/sim/sim.ts';
+import type { Miss } from './check.ts';
 
 export interface LessonState {
   /** The index of the current task. After the last task, the number of tasks. */
@@ -26,6 +27,7 @@ export interface GoalState {
   readonly isMet: boolean;
   /** What the cluster has instead, in one sentence. Empty if the goal is met. */
   readonly found: string;
+  readonly miss?: Miss;
   /** The goal asks for something that must always hold, and it did not. Only an undo or a reset can meet it. */
   readonly isLost: boolean;
   /** The learner has written a status, and `found` says so. */

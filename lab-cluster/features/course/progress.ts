@@ -221,9 +221,9 @@ export class Progress {
       test: (check) => testCheck(check, world),
     };
     attempt.goals = goals.map(({ check }) => {
-      const { holds, text, isLost = false } = world.test(check);
+      const { holds, text, miss, isLost = false } = world.test(check);
       if (doubt !== undefined && !isLost && readsObjects(check)) return { isMet: false, found: doubt, isLost, isDoubted: true };
-      return { isMet: holds, found: holds ? '' : text, isLost };
+      return { isMet: holds, found: holds ? '' : text, ...(!holds && miss && { miss }), isLost };
     });
     const fitting = hints.flatMap(({ when }, index) => (when !== undefined && forHints.test(when).holds ? [index] : []));
     attempt.hints = [...fitting, ...hints.flatMap(({ when }, index) => (when === undefined ? [index] : []))];

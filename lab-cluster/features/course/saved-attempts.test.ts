@@ -1,4 +1,4 @@
-// Tests that saved attempts outlast changes to the hints of a lesson.
+// Tests that saved attempts outlast changes to the hints and goals of a lesson.
 import { expect, test } from 'vitest';
 import { lessonFrom } from '../../testing/course/lesson-from.ts';
 import type { Mark } from './check.ts';
@@ -24,6 +24,38 @@ test.each([
   expect([attempt?.hints, marked?.map(({ say }) => say)]).toEqual([hints, ['b']]);
 });
 
-test('attempts do not fit a lesson with another goal', () => {
-  expect(loadAttempts(lessonWith('nodes', ['a', 'b']), saved)).toBeUndefined();
+function lessonOf(...tasks: readonly (readonly object[])[]) {
+  const titled = tasks.map((goals) => goals.map((goal) => ({ title: 'Goal', ...goal })));
+  return lessonFrom({ tasks: titled.map((goals) => ({ title: 'Task', text: 'Text', solution: 'true', goals })) });
+}
+
+const seen = (pod: string, words = {}) => ({ once: { object: `pod/${pod}`, ...words } });
+const running = lessonOf([seen('a')], [seen('b'), seen('c')]);
+const met = { isMet: true, found: '', isLost: false };
+const attempts = running.tasks.map(({ goals }, task) => ({
+  marks: new Map(goals.map(({ check }) => [check.fields as object, { eventCount: 0, timeUs: 0, text: 'seen' }])),
+  deeds: [],
+  goals: goals.map(() => met),
+  hints: [],
+  answer: undefined,
+  end: task === 0 ? ({ status: 'done', at: 0, trace: [] } as const) : undefined,
+}));
+
+test.each([
+  ['new words', [[seen('a')], [seen('b', { wanted: 'a pod' }), seen('c')]], [true, true]],
+  ['changed goals', [[seen('x')], [{ all: [seen('y')] }, seen('c')]], [false, true]],
+  ['an appended task', [[seen('a')], [seen('b'), seen('c')], [seen('d')]], [true, true]],
+])('after %s, done tasks stay done and only unchanged goals remember', (_, tasks, remembered) => {
+  const lesson = lessonOf(...tasks);
+  const [done, current] = loadAttempts(lesson, saveAttempts(running, attempts, [])) ?? [];
+  expect([done?.end?.status, done?.goals]).toEqual(['done', [met]]);
+  expect(lesson.tasks[1]?.goals.map(({ check }) => current?.marks.has(check.fields as object))).toEqual(remembered);
+  expect(current?.goals.map(({ isMet }) => isMet)).toEqual(remembered);
+});
+
+test.each([
+  ['removed', [[seen('a')]]],
+  ['inserted', [[seen('new')], [seen('a')], [seen('b'), seen('c')]]],
+])('attempts do not fit after a task was %s', (_, tasks) => {
+  expect(loadAttempts(lessonOf(...tasks), saveAttempts(running, attempts, []))).toBeUndefined();
 });

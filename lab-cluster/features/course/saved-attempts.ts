@@ -1,4 +1,5 @@
 // Converts the learner's attempts at the tasks of a lesson to JSON values and back, so that a lesson continues in a restored cluster.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import type { Mark } from './check.ts';
 import type { Deed } from './deeds.ts';
 import type { Lesson } from './lesson.ts';
@@ -16,7 +17,7 @@ export interface Attempt {
 }
 
 export interface SavedAttempts {
-  /** The goals of the lesson, as JSON. The attempts fit only a lesson with the same goals, or with more after them. */
+  /** The checks of the lesson's goals and hints, as JSON. */
   readonly goals: string;
   /** A mark names its check by the position in `objectsIn` of the task's goals and hints. */
   readonly attempts: readonly (Omit<Attempt, 'marks'> & { readonly marks: readonly (readonly [number, Mark])[] })[];
@@ -28,7 +29,7 @@ export interface SavedAttempts {
 export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], written: readonly WrittenField[]): SavedAttempts {
   const checks = checksOf(lesson);
   return {
-    goals: JSON.stringify(checks),
+    goals: identityOf(checks),
     writtenFields: written.flatMap((each) => (each.end === undefined ? [{ ...each, at: 0 }] : [])),
     attempts: attempts.map(({ marks, deeds, goals, hints, answer, end }, task) => {
       const objects = objectsIn(checks[task]);
@@ -44,32 +45,48 @@ export function saveAttempts(lesson: Lesson, attempts: readonly Attempt[], writt
   };
 }
 
-/** Undefined if goals of the lesson have changed since the attempts were saved. A task may have other hints, and more goals at its end. */
+/**
+ * Undefined if tasks were removed or have moved since the attempts were saved. Goals and hints may have changed, and tasks may have
+ * been appended. A finished task stays finished, and a changed check forgets what it has seen.
+ */
 export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | undefined {
   const before = JSON.parse(saved.goals) as ReturnType<typeof checksOf>;
   const present = checksOf(lesson);
-  const places = present.map(([, hints], task) => placesIn(hints, before[task]?.[1] ?? []));
-  // The present checks in their saved order. A removed hint keeps its place, so that the later marks keep theirs.
-  const checks = present.map(([goals, hints], task) => [
-    goals.slice(0, before[task]?.[0].length),
-    places[task]?.map((place, index) => hints[place] ?? before[task]?.[1][index]),
-  ]);
-  if (saved.goals !== JSON.stringify(checks)) return undefined;
+  const [was = [], is = []] = [before, present].map((tasks) => tasks.map(([goals]) => identityOf(goals)));
+  const hasMoved = (goals: string, task: number): boolean =>
+    goals !== '[]' && goals !== is[task] && is.some((other, index) => other === goals && was[index] !== goals);
+  if (is.length < was.length || was.some(hasMoved)) return undefined;
   return saved.attempts.map((attempt, task) => {
-    const objects = objectsIn(checks[task]);
+    const [goals = [], hints = []] = present[task] ?? [];
+    const [oldGoals = [], oldHints = []] = before[task] ?? [];
+    const [goalPlaces, hintPlaces] = [placesIn(goals, oldGoals), placesIn(hints, oldHints)];
+    // The present checks in their saved order. A removed check keeps its place, so that the later marks keep theirs.
+    const objects = objectsIn([
+      goalPlaces.map((place, index) => goals[place] ?? oldGoals[index]),
+      hintPlaces.map((place, index) => hints[place] ?? oldHints[index]),
+    ]);
     const added: GoalState = { isMet: attempt.end?.status === 'done', found: '', isLost: false };
     return {
       ...attempt,
-      goals: lesson.tasks[task]?.goals.map((_, index) => attempt.goals[index] ?? added) ?? [],
-      hints: attempt.hints.map((index) => places[task]?.[index] ?? -1).filter((place) => place >= 0),
+      goals: goals.map((_, index) => attempt.goals[goalPlaces.indexOf(index)] ?? added),
+      hints: attempt.hints.map((index) => hintPlaces[index] ?? -1).filter((place) => place >= 0),
       marks: new Map(attempt.marks.map(([position, mark]) => [objects[position] ?? {}, mark])),
     };
   });
 }
 
-/** The present index of each saved hint, or -1. Hints with equal conditions keep their order. */
+/** As JSON, without the author's words. */
+function identityOf(checks: unknown): string {
+  return JSON.stringify(checks ?? null, (_, value: unknown) => withoutWords(value));
+}
+
+function withoutWords(value: unknown): unknown {
+  return isPlainObject(value) && 'fields' in value && 'words' in value ? { key: value['key'], fields: value['fields'] } : value;
+}
+
+/** The present index of each saved check, or -1. Equal checks keep their order. */
 function placesIn(present: readonly unknown[], saved: readonly unknown[]): readonly number[] {
-  const free = present.map((when) => JSON.stringify(when ?? null));
+  const free = present.map(identityOf);
   return saved.map((when) => {
     const place = free.indexOf(JSON.stringify(when));
     if (place >= 0) free[place] = '';
@@ -82,5 +99,5 @@ function checksOf({ tasks }: Lesson): readonly (readonly [goals: readonly unknow
 }
 
 function objectsIn(value: unknown): readonly object[] {
-  return typeof value === 'object' && value !== null ? [value, ...Object.values(value).flatMap(objectsIn)] : [];
+  return typeof value === 'object' && value !== null ? [value, ...Object.values(withoutWords(value) as object).flatMap(objectsIn)] : [];
 }

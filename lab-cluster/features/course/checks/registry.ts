@@ -12,6 +12,7 @@ import { reach } from './reach.ts';
 import { running } from './running.ts';
 import { always, holds, once } from './time.ts';
 
+const WORDS = ['wanted', 'about', 'failed'];
 const ofCluster = [object, logs, reach, can, mayOnly, running, etcd, fault];
 const lessonChecks: readonly CheckKind[] = [...ofCluster, requested, printed, sent, not, any, all, once, always, holds];
 
@@ -29,9 +30,11 @@ export function readCheck(reader: FieldReader, checkKinds = lessonChecks): Check
         .join(', ')}`,
     );
   if (second !== undefined) reader.addProblem(second.key, `cannot be combined with \`${kind?.key}\`; put both in a list under \`all\``);
-  return { key: kind?.key ?? '', fields: kind?.read(reader, (inner) => readCheck(inner, checkKinds)) };
+  const fields = kind?.read(reader, (inner) => readCheck(inner, checkKinds));
+  const words = WORDS.flatMap((field) => (reader.has(field) ? [[field, reader.requiredText(field)?.trim()] as const] : []));
+  return { key: kind?.key ?? '', fields, ...(words.length > 0 && { words: Object.fromEntries(words) }) };
 }
 
-export function testCheck({ key, fields }: Check, world: World, checkKinds = lessonChecks): Verdict {
-  return checkKinds.find((kind) => kind.key === key)?.test(fields as never, world) ?? { holds: false, text: '' };
+export function testCheck({ key, fields, words = {} }: Check, world: World, checkKinds = lessonChecks): Verdict {
+  return checkKinds.find((kind) => kind.key === key)?.test(fields as never, world, words) ?? { holds: false, text: '' };
 }

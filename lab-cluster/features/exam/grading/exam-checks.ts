@@ -1,26 +1,13 @@
-// The checks of exam tasks: those of lessons that need no history, and `file`, `run` and `unit`, which use the examiner's shell.
-import type { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
-import type { ScriptResult } from '../../computer/script-runner.ts';
-import { type CheckKind, defineCheck, type World } from '../../course/check.ts';
+// The checks of exam tasks: those of lessons that need no history, and `file`, `run`, `request` and `unit`, which use the examiner's shell.
+import { type CheckKind, defineCheck } from '../../course/check.ts';
 import { stateChecks } from '../../course/checks/registry.ts';
-import { isMatch, readPattern } from '../../course/pattern.ts';
+import { contrast, shownLines } from '../../course/misses/shown.ts';
+import { isMatch } from '../../course/pattern.ts';
 import { quoted } from '../../course/submission.ts';
-
-export interface ExamWorld extends World {
-  /** Runs a script as the administrator, on a computer with a copy of the candidate's files. */
-  readonly run: (script: string) => ScriptResult;
-  /** A file of the candidate's computer. */
-  readonly read: (path: string) => string | undefined;
-}
-
-interface Expected {
-  readonly is: string | undefined;
-  readonly sameAs: string | undefined;
-  readonly isAnyOrder: boolean;
-  readonly contains: readonly string[];
-  readonly lacks: readonly string[];
-  readonly matches: string | undefined;
-}
+import type { ExamWorld } from './exam-world.ts';
+import { type Expected, linesOf, readExpected, textMiss } from './expected-text.ts';
+import { request } from './request-check.ts';
+import { errorOf, subjectOf } from './script-words.ts';
 
 export interface FileCheck {
   readonly path: string;
@@ -29,7 +16,7 @@ export interface FileCheck {
   readonly expected: Expected;
 }
 
-const SHOWN_CHARACTERS = 80;
+const OPPOSITES = { active: 'stopped', enabled: 'disabled' };
 
 const file = defineCheck<FileCheck>({
   key: 'file',
@@ -38,29 +25,44 @@ const file = defineCheck<FileCheck>({
     if (!path.startsWith('/')) reader.addProblem('file', 'must be an absolute path');
     return { path, node: reader.text('node'), expected: readExpected(reader) };
   },
-  test({ path, node, expected }, world) {
+  test({ path, node, expected }, world, words) {
     const { read, run } = world as ExamWorld;
     const name = node === undefined ? path : `${path} on ${node}`;
     const remote = node === undefined ? undefined : run(`ssh -n ${quoted(node)} ${quoted(`sudo cat ${quoted(path)}`)}`);
     const content = remote === undefined ? read(path) : remote.exitCode === 0 ? remote.stdout : undefined;
-    if (content === undefined) return { holds: false, text: `There is no file ${name}.` };
-    const flaw = flawOf(content, expected, run);
-    return { holds: flaw === undefined, text: `${name} ${flaw ?? 'has this content'}.` };
+    const about = `the file ${name}`;
+    if (content === undefined) return { holds: false, text: `There is no file ${name}.`, miss: { wanted: about, actual: 'no such file' } };
+    const miss = textMiss(content, expected, world as ExamWorld, words);
+    if (miss !== undefined) return { holds: false, text: contrast(`${name} has ${miss.actual}`, miss), miss: { about, ...miss } };
+    const lines = linesOf(content);
+    const {
+      matches,
+      contains: [part],
+    } = expected;
+    const line = lines.find((each) => (matches === undefined ? part !== undefined && each.includes(part) : isMatch(matches, each)));
+    const actual = shownLines(line === undefined ? lines : [line]);
+    const isAnyContent = (matches ?? part ?? expected.is ?? expected.sameAs ?? expected.lacks[0]) === undefined;
+    const wanted = isAnyContent ? 'no such file' : line === undefined ? 'different content' : 'no such line';
+    return { holds: true, text: `${name} has ${actual}.`, miss: { about, wanted, actual } };
   },
 });
 
 const run = defineCheck({
   key: 'run',
   read: (reader) => ({ script: reader.requiredText('run') ?? '', expected: readExpected(reader) }),
-  test({ script, expected }, world) {
+  test({ script, expected }, world, words) {
     const { stdout, stderr, exitCode } = (world as ExamWorld).run(script);
-    if (exitCode !== 0)
-      return { holds: false, text: `The test command failed${stderr === '' ? '' : ` with ${shown(linesOf(stderr).slice(-1))}`}.` };
-    const flaw = flawOf(stdout, expected, (world as ExamWorld).run);
-    return {
-      holds: flaw === undefined,
-      text: flaw === undefined ? 'The test command succeeded.' : `The output of the test command ${flaw}.`,
-    };
+    const about = words.about ?? subjectOf(script);
+    const printed = shownLines(linesOf(stdout));
+    const difference = textMiss(stdout, expected, world as ExamWorld, words);
+    const found = (actual: string): string => `The grader looked at ${about}, and found ${actual}`;
+    if (exitCode === 0) {
+      const miss = { about, ...(difference ?? { wanted: 'a different result', actual: printed }) };
+      return { holds: difference === undefined, text: difference ? contrast(found(miss.actual), miss) : `${found(printed)}.`, miss };
+    }
+    const actual = errorOf(stderr) ?? (stdout.trim() === '' && difference === undefined ? 'something else' : printed);
+    const miss = { about, wanted: words.wanted ?? difference?.wanted ?? 'what the task describes', actual };
+    return { holds: false, text: words.failed ?? contrast(found(actual), miss), miss };
   },
 });
 
@@ -72,58 +74,18 @@ const unit = defineCheck({
     return { name, node: reader.requiredText('node') ?? '', active: active ?? (enabled === undefined ? true : undefined), enabled };
   },
   test({ name, node, ...wanted }, world) {
+    const [about, states] = [`${name} on ${node}`, [] as string[]];
     for (const state of ['active', 'enabled'] as const) {
       if (wanted[state] === undefined) continue;
       const found = (world as ExamWorld).run(`ssh -n ${quoted(node)} systemctl is-${state} ${quoted(name)}`).stdout.trim();
+      const miss = { about, wanted: wanted[state] ? state : OPPOSITES[state], actual: found || 'unreachable' };
       if (found === '' || (found === state) !== wanted[state])
-        return { holds: false, text: `${name} on ${node} is ${found || 'unknown'}.` };
+        return { holds: false, text: `${about} is ${miss.actual}, but it must be ${miss.wanted}.`, miss };
+      states.push(found);
     }
-    return { holds: true, text: `${name} on ${node} is in this state.` };
+    const actual = states.join(' and ');
+    return { holds: true, text: `${about} is ${actual}.`, miss: { about, wanted: 'a different state', actual } };
   },
 });
 
-export const examChecks: readonly CheckKind[] = [...stateChecks, file, run, unit];
-
-function readExpected(reader: FieldReader): Expected {
-  // A drawn value may be a number.
-  const texts = (field: string): readonly string[] => {
-    const items: readonly unknown[] = [reader.value(field) ?? []].flat();
-    const plain = items.filter((item) => typeof item === 'string' || typeof item === 'number' || typeof item === 'boolean');
-    if (plain.length < items.length) reader.addProblem(field, 'must be a string, or a list of strings');
-    return plain.map(String);
-  };
-  return {
-    is: reader.has('is') ? texts('is').join('\n') : undefined,
-    sameAs: reader.text('sameAs'),
-    isAnyOrder: reader.flag('anyOrder') ?? false,
-    contains: texts('contains'),
-    lacks: texts('lacks'),
-    matches: readPattern(reader, 'matches'),
-  };
-}
-
-/** Continues a sentence about the text. */
-function flawOf(text: string, { is, sameAs, isAnyOrder, contains, lacks, matches }: Expected, shell: ExamWorld['run']): string | undefined {
-  const said = sameAs === undefined ? undefined : shell(sameAs);
-  // Otherwise an empty file would equal the output of a command that finds nothing.
-  if (said !== undefined && (said.exitCode !== 0 || said.stdout.trim() === ''))
-    return 'cannot be right, because the cluster has no such answer';
-  const comparable = (whole: string): string => (isAnyOrder ? linesOf(whole).toSorted() : linesOf(whole)).join('\n');
-  const wanted = [is, said?.stdout].find((each) => each !== undefined && comparable(each) !== comparable(text));
-  if (wanted !== undefined) return `has ${shown(linesOf(text))} instead of ${shown(linesOf(wanted))}`;
-  const absent = contains.find((part) => !text.includes(part));
-  if (absent !== undefined) return `does not contain ${shown([absent])}`;
-  const present = lacks.find((part) => text.includes(part));
-  if (present !== undefined) return `contains ${shown([present])}`;
-  return matches === undefined || isMatch(matches, text) ? undefined : 'has different content';
-}
-
-/** Without empty lines, and with one space between words. */
-function linesOf(text: string): readonly string[] {
-  return text.split('\n').flatMap((line) => line.trim().replace(/\s+/g, ' ') || []);
-}
-
-function shown(lines: readonly string[]): string {
-  const text = lines.join(', ');
-  return text === '' ? 'nothing' : `"${text.slice(0, SHOWN_CHARACTERS)}${text.length > SHOWN_CHARACTERS ? '…' : ''}"`;
-}
+export const examChecks: readonly CheckKind[] = [...stateChecks, file, run, request, unit];

@@ -4,17 +4,19 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { ScriptRunner } from '../../computer/script-runner.ts';
 import type { UserFiles } from '../../computer/user-files.ts';
-import { readsObjects } from '../../course/check.ts';
+import { type Miss, readsObjects } from '../../course/check.ts';
 import { testCheck } from '../../course/checks/registry.ts';
 import type { WrittenStatuses } from '../../course/written-statuses.ts';
 import type { ExamTask } from '../tasks/read-task.ts';
 import { shellWith } from '../tasks/task-start.ts';
-import { examChecks, type ExamWorld } from './exam-checks.ts';
+import { examChecks } from './exam-checks.ts';
+import type { ExamWorld } from './exam-world.ts';
 
 export interface GoalResult {
   readonly isMet: boolean;
   /** What the examiner found instead. Empty if the goal is met. */
   readonly found: string;
+  readonly miss?: Miss;
 }
 
 export interface TaskWork {
@@ -64,8 +66,8 @@ function createLook(goals: ExamTask['goals'], { cluster, files, statuses }: Task
     const world: ExamWorld = { cluster, deeds: [], marks: new Map(), doubt, isEarned: undefined, run, read, test };
     return goals.map(({ check }) => {
       if (doubt !== undefined && readsObjects(check)) return { isMet: false, found: doubt };
-      const { holds, text } = test(check);
-      return { isMet: holds, found: holds ? '' : text };
+      const { holds, text, miss } = test(check);
+      return { isMet: holds, found: holds ? '' : text, ...(!holds && miss && { miss }) };
     });
   };
 }
