@@ -1,0 +1,96 @@
+// The record of what a learner did in one lesson, drill or exam task. docs/teach/homework.md describes it, and every later release must read it.
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
+import type { Answer } from '../../cluster/cluster-types.ts';
+import type { UserFiles } from '../computer/user-files.ts';
+import type { LessonFolder } from '../course/lesson.ts';
+
+export const WORK_FORMAT = 1;
+
+/** Its JSON is the *work text*. It has no starting state, goal or cluster state: a replay makes these from a `WorkSource`. */
+export interface Work {
+  readonly format: number;
+  readonly release: string;
+  /** Of an exam task: the seed of its values. */
+  readonly seed?: number;
+  /** Of an exam task: the files of the candidate's computer at the end. */
+  readonly files?: UserFiles;
+  readonly runs: readonly Run[];
+}
+
+/** The reader's own copy of what the work answers. `file` is the text of an exam task, and `samples` are the manifests that tasks install. */
+export type WorkSource =
+  | { readonly folder: LessonFolder }
+  | { readonly name: string; readonly file: string; readonly samples: Readonly<Record<string, string>> };
+
+/** The life of one cluster. */
+export interface Run {
+  readonly begin: Begin;
+  /** The only options that come from the learner. The lesson or task sets all others. */
+  readonly options: { readonly calendarMs?: number; readonly keySecret?: string; readonly rootCertificate?: string };
+  /** Where the learner took over. */
+  readonly from: Checkpoint;
+  readonly entries: readonly Entry[];
+  readonly to: Checkpoint;
+}
+
+export type Begin =
+  /** A new cluster, in which the solutions of the tasks before `task` have run. */
+  | { readonly type: 'start'; readonly task: number }
+  /** The cluster of the run before was saved at its end, and started again. */
+  | { readonly type: 'reload' }
+  /** The same, but with etcd's content of an earlier instant. */
+  | { readonly type: 'restore'; readonly revision: number; readonly atUs: number };
+
+export type Checkpoint = readonly [eventCount: number, atUs: number, hash: string];
+
+/** The last item is a `Note`, or an input as in a session file. */
+export type Entry = readonly [eventCount: number, atUs: number, what: { readonly type: string }];
+
+/** What a learner does besides the inputs of the cluster. */
+export type Note =
+  /** A command has ended. */
+  | { readonly type: 'command'; readonly line: string; readonly exitCode: number }
+  | { readonly type: 'output'; readonly text: string }
+  | ({ readonly type: 'answer' } & Answer)
+  /** A request to the paused cluster. */
+  | { readonly type: 'read'; readonly request: ApiRequest }
+  | { readonly type: 'choice'; readonly task: number; readonly choice: number }
+  /** The learner left this task here. It says only when to test the goals. */
+  | { readonly type: 'next'; readonly task: number }
+  | Alias;
+
+/** Says what a generated name or address in later entries stands for, because another release generates others. */
+export interface Alias {
+  readonly type: 'alias';
+  readonly text: string;
+  readonly plural: string;
+  readonly field: string;
+  /** The namespace and name of the object, or of the owner that it was generated for. */
+  readonly family: string;
+  /** Its place in that family, oldest first. */
+  readonly rank: number;
+}
+
+export interface TimedCommand {
+  /** When it ended, in the cluster's time since the learner took over. */
+  readonly atMs: number;
+  readonly line: string;
+  readonly exitCode: number;
+}
+
+/** Oldest first. A replay can stop after one of them, by its index. */
+export function commandsOf({ runs }: Work): readonly TimedCommand[] {
+  return runs.flatMap(({ from, entries }, index) => {
+    const beforeMs = durationMsOf({ runs: runs.slice(0, index) });
+    return entries.flatMap(([, atUs, what]) => {
+      const note = what as Note;
+      if (note.type !== 'command') return [];
+      return [{ atMs: beforeMs + Math.round((atUs - from[1]) / 1000), line: note.line, exitCode: note.exitCode }];
+    });
+  });
+}
+
+/** In the cluster's time. */
+export function durationMsOf({ runs }: Pick<Work, 'runs'>): number {
+  return Math.round(runs.reduce((sum, { from, to }) => sum + to[1] - from[1], 0) / 1000);
+}
