@@ -16,7 +16,7 @@ export class BrowserFiles implements Files {
   /** Fetches what the extension reads without waiting. */
   async prepare(extensionUri: vscode.Uri): Promise<void> {
     const root = pathOfParts(extensionUri).replace(/\/$/, '');
-    const indexes = ['course.json', 'exam-tasks.json'].map((name) => `${root}/dist/extension/${name}`);
+    const indexes = ['course.json', 'exam-tasks.json', 'paths.json'].map((name) => `${root}/dist/extension/${name}`);
     const [sizes] = await Promise.all([
       extensionUri.scheme === 'file' ? '{}' : this.readText(`${root}/dist/extension/walkthroughs.json`),
       ...indexes.map(async (file) => this.#indexes.set(file, await this.readText(file))),

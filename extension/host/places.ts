@@ -8,7 +8,7 @@ export function shippedPath({ extensionUri }: Pick<vscode.ExtensionContext, 'ext
 }
 
 /** An index that the build writes. */
-export function readIndex(extension: vscode.ExtensionContext, name: 'course' | 'exam-tasks'): unknown {
+export function readIndex(extension: vscode.ExtensionContext, name: 'course' | 'exam-tasks' | 'paths'): unknown {
   return JSON.parse(host.files.shippedText(shippedPath(extension, `dist/extension/${name}.json`)) ?? '');
 }
 

@@ -1,7 +1,7 @@
 // The files in dist/ that are not bundles.
 import { chmodSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { courseIndex, examIndex, walkthroughSizes } from '../lib/course-index.mjs';
+import { courseIndex, examIndex, pathIndex, walkthroughSizes } from '../lib/course-index.mjs';
 import { writeGenerated } from '../lib/generated-file.mjs';
 import { dist, root } from '../lib/paths.mjs';
 import { descriptions } from './esbuild-options.mjs';
@@ -15,6 +15,7 @@ export const dataFiles = [
   { file: 'serve/library.d.cts', ...copyOf('lab-cluster/command/library/public-types.ts') },
   { file: 'extension/course.json', ...indexOf('walkthroughs', courseIndex) },
   { file: 'extension/exam-tasks.json', ...indexOf('walkthroughs/exam-tasks', examIndex) },
+  { file: 'extension/paths.json', ...indexOf('walkthroughs', pathIndex) },
   { file: 'extension/walkthroughs.json', ...indexOf('walkthroughs', walkthroughSizes) },
 ].map(({ file, source, text }) => ({ file, source, write: () => writeGenerated(path.join(dist, file), text()) }));
 

@@ -13,7 +13,9 @@ export function courseIndex() {
       const lesson = parse(readFileSync(path.join(parent, name, 'lesson.yaml'), 'utf8'));
       const { kind = 'lesson', title, chapter = '', summary = '', minutes = 10, exams = [], tasks } = lesson;
       const place = { id: `${part}/${name.replace(/^\d+-/, '')}`, folder: `walkthroughs/${part}/${name}`, number: index + 1 };
-      return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles: tasks.map((task) => task.title) };
+      const optionalTasks = tasks.filter((task) => task.optional).length || undefined;
+      const taskTitles = tasks.map((task) => task.title);
+      return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles, optionalTasks, lesson: lesson.lesson };
     });
   });
 }
@@ -23,9 +25,21 @@ export function examIndex() {
   const folder = path.join(root, 'walkthroughs', 'exam-tasks');
   const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
   return files.sort().map((file) => {
-    const { title, items, minutes = 6 } = parse(readFileSync(path.join(folder, file), 'utf8'));
-    return { name: path.basename(file, '.yaml'), title, items, minutes };
+    const { title, items, lesson, minutes = 6 } = parse(readFileSync(path.join(folder, file), 'utf8'));
+    return { name: path.basename(file, '.yaml'), title, items, lesson, minutes };
   });
+}
+
+/** Home shows these paths first, in this order. */
+const PATH_ORDER = ['works', 'developer', 'ckad', 'cka'];
+
+/** The `PathFile` of each path. */
+export function pathIndex() {
+  const folder = path.join(root, 'walkthroughs', 'paths');
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [];
+  const names = files.sort().map((file) => path.basename(file, '.yaml'));
+  const ordered = new Set([...PATH_ORDER.filter((name) => names.includes(name)), ...names]);
+  return [...ordered].map((name) => ({ name, ...parse(readFileSync(path.join(folder, `${name}.yaml`), 'utf8')) }));
 }
 
 /** The size of each file of the lessons, drills and samples. VS Code for the web cannot list the folders of an extension. */

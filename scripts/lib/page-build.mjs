@@ -36,6 +36,7 @@ const FILES = [
   'dist/web/parts.json',
   'dist/extension/course.json',
   'dist/extension/exam-tasks.json',
+  'dist/extension/paths.json',
   ...['main', 'lesson', 'exam', 'rehearsal'].map((name) => `dist/webview/${name}.js`),
   'docs/reference/coverage.md',
   'media/cluster-light.svg',

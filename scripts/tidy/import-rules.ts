@@ -149,6 +149,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   ),
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
+  'lab-cluster/features/paths': feature('features/course', 'features/exam'),
   'lab-cluster/features/rehearsal': feature('features/try/supply.ts'),
   'lab-cluster/features/try': feature(),
   'lab-cluster/features/links': feature('features/computer'),
@@ -181,6 +182,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: [
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
       ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
+      ...lab('features/paths'),
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',

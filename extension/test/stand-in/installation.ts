@@ -29,12 +29,14 @@ export class Installation {
     const pages = {
       'webview/main.js': 'clusterView()',
       'webview/lesson.js': 'lessonPage()',
+      'webview/home.js': 'homePage()',
       'webview/exam.js': 'examPage()',
       'webview/home.js': 'homePage()',
       'webview/rehearsal.js': 'rehearsalPage()',
     };
     this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });
     this.#write('extension/dist', { 'extension/exam-tasks.json': JSON.stringify(examIndexOf(course)) });
+    this.#write('extension/dist', { 'extension/paths.json': JSON.stringify(pathIndexOf(course)) });
     const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');
     if (hasSamples) cpSync(samples, this.path('extension/walkthroughs/samples'), { recursive: true });
     // The bundle of the course gets the code that the test has loaded.
@@ -81,6 +83,11 @@ function indexOf(course: Texts): readonly object[] {
         return { kind: 'lesson', chapter: '', summary: '', exams: [], ...head, ...place, taskTitles: tasks.map(({ title }) => title) };
       }),
   );
+}
+
+function pathIndexOf(course: Texts): readonly object[] {
+  const files = Object.entries(course).filter(([name]) => name.startsWith('paths/'));
+  return files.map(([name, text]) => ({ ...(parse(text) as object), name: path.posix.basename(name, '.yaml') }));
 }
 
 function examIndexOf(course: Texts): readonly object[] {

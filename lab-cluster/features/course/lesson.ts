@@ -17,6 +17,12 @@ export interface Lesson {
   readonly misread?: readonly { readonly path: string; readonly problem: string }[];
   /** One sentence. */
   readonly summary: string;
+  /** The problem that its subject solves. It opens the lesson. Markdown. */
+  readonly problem?: string;
+  /** Where to read on. It ends the lesson. */
+  readonly docs?: { readonly title: string; readonly url: string };
+  /** For a drill: the name of the lesson that teaches it. */
+  readonly lesson?: string;
   /** How long it takes. For a drill, the time on its clock. */
   readonly minutes: number;
   readonly cluster: LessonCluster;
@@ -66,6 +72,10 @@ export interface LessonTask {
   /** It is asked first. The goals count only after the answer. */
   readonly question: Question | undefined;
   readonly goals: readonly Goal[];
+  /** Only exam paths require it. Such tasks are the last ones of their lesson. */
+  readonly isOptional?: true;
+  /** While one of these does not hold, the page says so and offers Undo. */
+  readonly needs?: readonly Check[];
   readonly hints: readonly Hint[];
   /** A script. */
   readonly solution: string;

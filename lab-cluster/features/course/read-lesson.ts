@@ -18,7 +18,7 @@ import { FieldReader } from '../../api/shared/yaml/field-reader.ts';
 import { readImageText } from '../../components/node/images/image-file.ts';
 import { runtimeNames } from '../../components/node/runtime/products/registry.ts';
 import { roleOf } from '../../cluster/view/roles.ts';
-import { readCheck } from './checks/registry.ts';
+import { readCheck, stateChecks } from './checks/registry.ts';
 import type { CheckKind } from './check.ts';
 import type { Goal, Hint, Lesson, LessonCluster, LessonFolder, LessonPicture, LessonTask, Question } from './lesson.ts';
 import { readSelection } from './selection.ts';
@@ -106,12 +106,16 @@ export function parseFields(text: string | undefined): Readonly<Record<string, u
 function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
   const files = below(folder, 'files');
   const view = viewFieldsOf(file);
+  const [problem, docs, taughtBy] = [file.text('problem'), file.group('docs', docsOf), file.text('lesson')];
   const lesson: Lesson = {
     kind: file.choice('kind', ['lesson', 'drill']) ?? 'lesson',
     title: file.requiredText('title') ?? '',
     chapter: file.text('chapter') ?? '',
     exams: file.texts('exams'),
     summary: file.text('summary') ?? '',
+    ...(problem !== undefined && { problem }),
+    ...(docs !== undefined && { docs }),
+    ...(taughtBy !== undefined && { lesson: taughtBy }),
     minutes: file.number('minutes', 1, 240) ?? 10,
     cluster: file.group('cluster', clusterOf) ?? {},
     start: file.text('start') ?? '',
@@ -123,8 +127,20 @@ function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
   };
   if (lesson.tasks.length === 0 || lesson.tasks.length > MAX_TASKS) file.addProblem('tasks', `must have 1 to ${MAX_TASKS} tasks`);
   if (lesson.kind === 'drill' && lesson.tasks.length > 1) file.addProblem('tasks', 'a drill must have one task; give it several goals');
+  if (lesson.kind === 'lesson' && taughtBy !== undefined) file.addProblem('lesson', 'only a drill can name the lesson that teaches it');
+  const optional = lesson.tasks.findIndex(({ isOptional }) => isOptional);
+  if (optional === 0) file.addProblem('tasks[0].optional', 'the first task cannot be optional');
+  else if (optional > 0 && !lesson.tasks.slice(optional).every(({ isOptional }) => isOptional))
+    file.addProblem(`tasks[${optional}].optional`, 'optional tasks must come after all required tasks');
   file.rejectUnknownFields();
   return lesson;
+}
+
+function docsOf(docs: FieldReader): Lesson['docs'] {
+  const [title, url] = [docs.requiredText('title'), docs.requiredText('url')];
+  if (url !== undefined && !/^https?:\/\/[^\s/]\S*$/.test(url))
+    docs.addProblem('url', 'must begin with https:// or http://, and have no spaces');
+  return { title: title ?? '', url: url ?? '' };
 }
 
 export function clusterOf(cluster: FieldReader): LessonCluster {
@@ -169,6 +185,7 @@ function viewFieldsOf(reader: FieldReader): ViewFields {
 function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFields): LessonTask {
   const view = { ...lessonView, ...viewFieldsOf(reader) };
   const reveal = reader.text('reveal');
+  const needs = reader.items('needs', (need) => readCheck(need, stateChecks));
   const task: LessonTask = {
     title: reader.requiredText('title') ?? '',
     text: reader.text('text') ?? '',
@@ -178,6 +195,8 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFie
     analogy: reader.text('analogy'),
     question: reader.group('question', questionOf),
     goals: reader.items('goals', (goal) => goalOf(goal)),
+    ...(reader.flag('optional') === true && { isOptional: true }),
+    ...(needs.length > 0 && { needs }),
     hints: reader.items('hints', hintOf),
     solution: reader.text('solution') ?? '',
     explanation: reader.text('explanation') ?? '',
