@@ -27,7 +27,12 @@ tasks:
         mistake: kubectl scale deployment/web --replicas=4
       - say: The field is \`spec.replicas\`.
     solution: |
-      sed -i 's/replicas: 2/replicas: 3/' web.yaml
+      # Change the number, and send the file to the cluster.
+      vi web.yaml <<'DIFF'
+       spec:
+      -  replicas: 2
+      +  replicas: 3
+      DIFF
       kubectl apply -f web.yaml
     explanation: You changed one number. The ReplicaSet controller created the missing pod.
     trace: { object: pods, labels: app=web }

@@ -4,6 +4,7 @@ import type { Lesson, LessonFolder } from '../../lab-cluster/features/course/les
 import type { LessonState } from '../../lab-cluster/features/course/lesson-state.ts';
 import { readLesson } from '../../lab-cluster/features/course/read-lesson.ts';
 import type { LiveLab } from './live-lab-types.ts';
+import { runnable } from '../../lab-cluster/features/course/solution/runnable.ts';
 
 export interface PlayedLesson {
   readonly lesson: Lesson;
@@ -60,7 +61,7 @@ export async function playLesson(lab: LiveLab, folder: LessonFolder): Promise<Pl
       if (question !== undefined) await lab.call('answerQuestion', { choice: question.choices.findIndex(({ isRight }) => isRight) });
       isTyping = solution !== '';
       // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
-      if (isTyping) await lab.call('typeInTerminal', { terminal, text: `{\n${solution.trimEnd()}\n:\n}\n`, isScript: true });
+      if (isTyping) await lab.call('typeInTerminal', { terminal, text: `{\n${runnable(solution).trimEnd()}\n:\n}\n`, isScript: true });
       const isDone = () => (state?.current ?? 0) > index && (!isTyping || state?.waitsForAnswer === true);
       // A skip could run past the instant at which the next question pauses the cluster.
       if (lesson.tasks[index + 1]?.question?.pauses) await new Promise((resolve) => setTimeout(resolve, 3 * stepMs));

@@ -5,6 +5,7 @@ import { drawnSitting, quickestTasks } from '../../test/drive/exam.ts';
 import { runCommand } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { audit, chooseInCourse } from '../../test/page/window.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const { openPage } = usePage();
 const MARKUP = '<img src=x class=injected>';
@@ -72,7 +73,7 @@ test('a mock exam runs from its start to its grade, over a reload', needsPage, a
   expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Mock Exam', 'Terminal']);
   await press(new RegExp(`^Task ${solved + 1},`));
   await tab.untilTerminalShows(`task-${solved + 1} `);
-  await tab.type(`{\n${sitting.tasks[solved]?.solution.trimEnd()}\n}; echo "is" solved`);
+  await tab.type(`{\n${runnable(sitting.tasks[solved]?.solution ?? '').trimEnd()}\n}; echo "is" solved`);
   await tab.untilTerminalShows('is solved');
   await chooseInCourse(tab, 'Playground');
   await page.getByText('A mock exam is running. End it first.').waitFor();

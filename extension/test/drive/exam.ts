@@ -10,6 +10,7 @@ import { axeFindings, press, untilTerminalHas, untilText } from './lesson.ts';
 import { reload } from './saved-cluster.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { runCommand, until, webview } from './workbench-actions.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 export interface ExamWish {
   readonly exam: ExamName;
@@ -25,7 +26,7 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
   const sitting = drawnSitting(exam, seed);
   const solved = isWhole ? [...sitting.tasks.keys()] : quickestTasks(sitting).slice(0, 3);
   const [first = 0, second = 0, ...others] = solved;
-  const solve = (page: Page, index: number): Promise<void> => type(page, sitting.tasks[index]?.solution ?? '');
+  const solve = (page: Page, index: number): Promise<void> => type(page, runnable(sitting.tasks[index]?.solution ?? ''));
   return [
     {
       name: `a ${exam} mock exam starts with its seed, and its terminal is the largest pane`,

@@ -16,6 +16,7 @@ import {
 } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { clickLens, closeTab, expandRow, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const first = lessonText('lessons', 1);
 const withFile = lessonText('lessons', 3);
@@ -194,7 +195,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'Try again');
       await frame.getByRole('timer').waitFor();
       await closeTab(page, 'Drill');
-      await typeInTerminal(page, drill.tasks[0]?.solution ?? '');
+      await typeInTerminal(page, `{\n${runnable(drill.tasks[0]?.solution ?? '').trimEnd()}\n}`);
       await page.locator('.notification-toast').filter({ hasText: 'Drill 1 passed' }).getByText('Show Result').click();
       await untilText(await lessonPage(page), /Drill 1 passed: (\d+) of \1 points/);
       await press(await lessonPage(page), 'Back to my files');

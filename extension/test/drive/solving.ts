@@ -1,6 +1,7 @@
 // Solves any lesson or drill in VS Code: answers its questions, types its solutions, and inspects the page after each task.
 import { answer, type CoursePart, inspect, lessonPage, lessonText, press, startLesson, typeInTerminal } from './lesson.ts';
 import { changeTheme, type Step } from './step.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const themes = ['dark', 'light', 'contrast'] as const;
 
@@ -20,7 +21,7 @@ export function solving(part: CoursePart, number: number): Step {
         const right = question?.choices.findIndex((choice) => choice.right === true);
         if (right !== undefined) await answer(page, right);
         // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
-        if (solution !== '') await typeInTerminal(page, `{\n${solution.trimEnd()}\n}`);
+        if (solution !== '') await typeInTerminal(page, `{\n${runnable(solution).trimEnd()}\n}`);
         const isLast = index === tasks.length - 1;
         await (isLast ? frame.getByText(`${number} passed`) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
         await inspect(context, `${part}-${number}-${index + 1}`);

@@ -1,5 +1,6 @@
 // Splits the solution of a task into what a learner does in the editor, with Apply, and in the terminal.
 import { runCommand } from '../../../lab-cluster/unix/testing.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 export type SolutionStep =
   | { readonly in: 'terminal'; readonly script: string }
@@ -9,7 +10,7 @@ export type SolutionStep =
 /** One line, with the document that it begins. */
 const COMMAND = /^.*?<<-? ?['"]?(\w+)['"]?.*\n(?:.*\n)*?\1$|^.+$/gm;
 /** Changes that need nothing but the file. */
-const EDIT = /^sed -i '(?![^']*\/r )[^']*' (\S+)$|^cat >> (\S+) <<(?:'\w+'\n[^]*|\w+\n[^$`]*)$/;
+const EDIT = /^vi (\S+) <<'DIFF'\n|^cat >> (\S+) <<(?:'\w+'\n[^]*|\w+\n[^$`]*)$/;
 const APPLY = /^kubectl apply -f (\S+)$/;
 
 /** `files`: those that the lesson gives to the learner. */
@@ -32,7 +33,7 @@ export function solutionSteps(solution: string, files: readonly string[]): reado
 /** What the script makes of the text. */
 export function editedText(script: string, file: string, text: string): string {
   const files = { [`/lesson/${file}`]: Buffer.from(text).toString('latin1') };
-  const { stdout, stderr } = runCommand(['sh', '-c', `${script}\ncat ${file}`], { files, folder: '/lesson', toolkit: 'gnu' });
+  const { stdout, stderr } = runCommand(['sh', '-c', `${runnable(script)}\ncat ${file}`], { files, folder: '/lesson', toolkit: 'gnu' });
   if (stderr !== '') throw new Error(`${script}: ${stderr}`);
   return Buffer.from(stdout, 'latin1').toString();
 }

@@ -4,6 +4,7 @@ import type { Locator } from 'playwright-core';
 import { lessonAt } from '../../../lab-cluster/command/lesson-folder.ts';
 import { type PageTab, paste } from './driver.ts';
 import { editedText, solutionSteps } from './solution-steps.ts';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 export { newProfile, PageTab, serveSite } from './driver.ts';
 
@@ -59,7 +60,7 @@ async function runScript(tab: PageTab, script: string, number: number, passed: L
   await tab.untilTerminalShows(/\$\s*$/);
   const input = tab.terminal.locator('textarea');
   // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
-  await paste(input, `{\n${script}\n}; echo "step" ${number} ended`);
+  await paste(input, `{\n${runnable(script)}\n}; echo "step" ${number} ended`);
   await input.press('Enter');
   const ended = tab.untilTerminalShows(`step ${number} ended`);
   await hurry(

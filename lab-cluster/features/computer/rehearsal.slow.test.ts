@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { courseLesson } from '../../testing/course/course.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ScriptRunner } from './script-runner.ts';
+import { runnable } from '../course/solution/runnable.ts';
 
 const { files, tasks } = courseLesson('lessons/49-rehearsals');
 
@@ -12,7 +13,7 @@ test('finds the weakness that the lesson teaches, and passes after its solutions
   const failed = await runner.runWaiting('kubelab test . --only rollout --junit out/result.xml');
   expect(failed).toMatchObject({ exitCode: 1, stderr: '', stdout: expect.stringMatching(/^web\.yaml:16: .*\[no-prestop\]/) });
   expect([runner.readFile('out/result.xml'), cluster.inputs]).toEqual([expect.stringContaining('failures="1"'), []]);
-  for (const { solution } of tasks) await runner.runWaiting(solution);
+  for (const { solution } of tasks) await runner.runWaiting(runnable(solution));
   const passed = await runner.runWaiting('kubelab test - --only drain,node-loss --format json < web.yaml');
   expect([passed.exitCode, JSON.parse(passed.stdout)]).toMatchObject([0, { findings: [], unavoidable: [{ cause: 'dead-machine' }] }]);
 });

@@ -10,6 +10,7 @@ import type { Lesson } from './lesson.ts';
 import { type Conduct, Progress, type ProgressOptions } from './progress.ts';
 import { givenCommands } from './submission.ts';
 import { WorkBudget } from './work-budget.ts';
+import { runnable } from './solution/runnable.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -103,7 +104,7 @@ export class LessonRun {
   type(script: string, afterStep?: () => void): ScriptResult {
     this.#afterStep = afterStep;
     this.#budget?.begin();
-    const result = this.#runner.run(script);
+    const result = this.#runner.run(runnable(script));
     this.progress.observe();
     return result;
   }
@@ -158,7 +159,7 @@ export class LessonRun {
 }
 
 export function strict(script: string): string {
-  return `set -e; ${script}`;
+  return `set -e; ${runnable(script)}`;
 }
 
 export function failureOf({ exitCode, stderr }: ScriptResult): string | undefined {

@@ -77,7 +77,7 @@ export interface LessonTask {
   /** While one of these does not hold, the page says so and offers Undo. */
   readonly needs?: readonly Check[];
   readonly hints: readonly Hint[];
-  /** A script. */
+  /** As pages show it: a script whose edits are diffs. `runnable` makes it fit for a shell. */
   readonly solution: string;
   /** Markdown, shown after the task is done. */
   readonly explanation: string;

@@ -22,6 +22,7 @@ import { readCheck, stateChecks } from './checks/registry.ts';
 import type { CheckKind } from './check.ts';
 import type { Goal, Hint, Lesson, LessonCluster, LessonFolder, LessonPicture, LessonTask, Question } from './lesson.ts';
 import { readSelection } from './selection.ts';
+import { readScript } from './solution/read-script.ts';
 
 /** A problem names its file and field: `lesson.yaml: tasks[0].title: is required`. */
 export type ReadLesson = { readonly lesson: Lesson } | { readonly problems: readonly string[] };
@@ -198,7 +199,7 @@ function taskOf(reader: FieldReader, files: Lesson['files'], lessonView: ViewFie
     ...(reader.flag('optional') === true && { isOptional: true }),
     ...(needs.length > 0 && { needs }),
     hints: reader.items('hints', hintOf),
-    solution: reader.text('solution') ?? '',
+    solution: readScript(reader, 'solution') ?? '',
     explanation: reader.text('explanation') ?? '',
     trace: reader.group('trace', (trace) => readSelection(trace, 'object')),
   };
@@ -216,7 +217,7 @@ export function goalOf(goal: FieldReader, checkKinds?: readonly CheckKind[]): Go
 }
 
 function hintOf(hint: FieldReader): Hint {
-  const [say, when, mistake] = [hint.requiredText('say') ?? '', hint.group('when', readCheck), hint.text('mistake')];
+  const [say, when, mistake] = [hint.requiredText('say') ?? '', hint.group('when', readCheck), readScript(hint, 'mistake')];
   if (mistake !== undefined && when === undefined)
     hint.addProblem('mistake', 'needs `when` beside it: the state that the mistake leads to');
   return { say, when, mistake };

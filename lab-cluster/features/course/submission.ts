@@ -20,7 +20,7 @@ const MANIFEST = /\.(?:ya?ml|json)$/i;
 const PAUSES = ['kubectl', 'helm', 'kubelab']
   .map((name) => `${name}() { command ${name} "$@"; local code=$?; sleep 15; return $code; }; `)
   .join('');
-const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|label|annotate)\b/;
+const WRITING_COMMAND = /\bkubectl\b.* (?:apply|create|replace|run|expose|autoscale|set|scale|patch|edit|label|annotate)\b/;
 
 /** A submission has a script for each task, or one for the whole lesson, or only manifests. */
 export function readSubmission({ tasks, files: lessonFiles }: Lesson, given: Files): Submission {

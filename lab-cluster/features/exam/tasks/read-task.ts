@@ -8,6 +8,7 @@ import { clusterOf, goalOf, parseFields, withPlainLines } from '../../course/rea
 import { EXAM_NAMES, itemsOf } from '../curricula.ts';
 import { examChecks } from '../grading/exam-checks.ts';
 import { drawValues, withValues } from './values.ts';
+import { readScript } from '../../course/solution/read-script.ts';
 
 export interface ExamTask extends Pick<Lesson, 'cluster' | 'images' | 'start'> {
   /** The name of its file, without `.yaml`. */
@@ -67,7 +68,7 @@ function fieldsOf(file: FieldReader): Omit<ExamTask, 'name' | 'seed'> {
     text: file.requiredText('text') ?? '',
     goals: file.items('goals', (goal) => goalOf(goal, examChecks)),
     settleMs: file.duration('settle') ?? DEFAULT_SETTLE_MS,
-    solution: file.requiredText('solution') ?? '',
+    solution: readScript(file, 'solution', { isRequired: true }) ?? '',
     explanation: file.requiredText('explanation') ?? '',
   };
   const known = EXAM_NAMES.flatMap(itemsOf).map(({ id }) => id);
