@@ -220,7 +220,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'webview/dev/apply-file.ts': { ours: lab('clients'), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },
   'webview/dev/play-lesson.ts': { ours: lab('features/course', 'base/text'), types: ['webview/dev'], packages: [] },
   webview: {
-    ours: lab('clients/drawing', 'features/paths'),
+    ours: lab('clients/drawing', 'features/paths', 'features/course/solution/solution-parts.ts'),
     types: lab('index.ts', 'host/protocol.ts'),
     packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'],
   },

@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { blockHtml } from '../lesson/markdown.ts';
-import { code, goalList, type Part, text } from '../lesson/parts.ts';
+import { goalList, type Part, text } from '../lesson/parts.ts';
 import type { FromExamPage, GradedTask } from './protocol.ts';
+import { solutionView } from '../solution/solution.ts';
 
 export type Send = (message: FromExamPage) => void;
 
@@ -34,7 +35,7 @@ export function goalsOf(task: GradedTask): TemplateResult {
 }
 
 export function solutionOf({ solution, explanation }: GradedTask): TemplateResult {
-  return html`${code(solution)}${text(explanation)}`;
+  return html`${solutionView(solution)}${text(explanation)}`;
 }
 
 export function notice(sentence: string): Part {

@@ -1,11 +1,12 @@
 // A running drill with its clock and points, and the post-mortem after its end.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
-import { banner, button, code, fold, footer, goalList, heading, inline, leaveLink, numbered, placeOf, text, traceSteps } from './parts.ts';
+import { banner, button, fold, footer, goalList, heading, inline, leaveLink, numbered, placeOf, text, traceSteps } from './parts.ts';
 import type { Send } from './parts.ts';
 import { counted, type DrillState, entryName, resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
 import { earlierFiles, fileLink, notices, versionMark } from './task-page.ts';
+import { solutionView } from '../solution/solution.ts';
 
 /** `ageMs`: the time since the extension sent the page. */
 export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, send: Send): TemplateResult {
@@ -58,7 +59,7 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
   const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
     ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}
-    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${code(task.solution)}
+    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${solutionView(task.solution)}
     ${isSolved || task.explanation === '' ? nothing : html`<p class="muted">After this repair:</p>`}${text(task.explanation)}
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}

@@ -1,8 +1,9 @@
 // A lesson without a cluster: an overview before the learner has finished it, and the whole text as a reference afterwards.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask } from '../../lab-cluster/index.ts';
-import { button, code, fold, footer, heading, inline, numbered, type Part, placeOf, review, type Send, text } from './parts.ts';
+import { button, fold, footer, heading, inline, numbered, type Part, placeOf, review, type Send, text } from './parts.ts';
 import { counted, entryName, type ReadingPage } from './protocol.ts';
+import { solutionView } from '../solution/solution.ts';
 
 export function readingPage(page: ReadingPage, send: Send): TemplateResult {
   const { entry, lesson, record, running } = page;
@@ -39,7 +40,7 @@ function reference({ lesson: { kind, tasks, review: items } }: ReadingPage): Tem
 }
 
 function taskText(task: LessonTask): TemplateResult {
-  const solution = task.solution.trim() === '' ? nothing : fold('Solution', code(task.solution));
+  const solution = task.solution.trim() === '' ? nothing : fold('Solution', solutionView(task.solution));
   return html`${text(task.text)}${rightAnswer(task)}${text(task.explanation)}${solution}`;
 }
 

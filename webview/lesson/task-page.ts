@@ -7,7 +7,6 @@ import { lastLook } from './markdown.ts';
 import {
   banner,
   button,
-  code,
   fold,
   footer,
   goalList,
@@ -25,6 +24,7 @@ import type { Part, Send } from './parts.ts';
 import { resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
 import { whatIfPart } from './what-if-part.ts';
+import { solutionView } from '../solution/solution.ts';
 
 const statusWords: Readonly<Record<TaskState['status'], string>> = { ahead: 'ahead', current: 'current', done: 'done', skipped: 'skipped' };
 
@@ -83,7 +83,7 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
     ${applyButton(task, isAsking, send)}
     ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
-    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', code(solution))}${analogy(page, send)}
+    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', solutionView(solution))}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
 }
 
@@ -129,7 +129,7 @@ function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, 
   const next = lesson.tasks[shown + 1];
   const isPaused = state.waitsForAnswer && shown + 1 === state.current;
   const isSkipped = progress.status === 'skipped';
-  const solution = task.solution.trim() === '' ? nothing : code(task.solution);
+  const solution = task.solution.trim() === '' ? nothing : solutionView(task.solution);
   return html`${isSkipped ? html`<p class="muted">The lesson solved this task for you.</p>${solution}` : nothing}
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}${lookAgain(task, send)}
     ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}

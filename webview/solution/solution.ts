@@ -13,7 +13,7 @@ function partView(part: SolutionPart): TemplateResult {
 }
 
 function commands(text: string): TemplateResult {
-  const lines = text.split('\n').map((line) => html`<code>${words(line)}${'\n'}</code>`);
+  const lines = text.split(/(?<=\n)/).map((line) => html`<code>${words(line)}</code>`);
   return html`<pre class="solution-commands">${lines}</pre>`;
 }
 

@@ -3,6 +3,7 @@ import { TerminalFeed } from '../terminal-feed.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import { flag, optional, text, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
+import { runnable } from '../../features/course/solution/runnable.ts';
 
 export const typeInTerminal = defineMethod({
   name: 'typeInTerminal',
@@ -10,7 +11,7 @@ export const typeInTerminal = defineMethod({
   run(lab, params) {
     lab.feature(TerminalFeed).use((computer) => {
       const terminal = computer.terminal(params.terminal);
-      if (params.isScript === true) terminal?.typeScript(params.text);
+      if (params.isScript === true) terminal?.typeScript(runnable(params.text));
       else terminal?.type(toBytes(params.text));
     });
     return null;
