@@ -123,7 +123,7 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
 }
 
 /** A drill ends when its goals are met, but the script goes on. Its rules, the goals without points, must still hold after that. */
-function goalsAfterScript(progress: Progress, index: number): readonly GoalResult[] {
+export function goalsAfterScript(progress: Progress, index: number): readonly GoalResult[] {
   const { kind, tasks } = progress.lesson;
   const states = (): readonly GoalResult[] => progress.state().tasks[index]?.goals ?? [];
   const reached = states();

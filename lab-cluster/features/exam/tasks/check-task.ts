@@ -24,7 +24,7 @@ export interface CheckOptions {
 interface Candidate {
   readonly cluster: Cluster;
   hasFile(path: string): boolean;
-  type(script: string): ScriptResult;
+  type(script: string, limitMs?: number): ScriptResult;
   grade(settleMs?: number): readonly GoalResult[];
 }
 
@@ -90,7 +90,8 @@ function tryCheat(task: ExamTask, candidate: Candidate, name: string, script: st
   return won === undefined ? [] : [`goals: "${won}" accepts the cheat "${name}"`];
 }
 
-function sit(task: ExamTask, samples: Samples, onOutput?: (text: string) => void): Candidate {
+/** A candidate at the start of the task. */
+export function sit(task: ExamTask, samples: Samples, onOutput?: (text: string) => void): Candidate {
   const cluster = createCluster(optionsOfTask(task));
   const files = startTask(task, cluster, samples);
   const statuses = new WrittenStatuses(cluster, () => false, []);
@@ -98,7 +99,7 @@ function sit(task: ExamTask, samples: Samples, onOutput?: (text: string) => void
   return {
     cluster,
     hasFile: (path) => Object.hasOwn(files, path),
-    type: (script) => shell.run(`cd; ${script}`),
+    type: (script, limitMs) => shell.run(`cd; ${script}`, limitMs),
     grade: (settleMs = task.settleMs) =>
       gradeTask({ ...task, settleMs }, { cluster, statuses, files: copyUserFiles(shell.computer.files) }),
   };
