@@ -8,6 +8,7 @@ import { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
 import { makeFolders } from './make-folders.ts';
+import type { CriMount } from './runtime/cri.ts';
 import type { AttachedDisk } from './storage-driver.ts';
 import { openHostFiles, SAVED_SLOT } from './saved-host-files.ts';
 
@@ -30,6 +31,13 @@ export interface PodVolume {
 /** By `uid/name`: the pod's uid and the volume's name. They survive the kubelet, the container runtime and a reboot, but not the pod. */
 export function podVolumes(machine: Machine): Map<string, PodVolume> {
   return slot(machine.disk, 'podVolumes', () => new Map());
+}
+
+export function freezeSubPaths(machine: Machine, podUid: string, mounts: readonly CriMount[]): void {
+  for (const mount of mounts) {
+    const volume = mount.subPath === undefined ? undefined : podVolumes(machine).get(`${podUid}/${mount.volume}`);
+    if (volume instanceof FilledVolume) volume.freezeFor(mount);
+  }
 }
 
 /** Volumes in memory are lost when their machine is switched off. */
@@ -129,6 +137,7 @@ export class FilledVolume implements PodVolume {
   #payload: Payload;
   #hasFailed = false;
   #volume: LateVolume | undefined;
+  #frozen: WeakMap<object, Payload> | undefined;
 
   /** `makeSim` is called when the files are first needed. Those of most pods never are. */
   constructor(makeSim: () => Sim, payload: Payload, { isInMemory, group, mountPoints }: FilledVolumeOptions) {
@@ -150,6 +159,18 @@ export class FilledVolume implements PodVolume {
       for (const point of this.#mountPoints ?? []) makeFolders(filesOf(volume, { nowS: 0 }), `/${point}`);
       write(volume);
     }));
+  }
+
+  /** A mount with `subPath` keeps the files of its container's start, even if no process reads them until much later. */
+  freezeFor(mount: object): void {
+    (this.#frozen ??= new WeakMap()).set(mount, this.#payload);
+  }
+
+  seenBy(mount: object): FilledVolume {
+    const payload = this.#frozen?.get(mount);
+    if (payload === undefined || hasSameFiles(payload, this.#payload)) return this;
+    const options = { isInMemory: this.type === 'tmpfs', group: this.#group, mountPoints: this.#mountPoints ?? [] };
+    return new FilledVolume(() => (this.#sim ??= this.#makeSim()), payload, options);
   }
 
   fileAt(path: Bytes): PayloadFile | undefined {

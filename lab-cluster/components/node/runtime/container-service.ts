@@ -3,6 +3,7 @@
 import type { Context, Micros } from '../../../base/sim/sim.ts';
 import { ownOptions } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
+import { freezeSubPaths } from '../pod-volumes.ts';
 import { builtImageProblem, plannedEntry, withImageSettings } from './built-entry.ts';
 import { definitionFor, endComponent, startComponent } from './component-process.ts';
 import { createSystem, openSystem, systemsOf } from './container-systems.ts';
@@ -127,6 +128,7 @@ export function startContainer(
   const span = sim.trace.start('runtime', ctx, { verb: 'start', object: nameOf(sandbox, planned.name) });
   sim.clock.after(aboutUs(sim, daemon.times.startMs), ctx.background, () => {
     const nowUs = sim.clock.nowUs;
+    freezeSubPaths(sim.machine, planned.podUid, planned.config.mounts);
     const failure =
       lateProfileProblem(daemon, planned) ??
       startObstacle(daemon, planned) ??

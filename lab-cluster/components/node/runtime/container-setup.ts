@@ -10,7 +10,7 @@ import { cleanPath } from '../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
 import { imageVariable } from '../images/versions.ts';
 import { makeFolders } from '../make-folders.ts';
-import { hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
+import { FilledVolume, hasHostFiles, hostFiles, podVolumes } from '../pod-volumes.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Now } from '../../../base/sim/sim.ts';
 import type { ContainerConfig, CriMount, CriSandbox } from './cri.ts';
@@ -83,13 +83,11 @@ function imageVolume(path: string): MountRequest {
 }
 
 /** Empty if the pod has no such volume. */
-export function mountRequest(
-  { sim, sandbox, config }: Setup,
-  { volume: name, path, subPath = '', isReadOnly = false }: CriMount,
-): readonly MountRequest[] {
+export function mountRequest({ sim, sandbox, config }: Setup, mount: CriMount): readonly MountRequest[] {
+  const { volume: name, path, subPath = '', isReadOnly = false } = mount;
   const found = podVolumes(sim.machine).get(`${sandbox.config.podUid}/${name}`);
   if (found === undefined) return [];
-  const { volume, source, type } = found;
+  const { volume, source, type } = found instanceof FilledVolume ? found.seenBy(mount) : found;
   const inside = [found.path, toBytes(subPath)].filter((part) => part !== '').join('/');
   const request = { path: toBytes(path), volume, subPath: inside, isReadOnly: isReadOnly || found.isReadOnly, source, type };
   if (/^\/*$/.test(inside) && hasHostFiles(sim.machine) && volume === hostFiles(sim.machine)) {
