@@ -11,7 +11,6 @@ import { type ManifestProblem, ofOtherVersion, problem } from './manifest-proble
 import { isServedGroup, kindOf } from './registry.ts';
 import { lostFields } from './release-notes/lost-fields.ts';
 import { withReleaseNotes } from './release-notes/release-notes.ts';
-import { unknownDefaultNotes } from './release-notes/unknown-defaults.ts';
 import { absentKindNote, isFieldElsewhere, isNewValue } from './release-notes/schema-notes.ts';
 import { fieldErrorBody, type FieldError } from './shared/errors/field-errors.ts';
 import type { StatusCause } from './shared/errors/status.ts';
@@ -36,8 +35,7 @@ export function checkManifest(object: unknown, catalogFor: CatalogFor = onlyBuil
   const catalog = catalogAbout({ apiVersion, kind: name }, catalogFor);
   const kind = catalog.kindOf(apiVersion, name);
   if (kind === undefined) return [noBundledMatch(catalog, apiVersion, name) ?? noMatch(catalog, apiVersion, name)];
-  const problems = withReleaseNotes(kind, catalog.release, (release) => checkObject(kind, object, release));
-  return [...problems, ...unknownDefaultNotes(kind, object, catalog.release)];
+  return withReleaseNotes(kind, catalog.release, (release) => checkObject(kind, object, release));
 }
 
 /** How the lab's implementation of this kind differs from Kubernetes. */

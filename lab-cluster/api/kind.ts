@@ -93,6 +93,8 @@ export interface KindDefinition<T extends KubeObject> {
   readonly numericAnnotation?: string;
   /** Sets default values for absent fields (pkg/apis/…/defaults.go). Receives a private copy and can change it. */
   setDefaults?(object: WithoutDefaults<T>, release: Release): void;
+  /** For reads: the stored object, or a copy with the defaults that an older release did not set. */
+  withNewDefaults?(stored: T, release: Release): T;
   /** Only the spec has defaults, so a write that keeps the spec needs none. */
   readonly defaultsOnlySpec?: true;
   /**

@@ -53,7 +53,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const terminal = args.showsAll ? undefined : output.terminal;
   const screen = terminal && new RunScreen(terminal);
   const say = (line: string, tone?: Tone): void => (screen === undefined ? output.out(line) : screen.say(line, tone));
-  say(startLine(cluster, args, project, output), 'faint');
+  say(startLine(cluster, args, project), 'faint');
   const options = { output: { ...output, out: say }, maxListed: screen ? MAX_LISTED : Infinity, images: new ImageCatalogue(images) };
   const { ok: applied, objects, roots, missesParts } = await new Applier(cluster, args, options).applyAll(inputs);
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
@@ -82,17 +82,11 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   return applied && reached && written ? 0 : 1;
 }
 
-function startLine(
-  cluster: Cluster,
-  { nodes, seed, showsAll }: RunArguments,
-  { choice, definitions }: NamedProject,
-  { terminal }: Output,
-): string {
+function startLine(cluster: Cluster, { nodes, seed }: RunArguments, { definitions }: NamedProject): string {
   const { length } = cluster.parts.machines.controlPlanes;
   const controlPlane = `${length} control-plane ${length === 1 ? 'node' : 'nodes'}`;
-  // Scripts that name no version may compare the whole line.
-  const version = (terminal === undefined || showsAll) && choice.kubernetes === undefined ? '' : `, ${releaseTitle(definitions.release)}`;
-  return `cluster ready at ${secondsText(cluster.nowUs)} virtual: ${controlPlane}, ${nodes} workers, seed ${seed}${version}`;
+  const version = releaseTitle(definitions.release);
+  return `cluster ready at ${secondsText(cluster.nowUs)} virtual: ${controlPlane}, ${nodes} workers, seed ${seed}, ${version}`;
 }
 
 function runToEnd(cluster: Cluster, until: Until | undefined, stepped: () => void): boolean {

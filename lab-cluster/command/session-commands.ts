@@ -56,7 +56,10 @@ async function replay(file: string, output: Output): Promise<0 | 1> {
     if (ran !== undefined)
       output.out(`hash ${ran.hash}: ${ran.inputs} inputs, ${ran.events} events, ${clockOf(ran.timeUs)} of simulated time`);
     if (opened.outcome === 'diverged') throw new Error(opened.text);
-    output.out(`${opened.text} The cluster is at revision ${opened.revision}.`);
+    const { kubernetes } = await lab.call('pause', null);
+    output.out(
+      `${opened.text} The cluster is at revision ${opened.revision}.${kubernetes ? ` It runs Kubernetes ${kubernetes.minor}.` : ''}`,
+    );
     return 0;
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);

@@ -95,15 +95,6 @@ test('a release that lacks a field does not count as keeping it', () => {
   ]);
 });
 
-test.each([
-  ['1.37', pod('resources: {limits: {cpu: 1}}'), ['information spec.resources']],
-  ['1.36', pod('resources: {limits: {cpu: 1}}'), []],
-  ['1.37', object('v1 PersistentVolumeClaim', `spec: {${CLAIM}}`), []],
-])('notes the unknown defaults only at pod-level resources in 1.37: case %#', (version, manifest, expected) => {
-  const problems = checkManifest(manifest, onlyBuiltInOf(releaseNamed(version) ?? expect.unreachable()));
-  expect(problems.map(({ severity, field }) => `${severity} ${field}`)).toEqual(expected);
-});
-
 const CONTAINER =
   'env: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}}}], resources: {limits: {cpu: 1}}, livenessProbe: {httpGet: {port: 80}}';
 const SPEC = podSpec('volumes: [{name: a, configMap: {name: a}}], tolerations: [{operator: Exists}]', CONTAINER);

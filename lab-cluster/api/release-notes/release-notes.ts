@@ -180,7 +180,7 @@ function causeOf(error: ManifestProblem, problems: Problems): ManifestProblem | 
   return problems.find((one) => isDrop(one) && overlaps(one, error));
 }
 
-export function noteAt(path: Path, sentence: string): ManifestProblem {
+function noteAt(path: Path, sentence: string): ManifestProblem {
   return ofOtherVersion({ ...problem(path, '', 'OtherVersion'), severity: 'information' }, sentence);
 }
 

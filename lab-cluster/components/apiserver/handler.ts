@@ -28,6 +28,7 @@ import type { FrameSink } from './storage/resource-cache.ts';
 import { create } from './rest/create.ts';
 import { remove, removeCollection } from './rest/delete.ts';
 import { type Answer, get, list, refusal, type SessionPeer } from './rest/read.ts';
+import { ignoresReadErrors } from './rest/unsafe-deletion.ts';
 import { patch } from './rest/patch.ts';
 import { update } from './rest/update.ts';
 import { watch } from './rest/watch.ts';
@@ -214,7 +215,7 @@ function answerNow(call: Call, server: Server): Task<Answer> {
   if (call.request.isTooLarge === true && readsBody(target)) return finished(refusal(call, requestTooLarge(MAX_BYTES)));
   // Simplified: the controllers wait for all informers together, so one unreadable value would stop them all.
   const unreadable = call.user.name === 'system:kube-controller-manager' ? undefined : server.encryption.readProblem(server.cache, target);
-  if (unreadable !== undefined) return finished(refusal(call, unreadable));
+  if (unreadable !== undefined && !ignoresReadErrors(call as ResourceCall)) return finished(refusal(call, unreadable));
   // A write must see all earlier writes, and it first reads the object from the cache. So it waits until the cache is up to date.
   // Simplified: upstream's write does not wait for those of other servers, so its admission plugins may see older objects.
   return readsBody(target) && (server.hasPeers || !server.cache.isFresh)

@@ -19,6 +19,8 @@ import { conditionOf, withCondition } from './shared/conditions.ts';
 /** How long a migration waits for its resource to appear. */
 const PATIENCE_MS = 60_000;
 const POLL_MS = 5000;
+/** Simplified: the changelog gives neither the interval nor the words of a progress report. */
+const OBJECTS_PER_REPORT = 100;
 
 interface Pass {
   readonly tools: Tools<unknown>;
@@ -60,11 +62,14 @@ export const storageVersionMigrator = defineController({
   },
 });
 
-function* migrate(pass: Pass, kind: Kind): Task<Outcome> {
-  const { tools, ctx, migration } = pass;
+function* migrate(first: Pass, kind: Kind): Task<Outcome> {
+  const { tools, ctx } = first;
+  let pass = first;
   const listed = yield* tools.client.list(ctx, kind);
   if (!listed.ok) return retry(listed.status);
-  for (const { metadata } of listed.value.items) {
+  const { items } = listed.value;
+  for (const [count, { metadata }] of items.entries()) {
+    if (count > 0 && count % OBJECTS_PER_REPORT === 0) pass = yield* reportProgress(pass, `${count} of ${items.length} objects processed`);
     const { namespace, name, resourceVersion } = metadata;
     const patched = yield* tools.client.patch(ctx, kind, namespace, name, { metadata: { resourceVersion } }, 'merge');
     if (patched.ok) continue;
@@ -74,8 +79,17 @@ function* migrate(pass: Pass, kind: Kind): Task<Outcome> {
     if (code === 0 || code === 429 || code >= 500) return retry(patched.status);
     return yield* report(pass, 'Failed', `migration encountered unhandled error: ${message}`);
   }
+  const { migration } = pass;
   const status = { resourceVersion: listed.value.metadata.resourceVersion, ...migration.status };
   return yield* report({ ...pass, migration: { ...migration, status } }, 'Succeeded');
+}
+
+function* reportProgress(pass: Pass, message: string): Task<Pass> {
+  const { tools, ctx, migration } = pass;
+  const conditions = (migration.status?.conditions ?? []).map((each) => (each.type === 'Running' ? { ...each, message } : each));
+  const status = { ...migration.status, conditions };
+  const written = yield* tools.client.updateStatus(ctx, storageVersionMigrations, { ...migration, status });
+  return written.ok ? { ...pass, migration: written.value } : pass;
 }
 
 type State = 'Running' | 'Succeeded' | 'Failed';

@@ -138,7 +138,7 @@ export function* waitFor<T>(
     if (answer.ok || leftS <= 0 || !mayRetry(answer)) return answer;
     if (!hasExplained && clock.nowUs - startUs >= SILENCE_US) {
       hasExplained = true;
-      yield* call.warn(`kubelab: kubeadm keeps trying for ${leftS} s. Ctrl+C ends it. The problem so far: ${answer.problem}`);
+      yield* call.warn(`kubelab: kubeadm waits up to ${leftS} s more. Ctrl+C ends it. So far: ${answer.problem}`);
     }
     yield* call.process.sleep(hasExplained ? 10 * RETRY_MS : RETRY_MS);
   }

@@ -30,7 +30,6 @@ export function setStatefulSetDefaults(set: WithoutDefaults<StatefulSet>, releas
   set.spec = withMaxUnavailable(spec, release);
 }
 
-/** Simplified: upstream also sets defaults when it reads. Here an object from before an upgrade gets this one with its next update. */
 export function withMaxUnavailable<T extends Pick<StatefulSet['spec'], 'updateStrategy'>>(spec: T, release: Release): T {
   const { type, rollingUpdate } = spec.updateStrategy ?? {};
   const isMissing = type === 'RollingUpdate' && rollingUpdate !== undefined && rollingUpdate.maxUnavailable === undefined;

@@ -25,6 +25,10 @@ export const statefulSets: Kind<StatefulSet> = defineKind<StatefulSet>({
   nameRule: 'dns1123-label',
   subresources: ['scale', 'status'],
   setDefaults: setStatefulSetDefaults,
+  withNewDefaults(set, release) {
+    const spec = withMaxUnavailable(set.spec, release);
+    return spec === set.spec ? set : { ...set, spec };
+  },
   prepareForCreate: (set, release) => {
     set.status = { replicas: 0, availableReplicas: 0 };
     beginGeneration(set);

@@ -1,9 +1,9 @@
 // Default values for a pod. Writes only absent fields, so a pod that already has all defaults does not change.
 // Models pkg/apis/core/v1/defaults.go and zz_generated.defaults.go.
 import { type Editable, writable } from '../../shared/object/writable.ts';
-import { spellMilli } from '../../shared/quantities/quantity.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { readImageTag } from './image-reference.ts';
-import { containerRequests } from './pod-resources.ts';
+import { fillPodRequests } from './pod-level-defaults.ts';
 import type { Container, LifecycleHandler, Probe } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { Volume } from './spec/volume.ts';
@@ -14,12 +14,12 @@ const GRACE_SECONDS = 30;
 const FILE_MODE = 0o644;
 const TOKEN_SECONDS = 3600;
 
-export function setPodDefaults(pod: Pod): void {
+export function setPodDefaults(pod: Pod, release: Release): void {
   const draft: { spec?: PodSpec; status?: Pod['status'] } = pod;
   const spec: Editable<PodSpec> = (draft.spec ??= { containers: [] });
   draft.status ??= {};
   setPodSpecDefaults(spec);
-  setRequestDefaults(spec);
+  setRequestDefaults(spec, release);
   // A negative grace period means one second.
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;
   spec.enableServiceLinks ??= true;
@@ -137,24 +137,10 @@ function isSourceless(volume: Volume): boolean {
 }
 
 /** A container that has a limit but no request for a resource requests as much as the limit. */
-function setRequestDefaults(spec: PodSpec): void {
+function setRequestDefaults(spec: PodSpec, release: Release): void {
   for (const container of spec.containers) fillRequests(container);
   if (spec.initContainers !== undefined) for (const container of spec.initContainers) fillRequests(container);
-  if (Object.keys(spec.resources?.limits ?? {}).length > 0) fillPodRequests(spec);
-}
-
-/** Pod-level requests default to the sum of the containers' requests, or else to the pod's limit. Models defaultPodRequests. */
-function fillPodRequests(spec: PodSpec): void {
-  const { requests: asked = {}, limits = {} } = spec.resources ?? {};
-  const requests: Record<string, string> = { ...asked };
-  for (const [resource, milli] of Object.entries(containerRequests(spec)))
-    if (isForPods(resource)) requests[resource] ??= spellMilli(resource, milli);
-  for (const resource in limits) if (isForPods(resource)) requests[resource] ??= limits[resource] as string;
-  if (Object.keys(requests).length > 0) (spec.resources as { requests?: Record<string, string> }).requests = requests;
-}
-
-function isForPods(resource: string): boolean {
-  return resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-');
+  if (Object.keys(spec.resources?.limits ?? {}).length > 0 && !release.has('PodLevelResourcesFixDefaulting')) fillPodRequests(spec);
 }
 
 function fillRequests(container: Container): void {

@@ -47,7 +47,10 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   setDefaults: setPodDefaults,
   defaultsOnlySpec: true,
   prepareForCreate: preparePod,
-  prepareForUpdate: (next, previous) => {
+  prepareForUpdate: (next, previous, release) => {
+    const { resources } = previous.spec;
+    // A client that does not know the field drops it.
+    if (resources && !next.spec.resources && release.has('PodLevelResourcesFixDefaulting')) next.spec = { ...next.spec, resources };
     next.status = previous.status;
     next.metadata = { ...next.metadata, generation: generationAfter(next, previous) };
   },

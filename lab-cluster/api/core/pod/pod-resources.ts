@@ -28,19 +28,23 @@ export function podRequests(spec: PodSpec): MilliResources {
 
 /** The same for the containers alone, without pod-level requests and overhead. Models AggregateContainerRequests. */
 export function containerRequests(spec: PodSpec): MilliResources {
+  return containerTotals(spec, 'requests');
+}
+
+export function containerTotals(spec: PodSpec, list: 'requests' | 'limits'): MilliResources {
   const total: Record<string, number> = {};
-  for (const container of spec.containers) add(total, container.resources?.requests);
+  for (const container of spec.containers) add(total, container.resources?.[list]);
   const sidecars: Record<string, number> = {};
   const peak: Record<string, number> = {};
   for (const container of spec.initContainers ?? []) {
     if (container.restartPolicy === 'Always') {
       // A sidecar keeps running, so it counts with the containers and with every later init container.
-      add(total, container.resources?.requests);
-      add(sidecars, container.resources?.requests);
+      add(total, container.resources?.[list]);
+      add(sidecars, container.resources?.[list]);
       raise(peak, sidecars);
     } else {
       const here = { ...sidecars };
-      add(here, container.resources?.requests);
+      add(here, container.resources?.[list]);
       raise(peak, here);
     }
   }

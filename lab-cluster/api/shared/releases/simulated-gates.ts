@@ -42,6 +42,7 @@ export const SIMULATED_GATES = [
   'HostnameOverride',
   'InPlacePodLevelResourcesVerticalScaling',
   'InPlacePodVerticalScalingInitContainers',
+  'PodLevelResourcesFixDefaulting',
   'ResourceHealthStatus',
   'RestartAllContainersOnContainerExits',
   'SELinuxMount',

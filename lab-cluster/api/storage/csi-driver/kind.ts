@@ -55,6 +55,10 @@ export const csiDrivers: Kind<CSIDriver> = defineKind<CSIDriver>({
     if ((spec.volumeLifecycleModes?.length ?? 0) === 0) spec.volumeLifecycleModes = ['Persistent'];
     driver.spec = withGatedDefaults(spec, release);
   },
+  withNewDefaults(driver, release) {
+    const spec = withGatedDefaults(driver.spec, release);
+    return deepEqual(spec, driver.spec) ? driver : { ...driver, spec };
+  },
   prepareForCreate: (driver, release) => dropDisabledFields(driver, undefined, release),
   prepareForUpdate: (next, previous, release) => {
     dropDisabledFields(next, previous, release);

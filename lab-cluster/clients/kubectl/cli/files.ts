@@ -23,11 +23,13 @@ export function readText(process: Pick<Process, 'files'>, path: string): string 
 }
 
 /** Also creates the folders above the file. */
-export function writeText(process: Pick<Process, 'files'>, path: string, text: string): void {
+export function writeText(process: Pick<Process, 'files'>, path: string, text: string, isPrivate = false): void {
   const whole = toBytes(path);
-  for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) process.files.makeFolder(whole.slice(0, at));
+  for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1))
+    process.files.makeFolder(whole.slice(0, at), isPrivate ? 0o700 : undefined);
   const written = process.files.writeFile(whole, toBytes(text));
   if (!written.ok) fail(pathProblem('open', path, written.error));
+  if (isPrivate) process.files.changeMode(whole, 0o600);
 }
 
 /** The files of a process, for rendering a chart or a kustomization. */

@@ -1,15 +1,15 @@
 // `kubectl cluster-info`: prints the addresses of the control plane and of the cluster's own Services.
 import { defineCommand } from '../cli/command.ts';
 import { Fields } from '../describe/fields.ts';
+import { clusterInfoDump } from './cluster-info-dump.ts';
 
 const HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
 
 export const clusterInfo = defineCommand({
   name: 'cluster-info',
   summary: 'Display cluster information',
-  *run(ctx, { args }) {
-    if (args[0] === 'dump')
-      throw ctx.usageError('cluster-info dump is not implemented. Use "kubectl get all -A -o yaml" and "kubectl logs"');
+  subcommands: [clusterInfoDump],
+  *run(ctx) {
     const { server } = ctx.config;
     const namespace = ctx.globals.namespace || 'kube-system';
     const path = `/api/v1/namespaces/${namespace}/services`;

@@ -17,15 +17,14 @@ import { storeDeletion } from '../webhooks/deletion.ts';
 import { hooksOf } from '../write/allocate.ts';
 import { noteStorage } from '../write/store.ts';
 import { parseListQuery, invalidOptions } from './options.ts';
-import { invalidStored } from './preconditions.ts';
 import { type Answer, listAnswer, refusal, select } from './read.ts';
 import type { Server } from '../server-state.ts';
 import type { Attempt, Written } from '../storage/storage.ts';
 import { negotiate, representObject } from './tables.ts';
+import { isUnsafe, removeUnreadable } from './unsafe-deletion.ts';
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
-const DECODABLE = 'unsafe deletion is not allowed because the object is decodable from storage';
 type Meta = { -readonly [Key in keyof ObjectMeta]: ObjectMeta[Key] };
 
 export function* remove(call: ResourceCall, server: Server): Task<Answer> {
@@ -35,7 +34,8 @@ export function* remove(call: ResourceCall, server: Server): Task<Answer> {
   const options = readDeleteOptions(call);
   if (!options.ok) return refusal(call, options.status);
   warnOfPropagation(call, options.value);
-  const written = yield* removeObject(call, server, name, options.value);
+  const isUnread = isUnsafe(call, options.value);
+  const written = yield* (isUnread ? removeUnreadable : removeObject)(call, server, name, options.value);
   if (!written.ok) return refusal(call, written.status);
   const { object, revision, deleted } = written.value;
   const wrote = options.value.dryRun
@@ -44,7 +44,7 @@ export function* remove(call: ResourceCall, server: Server): Task<Answer> {
       ? 'The deletion.'
       : 'A deletion time. The object stays until its finalizers and its grace period have ended.';
   const shown = (): KubeObject => representObject(kind, object, form.value, server.sim.clock, server.release);
-  const body = deleted && kind.showsDeleted !== true ? deletedStatus(storedKindOf(kind), object) : shown();
+  const body = isUnread || (deleted && kind.showsDeleted !== true) ? deletedStatus(storedKindOf(kind), object) : shown();
   // With the deprecated option `orphanDependents: false`, the code tells that the deletion is not complete.
   const code = !deleted && options.value.deletesDependants ? 202 : 200;
   return { response: { code, body }, end: { wrote, code, revision, detail: call.detail } };
@@ -74,11 +74,6 @@ export function* removeCollection(call: ResourceCall, server: Server): Task<Answ
   return listAnswer(call, server, selected.value, { wrote: `The deletion of ${items.length} ${call.route.kind.plural}.` });
 }
 
-/** Simplified: every object counts as decodable, so an unsafe deletion always fails, without a check of rights or other options. */
-function isUnsafe({ release, route }: ResourceCall, options: DeleteQuery): boolean {
-  return options.isUnsafe === true && route.subresource === undefined && release.has('AllowUnsafeMalformedObjectDeletion');
-}
-
 function warnOfPropagation(call: ResourceCall, { propagationPolicy }: DeleteQuery): void {
   const { propagationWarning } = call.route.kind;
   if (propagationPolicy === undefined && propagationWarning !== undefined) warn(call, propagationWarning);
@@ -90,9 +85,7 @@ export function* removeObject(call: ResourceCall, server: Server, name: string, 
   const { nowUs, calendar } = server.sim.clock;
   const now = { nowUs, calendar };
   let finishing = false;
-  if (isUnsafe(call, options)) warn(call, 'kubelab: unsafe deletion is not simulated: every stored object counts as readable');
   const mark = (existing: KubeObject): Attempt => {
-    if (isUnsafe(call, options)) return { type: 'fail', status: invalidStored(kind, existing.metadata, DECODABLE) };
     const problem = checkPreconditions(kind, existing, options) ?? admitDelete(call, server, existing, options);
     if (problem !== undefined) return { type: 'fail', status: problem };
     const step = nextStep(kind, existing, options, now);

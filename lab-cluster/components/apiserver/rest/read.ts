@@ -86,7 +86,7 @@ function* findStored(call: ResourceCall, server: Server): Task<Result<KubeObject
 
 function* findInEtcd(call: ResourceCall, server: Server): Task<Result<KubeObject>> {
   const { kind, namespace, name = '' } = call.route;
-  const read = yield* server.storage.read(call.ctx, registryKey(kind, namespace, name));
+  const read = yield* server.storage.read(call.ctx, kind, registryKey(kind, namespace, name));
   if (!read.ok) return read;
   call.detail.pass('storage', read.value === undefined ? 'no such object' : 'found');
   return read.value === undefined ? { ok: false, status: notFoundStatus(storedKindOf(kind), name) } : { ok: true, value: read.value };

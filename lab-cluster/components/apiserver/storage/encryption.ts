@@ -46,6 +46,10 @@ export class Encryption {
     return has?.prefix !== wanted?.prefix || has?.keyId !== wanted?.keyId;
   }
 
+  canRead(kind: Kind, stored: KubeObject): boolean {
+    return problemOf(this.#providersOf(kind), sealOf(stored)) === undefined;
+  }
+
   /** The error for a request that needs a value which no provider reads. Simplified: watches still get such values. */
   readProblem(cache: WatchCache, { kind, verb, namespace, name }: ResourceRequest): Status | undefined {
     if (!cache.hasSeals && this.rules.length === 0) return undefined;

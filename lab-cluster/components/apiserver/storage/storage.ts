@@ -16,6 +16,7 @@ import { finished } from '../../../base/sim/task.ts';
 import type { CustomVersions } from '../custom/versions.ts';
 import type { EtcdAnswer, EtcdClient } from './etcd-client.ts';
 import { NO_LEASE, ObjectLeases } from './object-leases.ts';
+import { withReadDefaults } from './read-defaults.ts';
 import { registryKey, registryPrefix } from './registry-key.ts';
 import type { WatchCache } from './watch-cache.ts';
 import type { Encryption } from './encryption.ts';
@@ -186,7 +187,7 @@ export class Storage {
         existing = stored.by;
       } else {
         if (isFresh) return { ok: false, status: stored.status };
-        const read = yield* this.read(ctx, key);
+        const read = yield* this.read(ctx, kind, key);
         if (!read.ok) return read;
         if (read.value === existing) return { ok: false, status: stored.status };
         existing = read.value;
@@ -284,7 +285,7 @@ export class Storage {
     });
     if (!answer.ok) return { ok: false, status: pageFailure(answer.status, from, this.#cache.revision) };
     const { items, count, revision } = answer.value;
-    const objects = items.filter(holdsObject).map((version) => version.value as KubeObject);
+    const objects = items.filter(holdsObject).map((version) => withReadDefaults(kind, version, this.#cache.release).value as KubeObject);
     if (objects.length < items.length && count > items.length) {
       // Keys without objects have taken places of the page.
       const all = yield* this.page(ctx, kind, { ...from, limit: 0 });
@@ -299,9 +300,11 @@ export class Storage {
   }
 
   /** Reads an object from etcd instead of the cache. */
-  *read(ctx: Context, key: string): Task<EtcdAnswer<KubeObject | undefined>> {
+  *read(ctx: Context, kind: Kind, key: string): Task<EtcdAnswer<KubeObject | undefined>> {
     const answer = yield* this.#etcd.range(ctx, { op: 'range', key });
-    return answer.ok ? { ok: true, value: objectOf(answer.value.items[0]) } : answer;
+    if (!answer.ok) return answer;
+    const [version] = answer.value.items;
+    return { ok: true, value: objectOf(version && withReadDefaults(kind, version, this.#cache.release)) };
   }
 
   #written(result: TxnResult): Written {

@@ -11,6 +11,7 @@ import type { Status } from '../../../api/shared/errors/status.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { Signal, sleep } from '../../../base/sim/task.ts';
 import { type EtcdClient, etcdFailure } from './etcd-client.ts';
+import { withReadDefaults } from './read-defaults.ts';
 import { customPrefix, customResourceOfKey, REGISTRY, registryPrefix } from './registry-key.ts';
 import { ResourceCache } from './resource-cache.ts';
 
@@ -171,7 +172,7 @@ export class WatchCache {
       if (cache === undefined) continue;
       this.hasSeals ||= sealOf(version.value) !== undefined;
       if (!perCache.has(cache)) perCache.set(cache, []);
-      perCache.get(cache)?.push(version);
+      perCache.get(cache)?.push(withReadDefaults(cache.kind, version, this.release));
     }
     for (const cache of this.#byPrefix.values()) cache.replace(perCache.get(cache) ?? [], revision, ctx);
     this.#revision = revision;
@@ -221,7 +222,8 @@ export class WatchCache {
     for (const version of events) {
       this.#revision = version.modRevision;
       this.hasSeals ||= sealOf(version.value) !== undefined;
-      this.#cacheOf(version.key)?.apply(version, nowUs);
+      const cache = this.#cacheOf(version.key);
+      cache?.apply(withReadDefaults(cache.kind, version, this.release), nowUs);
     }
     this.#revision = Math.max(this.#revision, revision);
   }

@@ -1,4 +1,5 @@
 // Reads the flags and files of kube-apiserver, in the order in which it finds their mistakes. Models cmd/kube-apiserver/app.
+import { specialIp } from '../../../api/shared/addresses/ip.ts';
 import { parseCidr, printCidr } from '../../../base/text/ip.ts';
 import { type PortRange, USUAL_SETTINGS } from '../../apiserver/server-settings.ts';
 import type { ApiServerStart, StartPlace } from '../running/start-types.ts';
@@ -91,11 +92,20 @@ function validate(start: Start, { first, last }: PortRange): void {
     ...(flags.list('runtime-config') ?? []).map(
       (entry) => !/^(?:v1|[^=]*\/[^=]*)(?:=|$)/.test(entry) && `runtime-config invalid key ${entry.replace(/=.*/, '')}`,
     ),
+    ...addressProblems(start),
     ...accessProblems(start),
     ...auditProblems(start),
     ...admissionProblems(start),
     ownPort > 0 && (ownPort < first || ownPort > last) && `kubernetes service node port range ${first}-${last} doesn't contain ${ownPort}`,
   ]);
+}
+
+/** The address must fit into the Endpoints of the Service `kubernetes`. Simplified: the changelog does not give the message. */
+function addressProblems({ flags, release }: Start): readonly string[] {
+  const address = flags.text('advertise-address') ?? '';
+  // The server replaces an unspecified address with that of its machine.
+  const isStored = !['', '0.0.0.0', '::'].includes(address) && flags.text('endpoint-reconciler-type') !== 'none';
+  return isStored && release.has('AdvertiseAddressValidated') ? specialIp(address).map((rule) => `--advertise-address ${rule}`) : [];
 }
 
 function serviceRangeOf({ flags, notes }: Start): string {

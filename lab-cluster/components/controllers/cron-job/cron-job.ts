@@ -6,6 +6,7 @@ import { parseSchedule, type Schedule } from '../../../api/batch/cron-job/schedu
 import type { CronJob } from '../../../api/batch/cron-job/types.ts';
 import { jobs } from '../../../api/batch/job/kind.ts';
 import { controllerIn, controllerOf, keyOf } from '../../../api/shared/object/object.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { InformerHandlers } from '../../client/informer-types.ts';
 import { done, type Outcome, retry } from '../../client/reconcile-loop.ts';
 import type { Clock, Context, Task } from '../../../base/sim/sim.ts';
@@ -73,7 +74,9 @@ function cronJobHandlers(tools: Tools<CronMemory>): InformerHandlers<CronJob> {
 function* reconcile(tools: Tools<CronMemory>, ctx: Context, key: string): Task<Outcome> {
   const cronJob = tools.informer(cronJobs).get(key);
   if (cronJob === undefined) return done({ saw: `CronJob ${key} is gone`, decided: 'nothing to do' });
-  const children = tools.informer(jobs).byIndex(byOwnerName, key);
+  const named = tools.informer(jobs).byIndex(byOwnerName, key);
+  const checksOwner = releaseOf(tools.sim).has('CronJobChecksOwner');
+  const children = checksOwner ? named.filter((job) => controllerOf(job)?.uid === cronJob.metadata.uid) : named;
   const pass: CronPass = { tools, ctx, cronJob, changed: false, did: [], decided: 'start no Job, because none is due' };
   yield* cleanHistory(pass, children);
   const lost = yield* updateActive(pass, children);

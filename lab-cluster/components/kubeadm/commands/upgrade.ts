@@ -55,15 +55,22 @@ const controlPlane: Phase<Upgrade> = {
   },
 };
 
-/** Simplified: a real kubeadm points a kubelet that uses the load balancer at the API server of its own node. */
 const kubeconfig: Phase<Upgrade> = {
   name: 'kubeconfig',
-  summary: "Checks the server in the kubelet's kubeconfig. Changing it is not simulated",
+  summary: "Points a control-plane node's kubelet at the API server of its own node",
   isIn: (kubeadm) => kubeadm.has('KubeadmMinorUpgrade'),
-  *run({ call, cluster: { controlPlaneEndpoint }, isControlPlane }) {
+  *run({ call, cluster: { controlPlaneEndpoint }, local, isControlPlane }) {
     if (!isControlPlane) return yield* call.say('[upgrade/kubeconfig] Skipping phase. Not a control plane node.');
-    if (controlPlaneEndpoint && call.readFile(KUBELET_CONF)?.includes(`//${controlPlaneEndpoint}`) === true)
-      return yield* call.warn(`kubelab: the phase kubeconfig is not simulated, so the kubelet keeps using ${controlPlaneEndpoint}`);
+    const text = call.readFile(KUBELET_CONF) ?? '';
+    const server = /server: (\S+)/.exec(text)?.[1];
+    const own = `https://${local.advertiseAddress}:${local.bindPort}`;
+    const isBalanced = ['', `:${local.bindPort}`].some((port) => server === `https://${controlPlaneEndpoint}${port}`) && server !== own;
+    if (isBalanced && call.isOn('dry-run'))
+      yield* call.say(`[dryrun] Would change the Server URL from "${server}" to "${own}" in ${KUBELET_CONF} and try to restart kubelet`);
+    else if (isBalanced) {
+      call.writeFile(KUBELET_CONF, text.replace(`server: ${server}`, `server: ${own}`));
+      yield* files.restartKubelet(call);
+    }
     yield* call.say('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
   },
 };

@@ -109,6 +109,10 @@ export function* writeFlagsFile(call: Call, flags: readonly string[]): Task<void
 export function* startKubelet(call: Call): Task<void> {
   if (call.isOn('dry-run')) return;
   yield* call.say('[kubelet-start] Starting the kubelet');
+  yield* restartKubelet(call);
+}
+
+export function* restartKubelet(call: Call): Task<void> {
   const systemd = systemdOf(call.sim.machine);
   systemd?.reload();
   const refusal = systemd?.restart('kubelet', call.ctx);

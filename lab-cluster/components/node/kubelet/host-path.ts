@@ -1,5 +1,6 @@
 // Checks the path of a `hostPath` volume on the machine, and creates it if its type asks for that.
 // Models pkg/volume/hostpath/host_path.go.
+import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { Machine } from '../../../base/sim/machine.ts';
 import type { Now } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -29,7 +30,13 @@ const BLOCK_DEVICE = /^\/dev\/vda1?$/;
 const OF_NODE_SYSTEM = /^(?:(?:\/usr)?\/s?bin(?:\/|$)|\/root$|\/etc\/(?:passwd|group)$|\/dev\/null$)/;
 
 /** Returns why the volume cannot be mounted, or undefined. */
-export function preparePath(machine: Machine, hostPath: string, type: string, { nowUs, calendar }: Now): string | undefined {
+export function preparePath(
+  machine: Machine,
+  hostPath: string,
+  type: string,
+  { nowUs, calendar }: Now,
+  release = BASE_RELEASE,
+): string | undefined {
   // The facts of an installed kubeconfig would compute its keys.
   if (hostPath.endsWith('.conf') && type.startsWith('File') && isAsInstalled(machine, hostPath)) return undefined;
   const volume = hostFiles(machine);
@@ -44,7 +51,7 @@ export function preparePath(machine: Machine, hostPath: string, type: string, { 
     if (content !== undefined) files.writeFile(path, content);
   }
   const facts = files.facts(path);
-  const found = facts.ok ? REQUIRED[special ?? (facts.value.type === 'folder' ? 'Directory' : 'File')] : undefined;
+  const found = facts.ok ? (special ?? (facts.value.type === 'folder' ? 'Directory' : 'File')) : undefined;
   if (found === undefined && type === 'FileOrCreate')
     return files.writeFile(path, '').ok ? undefined : `open ${hostPath}: no such file or directory`;
   // The container runtime creates the path of a volume without a type.
@@ -52,7 +59,11 @@ export function preparePath(machine: Machine, hostPath: string, type: string, { 
     makeFolders(files, path);
     return undefined;
   }
-  return type === '' || found === REQUIRED[type] ? undefined : `hostPath type check failed: ${hostPath} is not ${REQUIRED[type]}`;
+  if (type === '' || REQUIRED[found ?? ''] === REQUIRED[type]) return undefined;
+  const [failed, mismatch] = ['hostPath type check failed', `${hostPath} is not ${REQUIRED[type]}`];
+  if (!release.has('HostPathErrorNamesType')) return `${failed}: ${mismatch}`;
+  if (found !== undefined) return `${failed}: ${mismatch}, it's a ${found}`;
+  return `${failed}, ${mismatch}, unable to determine its type: path "${hostPath}" does not exist`;
 }
 
 /** Simplified: sockets and devices pass the check of their type, and a container sees an empty file. */

@@ -207,9 +207,9 @@ function conditionsOf(inputs: ConditionInputs): readonly Condition[] {
 type AddCondition = (type: string, yes: boolean, reason?: string, message?: string) => void;
 
 function addSandboxReady({ runtime, release }: ConditionInputs, add: AddCondition): void {
-  // Simplified: the changelog names no reason, and no message for a sandbox that has stopped.
-  const message = runtime.sandboxes.length === 0 && release.has('SandboxConditionHasMessage') ? 'no pod sandbox exists' : undefined;
-  add('PodReadyToStartContainers', readySandbox(runtime) !== undefined, undefined, message);
+  const [type, isReady] = ['PodReadyToStartContainers', readySandbox(runtime) !== undefined];
+  if (isReady || !release.has('SandboxConditionHasMessage')) add(type, isReady);
+  else add(type, false, 'PodSandboxNotReady', runtime.sandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready');
 }
 
 function addRestartingAll({ pod, runtime, previous, computed }: ConditionInputs, add: AddCondition): void {

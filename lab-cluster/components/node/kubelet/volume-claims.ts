@@ -7,6 +7,7 @@ import { persistentVolumes } from '../../../api/core/persistent-volume/kind.ts';
 import type { PersistentVolume } from '../../../api/core/persistent-volume/types.ts';
 import type { Volume } from '../../../api/core/pod/spec/volume.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
+import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { toBytes } from '../../../unix/bytes.ts';
@@ -82,7 +83,7 @@ function* openVolume(
   const { sim } = readers;
   const own = { volume: hostFiles(sim.machine), isReadOnly: false, source: '/dev/vda1', type: 'ext4' } as const;
   if (spec.hostPath !== undefined) {
-    const problem = preparePath(sim.machine, spec.hostPath.path, spec.hostPath.type ?? '', sim.clock);
+    const problem = preparePath(sim.machine, spec.hostPath.path, spec.hostPath.type ?? '', sim.clock, releaseOf(sim));
     return problem === undefined
       ? { ...own, path: toBytes(spec.hostPath.path) }
       : failed(volume, 'MountVolume.SetUp failed', name, problem);

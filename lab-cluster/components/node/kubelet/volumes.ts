@@ -90,7 +90,7 @@ function* mountVolume(
     // As upstream, the kubelet looks at the path only when it mounts the volume.
     if (maxAgeUs !== undefined && volumes.has(key)) return undefined;
     const files = hostFiles(sim.machine);
-    const problem = preparePath(sim.machine, hostPath.path, hostPath.type ?? '', sim.clock);
+    const problem = preparePath(sim.machine, hostPath.path, hostPath.type ?? '', sim.clock, releaseOf(sim));
     if (problem === undefined)
       volumes.set(key, { volume: files, path: toBytes(hostPath.path), isReadOnly: false, source: '/dev/vda1', type: 'ext4' });
     return problem;

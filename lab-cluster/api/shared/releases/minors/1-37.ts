@@ -66,7 +66,7 @@ export const minor37 = defineMinor({
     // pods and nodes
     'DecimalEphemeralCapacity',
     'KubeletEventsHaveNodeUid',
-    'OtherPodResourceDefaults', // We do not know them, so manifests only get a note.
+    'HostPathErrorNamesType',
     'ProxyExitsOnNodeChange',
     'PullSecretEventOnlyAfterFailure',
     'SandboxConditionHasMessage',
@@ -77,6 +77,7 @@ export const minor37 = defineMinor({
     'PodStatusAllowsLargeUids',
     'TemplateImageVolumeNeedsReference',
     // controllers and scheduler
+    'CronJobChecksOwner',
     'PreemptionInFitMessage',
     'StatefulSetReplacesBrokenPodsFirst', // with the policy Parallel
     'OnDeleteCompletesRevision',
@@ -87,6 +88,7 @@ export const minor37 = defineMinor({
     'MissingAttributeHint', // in the error of a device selector
     'ClassConfigForAllRequests', // Such a configuration names no requests in the allocation.
     // kubeadm and flags
+    'AdvertiseAddressValidated',
     'KubeadmWithoutV1beta3',
     'ExplicitProxyMode', // kubeadm writes the mode, and kube-proxy warns without one.
     'IpvsRemovalPlanned',
@@ -97,6 +99,7 @@ export const minor37 = defineMinor({
     'ExecRejectsExtraArguments',
     'ExplainMaxDepth',
     'GetRejectsLabelsInCustomColumns',
+    'PrivateDumpFiles',
     'ProxyUrlFlag',
     'RunFilenameDeprecated',
     'RunPrintsLogsOnce',
