@@ -9,6 +9,8 @@ import type { ComputerLink } from './computer-link.ts';
 /** These can also read files and servers of the computer itself. */
 const WEB_CLIENTS = new Set(['curl', 'wget', 'nc']);
 const CLUSTER_CLIENTS = new Set(['kubectl', 'helm', 'kubelab', 'ssh', 'crictl', 'etcdctl', 'etcdutl']);
+/** What they print does not come from the cluster. A lesson only learns that one of them ran. */
+const ENGINES = new Set(['docker', 'podman']);
 /** With these arguments, kubectl prints what a file of the user says. */
 const PRINTS_FILE = /^(?:--dry-run|--local|config$|kustomize$)|-file(?:=|$)/;
 /** The other commands of helm print what a chart says. */
@@ -18,11 +20,12 @@ const MAX_INPUT_BYTES = 4096;
 /** A client of the cluster also reports what it prints, wherever that goes. Other tools stay as they are. */
 export function reportingAnswers(tool: Tool, link: ComputerLink): Tool {
   const [program = ''] = tool.names;
-  if (!WEB_CLIENTS.has(program) && !CLUSTER_CLIENTS.has(program)) return tool;
+  if (!WEB_CLIENTS.has(program) && !CLUSTER_CLIENTS.has(program) && !ENGINES.has(program)) return tool;
   return {
     ...tool,
     run(process) {
-      if (!printsFile(program, process.argv)) listenTo(process, program, link);
+      if (ENGINES.has(program)) report(link, { program: 'docker', command: commandOf(process), isError: false, text: '' });
+      else if (!printsFile(program, process.argv)) listenTo(process, program, link);
       return tool.run(process);
     },
   };

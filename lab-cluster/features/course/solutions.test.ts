@@ -6,7 +6,7 @@ import { expectSolved, quickSample } from '../../testing/course/solutions.ts';
 const USUAL_MISTAKES = 5;
 
 test.each([
-  [49, 'lessons'],
+  [57, 'lessons'],
   [40, 'drills'],
 ])('the course has at least %d %s, each with a name of its own', (least, list) => {
   const names = courseNames([list]).map((name) => name.slice(list.length + 1));

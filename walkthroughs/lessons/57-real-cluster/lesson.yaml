@@ -1,0 +1,142 @@
+title: On to a real cluster
+chapter: Running a cluster
+summary: Take your files to kind or minikube, with contexts and port-forward, and learn what differs.
+problem: This cluster is simulated, so it cannot run your real application. The free tools kind and minikube run a real cluster on your computer. Practise your first minutes with them here, without installing anything.
+docs: { title: Install Tools, url: https://kubernetes.io/docs/tasks/tools/ }
+minutes: 6
+cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
+picture: application
+tasks:
+  - title: Know where you are
+    text: |
+      Soon you will have several clusters. A **context** tells kubectl which one to use, and as which user. List yours; the star marks the current one:
+
+      ```sh
+      kubectl config get-contexts
+      ```
+
+      Then list the nodes of that cluster, with `kubectl get nodes --context NAME`.
+    question:
+      ask: You have contexts for your laptop and for production. Where does a plain `kubectl delete` go?
+      choices:
+        - text: kubectl asks which one you mean
+          why: It never asks, so look before you change anything.
+        - text: To the current context
+          right: true
+          why: That choice is saved in `~/.kube/config`, so it also holds in your other terminals.
+        - text: To the cluster that has the object
+          why: kubectl talks to one cluster at a time, and does not search the others.
+    goals:
+      - title: You have listed the cluster's nodes
+        requested: read
+        resource: nodes
+    hints:
+      - when: { printed: "context.* (not found|does not exist)" }
+        say: No context has that name. Copy the whole word from the column `NAME`.
+        mistake: kubectl get nodes --context kubelab
+      - say: Run `kubectl get nodes --context kubernetes-admin@kubelab`.
+    solution: |
+      kubectl config get-contexts
+      kubectl get nodes --context kubernetes-admin@kubelab
+    explanation: "`--context` holds for one command, and `kubectl config use-context NAME` switches until you switch again. kind adds the context `kind-kind`, and minikube adds `minikube`. Both make it the current one."
+
+  - title: Bring your files
+    open: app.yaml
+    reveal: "type:"
+    text: |
+      Manifests are the same on a real cluster. This one has a Service of type `LoadBalancer`, which asks a cloud for a public address.
+
+      Like kind and minikube, this lesson's cluster has no cloud. Apply the file, and look at the column `EXTERNAL-IP`:
+
+      ```sh
+      kubectl apply -f app.yaml
+      kubectl get service web
+      ```
+    goals:
+      - title: Both pods of web are ready
+        object: deployment/web
+        has: { status: { readyReplicas: 2 } }
+      - title: The Service web exists
+        object: service/web
+    hints:
+      - when: { all: [{ object: deployment/web }, { object: service/web, count: 0 }] }
+        say: The file has two manifests. Apply the Service, too.
+        mistake: sed '/^---/,$d' app.yaml | kubectl apply -f -
+      - say: Click **Run**, and wait for the pods.
+    solution: |
+      kubectl apply -f app.yaml
+      kubectl get service web
+    explanation: The address stays `<pending>`, because nothing here provides load balancers. `minikube tunnel` or the tool `cloud-provider-kind` can do that. An ingress controller and the metrics server are also extras that you install.
+    trace: { object: service/web }
+
+  - title: Forward a port
+    text: |
+      `kubectl port-forward` reaches your application without a public address. This connects port 8080 of your computer to port 80 of the Service. The `&` keeps it running in the background:
+
+      ```sh
+      kubectl port-forward service/web 8080:80 &
+      ```
+
+      Now run `curl localhost:8080` a few times, and compare `Hostname`.
+    question:
+      ask: The Service has two pods. Which of them will answer?
+      choices:
+        - text: A random one each time
+          why: That is true of the Service's own address, which port-forward does not use.
+        - text: Always the same one
+          right: true
+          why: kubectl picks one pod of the Service, and opens a tunnel to it through the API server.
+    goals:
+      - title: You have forwarded a port
+        requested: any
+        resource: pods/portforward
+      - title: A pod of web has answered
+        printed: "Hostname: web-"
+    hints:
+      - when: { printed: "does not have a service port" }
+        say: Your computer's port comes first, and the Service's port second. Write `8080:80`.
+        mistake: kubectl port-forward service/web 80:8080
+      - when: { printed: "port 80 after" }
+        say: On your computer, the port is 8080. Call `localhost:8080`.
+        mistake: curl localhost
+      - when: { printed: "port 8080 after" }
+        say: The port is open only while `kubectl port-forward` runs. Click **Run**, and try again.
+        mistake: curl localhost:8080
+      - say: Click **Run**, and then type `curl localhost:8080`.
+    solution: |
+      kubectl port-forward service/web 8080:80 &
+      sleep 2
+      curl localhost:8080
+    explanation: The tunnel breaks when its pod is replaced, so it is for testing only. `kill %1` ends it. Without the `&`, you would press Ctrl+C.
+
+  - title: Take the next step
+    text: |
+      When you are ready, install Docker, kubectl and kind. Copy the text of `app.yaml` into a file, and run this in a terminal of your own computer:
+
+      ```text
+      kind create cluster
+      kubectl apply -f app.yaml
+      kubectl rollout status deployment/web
+      kubectl port-forward service/web 8080:80
+      ```
+
+      With minikube, the first line is `minikube start`. To clean up, run `kind delete cluster` or `minikube delete`.
+    question:
+      ask: You build your own image `shop:1` with Docker, and name it in `app.yaml`. Does it start on kind?
+      choices:
+        - text: Yes, both are on the same computer
+          why: The node keeps its own images. It asks Docker Hub for yours, and reports `ErrImagePull`.
+        - text: Only after you copy it into the cluster
+          right: true
+          why: Use `kind load docker-image shop:1` or `minikube image load shop:1`.
+    explanation: |
+      A few more things are different there:
+
+      - There is no Undo, no skipping ahead and no `kubelab why`. Use `kubectl describe`, `kubectl logs` and `kubectl events`.
+      - Images take longer to download. Those that begin with `lab/` exist only in this course.
+      - Both tools start with a single node.
+review:
+  - Your manifests and kubectl commands work on a real cluster, too.
+  - Check the current context before you change anything.
+  - "`kubectl port-forward` reaches one pod, without a load balancer."
+  - Load your own images into kind or minikube, or push them to a registry.
