@@ -13,6 +13,7 @@ import {
   containers,
   debugConfiguration,
   examPageType,
+  homePageType,
   hasManifestsKey,
   lessonPageType,
   terminalProfile,
@@ -106,6 +107,7 @@ export function contribution(): Contribution {
       `onWebviewPanel:${clusterViewType}`,
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${examPageType}`,
+      `onWebviewPanel:${homePageType}`,
       `workspaceContains:${welcomeMarker}`,
       // The Explorer's menu must know which closed files are manifests.
       'workspaceContains:**/*.{yaml,yml}',

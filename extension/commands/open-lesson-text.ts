@@ -1,4 +1,4 @@
-// Shows the text of the lesson with this id, without starting a cluster. Other arguments lead to the start page of the course.
+// Shows the text of the lesson with this id, without starting a cluster. Other arguments lead to the running lesson, or to Home.
 import { defineCommand } from './command.ts';
 
 export const openLessonText = defineCommand({

@@ -1,4 +1,4 @@
-// Opens the running lesson or the start page of the course. A row of the Lessons view names its lesson and task.
+// Opens Home. A row of the Lessons view names its lesson and task, and a link gives an address such as `#/paths/cka`.
 import { defineCommand } from './command.ts';
 
 export const openLesson = defineCommand({
@@ -11,5 +11,9 @@ export const openLesson = defineCommand({
     { menu: 'view/title', when: 'view == kubelab.explorer && !(kubelab.active && kubelab.paused)', group: 'navigation@8' },
     { menu: 'view/title', when: 'view == kubelab.lessons', group: 'navigation@1' },
   ],
-  run: (app, id, task) => app.course.load().open(typeof id === 'string' ? id : undefined, typeof task === 'number' ? task : undefined),
+  async run(app, id, task) {
+    const course = app.course.load();
+    if (typeof id !== 'string') await course.openFront();
+    else await (id.startsWith('#/') ? course.home.openLink(id) : course.open(id, typeof task === 'number' ? task : undefined));
+  },
 });

@@ -17,15 +17,18 @@ import {
   scoreOf,
   type Sitting,
 } from '../../lab-cluster/index.ts';
+import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { ExamPage, GradedTask, IntroPage } from '../../webview/exam/protocol.ts';
 import { counted, type CourseEntry, entryName, type MissingTerminal } from '../../webview/lesson/protocol.ts';
 import type { Question } from '../notifications.ts';
+import { attemptIdOf } from './sitting-attempt.ts';
 
 export interface PageFacts {
   readonly dateMs: number;
   readonly lessons: readonly CourseEntry[];
   /** The task that the candidate has asked for, while its cluster starts. */
   readonly wanted: number | undefined;
+  readonly next?: Step | undefined;
   readonly isBusy: boolean;
   readonly notice: string;
   readonly hasReview: boolean;
@@ -53,14 +56,25 @@ export function introOf(
 
 export function pageOf(
   sitting: Sitting,
-  { dateMs, lessons, wanted, isBusy, notice: given, hasReview, missingTerminal }: PageFacts,
+  { dateMs, lessons, next, wanted, isBusy, notice: given, hasReview, missingTerminal }: PageFacts,
 ): ExamPage {
   const { exam, seed, tasks, end, waitsForTerminal } = sitting;
   const current = wanted ?? sitting.current;
   const task = tasks[current] as SatTask;
   const notice = given || (task.problem === undefined ? '' : `This task does not count, because ${task.problem}.`);
   const leftMs = leftMsOf(sitting, dateMs) ?? 0;
-  if (exam === undefined) return { kind: 'practice', seed, task: gradedOf(task, lessons), hasReview, isBusy, notice, missingTerminal };
+  if (exam === undefined)
+    return {
+      kind: 'practice',
+      attempt: attemptIdOf(sitting),
+      next,
+      seed,
+      task: gradedOf(task, lessons),
+      hasReview,
+      isBusy,
+      notice,
+      missingTerminal,
+    };
   if (end === undefined) {
     const marks = tasks.map(({ isFlagged, isSeen, weight }) => ({ isFlagged, isSeen, weight }));
     const shown = waitsForTerminal ? { text: '', waitsForTerminal } : { text: task.text, kubernetes: chosenRelease(task).minor };
@@ -69,6 +83,7 @@ export function pageOf(
   if (!isFinished(sitting)) return { kind: 'grading', graded: tasks.filter(isGraded).length, total: tasks.length };
   return {
     kind: 'review',
+    attempt: attemptIdOf(sitting),
     exam,
     seed,
     score: scoreOf(exam, tasks),

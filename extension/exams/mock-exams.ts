@@ -1,34 +1,36 @@
 // Mock exams and single exam tasks in VS Code: starts them in the lab, saves what the lab sends, and shows their page and terminal.
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
-import { globalStorage, readIndex, shippedPath, workspaceStorage } from '../host/places.ts';
+import { globalStorage, shippedPath, workspaceStorage } from '../host/places.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
-import { drawExam, type ExamName, isFinished, MAX_SEED, pointsOf, scoreOf, type Sitting, type TaskEntry } from '../../lab-cluster/index.ts';
+import { nextStep } from '../../lab-cluster/features/paths/path-state.ts';
+import { drawExam, type ExamName, isFinished, MAX_SEED, type TaskEntry } from '../../lab-cluster/index.ts';
 import type { ExamPage, FromExamPage } from '../../webview/exam/protocol.ts';
-import type { CourseEntry } from '../../webview/lesson/protocol.ts';
 import { textOf } from '../lab/errors.ts';
+import type { Catalog } from '../lessons/catalog.ts';
 import { readFolder } from '../lessons/folder-files.ts';
 import { lessonsFolder } from '../lessons/folder-paths.ts';
 import type { Layout } from '../lessons/lesson-layout.ts';
 import type { LessonRow } from '../lessons/lesson-rows.ts';
 import { PagePanel } from '../lessons/page-panel.ts';
 import type { ProgressStore } from '../lessons/progress-store.ts';
-import { noRecord } from '../lessons/saved-progress.ts';
 import type { CourseServices } from '../lessons/services.ts';
 import { examPageType } from '../views/registry.ts';
 import { endQuestion, introOf, pageOf } from './exam-pages.ts';
 import { examId, examRows, examTaskId } from './exam-rows.ts';
 import { runningOf, type SittingKind, sittingKindOf } from './running-exam.ts';
-import { SittingStore } from './sitting-store.ts';
+import { SittingNotes } from './sitting-notes.ts';
+import { type SittingChange, SittingStore } from './sitting-store.ts';
 
 /** What the exams use of the course. */
 export interface ExamParts {
   readonly services: CourseServices;
   readonly layout: Layout;
   readonly progress: ProgressStore;
-  readonly lessons: readonly CourseEntry[];
+  readonly catalog: Catalog;
   readonly mayReplaceCluster: (subject: string) => Promise<boolean>;
   readonly openLesson: (id: string) => Promise<void>;
+  readonly openRoute: (hash: string) => Promise<unknown>;
   readonly onChange: () => void;
 }
 
@@ -46,6 +48,7 @@ export class MockExams implements vscode.Disposable {
   readonly entries: readonly TaskEntry[];
   readonly panel: PagePanel<ExamPage, FromExamPage>;
   readonly #parts: ExamParts;
+  readonly #notes: SittingNotes;
   readonly #stores: Readonly<Record<SittingKind, SittingStore>>;
   /** No real folder stands behind the terminal of an exam. This name only tells it from others. */
   readonly #terminal: vscode.Uri;
@@ -63,7 +66,8 @@ export class MockExams implements vscode.Disposable {
     const { extension, lab, terminals } = parts.services;
     const storage = workspaceStorage(extension);
     this.#parts = parts;
-    this.entries = readIndex(extension, 'exam-tasks') as TaskEntry[];
+    this.entries = parts.catalog.tasks;
+    this.#notes = new SittingNotes(parts.progress, extension.workspaceState);
     this.#stores = {
       exam: new SittingStore(host.path.join(storage, 'exam')),
       practice: new SittingStore(host.path.join(storage, 'exam-practice')),
@@ -74,7 +78,7 @@ export class MockExams implements vscode.Disposable {
     const titleOf = ({ kind }: ExamPage): string => (kind === 'practice' ? 'Exam Task' : 'Mock Exam');
     this.panel = new PagePanel(extension.extensionUri, { type: examPageType, name: 'Mock Exam', script: 'exam.js', titleOf });
     this.#subscriptions = vscode.Disposable.from(
-      lab.onExam(({ sitting, desk }) => this.#take(sitting, desk)),
+      lab.onExam((change) => this.#take(change)),
       lab.onState((state) => state === null && this.#loseCluster()),
       this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.#tell(textOf(error)))),
       this.panel.onClose(() => this.#running === 'practice' && void this.leavePractice()),
@@ -114,6 +118,16 @@ export class MockExams implements vscode.Disposable {
     if (await this.#mayStart('The task')) await this.#start('practice', { from: { seed, tasks } });
   }
 
+  /** Continues a task that the learner has left unsolved. Otherwise it starts with new values. */
+  async openTask(name: string): Promise<void> {
+    if (this.#running !== 'practice') await this.#stores.practice.readAgain();
+    const { sitting } = this.#stores.practice;
+    const isLeft = sitting?.tasks[0]?.name === name && this.#parts.progress.learner.stopped?.step === `task/${name}`;
+    if (!isLeft) return this.practise(name);
+    if (this.#running === 'practice') return this.#isOpen ? this.#arrange() : this.panel.reveal();
+    if (await this.#mayStart('The task')) await this.continue('practice');
+  }
+
   /** Continues what ran before a reload or a crash. */
   async continue(kind: SittingKind): Promise<void> {
     const store = this.#stores[kind];
@@ -122,6 +136,7 @@ export class MockExams implements vscode.Disposable {
     // A second click has come while the files were read.
     if (this.#place.at === 'starting') return;
     if (store.sitting !== undefined && !isFinished(store.sitting)) return this.#start(kind, { from: store.sitting, desks });
+    void this.#notes.noteExam(this.#stores.exam);
     this.#forgetRunning();
     this.#go(this.#restingPlace());
   }
@@ -149,6 +164,7 @@ export class MockExams implements vscode.Disposable {
   async #showSavedReview(): Promise<void> {
     const first = this.#place;
     await this.#stores.exam.readAgain();
+    void this.#notes.noteExam(this.#stores.exam);
     if (this.#place !== first || !this.#hasReview) return;
     this.#place = this.#restingPlace();
     this.#post();
@@ -203,7 +219,11 @@ export class MockExams implements vscode.Disposable {
       case 'openTerminal':
         return this.#isOpen && !this.#isArranging && this.#arrange({ mayAsk: true });
       case 'check':
-        return this.#isBusy || this.#whileBusy(() => lab.call('actInExam', { action: 'check' }));
+        return this.#isBusy || this.#whileBusy(() => this.#check());
+      case 'opened':
+        return this.#stores.practice.sitting && this.#notes.noteSolution(this.#stores.practice.sitting);
+      case 'go':
+        return this.#parts.openRoute(message.route);
       case 'end':
         return this.end();
       case 'practise':
@@ -220,6 +240,11 @@ export class MockExams implements vscode.Disposable {
         this.panel.dispose();
         return this.#parts.services.starter.continueOwn();
     }
+  }
+
+  async #check(): Promise<void> {
+    await this.#parts.services.lab.call('actInExam', { action: 'check' });
+    await this.#notes.noteCheck(this.#stores.practice);
   }
 
   #filesOf(entries: readonly { readonly name: string }[]): Promise<readonly { readonly name: string; readonly file: string }[]> {
@@ -244,6 +269,7 @@ export class MockExams implements vscode.Disposable {
       const samples = await readFolder(shippedPath(extension, 'walkthroughs/samples'));
       await lab.startExam({ ...start, samples });
       keeper.running = runningOf(kind);
+      this.#notes.noteStart(this.#stores[kind]);
       this.#isArranging = true;
       this.#go({ at: 'sitting', kind });
     } catch (error) {
@@ -285,12 +311,11 @@ export class MockExams implements vscode.Disposable {
     this.#post();
   }
 
-  #take(sitting: Sitting, desk: Parameters<SittingStore['save']>[1]): void {
+  #take(change: SittingChange): void {
     if (this.#running === undefined) return;
     this.#stores[this.#running]
-      .save(sitting, desk)
+      .save(change)
       .catch((error: unknown) => this.#tell(`Your work is not saved, and a reload would lose it: ${textOf(error)}`));
-    if (sitting.exam === undefined) this.#noteSolvedTasks(sitting);
     this.#post();
     void this.#finishIfGraded();
   }
@@ -298,18 +323,9 @@ export class MockExams implements vscode.Disposable {
   async #finishIfGraded(): Promise<void> {
     const { sitting } = this.#stores.exam;
     if (this.#running !== 'exam' || this.#place.at !== 'sitting' || sitting?.exam === undefined || !isFinished(sitting)) return;
-    const { percent, isPassed } = scoreOf(sitting.exam, sitting.tasks);
-    this.#parts.progress.note(examId(sitting.exam), { ...noRecord, isFinished: isPassed, score: { points: percent, maxPoints: 100 } });
-    this.#noteSolvedTasks(sitting);
+    void this.#notes.noteExam(this.#stores.exam);
     await this.#stop({ at: 'sitting', kind: 'exam' });
     this.panel.reveal();
-  }
-
-  #noteSolvedTasks({ tasks }: Sitting): void {
-    for (const task of tasks) {
-      const { points, maxPoints } = pointsOf(task);
-      if (points === maxPoints) this.#parts.progress.note(examTaskId(task.name), { ...noRecord, isFinished: true });
-    }
   }
 
   /** The user has stopped the cluster of a practised task, or the worker has crashed. */
@@ -365,7 +381,7 @@ export class MockExams implements vscode.Disposable {
 
   #page(): ExamPage {
     const place = this.#place;
-    const { progress, lessons, services } = this.#parts;
+    const { progress, catalog, services } = this.#parts;
     if (place.at === 'stopped') return { kind: 'stopped', problem: place.problem };
     if (place.at === 'intro') {
       const bestPercent = progress.of(examId(place.exam)).score?.points;
@@ -373,7 +389,8 @@ export class MockExams implements vscode.Disposable {
     }
     const sitting = place.at === 'sitting' ? this.#stores[place.kind].sitting : undefined;
     const missingTerminal = this.#isArranging && !services.terminals.needsTrust ? undefined : services.terminals.whyMissing(this.#terminal);
-    const facts = { dateMs: Date.now(), lessons, wanted: this.#wanted, isBusy: this.#isBusy, notice: this.#notice };
+    const next = sitting?.exam === undefined ? nextStep(catalog.index, progress.learner, `task/${sitting?.tasks[0]?.name}`) : undefined;
+    const facts = { dateMs: Date.now(), lessons: catalog.builtIn, next, wanted: this.#wanted, isBusy: this.#isBusy, notice: this.#notice };
     return sitting === undefined ? { kind: 'starting' } : pageOf(sitting, { ...facts, missingTerminal, hasReview: this.#hasReview });
   }
 }

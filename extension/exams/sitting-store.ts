@@ -6,6 +6,18 @@ import { waitForLock } from '../lab/cluster-keeper.ts';
 
 const sittingFile = 'sitting.json';
 
+interface TaskText {
+  readonly task: number;
+  readonly text: string;
+}
+
+/** What the lab sends when a sitting changes. */
+export interface SittingChange {
+  readonly sitting: Sitting;
+  readonly desk?: TaskText | undefined;
+  readonly work?: TaskText | undefined;
+}
+
 export class SittingStore {
   readonly #folder: KeptFolder;
   #sitting: Sitting | undefined;
@@ -57,33 +69,48 @@ export class SittingStore {
   }
 
   /** By the index of the task. */
-  async desks(): Promise<Readonly<Record<string, string>>> {
+  desks(): Promise<Readonly<Record<string, string>>> {
+    return this.#textsByTask(deskFile);
+  }
+
+  /** The texts for replays of the graded tasks, by their index. */
+  async works(): Promise<Readonly<Record<string, string>>> {
+    await this.#saving;
+    return this.#textsByTask(workFile);
+  }
+
+  async #textsByTask(fileOf: (index: number) => string): Promise<Readonly<Record<string, string>>> {
     const texts = await Promise.all(
-      (this.#sitting?.tasks ?? []).map(async (_, index) => [index, await this.#folder.read(deskFile(index))] as const),
+      (this.#sitting?.tasks ?? []).map(async (_, index) => [index, await this.#folder.read(fileOf(index))] as const),
     );
     return Object.fromEntries(texts.flatMap(([index, text]) => (text === undefined ? [] : [[index, text]])));
   }
 
   /** Rejects if the disk fails. The sitting is then still in memory. */
-  save(sitting: Sitting, desk: { readonly task: number; readonly text: string } | undefined): Promise<void> {
+  save({ sitting, desk, work }: SittingChange): Promise<void> {
     const isNew = sitting.startedMs !== this.#sitting?.startedMs;
     this.#sitting = sitting;
     const saved = this.#saving.then(async () => {
       this.#isOnDisk = false;
-      if (isNew) await this.#removeDesks();
+      if (isNew) await this.#remove(/^(?:task|work)-/);
+      if (work !== undefined) await this.#folder.write(workFile(work.task), work.text);
       if (desk !== undefined) await this.#folder.write(deskFile(desk.task), desk.text);
       await this.#folder.write(sittingFile, JSON.stringify(sitting));
       this.#isOnDisk = true;
       // A review needs no clusters.
-      if (isFinished(sitting)) await this.#removeDesks();
+      if (isFinished(sitting)) await this.#remove(/^task-/);
     });
     this.#saving = saved.catch(() => undefined);
     return saved;
   }
 
-  async #removeDesks(): Promise<void> {
-    for (const name of await this.#folder.names()) if (name.startsWith('task-')) await this.#folder.remove(name);
+  async #remove(names: RegExp): Promise<void> {
+    for (const name of await this.#folder.names()) if (names.test(name)) await this.#folder.remove(name);
   }
+}
+
+function workFile(index: number): string {
+  return `work-${index + 1}.json`;
 }
 
 function deskFile(index: number): string {

@@ -1,10 +1,12 @@
-// Knows all lessons and drills: those of the extension from the index that the build writes, and those in the folders of the workspace.
+// Knows all lessons, drills and paths: those of the extension from the indexes that the build writes, and those in the workspace.
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { hasPath, readIndex, shippedPath } from '../host/places.ts';
-import type { Lesson, LessonFolder } from '../../lab-cluster/index.ts';
+import { courseIndexOf } from '../../lab-cluster/features/paths/course-index.ts';
+import type { CourseIndex, PathFile } from '../../lab-cluster/features/paths/course-types.ts';
+import type { Lesson, LessonFolder, TaskEntry } from '../../lab-cluster/index.ts';
 import type { CourseEntry } from '../../webview/lesson/protocol.ts';
 import { hasLessonKeys, isLessonFile } from '../editor/lesson-file.ts';
 import { Emitter } from '../lab/emitter.ts';
@@ -14,6 +16,7 @@ import { readFolder } from './folder-files.ts';
 import { isInside } from './folder-paths.ts';
 import type { LessonWorker } from './lesson-worker.ts';
 import { problemOffset } from './problem-place.ts';
+import { pathSuffix, readWorkspacePaths } from './workspace-paths.ts';
 
 export interface CatalogEntry extends CourseEntry {
   readonly folder: string;
@@ -37,6 +40,8 @@ const rescanMs = 500;
 
 export class Catalog implements vscode.Disposable {
   readonly builtIn: readonly CatalogEntry[];
+  readonly tasks: readonly TaskEntry[];
+  readonly #paths: readonly PathFile[];
   readonly #worker: LessonWorker;
   readonly #changes = new Emitter<void>();
   readonly #diagnostics = vscode.languages.createDiagnosticCollection('kubelab lessons');
@@ -44,6 +49,8 @@ export class Catalog implements vscode.Disposable {
   /** The result of each lesson's last check. It is valid until a file of the lesson changes. */
   readonly #checked = new Map<string, LessonFindings>();
   #workspace: readonly CatalogEntry[] = [];
+  #workspacePaths: readonly PathFile[] = [];
+  #index: CourseIndex | undefined;
   #scanning = Promise.resolve();
   /** A start or reset reads its lesson again. By then the reader has often ended, and a new one would first have to load. */
   #lastLoaded: LoadedLesson | undefined;
@@ -52,6 +59,8 @@ export class Catalog implements vscode.Disposable {
     this.#worker = worker;
     const index = readIndex(extension, 'course') as readonly CatalogEntry[];
     this.builtIn = index.map((entry) => ({ ...entry, folder: shippedPath(extension, entry.folder) }));
+    this.tasks = readIndex(extension, 'exam-tasks') as readonly TaskEntry[];
+    this.#paths = readIndex(extension, 'paths') as readonly PathFile[];
     const rescan = throttle(rescanMs, () => void this.scan());
     // A moved or deleted folder is reported without its files, so this watches everything.
     const watcher = vscode.workspace.createFileSystemWatcher('**');
@@ -59,7 +68,7 @@ export class Catalog implements vscode.Disposable {
       const file = host.pathOf(uri);
       const touched = this.#workspace.filter(({ folder }) => folder === file || isInside(folder, file) || isInside(file, folder));
       for (const { id } of touched) this.#checked.delete(id);
-      if (touched.length > 0 || host.path.basename(file) === lessonFile) rescan();
+      if (touched.length > 0 || host.path.basename(file) === lessonFile || file.endsWith(pathSuffix)) rescan();
     };
     this.#subscriptions = [
       rescan,
@@ -69,7 +78,9 @@ export class Catalog implements vscode.Disposable {
       watcher.onDidCreate((uri) =>
         host.path.extname(host.pathOf(uri)) === '' && !/[/\\](?:\.|node_modules)/.test(host.pathOf(uri)) ? rescan() : changed(uri),
       ),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => isLessonFile(document) && changed(document.uri)),
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document }) => (isLessonFile(document) || document.uri.path.endsWith(pathSuffix)) && changed(document.uri),
+      ),
       vscode.workspace.onDidChangeWorkspaceFolders(() => rescan()),
       this.#diagnostics,
     ];
@@ -84,6 +95,12 @@ export class Catalog implements vscode.Disposable {
 
   get all(): readonly CatalogEntry[] {
     return [...this.builtIn, ...this.#workspace];
+  }
+
+  /** A lesson with problems is left out. */
+  get index(): CourseIndex {
+    const entries = this.all.filter(({ problems = 0 }) => problems === 0);
+    return (this.#index ??= courseIndexOf({ entries, tasks: this.tasks, paths: [...this.#paths, ...this.#workspacePaths] }));
   }
 
   find(id: string): CatalogEntry | undefined {
@@ -123,7 +140,11 @@ export class Catalog implements vscode.Disposable {
     const sorted = files.filter(hasPath).sort((a, b) => (a.path < b.path ? -1 : 1));
     const read = (await Promise.all(sorted.map((file) => this.#read(file)))).filter((each) => each !== undefined);
     this.#workspace = read.map(({ entry }) => entry);
+    const paths = await readWorkspacePaths(this.#worker, () => courseIndexOf({ entries: this.all, tasks: this.tasks, paths: this.#paths }));
+    this.#workspacePaths = paths.flatMap(({ path }) => path ?? []);
+    this.#index = undefined;
     this.#diagnostics.clear();
+    for (const path of paths) this.#diagnostics.set(path.file, diagnosticsOf(path.text, path));
     for (const { file, diagnostics } of read) this.#diagnostics.set(file, diagnostics);
     this.#changes.fire();
   }
@@ -149,7 +170,9 @@ export class Catalog implements vscode.Disposable {
     const { kind, title, chapter, summary, minutes, exams, tasks } = 'lesson' in loaded ? loaded.lesson : unread;
     const taskTitles = tasks.map((task) => task.title);
     const entry = { id, folder, number: 0, kind, title, chapter, summary, minutes, exams, taskTitles, problems: findings.problems.length };
-    return { file, entry, diagnostics: diagnosticsOf(text, findings) };
+    const optionalTasks = 'lesson' in loaded ? loaded.lesson.tasks.filter(({ isOptional }) => isOptional).length : 0;
+    const lesson = 'lesson' in loaded ? loaded.lesson.lesson : undefined;
+    return { file, entry: { ...entry, optionalTasks, lesson }, diagnostics: diagnosticsOf(text, findings) };
   }
 }
 

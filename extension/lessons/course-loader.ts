@@ -1,7 +1,7 @@
 // Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the activation.
 import { vscode } from '../vscode.ts';
 import type { Columns } from '../views/editor-columns.ts';
-import { examPageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
+import { examPageType, homePageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
 import type { Course } from './course.ts';
 import type { CreateLayout } from './lesson-layout.ts';
 import type { LessonRow } from './lesson-rows.ts';
@@ -36,9 +36,9 @@ export class CourseLoader implements vscode.Disposable {
         getParent: (row) => this.load().tree.parent(row),
       },
     });
-    // The course underlines the problems of a lesson file.
+    // The course underlines the problems in the file of a lesson or a path.
     const loadFor = ({ uri }: vscode.TextDocument): void => {
-      if (uri.path.endsWith('/lesson.yaml')) this.load();
+      if (/(?:\/lesson|\.path)\.yaml$/.test(uri.path)) this.load();
     };
     this.#subscriptions = [
       this.#view,
@@ -49,6 +49,9 @@ export class CourseLoader implements vscode.Disposable {
       }),
       vscode.window.registerWebviewPanelSerializer(examPageType, {
         deserializeWebviewPanel: (panel) => Promise.resolve(this.load().exams.panel.use(panel)),
+      }),
+      vscode.window.registerWebviewPanelSerializer(homePageType, {
+        deserializeWebviewPanel: (panel) => Promise.resolve(this.load().home.panel.use(panel)),
       }),
     ];
     queueMicrotask(() => vscode.workspace.textDocuments.forEach(loadFor));

@@ -2,48 +2,44 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { globalStorage, shippedPath } from '../host/places.ts';
-import { entryName, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
+import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
+import { chosenPath, whereToContinue } from '../../lab-cluster/features/paths/path-state.ts';
+import { hashOf } from '../../webview/home/routes.ts';
+import { type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
+import { Home } from '../home/home.ts';
+import { HomeRoom } from '../home/home-room.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
 import { textOf } from '../lab/errors.ts';
 import { showInformation } from '../notifications.ts';
-import { readSetting, writeAnalogy } from '../settings.ts';
-import { lessonPageType, lessonsViewId } from '../views/registry.ts';
+import { writeAnalogy } from '../settings.ts';
+import { lessonPageType } from '../views/registry.ts';
+import { beginLesson, type LessonStart } from './begin-lesson.ts';
 import { Catalog, type CatalogEntry, type LoadedLesson, typedText } from './catalog.ts';
-import { firstOpen, nextAfter } from './course-order.ts';
-import type { SavedDrill } from './drill-run.ts';
-import { LearnerFiles } from './learner-files.ts';
 import { createLessonEditor } from './lesson-editor.ts';
 import { type CreateLayout, type Layout, LessonLayout } from './lesson-layout.ts';
-import { finishedCount, type LessonRow } from './lesson-rows.ts';
+import { noteAttempt, noteForReload, noteProgress } from './lesson-notes.ts';
+import type { LessonRow } from './lesson-rows.ts';
 import { stripOf } from './lesson-strip.ts';
 import { LessonWorker } from './lesson-worker.ts';
 import { LessonsTree } from './lessons-tree.ts';
-import { reloadFiles, saveFiles } from './open-files.ts';
+import { lessonAmong, type NotedLesson } from './noted-lesson.ts';
+import { saveFiles } from './open-files.ts';
+import { openReport } from './open-report.ts';
 import { PagePanel } from './page-panel.ts';
 import { ProgressStore } from './progress-store.ts';
-import { reportText } from './report-text.ts';
 import type { CourseServices } from './services.ts';
 import { RunningLesson } from './running-lesson.ts';
+import { runningPage } from './running-page.ts';
 import { Teacher } from './teacher.ts';
 
-/** Where the learner is. `lesson` is the running lesson, or the start page while none runs. */
+/** Where the learner is. `lesson` is the running lesson, or a link to Home while none runs. */
 type Place =
   | { readonly at: 'lesson' }
   | { readonly at: 'reading'; readonly entry: CatalogEntry; readonly lesson: LoadedLesson['lesson']; readonly isPreview?: true }
   | { readonly at: 'starting'; readonly entry: CatalogEntry }
   | { readonly at: 'broken'; readonly entry: CatalogEntry; readonly problems: readonly string[] };
-
-/** What the window notes of the running lesson. The worker saves the progress with the cluster. */
-interface NotedLesson {
-  readonly id: string;
-  readonly drill: SavedDrill | undefined;
-  /** Earlier releases noted none of these. */
-  readonly title?: string;
-  readonly task?: number;
-  readonly hasOwnObjects?: boolean;
-}
 
 const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Lessons and Teaching… > Stop Recording” first.';
 const nextWorkerDelayMs = { page: 300, lesson: 2_000 };
@@ -53,6 +49,7 @@ export class Course implements vscode.Disposable {
   readonly progress: ProgressStore;
   readonly teacher: Teacher;
   readonly exams: MockExams;
+  readonly home: Home;
   readonly #services: CourseServices;
   readonly #catalog: Catalog;
   readonly #panel: PagePanel<Page, FromPage>;
@@ -67,14 +64,14 @@ export class Course implements vscode.Disposable {
   #restoring: Promise<unknown> = Promise.resolve();
 
   constructor(services: CourseServices, view: vscode.TreeView<LessonRow>, refreshView: () => void, createLayout?: CreateLayout) {
-    const { extension, lab, clusterView } = services;
+    const { extension } = services;
     const workerFile = shippedPath(extension, 'dist/host/node.cjs');
     const reader = new LessonWorker(workerFile);
     this.#services = services;
     this.#catalog = new Catalog(extension, reader);
-    this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Learn Kubernetes', script: 'lesson.js', titleOf });
+    this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Lesson', script: 'lesson.js', titleOf });
     this.#layout = createLayout?.(services, this.#panel) ?? new LessonLayout(services, this.#panel);
-    this.progress = new ProgressStore(extension.globalState);
+    this.progress = new ProgressStore(extension);
     this.tree = new LessonsTree(view, refreshView);
     const mayRecord = async (): Promise<boolean> => (await this.#mayReplaceWaiting()) && this.#mayReplaceCluster('The recording');
     this.teacher = new Teacher(services, this.#catalog, workerFile, mayRecord);
@@ -83,37 +80,56 @@ export class Course implements vscode.Disposable {
       services,
       layout: this.#layout,
       progress: this.progress,
-      lessons: this.#catalog.builtIn,
+      catalog: this.#catalog,
       mayReplaceCluster: (subject) => this.#mayReplaceCluster(subject),
       openLesson: (id) => this.open(id),
+      openRoute: (hash) => this.home.open(hash),
       onChange: update,
+    });
+    this.home = new Home({
+      services,
+      catalog: this.#catalog,
+      progress: this.progress,
+      exams: this.exams,
+      room: createLayout === undefined ? new HomeRoom() : undefined,
+      openStep: (step) => this.#openStep(step),
+      openPlayground: () => this.#openPlayground(),
     });
     this.#subscriptions = vscode.Disposable.from(
       this.exams,
-      lab.onLesson((state) => {
-        if (state !== undefined) this.#running?.take(state);
-        else if (this.#running?.isSkipping !== true) this.#endRunning();
-      }),
-      this.#panel.onMessage((message) => void this.#receive(message)),
-      services.terminals.onChange(() => {
-        this.#startWaitingClock();
-        if (this.#running !== undefined) update();
-      }),
-      this.#panel.onVisibility(update),
-      this.#panel.onClose(() => this.#restoreAfterLesson()),
-      this.#catalog.onChange(() => void this.#renewPreview().then(update)),
+      this.home,
+      ...this.#listen(),
       createLessonEditor(reader),
-      this.progress.onChange(update),
-      clusterView.onLessonAnswer((choice) => void this.act({ type: 'answer', choice })),
-      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && update()),
-      // Another window may have saved progress.
-      vscode.window.onDidChangeWindowState(({ focused }) => focused && update()),
       this.#layout,
       reader,
       this.#catalog,
       this.teacher,
     );
     this.#update();
+  }
+
+  #listen(): readonly vscode.Disposable[] {
+    const { lab, terminals, clusterView } = this.#services;
+    const update = (): void => this.#update();
+    return [
+      lab.onLesson((state) => {
+        if (state !== undefined) this.#running?.take(state);
+        else if (this.#running?.isSkipping !== true) this.#endRunning();
+      }),
+      this.#panel.onMessage((message) => void this.#receive(message)),
+      terminals.onChange(() => {
+        this.#startWaitingClock();
+        if (this.#running !== undefined) update();
+      }),
+      this.#panel.onVisibility(update),
+      this.#panel.onClose(() => this.#restoreAfterLesson()),
+      this.#catalog.onChange(() => void this.#renewPreview().then(update)),
+      this.progress.onChange(update),
+      clusterView.onLessonAnswer((choice) => void this.act({ type: 'answer', choice })),
+      vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('kubelab.analogy') && update()),
+      // Another window may have saved progress.
+      vscode.window.onDidChangeWindowState(({ focused }) => focused && this.progress.readAgain()),
+    ];
   }
 
   /** What the lesson page shows now. */
@@ -138,7 +154,7 @@ export class Course implements vscode.Disposable {
         };
       }
       case 'lesson':
-        return this.#runningPage() ?? this.#startPage();
+        return this.#runningPage() ?? { kind: 'start' };
     }
   }
 
@@ -146,11 +162,16 @@ export class Course implements vscode.Disposable {
     return this.#running?.lesson.kind;
   }
 
-  /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or the start page. */
+  /** Shows Home. A learner who has closed the page of an unfinished lesson gets that page back first. */
+  openFront(): Promise<unknown> {
+    return this.#isStarting || (this.#running?.isOver === false && !this.#panel.isOpen) ? this.open() : this.home.open();
+  }
+
+  /** Shows a lesson without starting it, or a task of the running one. Without `id`, shows the running lesson or Home. */
   async open(id?: string, task?: number): Promise<void> {
     const entry = id === undefined ? undefined : this.#catalog.find(id);
     if (this.#isStarting) return this.#reveal();
-    if (entry === undefined && this.#running === undefined) await vscode.commands.executeCommand(`${lessonsViewId}.focus`);
+    if (entry === undefined && this.#running === undefined) return void (await this.home.open());
     if (entry === undefined || entry.id === this.#running?.entry.id) {
       this.#place = { at: 'lesson' };
       if (task !== undefined) await this.#running?.act({ type: 'showTask', task });
@@ -188,8 +209,29 @@ export class Course implements vscode.Disposable {
     if (await this.#mayReplaceWaiting()) await this.#start(id, task, undefined);
   }
 
+  async #openStep({ kind, id, recordId }: Step): Promise<void> {
+    const { keeper, starter } = this.#services;
+    if (kind === 'task') return this.exams.openTask(id.replace('task/', ''));
+    const isUnfinished = (noted: NotedLesson | undefined): boolean => noted?.id === recordId && noted.isOver !== true;
+    if (isUnfinished(this.#waitingLesson())) return this.resume(this.#waitingLesson());
+    if (isUnfinished(lessonAmong([keeper.running]))) {
+      await this.#reveal();
+      // After a reload, its cluster may not run yet.
+      await starter.ensure();
+      if (this.#running?.entry.id === recordId) return this.open(recordId);
+    }
+    await this.start(recordId, this.progress.of(recordId).task);
+  }
+
+  async #openPlayground(): Promise<unknown> {
+    if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
+    if (this.#running !== undefined || this.exams.running !== undefined) await this.leave();
+    await vscode.commands.executeCommand('kubelab.explorer.focus');
+    return vscode.commands.executeCommand('kubelab.openSample');
+  }
+
   #waitingLesson(): NotedLesson | undefined {
-    return this.#services.keeper.waiting.find((other) => ownerOf(other) === 'lesson')?.lesson as NotedLesson | undefined;
+    return lessonAmong(this.#services.keeper.waiting);
   }
 
   async #mayReplaceWaiting(): Promise<boolean> {
@@ -215,7 +257,7 @@ export class Course implements vscode.Disposable {
     if (!keeper.isKept && this.#running?.hasOwnObjects === true && !(await this.#services.confirm(question))) return;
     if (this.exams.running === 'practice') this.exams.panel.dispose();
     if (ownerOf(keeper.running) === 'lesson') {
-      if (this.#running !== undefined) this.#noteLesson(this.#running);
+      if (this.#running !== undefined) noteForReload(this.#running, this.#services);
       void starter.stop();
     }
     this.#panel.dispose();
@@ -241,7 +283,7 @@ export class Course implements vscode.Disposable {
       await (noted === undefined ? this.#reveal() : this.#update());
       const loaded = await this.#catalog.load(entry.folder, typedText(entry.folder));
       if ('lesson' in loaded) {
-        const begin = (): Promise<void> => this.#begin(entry, loaded, task < loaded.lesson.tasks.length ? task : 0, noted);
+        const begin = (): Promise<void> => this.#begin({ ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted });
         await (loaded.lesson.kind === 'drill' ? this.#services.clusterView.whileDrillStarts(begin) : begin());
       } else this.#place = { at: 'broken', entry, problems: loaded.problems };
     } catch (error) {
@@ -262,20 +304,8 @@ export class Course implements vscode.Disposable {
     await this.#act(action);
   }
 
-  /** Opens a report about the lesson on the page. It sends nothing. */
-  async report(): Promise<void> {
-    const { page } = this;
-    const running = page.kind === 'running' ? this.#running : undefined;
-    if (page.kind === 'start') throw new Error('Open the lesson first. The report will then include your attempt.');
-    if (running !== undefined) await saveFiles(running.files.folder);
-    const content = reportText({
-      entry: page.entry,
-      versions: `Kubelab ${(this.#services.extension.extension.packageJSON as { version: string }).version}, VS Code ${vscode.version}`,
-      problems: page.kind === 'broken' ? page.problems : [],
-      attempt: running && { lesson: running.lesson, state: running.state, commands: running.commands, files: await running.files.read() },
-    });
-    const document = await vscode.workspace.openTextDocument({ language: 'markdown', content });
-    await vscode.window.showTextDocument(document, { viewColumn: await this.#services.columns.forFiles() });
+  report(): Promise<void> {
+    return openReport(this.#services, this.page, this.#running);
   }
 
   restorePage(panel: vscode.WebviewPanel): void {
@@ -287,57 +317,19 @@ export class Course implements vscode.Disposable {
     this.#running?.dispose();
   }
 
-  async #begin(listed: CatalogEntry, { lesson, folder }: LoadedLesson, task: number, noted: NotedLesson | undefined): Promise<void> {
-    const services = this.#services;
-    const { lab, keeper, extension } = services;
-    // A teacher may have changed the lesson since it was listed.
-    const entry = { ...listed, kind: lesson.kind, title: lesson.title, taskTitles: lesson.tasks.map(({ title }) => title) };
-    const files = await LearnerFiles.open(globalStorage(extension), entry.id);
-    const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
-    services.log('', `# ${entryName(entry)}: ${entry.title}`);
-    if (keeper.keepsOwnCluster)
-      vscode.window.setStatusBarMessage('Your cluster is saved. Click “Lesson’s cluster” to switch back.', 10_000);
-    const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
-    const started = lab
-      .startLesson({ folder, task, options }, keep)
-      .then(async ({ files: changed, isContinued: isKept = false, edition }) => {
-        await saveFiles(globalStorage(extension));
-        const names = isKept ? [] : await files.replace({ ...lesson.files, ...changed });
-        await reloadFiles(files.folder);
-        return { isContinued: isKept, replaced: names, played: edition ?? lesson };
-      });
-    const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
-    const arrange = async (): Promise<void> => {
-      // A solution may write the file, and the learner may have removed it before a reload.
-      const isCertain = noted === undefined && (open === undefined || Object.hasOwn(lesson.files, open));
-      // A lesson that continues does not open a page that the learner has closed.
-      if (!isCertain && (await started).isContinued && !this.#panel.isOpen) return;
-      const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
-      await this.#layout.arrange(files.folder, file, lesson.kind, started);
-    };
-    const [{ isContinued, replaced, played }] = await Promise.all([started, arrange()]);
-    const state = lab.lesson;
-    if (state === undefined) throw new Error('The cluster was stopped.');
-    this.#running = new RunningLesson({
-      services,
-      layout: this.#layout,
-      entry,
-      lesson: played,
-      files,
-      state,
-      replaced,
-      drill: isContinued ? noted?.drill : undefined,
-      onChange: () => this.#runningChanged(),
-    });
+  async #begin(start: LessonStart): Promise<void> {
+    const parts = await beginLesson(this.#services, this.#layout, this.#panel, start);
+    const isContinued = parts.continued !== undefined;
+    const requiresOptional = (): boolean => chosenPath(this.#catalog.index, this.progress.learner)?.exam !== undefined;
+    this.#running = new RunningLesson({ ...parts, requiresOptional, onChange: () => this.#runningChanged() });
     this.#attempts += 1;
-    this.#running.hasOwnObjects = isContinued && noted?.hasOwnObjects === true;
     this.#wasOver = isContinued && this.#running.isOver;
     this.#place = { at: 'lesson' };
     // A drill that continues without its page gets no terminal.
     if (this.progress.hasClock && isContinued) this.#running.drill?.startClock();
     this.#isClockWaiting = true;
     this.#startWaitingClock();
-    void vscode.commands.executeCommand('setContext', 'kubelab.lesson', lesson.kind);
+    void vscode.commands.executeCommand('setContext', 'kubelab.lesson', start.lesson.kind);
     this.#runningChanged();
   }
 
@@ -395,25 +387,21 @@ export class Course implements vscode.Disposable {
     if (running === undefined) return;
     const hasEnded = running.isOver && !this.#wasOver;
     this.#wasOver = running.isOver;
-    this.progress.note(running.entry.id, running.record);
-    this.#noteLesson(running);
+    noteProgress(running, this.progress);
+    noteForReload(running, this.#services);
+    if (hasEnded) void noteAttempt(running, this.progress, this.#services);
     const page = this.#runningPage();
     if (hasEnded && page !== undefined && !(this.#panel.isVisible && this.#place.at === 'lesson')) void this.#announce(page);
     this.#update();
   }
 
-  #noteLesson({ entry, drill, record, hasOwnObjects }: RunningLesson): void {
-    const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task, hasOwnObjects };
-    this.#services.keeper.running = { shelf: 'lesson-cluster', lesson };
-  }
-
   async #announce(page: RunningPage): Promise<void> {
     const { next } = page;
-    const onwards = next === undefined ? [] : [`Start ${entryName(next)}`];
+    const onwards = next === undefined ? [] : ['Start Next Step'];
     const message = `${resultText(page)}.${next === undefined ? '' : ` Next: ${next.title}.`}`;
     const choice = await showInformation(message, ...onwards, 'Show Result');
     if (choice === 'Show Result') await this.open(page.entry.id);
-    else if (choice !== undefined && next !== undefined) await this.start(next.id, 0);
+    else if (choice !== undefined && next !== undefined) await this.#openStep(next);
   }
 
   async #receive(message: FromPage): Promise<unknown> {
@@ -432,12 +420,10 @@ export class Course implements vscode.Disposable {
         return this.#update();
       case 'analogy':
         return writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
-      case 'chooseLesson':
-        return vscode.commands.executeCommand(`${lessonsViewId}.focus`);
-      case 'ownManifests':
-        if (this.#running !== undefined) await this.leave();
-        await vscode.commands.executeCommand('kubelab.explorer.focus');
-        return vscode.commands.executeCommand('kubelab.openSample');
+      case 'go':
+        return this.home.open(message.route);
+      case 'review':
+        return this.#running && this.home.open(hashOf({ page: 'review', attempt: this.#running.attempt.id }));
       case 'leave':
         return this.teacher.isRecording ? this.#panel.dispose() : this.leave();
       case 'report':
@@ -465,45 +451,17 @@ export class Course implements vscode.Disposable {
     const examStrip = this.exams.running && { place: 'Exam', title: 'Exam task', hidesCauses: true };
     const strip = isDrillStarting ? { place: 'Starting', title: place.entry.title, hidesCauses: true } : examStrip;
     this.#services.clusterView.showLesson(strip ?? (running && stripOf(running, { isPageVisible })));
-    this.tree.update({ entries: this.#catalog.all, records: this.progress.records, running, exams: this.exams.rows });
+    const [{ index, all: entries }, { learner, records }] = [this.#catalog, this.progress];
+    const [path, nextId] = [chosenPath(index, learner), whereToContinue(index, learner)?.step.recordId];
+    this.tree.update({ entries, records, path, nextId, running, exams: this.exams.rows });
   }
 
   #runningPage(): RunningPage | undefined {
-    if (this.#running === undefined) return undefined;
-    const { page, entry, state } = this.#running;
-    const { doneTasks } = this.progress.of(entry.id);
-    const playable = this.#catalog.all.filter(({ problems = 0, id }) => problems === 0 || id === entry.id);
-    return {
-      ...page,
-      attempt: this.#attempts,
-      missingTerminal: this.#running.isOver ? undefined : this.#services.terminals.whyMissing(host.uriOf(this.#running.files.folder)),
-      // The learner has done these tasks before the lesson continued in a new cluster.
-      state: {
-        ...state,
-        tasks: state.tasks.map((task, index) =>
-          task.status === 'skipped' && doneTasks.includes(index) ? { ...task, status: 'done' } : task,
-        ),
-      },
-      skipped: state.tasks.filter(({ status }, index) => status === 'skipped' && !doneTasks.includes(index)).length,
-      next: nextAfter(entry, playable, this.progress.records),
-      analogy: readSetting(vscode.workspace.getConfiguration(), 'kubelab.analogy'),
-    };
-  }
-
-  #startPage(): Page {
-    const { records } = this.progress;
-    const lessons = this.#catalog.builtIn.filter(({ kind }) => kind === 'lesson');
-    const next = firstOpen(this.#catalog.builtIn, records);
-    return {
-      kind: 'start',
-      next,
-      task: records.get(next?.id ?? '')?.task ?? 0,
-      finished: finishedCount(lessons, records),
-      total: lessons.length,
-    };
+    const facts = { index: this.#catalog.index, learner: this.progress.learner, attempt: this.#attempts };
+    return this.#running && runningPage(this.#services, this.#running, facts);
   }
 }
 
 function titleOf(page: Page): string {
-  return page.kind === 'start' ? 'Learn Kubernetes' : page.entry.kind === 'drill' ? 'Drill' : 'Lesson';
+  return page.kind !== 'start' && page.entry.kind === 'drill' ? 'Drill' : 'Lesson';
 }

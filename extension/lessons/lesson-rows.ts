@@ -1,7 +1,8 @@
-// The rows of the Lessons view: chapters, lessons, the tasks of the running lesson, drills by domain, and lessons of the workspace. Pure.
+// The rows of the Lessons view: lessons along the chosen path, the tasks of the running lesson, drills by domain, the workspace. Pure.
+import { stepIdOf, stepsIn } from '../../lab-cluster/features/paths/course-index.ts';
+import type { Path } from '../../lab-cluster/features/paths/course-types.ts';
 import type { LessonState } from '../../lab-cluster/index.ts';
 import { type CourseEntry, counted } from '../../webview/lesson/protocol.ts';
-import { firstOpen } from './course-order.ts';
 import { noRecord, type Records } from './saved-progress.ts';
 
 export interface LessonRow {
@@ -25,6 +26,9 @@ type Entry = CourseEntry & { readonly problems?: number };
 export interface RowFacts {
   readonly entries: readonly Entry[];
   readonly records: Records;
+  readonly path: Path | undefined;
+  /** The id of the lesson or drill with which the learner should continue. */
+  readonly nextId: string | undefined;
   readonly running: Running | undefined;
   /** The rows of the mock exams. */
   readonly exams?: readonly LessonRow[];
@@ -35,20 +39,27 @@ interface Running {
   readonly state: LessonState;
   /** The index of the task on the lesson page. */
   readonly shown: number;
+  readonly taskCount: number;
 }
 
 export function lessonRows(facts: RowFacts): readonly LessonRow[] {
-  const { entries, records, running } = facts;
+  const { entries, records, path, nextId, running } = facts;
   const builtIn = entries.filter(({ number }) => number > 0);
-  const currentId = running?.entry.id ?? firstOpen(builtIn, records)?.id;
+  const currentId = running?.entry.id ?? nextId;
   const rowsOf = (members: readonly Entry[]): readonly LessonRow[] =>
     members.map((entry) => entryRow(entry, entry.id === currentId, facts));
   const group = (id: string, label: string, members: readonly Entry[], children = rowsOf(members)): readonly LessonRow[] => {
     const description = `${finishedCount(members, records)}/${members.length}`;
     return members.length === 0 ? [] : [{ id, label, description, children, isCurrent: children.some(({ isCurrent }) => isCurrent) }];
   };
+  const stages = (path?.stages ?? []).map((stage) => ({
+    title: stage.title,
+    lessons: stepsIn([stage]).flatMap((id) => builtIn.filter((entry) => entry.kind === 'lesson' && stepIdOf(entry) === id)),
+  }));
+  const others = builtIn.filter((entry) => !stages.some(({ lessons }) => lessons.includes(entry)));
+  const moreLessons = others.filter(({ kind }) => kind === 'lesson');
   const chapters = (kind: CourseEntry['kind']): readonly LessonRow[] => {
-    const members = builtIn.filter((entry) => entry.kind === kind);
+    const members = others.filter((entry) => entry.kind === kind);
     return [...new Set(members.map(({ chapter }) => chapter))].flatMap((name) =>
       group(
         `chapter ${kind} ${name}`,
@@ -58,7 +69,8 @@ export function lessonRows(facts: RowFacts): readonly LessonRow[] {
     );
   };
   return [
-    ...chapters('lesson'),
+    ...stages.flatMap(({ title, lessons }, index) => group(`stage ${path?.name} ${index}`, title, lessons)),
+    ...(others.length === builtIn.length ? chapters('lesson') : group('more', 'More lessons', moreLessons)),
     ...group(
       'drills',
       'Drills',
@@ -81,7 +93,7 @@ export function progressText({ entries, records, running }: RowFacts): string {
   return `${finishedCount(members, records)} of ${counted(members.length, word)}`;
 }
 
-export function finishedCount(entries: readonly CourseEntry[], records: Records): number {
+function finishedCount(entries: readonly CourseEntry[], records: Records): number {
   return entries.filter(({ id }) => records.get(id)?.isFinished === true).length;
 }
 
@@ -90,7 +102,7 @@ function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFac
   const { isFinished, task, doneTasks, score } = records.get(id) ?? noRecord;
   const tasks = running?.entry.id === id && entry.kind === 'lesson' ? taskRows(running) : undefined;
   const count = entry.taskTitles.length;
-  const skipped = isFinished ? count - doneTasks.length : 0;
+  const skipped = isFinished ? count - (entry.optionalTasks ?? 0) - doneTasks.length : 0;
   const descriptions = [
     problems > 0 && counted(problems, 'problem'),
     score !== undefined && `${score.points}/${score.maxPoints} points`,
@@ -101,7 +113,7 @@ function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFac
   ];
   return {
     id,
-    label: entry.kind === 'lesson' && entry.number > 0 ? `${entry.number}. ${title}` : title,
+    label: title,
     description: descriptions.find((text) => text !== false) ?? '',
     mark: problems > 0 ? 'broken' : isFinished && tasks === undefined ? 'done' : isCurrent ? 'current' : 'open',
     tooltip: [title, summary].join('\n').trim(),
@@ -111,12 +123,12 @@ function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFac
   };
 }
 
-function taskRows({ entry: { id, taskTitles }, state: { current, tasks }, shown }: Running): readonly LessonRow[] | undefined {
-  if (current >= tasks.length) return undefined;
+function taskRows({ entry: { id, taskTitles }, state: { current, tasks }, shown, taskCount }: Running): readonly LessonRow[] | undefined {
+  if (current >= taskCount) return undefined;
   return tasks.map(({ status }, index) => ({
     id: `${id} task ${index}`,
     label: taskTitles[index] ?? '',
-    description: '',
+    description: index < taskCount ? '' : 'optional',
     // For the learner, a task begins with the click on "Next task".
     mark: status === 'ahead' || (status === 'current' && shown === index - 1) ? 'open' : status,
     opens: [id, index],

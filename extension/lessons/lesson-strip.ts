@@ -4,11 +4,11 @@ import type { LessonStrip } from '../../webview/protocol.ts';
 
 /** The strip names the task on the lesson page. While that page is hidden, it has the current task with its question. */
 export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageVisible: boolean }): LessonStrip {
-  const { entry, lesson, state, drill } = page;
-  const index = isPageVisible && state.current < lesson.tasks.length ? page.shown : state.current;
-  const task = lesson.tasks[index];
+  const { entry, lesson, state, drill, taskCount } = page;
+  const index = isPageVisible && state.current < taskCount ? page.shown : state.current;
+  const task = state.current < taskCount ? lesson.tasks[index] : undefined;
   // The page after the last task still explains that task.
-  const { picture, taught } = task ?? lesson.tasks.at(-1) ?? {};
+  const { picture, taught } = task ?? lesson.tasks[taskCount - 1] ?? {};
   const view = { isPageVisible, ...(picture !== undefined && { picture }), ...(taught !== undefined && { taught }) };
   if (task === undefined || drill?.end !== undefined) return { ...view, place: resultText(page), title: entry.title, hidesCauses: false };
   const { question } = task;
@@ -17,7 +17,7 @@ export function stripOf(page: RunningPage, { isPageVisible }: { readonly isPageV
   const done = page.shown < index ? ` (task ${page.shown + 1} is done)` : '';
   const progress =
     drill === undefined
-      ? `task ${index + 1} of ${lesson.tasks.length}${done}`
+      ? `task ${index + 1} of ${Math.max(taskCount, index + 1)}${done}`
       : `${drill.score.points} of ${counted(drill.score.maxPoints, 'point')}`;
   return {
     ...view,

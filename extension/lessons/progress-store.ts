@@ -3,22 +3,34 @@ import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { counted, type LessonRecord } from '../../webview/lesson/protocol.ts';
+import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import { type AttemptDetails, AttemptStore } from '../home/attempt-store.ts';
+import { progressFileText, readProgressFile } from '../home/progress-file.ts';
+import { globalKeys, savedLearner, workspaceKeys } from '../home/saved-learner.ts';
+import { globalStorage } from '../host/places.ts';
+import { textOf } from '../lab/errors.ts';
 import { Emitter } from '../lab/emitter.ts';
-import { showInformation } from '../notifications.ts';
+import { showInformation, showWarning } from '../notifications.ts';
 import { joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
 
-/** A later format needs another key, because Settings Sync also brings the value to older versions. */
-const progressKey = 'kubelab.course.progress.v1';
+const progressKey = globalKeys.progress;
+const maxFileBytes = 50_000_000;
 const clockKey = 'kubelab.course.drillClock';
 const filters = { 'Course progress': ['json'] };
 
 export class ProgressStore {
-  readonly #memory: vscode.ExtensionContext['globalState'];
+  readonly attempts: AttemptStore;
+  readonly #memory: vscode.Memento;
+  readonly #workspace: vscode.Memento;
   readonly #changes = new Emitter<void>();
 
-  constructor(memory: vscode.ExtensionContext['globalState']) {
-    this.#memory = memory;
-    memory.setKeysForSync([progressKey]);
+  constructor(extension: vscode.ExtensionContext) {
+    this.#memory = extension.globalState;
+    this.#workspace = extension.workspaceState;
+    extension.globalState.setKeysForSync([progressKey]);
+    this.attempts = new AttemptStore(this.#memory, host.path.join(globalStorage(extension), 'attempts'));
+    this.attempts.onChange(() => this.#changes.fire());
+    this.readAgain();
   }
 
   readonly onChange = this.#changes.event;
@@ -27,6 +39,10 @@ export class ProgressStore {
   get records(): Records {
     const records = readProgress(this.#memory.get(progressKey));
     return typeof records === 'string' ? new Map() : records;
+  }
+
+  get learner(): Learner {
+    return savedLearner(this.#memory, this.#workspace);
   }
 
   /** Whether drills start with their clock. */
@@ -53,34 +69,65 @@ export class ProgressStore {
     this.note(id, { ...record, task: Math.max(record.task, this.of(id).task) });
   }
 
+  choosePath(name: string): void {
+    this.#set(this.#memory, globalKeys.path, name);
+  }
+
+  /** Without `task`, the step has ended. */
+  noteStopped(step: string, task: number | undefined): void {
+    if (task !== undefined) this.#set(this.#workspace, workspaceKeys.stopped, { step, task });
+    else if (this.learner.stopped?.step === step) this.#set(this.#workspace, workspaceKeys.stopped, undefined);
+  }
+
+  noteRunningExam(exam: Learner['runningExam']): void {
+    this.#set(this.#workspace, workspaceKeys.runningExam, exam);
+  }
+
+  remember(attempt: Attempt, details: AttemptDetails): Promise<void> {
+    const warn = (error: unknown): void => void showWarning(`Your result is saved, but its review could not be: ${textOf(error)}`);
+    return this.attempts.add([{ attempt, details }]).catch(warn);
+  }
+
+  /** Another window may have saved progress. */
+  readAgain(): void {
+    void this.attempts.readAgain();
+    this.#changes.fire();
+  }
+
   /** Without `target`, asks the user for the file. */
   async exportFile(target?: vscode.Uri): Promise<void> {
     const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
-    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${JSON.stringify(progressData(this.records), undefined, 2)}\n`));
+    const attempts = await Promise.all(
+      this.attempts.all.map(async (attempt) => ({ attempt, details: await this.attempts.details(attempt.id) })),
+    );
+    const text = progressFileText({ records: this.records, path: this.learner.path, attempts });
+    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
     void showInformation('Your progress is saved. On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.');
   }
 
   async importFile(source?: vscode.Uri): Promise<void> {
     const uri = source ?? (await vscode.window.showOpenDialog({ title: 'Import course progress', filters }))?.[0];
     if (uri === undefined) return;
-    const imported = readProgress(parsed(decodeText(await vscode.workspace.fs.readFile(uri))));
+    const isTooLarge = (await vscode.workspace.fs.stat(uri)).size > maxFileBytes;
+    const imported = isTooLarge ? 'it is larger than 50 MB' : readProgressFile(decodeText(await vscode.workspace.fs.readFile(uri)));
     if (typeof imported === 'string') throw new Error(`The file was not imported, because ${imported}.`);
-    this.#save(joinedRecords(this.records, imported));
-    void showInformation(`The progress in ${counted(imported.size, 'lesson')} was added to yours.`);
+    const { records, path, attempts } = imported;
+    this.#save(joinedRecords(this.records, records));
+    if (path !== undefined && this.learner.path === undefined) this.choosePath(path);
+    await this.attempts.add(attempts);
+    const more = attempts.length === 0 ? '' : `, with ${counted(attempts.length, 'attempt')}`;
+    void showInformation(`The progress in ${counted(records.size, 'lesson')} was added to yours${more}.`);
   }
 
   #save(records: Records): void {
-    void this.#memory.update(progressKey, progressData(records));
-    this.#changes.fire();
+    this.#set(this.#memory, progressKey, progressData(records));
   }
-}
 
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
+  #set(memory: vscode.Memento, key: string, value: unknown): void {
+    if (JSON.stringify(memory.get(key)) === JSON.stringify(value)) return;
+    void memory.update(key, value);
+    this.#changes.fire();
   }
 }

@@ -4,12 +4,14 @@ import { host } from '#host';
 import { hasPath } from '../host/places.ts';
 import { actorTitle, type Lesson, type LessonState, roleOf, type WhatIf } from '../../lab-cluster/index.ts';
 import type { LessonAction, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
+import { attemptIdOf } from '../exams/sitting-attempt.ts';
 import { textOf } from '../lab/errors.ts';
 import type { CatalogEntry } from './catalog.ts';
-import { DrillRun, type SavedDrill } from './drill-run.ts';
+import { DrillRun } from './drill-run.ts';
 import { isInside } from './folder-paths.ts';
 import type { LearnerFiles } from './learner-files.ts';
 import type { Layout } from './lesson-layout.ts';
+import type { AttemptNotes, NotedLesson } from './noted-lesson.ts';
 import { reloadFiles, revealText, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
 
@@ -26,8 +28,12 @@ export interface SessionParts {
   readonly state: LessonState;
   /** The files whose edits the start has replaced. */
   readonly replaced: readonly string[];
-  /** The attempt at a drill that continues. */
-  readonly drill: SavedDrill | undefined;
+  /** The index of the task that the learner has asked for. */
+  readonly task: number;
+  /** The notes of the attempt that continues. */
+  readonly continued: NotedLesson | undefined;
+  /** Whether the learner follows an exam path. */
+  readonly requiresOptional: () => boolean;
   readonly onChange: () => void;
 }
 
@@ -39,11 +45,15 @@ export class RunningLesson implements vscode.Disposable {
   /** What the learner has typed and applied, oldest first. */
   readonly commands: string[] = [];
   /** The user has also applied manifests, or typed commands, outside the lesson's folder. */
-  hasOwnObjects = false;
+  hasOwnObjects: boolean;
+  attempt: AttemptNotes;
   readonly #parts: SessionParts;
   readonly #subscriptions: vscode.Disposable;
   #state: LessonState;
   #shown: number;
+  #includesOptional: boolean;
+  /** The hints that already fitted when the current task began. They answer no mistake of the learner. */
+  #firstHints: readonly number[];
   #notice = '';
   /** A file that the page names and the folder lacks. */
   #missingFile: string | undefined;
@@ -54,20 +64,25 @@ export class RunningLesson implements vscode.Disposable {
   #isSkipping = false;
 
   constructor(parts: SessionParts) {
-    const { services, entry, lesson, files, state } = parts;
+    const { services, entry, lesson, files, state, continued } = parts;
     this.#parts = parts;
     this.entry = entry;
     this.lesson = lesson;
     this.files = files;
     this.#state = state;
-    this.#shown = state.current;
+    this.hasOwnObjects = continued?.hasOwnObjects === true;
+    this.attempt = continued?.attempt ?? { id: attemptIdOf({ startedMs: Date.now(), seed: 1 }), hints: [], usedSolution: false };
+    this.#includesOptional = lesson.tasks[parts.task]?.isOptional === true;
+    this.#followPath();
+    this.#firstHints = state.tasks[state.current]?.hints ?? [];
+    this.#shown = state.current < this.taskCount ? state.current : lesson.tasks.length;
     this.#replaced = parts.replaced;
     const onTimeUp = (): void => {
       this.#revealCauses();
       parts.onChange();
     };
-    this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, onTimeUp, parts.drill) : undefined;
-    if (parts.drill?.end !== undefined) this.#revealCauses();
+    this.drill = lesson.kind === 'drill' ? new DrillRun(lesson, state, onTimeUp, continued?.drill) : undefined;
+    if (continued?.drill?.end !== undefined) this.#revealCauses();
     this.#revealLine();
     this.#subscriptions = vscode.Disposable.from(
       services.terminals.onLine(({ line, exitCode, folder }) => {
@@ -96,8 +111,14 @@ export class RunningLesson implements vscode.Disposable {
     return this.drill === undefined ? this.#shown : 0;
   }
 
+  /** The lesson ends after this many tasks. Optional ones count on an exam path, and once the learner has opened or done one. */
+  get taskCount(): number {
+    const { tasks } = this.lesson;
+    return this.#includesOptional ? tasks.length : Math.max(this.#state.current, tasks.filter(({ isOptional }) => !isOptional).length);
+  }
+
   get isOver(): boolean {
-    return this.drill === undefined ? this.#state.current >= this.lesson.tasks.length : this.drill.state.end !== undefined;
+    return this.drill === undefined ? this.#state.current >= this.taskCount : this.drill.state.end !== undefined;
   }
 
   /** A skip replaces the cluster, and the lesson continues in the new one. */
@@ -119,13 +140,16 @@ export class RunningLesson implements vscode.Disposable {
   /** The parts of the page that depend only on this attempt. */
   get page(): Omit<RunningPage, 'attempt' | 'skipped' | 'next' | 'analogy'> {
     const { entry, lesson, state, shown } = this;
-    const { analogy } = lesson.tasks[shown] ?? lesson.tasks.at(-1) ?? {};
+    const { analogy } = lesson.tasks[shown] ?? lesson.tasks[this.taskCount - 1] ?? {};
     return {
       kind: 'running',
       entry,
       lesson,
       state,
       shown,
+      taskCount: this.taskCount,
+      // The hints of a drill cost points.
+      unfoldedHint: state.tasks[state.current]?.hints.find((hint) => this.drill === undefined && !this.#firstHints.includes(hint)),
       kubernetes: this.#parts.services.lab.state?.kubernetes?.minor,
       drill: this.drill?.state,
       role: analogy === undefined ? undefined : roleOf(analogy),
@@ -142,18 +166,21 @@ export class RunningLesson implements vscode.Disposable {
   take(state: LessonState): void {
     const before = this.#state.current;
     const { current } = state;
+    this.#followPath();
     this.#state = state;
     this.drill?.take(state);
+    if (current !== before) this.#firstHints = state.tasks[current]?.hints ?? [];
     // The page stays at a finished task if it has something to explain. The pass is announced at once.
     const { explanation = '', question } = this.lesson.tasks[before] ?? {};
     const hasOutcome = explanation !== '' || question !== undefined || (state.tasks[before]?.trace.length ?? 0) > 0;
     const isRead = this.#shown === before && !hasOutcome && state.tasks[before]?.status === 'done';
     if (current > before && !this.#isBusy) this.#notice = '';
-    if (current < before || (current > before && (isRead || current === this.lesson.tasks.length))) this.#show(current);
+    if (current < before || (current > before && (isRead || current >= this.taskCount))) this.#showCurrent();
     this.#parts.onChange();
   }
 
   async act(action: LessonAction): Promise<void> {
+    if (action.type === 'opened') return this.#noteHelp(action.hint);
     if (this.#isBusy) return;
     const isSlow = ['answer', 'skip', 'undo', 'whatIf'].includes(action.type);
     this.#isBusy = isSlow;
@@ -174,12 +201,13 @@ export class RunningLesson implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  async #act(action: LessonAction): Promise<unknown> {
+  async #act(action: Exclude<LessonAction, { type: 'opened' }>): Promise<unknown> {
     const { lab, clusterView } = this.#parts.services;
     const { files, layout } = this.#parts;
     switch (action.type) {
       case 'showTask':
         clusterView.showLive();
+        this.#includesOptional ||= this.isOver && this.lesson.tasks[action.task]?.isOptional === true;
         return this.#show(Math.min(action.task, this.lesson.tasks.length - (this.isOver ? 0 : 1)));
       case 'answer':
         if (this.#shown !== this.#state.current) this.#show(this.#state.current);
@@ -208,9 +236,7 @@ export class RunningLesson implements vscode.Disposable {
       case 'skip':
         return this.drill === undefined && !this.isOver && this.#skip();
       case 'undo':
-        return (this.#notice = (await lab.call('undoInLesson', null))
-          ? 'The cluster is back to where it was before your last change. If that change solved a task, the task is open again. Your files stay as they are.'
-          : 'There is no change to undo.');
+        return this.#undo();
       case 'showHint':
         return this.#showHint();
       case 'buyHint':
@@ -221,11 +247,35 @@ export class RunningLesson implements vscode.Disposable {
     }
   }
 
+  /** A lesson that has passed stays passed when the learner changes to an exam path. */
+  #followPath(): void {
+    if (this.#state.current < this.taskCount) this.#includesOptional ||= this.#parts.requiresOptional();
+  }
+
+  /** Without `hint`, the learner has opened the solution. */
+  #noteHelp(hint: number | undefined): void {
+    const hints = [...new Set([...this.attempt.hints, `${this.#state.current}/${hint}`])];
+    this.attempt = { ...this.attempt, ...(hint === undefined ? { usedSolution: true } : { hints }) };
+    this.#parts.onChange();
+  }
+
+  async #undo(): Promise<void> {
+    const { current } = this.#state;
+    if (!(await this.#parts.services.lab.call('undoInLesson', null))) return void (this.#notice = 'There is no change to undo.');
+    const reopened = this.#state.current < current ? ' That change solved this task, so it is open again.' : '';
+    this.#notice = `The cluster is back to where it was before your last change.${reopened} Your files stay as they are.`;
+  }
+
+  #showCurrent(): void {
+    const { current } = this.#state;
+    this.#show(current < this.taskCount ? current : this.lesson.tasks.length);
+  }
+
   #showHint(): void {
     const { current, tasks } = this.#state;
     const bought = this.drill?.state.hints ?? [];
     const hasHint = !this.isOver && tasks[current]?.hints.some((hint) => !bought.includes(hint)) === true;
-    if (this.drill === undefined && this.#shown !== current) this.#show(current);
+    if (this.drill === undefined && this.#shown !== current) this.#showCurrent();
     if (!hasHint) this.#notice = 'There are no more hints right now.';
     else if (this.drill === undefined) this.#hintRequests += 1;
     else this.drill.buyHint();
@@ -239,6 +289,7 @@ export class RunningLesson implements vscode.Disposable {
   async #skip(): Promise<void> {
     const { files, services } = this.#parts;
     await saveFiles(files.folder);
+    this.#noteHelp(undefined);
     this.#isSkipping = true;
     const skipped = await services.lab.call('skipTask', null).finally(() => (this.#isSkipping = false));
     this.hasOwnObjects = false;
@@ -291,6 +342,10 @@ export class RunningLesson implements vscode.Disposable {
   #noteCommand(line: string): void {
     this.commands.push(line);
     if (this.commands.length > maxCommands) this.commands.shift();
+    // A notice is about the action before this one.
+    if (this.#notice === '' && this.commands.length > 1) return;
+    this.#notice = '';
+    this.#parts.onChange();
   }
 }
 

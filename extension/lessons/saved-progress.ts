@@ -1,6 +1,6 @@
 // The learner's progress as data: its format, how to read it from a file, and how to join that of two computers. Pure.
 import { isMap } from '../../lab-cluster/clients/kubectl/values.ts';
-import type { LessonRecord, Score } from '../../webview/lesson/protocol.ts';
+import type { LessonRecord, Score } from '../../lab-cluster/features/paths/course-types.ts';
 
 const format = 'kubelab-progress';
 const version = 1;
@@ -38,6 +38,15 @@ function readRecord(value: unknown): LessonRecord | string {
   const { points, maxPoints } = isMap(score) ? score : {};
   if (typeof points !== 'number' || typeof maxPoints !== 'number') return '.score must have the numbers points and maxPoints';
   return { isFinished, task, doneTasks, score: { points, maxPoints } };
+}
+
+/** Undefined if the text is not JSON. */
+export function parsedJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
 
 function isCount(value: unknown): value is number {

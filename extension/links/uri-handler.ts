@@ -4,7 +4,11 @@ import { vscode } from '../vscode.ts';
 /** For an address without a fragment, the command asks for the link. */
 export function registerLinkHandler(): vscode.Disposable {
   return vscode.window.registerUriHandler({
-    handleUri: ({ path, fragment }) =>
-      path === '/open' ? vscode.commands.executeCommand('kubelab.openLink', fragment || undefined) : undefined,
+    handleUri({ path, fragment }) {
+      // VS Code has decoded the fragment, and the name of a teacher's lesson may have slashes.
+      const route = fragment.replace(/(?<=^\/(?:lesson|drill)\/).*[^/]/s, encodeURIComponent);
+      if (route.startsWith('/')) return vscode.commands.executeCommand('kubelab.openLesson', `#${route}`);
+      return path === '/open' ? vscode.commands.executeCommand('kubelab.openLink', fragment || undefined) : undefined;
+    },
   });
 }

@@ -448,7 +448,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
         return;
       case 'openLesson':
-        await vscode.commands.executeCommand('kubelab.openLesson');
+        await vscode.commands.executeCommand('kubelab.openLessonText');
         return;
       case 'answerLesson':
         this.#lessonAnswers.fire(message.choice);

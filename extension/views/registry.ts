@@ -9,6 +9,9 @@ export const terminalProfile = { id: 'kubelab.terminal', title: 'Kubelab', icon:
 /** The panel of the lesson page. */
 export const lessonPageType = 'kubelab.lesson';
 
+/** The panel of Home, the front page of the course. */
+export const homePageType = 'kubelab.home';
+
 /** The panel of mock exams. */
 export const examPageType = 'kubelab.exam';
 

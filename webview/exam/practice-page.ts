@@ -1,6 +1,6 @@
 // The page of one exam task that the learner practises: no clock, and the result whenever the learner asks for it.
 import { html, nothing, type TemplateResult } from 'lit';
-import { banner, button, fold, footer, heading } from '../lesson/parts.ts';
+import { banner, button, fold, footer, heading, nextCard } from '../lesson/parts.ts';
 import { counted } from '../lesson/protocol.ts';
 import { terminalNote } from '../lesson/terminal-note.ts';
 import { copyableText, goalsOf, notice, type Send, solutionOf } from './parts.ts';
@@ -16,8 +16,8 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
     ${copyableText(task.text, send)}
     ${button(isBusy ? 'Checking…' : 'Check my work', () => send({ type: 'check' }), isSolved ? 'second' : 'main')}
     ${task.results === undefined ? nothing : result}
-    ${isSolved ? button('Retry with new values', () => send({ type: 'practise', name })) : nothing}
-    ${fold('A solution', solutionOf(task))}
+    ${isSolved ? [nextCard(page.next, send), button('Retry with new values', () => send({ type: 'practise', name }), 'second')] : nothing}
+    ${fold('A solution', solutionOf(task), { onOpen: () => send({ type: 'opened' }) })}
     ${lesson === undefined ? nothing : html`<p>${button(lesson.title, () => send({ type: 'lesson', id: lesson.id }), 'link')}</p>`}
     ${footer(
       button('Start over', () => send({ type: 'practise', name, seed: page.seed }), 'link'),

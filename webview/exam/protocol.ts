@@ -1,4 +1,5 @@
 // The messages between the page of mock exams and the extension. While an exam runs, the page gets no title, goal or solution.
+import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { ExamName, ExamScore, GoalResult } from '../../lab-cluster/index.ts';
 import type { MissingTerminal } from '../lesson/protocol.ts';
 
@@ -64,6 +65,8 @@ export interface GradedTask {
 
 export interface ReviewPage {
   readonly kind: 'review';
+  /** The id under which Home remembers the exam. */
+  readonly attempt?: string;
   readonly exam: ExamName;
   readonly seed: number;
   readonly score: ExamScore;
@@ -75,6 +78,10 @@ export interface ReviewPage {
 
 export interface PracticePage {
   readonly kind: 'practice';
+  /** The id under which Home remembers its checks. */
+  readonly attempt?: string;
+  /** What follows it on the learner's path. */
+  readonly next?: Step | undefined;
   readonly seed: number;
   readonly task: GradedTask;
   readonly hasReview: boolean;
@@ -102,5 +109,9 @@ export type FromExamPage =
   | { readonly type: 'copy'; readonly text: string; readonly toTerminal: boolean }
   /** Without `seed`, the task gets new values. */
   | { readonly type: 'practise'; readonly name: string; readonly seed?: number }
+  /** Opens a step, or a page of Home. */
+  | { readonly type: 'go'; readonly route: string }
+  /** The learner has opened the solution. */
+  | { readonly type: 'opened' }
   | { readonly type: 'lesson'; readonly id: string }
   | { readonly type: 'ready' | 'end' | 'check' | 'review' | 'continue' | 'openTerminal' | 'leave' };

@@ -6,8 +6,8 @@ export function announcement(before: Page | undefined, now: Page): string | unde
   if (now.kind === 'starting') return 'The cluster is starting.';
   if (now.kind !== 'running' || before?.kind !== 'running' || before.attempt !== now.attempt) return undefined;
   const { current } = before.state;
-  const isOver = ({ state, drill }: typeof now): boolean =>
-    drill === undefined ? state.current === state.tasks.length : drill.end !== undefined;
+  const isOver = ({ state, drill, taskCount }: typeof now): boolean =>
+    drill === undefined ? state.current >= taskCount : drill.end !== undefined;
   if (isOver(now) && !isOver(before)) return resultText(now);
   if (now.notice !== before.notice && now.notice !== '') return now.notice;
   const task = now.lesson.tasks[current];
@@ -19,7 +19,8 @@ export function announcement(before: Page | undefined, now: Page): string | unde
     return `${choice?.isRight === true ? 'Right.' : 'Not quite.'} ${choice?.why ?? ''}`;
   }
   if (now.state.current > current) return `Task ${current + 1} ${progress.status}.`;
-  const hint = now.drill?.hints[before.drill?.hints.length ?? 0];
+  const hint =
+    now.drill?.hints[before.drill?.hints.length ?? 0] ?? (now.unfoldedHint === before.unfoldedHint ? undefined : now.unfoldedHint);
   if (hint !== undefined) return task.hints[hint]?.say;
   const met = task.goals.filter((_, goal) => progress.goals[goal]?.isMet === true && earlier.goals[goal]?.isMet !== true);
   return met.length === 0 ? undefined : `Goal met: ${met.map(({ title }) => title).join('. ')}`;

@@ -1,7 +1,22 @@
 // A running drill with its clock and points, and the post-mortem after its end.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
-import { banner, button, fold, footer, goalList, heading, inline, leaveLink, numbered, placeOf, text, traceSteps } from './parts.ts';
+import {
+  banner,
+  button,
+  docsLink,
+  fold,
+  footer,
+  goalList,
+  goTo,
+  heading,
+  inline,
+  leaveLink,
+  numbered,
+  placeOf,
+  text,
+  traceSteps,
+} from './parts.ts';
 import type { Send } from './parts.ts';
 import { counted, type DrillState, entryName, resultText, type RunningPage } from './protocol.ts';
 import { answeredQuestion, openQuestion } from './question-part.ts';
@@ -54,15 +69,16 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
   const again = button('Try again', () => send({ type: 'start', id: entry.id, task: 0 }), isSolved && next ? 'second' : 'main');
   const onwards =
     next === undefined
-      ? html`<p class="muted">There are no drills left.</p>`
-      : button(`Next ${next.kind}: ${next.title}`, () => send({ type: 'start', id: next.id, task: 0 }), isSolved ? 'main' : 'second');
+      ? button('Go to Home', () => send({ type: 'go', route: '#/' }), 'second')
+      : button(`Next ${entryName(next).toLowerCase()}: ${next.title}`, () => send(goTo(next)), isSolved ? 'main' : 'second');
   const cost = drill.hints.length === 0 ? nothing : html`<p class="muted">Hints cost ${counted(drill.hints.length, 'point')}.</p>`;
   return html`${banner(resultText(page), isSolved ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
     ${lesson.review.length === 0 ? nothing : html`<h2>What was wrong</h2>${numbered(lesson.review.map(inline))}`}
-    ${isSolved ? [onwards, again] : [again, onwards]}<h2>The repair</h2>${solutionView(task.solution)}
+    ${isSolved ? [onwards, again] : [again, button('Review my attempt', () => send({ type: 'review' }), 'second'), onwards]}
+    <h2>The repair</h2>${solutionView(task.solution)}
     ${isSolved || task.explanation === '' ? nothing : html`<p class="muted">After this repair:</p>`}${text(task.explanation)}
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
-    ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}
+    ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}${docsLink(lesson)}
     ${earlierFiles(page, send)}${footer(
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),

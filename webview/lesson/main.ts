@@ -6,7 +6,6 @@ import { drillPage } from './drill-page.ts';
 import { button, footer, heading, placeOf, type Send } from './parts.ts';
 import type { FromPage, Page, RunningPage } from './protocol.ts';
 import { readingPage } from './reading-page.ts';
-import { startPage } from './start-page.ts';
 import './styles.ts';
 import { taskPage } from './task-page.ts';
 import { terminalNote } from './terminal-note.ts';
@@ -42,6 +41,7 @@ addEventListener('message', ({ data }: MessageEvent<Page>) => {
   }
   // The reply stands below the text of the task, and the focus may just have moved past it.
   if (now !== undefined && hasNewReply(before, now)) document.querySelector('.reply')?.scrollIntoView({ block: 'nearest' });
+  if (now?.unfoldedHint !== before?.unfoldedHint) document.querySelector('.hint')?.scrollIntoView({ block: 'nearest' });
   unfoldRequestedHint(isNewPage ? undefined : before, now);
   clearInterval(clockTimer);
   if (data.kind === 'running' && data.drill?.leftMs !== undefined) clockTimer = setInterval(draw, 250);
@@ -53,7 +53,7 @@ function draw(): void {
   const isBusy = page.kind === 'starting' || (page.kind === 'running' && page.isBusy);
   const note = terminalNote(page.kind === 'running' ? page.missingTerminal : undefined, send);
   render(
-    html`<main class=${page.kind === 'start' ? '' : 'page'} aria-busy=${isBusy}>${note}${keyed(keyOf(page), content(page))}</main>
+    html`<main class="page" aria-busy=${isBusy}>${note}${keyed(keyOf(page), content(page))}</main>
       <div class="screen-reader" role="status">${spoken}</div>`,
     document.body,
   );
@@ -64,8 +64,8 @@ function unfoldRequestedHint(before: RunningPage | undefined, now: RunningPage |
 }
 
 /** The learner has just answered, or the task has ended and its page repeats the reply to a wrong answer. */
-function hasNewReply(before: RunningPage | undefined, { lesson, state, shown }: RunningPage): boolean {
-  const index = Math.min(shown, lesson.tasks.length - 1);
+function hasNewReply(before: RunningPage | undefined, { lesson, state, shown, taskCount }: RunningPage): boolean {
+  const index = Math.min(shown, taskCount - 1);
   const { answer, status } = state.tasks[index] ?? {};
   const earlier = before?.state.tasks[index];
   if (answer === undefined) return false;
@@ -81,7 +81,7 @@ function keyOf(shown: Page): string {
 function content(shown: Page): TemplateResult {
   switch (shown.kind) {
     case 'start':
-      return startPage(shown, send);
+      return html`${heading('No lesson is running')}${button('Open the course', () => send({ type: 'go', route: '#/' }))}`;
     case 'reading':
       return readingPage(shown, send);
     case 'running':

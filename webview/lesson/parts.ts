@@ -1,7 +1,9 @@
 // Small parts that several pages of the course use: texts, buttons, folds, goals, the causal trace and the card of the next lesson.
 import { html, nothing, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import type { Goal, GoalState, TraceStep } from '../../lab-cluster/index.ts';
+import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
+import type { Goal, GoalState, Lesson, TraceStep } from '../../lab-cluster/index.ts';
+import { hashOf } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
 import { blockHtml, codeHtml, inlineHtml } from './markdown.ts';
 import { type CourseEntry, counted, entryName, type FromPage } from './protocol.ts';
@@ -36,10 +38,17 @@ export function button(label: string, act: () => void, kind: 'main' | 'second' |
   return html`<button class=${kind} @click=${act}>${label}</button>`;
 }
 
-export function fold(title: string, content: unknown, { isHint = false } = {}): TemplateResult {
+interface FoldOptions {
+  readonly isHint?: boolean;
+  readonly onOpen?: () => void;
+}
+
+export function fold(title: string, content: unknown, { isHint = false, onOpen }: FoldOptions = {}): TemplateResult {
   // A fold at the lower edge would open out of sight.
   const reveal = ({ target }: Event): void => {
-    if (target instanceof HTMLDetailsElement && target.open) target.scrollIntoView({ block: 'nearest' });
+    if (!(target instanceof HTMLDetailsElement && target.open)) return;
+    target.scrollIntoView({ block: 'nearest' });
+    onOpen?.();
   };
   return html`<details ?data-hint=${isHint} @toggle=${reveal}><summary>${icon('next')}${title}</summary><div class="folded">${content}</div></details>`;
 }
@@ -66,16 +75,24 @@ export function goalList(
 ): Part {
   if (goals.length === 0) return nothing;
   return html`<ul class="goals" aria-label="Goals">${goals.map(({ title, points }, index) => {
-    const { isMet = false, isLost = false, isDoubted = false, found = '' } = states[index] ?? {};
+    const { isMet = false, isLost = false, isDoubted = false, found = '', miss } = states[index] ?? {};
     const mark = isMet ? icon('check', 'met') : isLost || isFinal ? icon('close', 'lost') : html`<span class="open"></span>`;
-    const detail = `${(showsFound || isDoubted) && found !== '' ? `${isFinal ? '' : 'Now: '}${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
+    const isCompared = showsFound && !isMet && !isDoubted && !isLost && miss !== undefined;
+    const isTold = (showsFound || isDoubted) && found !== '' && (isFinal || !isCompared);
+    const detail = `${isTold ? `${isFinal ? '' : 'Now: '}${found}` : ''}${isLost ? ' Undo or reset to meet this goal.' : ''}`;
     const worth = points === 0 ? 'required' : html`${isMet ? points : `0 of ${points}`}<span class="screen-reader"> points</span>`;
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}
-        ${isMet || detail === '' ? nothing : html`<span class="found">${withPathBreaks(detail)}</span>`}</span>
+        ${isMet || detail === '' ? nothing : html`<span class="found">${withPathBreaks(detail)}</span>`}
+        ${isCompared ? comparison(miss, isFinal ? 'Yours' : 'Now') : nothing}</span>
       ${showsPoints ? html`<span class="muted points">${worth}</span>` : nothing}
     </li>`;
   })}</ul>`;
+}
+
+function comparison({ about, wanted, actual }: NonNullable<GoalState['miss']>, label: string): TemplateResult {
+  return html`<span class="found compared">${about === undefined ? nothing : html`<span class="about">${withPathBreaks(about)}</span>`}
+    <span>Wanted</span> <span class="value">${wanted}</span> <span>${label}</span> <span class="value">${actual}</span></span>`;
 }
 
 /** Lets a long path of fields break after its dots. */
@@ -104,15 +121,31 @@ export function review(items: readonly string[]): Part {
     : html`<h2>What you saw</h2><ul class="review">${items.map((item) => html`<li>${inline(item)}</li>`)}</ul>`;
 }
 
-export function nextCard(next: CourseEntry | undefined, send: Send): TemplateResult {
+export function problemOf({ problem = '' }: Lesson): Part {
+  return problem.trim() === '' ? nothing : html`<section class="problem" aria-label="The problem">${text(problem)}</section>`;
+}
+
+export function docsLink({ docs }: Lesson): Part {
+  if (docs === undefined) return nothing;
+  return html`<p class="docs">Read more on ${docs.url.split('/')[2]}: <a href=${docs.url}>${docs.title}</a></p>`;
+}
+
+type Go = Extract<FromPage, { type: 'go' }>;
+
+export function goTo({ id }: Step): Go {
+  return { type: 'go', route: hashOf({ page: 'step', step: id }) };
+}
+
+export function nextCard(next: Step | undefined, send: (message: Go) => void): TemplateResult {
   if (next === undefined) {
-    return html`<section class="card" aria-label="Next"><h2>That was the last one</h2>
-      <p class="muted">Finished lessons stay in the list of lessons as a reference. Drills are broken clusters for you to repair. The cluster also runs your own manifests.</p>
-      ${button('Use my own manifests', () => send({ type: 'ownManifests' }))}</section>`;
+    return html`<section class="card" aria-label="Next"><h2>You have reached the end of this path</h2>
+      <p class="muted">Home has more paths, and suggests what to practise. The cluster also runs your own manifests.</p>
+      ${button('Go to Home', () => send({ type: 'go', route: '#/' }))}
+      ${button('Use my own manifests', () => send({ type: 'go', route: '#/playground' }), 'second')}</section>`;
   }
   return html`<section class="card" aria-label="Next"><p class="small">Next, ${counted(next.minutes, 'minute')}</p>
     <h2>${inline(next.title)}</h2><p class="muted">${inline(next.summary)}</p>
-    ${button(`Start ${entryName(next).toLowerCase()}`, () => send({ type: 'start', id: next.id, task: 0 }))}</section>`;
+    ${button(`Start next ${entryName(next).toLowerCase()}`, () => send(goTo(next)))}</section>`;
 }
 
 export function leaveLink(send: Send): TemplateResult {
@@ -123,7 +156,7 @@ export function footer(...links: readonly Part[]): TemplateResult {
   return html`<div class="footer">${links}</div>`;
 }
 
-/** `CKA, CKAD: Storage` for a drill, `Lesson 5: Scheduling` for a lesson. */
+/** `CKA, CKAD: Storage` for a drill, `Lesson: Scheduling` for a lesson. */
 export function placeOf(entry: CourseEntry): string {
   if (entry.kind === 'lesson') return `${entryName(entry)}: ${entry.title}`;
   return [entry.exams.join(', '), entry.chapter].filter((part) => part !== '').join(': ');

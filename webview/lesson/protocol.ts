@@ -1,5 +1,8 @@
 // The messages between the lesson page and the extension. The extension decides what the page shows, and sends all of it at every change.
 import type { Analogy, Lesson, LessonState, Role, WhatIf } from '../../lab-cluster/index.ts';
+import type { LessonRecord, Score, Step } from '../../lab-cluster/features/paths/course-types.ts';
+
+export type { LessonRecord };
 
 /** The choices of the setting, the lesson page and the cluster view. */
 export const analogyLabels: Readonly<Record<Analogy, string>> = {
@@ -17,7 +20,7 @@ export interface CourseEntry {
   /** `lessons/deployments`, `drills/wrong-port` or `workspace/PATH`. Saved progress uses it. */
   readonly id: string;
   readonly kind: Lesson['kind'];
-  /** Its position among the lessons or among the drills, from 1. A lesson of the workspace has 0. */
+  /** Its position among the lessons or among the drills, from 1. Users never see it. A lesson of the workspace has 0. */
   readonly number: number;
   readonly title: string;
   readonly chapter: string;
@@ -25,22 +28,9 @@ export interface CourseEntry {
   readonly minutes: number;
   readonly exams: readonly string[];
   readonly taskTitles: readonly string[];
-}
-
-/** What a learner has achieved in one lesson or drill. */
-export interface LessonRecord {
-  readonly isFinished: boolean;
-  /** The index of the task at which the lesson continues. */
-  readonly task: number;
-  /** The indexes of the tasks that the learner has done without skipping them. */
-  readonly doneTasks: readonly number[];
-  /** The best result of a drill. */
-  readonly score?: Score;
-}
-
-export interface Score {
-  readonly points: number;
-  readonly maxPoints: number;
+  readonly optionalTasks?: number | undefined;
+  /** For a drill: the name of the lesson that teaches it. */
+  readonly lesson?: string | undefined;
 }
 
 export interface DrillState {
@@ -50,15 +40,6 @@ export interface DrillState {
   /** The time on the clock when this message was sent. Undefined while the clock is off. */
   readonly leftMs: number | undefined;
   readonly end: 'solved' | 'time is up' | 'given up' | undefined;
-}
-
-export interface StartPage {
-  readonly kind: 'start';
-  /** The lesson that the main button starts. After the last lesson, a drill. */
-  readonly next: CourseEntry | undefined;
-  readonly task: number;
-  readonly finished: number;
-  readonly total: number;
 }
 
 /** A lesson without a cluster: its overview, or the whole text once it is finished. */
@@ -86,11 +67,15 @@ export interface RunningPage {
   readonly state: LessonState;
   /** The index of the task on the page. The number of tasks stands for the page after the last one. */
   readonly shown: number;
+  /** The lesson ends after this many tasks. The others are optional. */
+  readonly taskCount: number;
+  /** The index of the hint that answers what the learner has just done. */
+  readonly unfoldedHint?: number | undefined;
   /** The minor version that the API server runs. */
   readonly kubernetes?: string | undefined;
   readonly skipped: number;
   readonly drill: DrillState | undefined;
-  readonly next: CourseEntry | undefined;
+  readonly next: Step | undefined;
   /** The texts for the `analogy` of the shown task. */
   readonly role: Role | undefined;
   /** The name that the cluster view has for that component, such as `API server`. */
@@ -110,7 +95,8 @@ export interface RunningPage {
 }
 
 export type Page =
-  | StartPage
+  /** No lesson runs, as in a window that has restored the page. */
+  | { readonly kind: 'start' }
   | ReadingPage
   | RunningPage
   | { readonly kind: 'starting'; readonly entry: CourseEntry }
@@ -123,19 +109,22 @@ export type LessonAction =
   | { readonly type: 'run' | 'whatIf'; readonly script: string }
   | { readonly type: 'openFile' | 'applyFile' | 'openReplaced'; readonly file: string }
   | { readonly type: 'showStep'; readonly task: number; readonly step: number }
+  /** The learner has opened a hint of the current task, or without `hint` its solution. */
+  | { readonly type: 'opened'; readonly hint?: number }
   | { readonly type: 'skip' | 'undo' | 'showHint' | 'buyHint' | 'giveUp' };
 
 export type FromPage =
   | LessonAction
   | { readonly type: 'start'; readonly id: string; readonly task: number }
+  /** Opens a step, or a page of Home. */
+  | { readonly type: 'go'; readonly route: string }
   | { readonly type: 'clock'; readonly isOn: boolean }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
-  | { readonly type: 'ready' | 'open' | 'openTerminal' | 'chooseLesson' | 'ownManifests' | 'report' | 'leave' };
+  | { readonly type: 'ready' | 'open' | 'openTerminal' | 'review' | 'report' | 'leave' };
 
-/** `Lesson 5`, `Drill 12`; without a number for those of the workspace. */
-export function entryName({ kind, number }: CourseEntry): string {
-  const word = kind === 'drill' ? 'Drill' : 'Lesson';
-  return number === 0 ? word : `${word} ${number}`;
+/** It has no number, because each path has its own order. */
+export function entryName({ kind }: Pick<Step, 'kind'>): string {
+  return { lesson: 'Lesson', drill: 'Drill', task: 'Exam task' }[kind];
 }
 
 /** `1 point`, `5 points`. */

@@ -1,7 +1,7 @@
 // A lesson without a cluster: an overview before the learner has finished it, and the whole text as a reference afterwards.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask } from '../../lab-cluster/index.ts';
-import { button, fold, footer, heading, inline, numbered, type Part, placeOf, review, type Send, text } from './parts.ts';
+import { button, docsLink, fold, footer, heading, inline, numbered, type Part, placeOf, review, type Send, text } from './parts.ts';
 import { counted, entryName, type ReadingPage } from './protocol.ts';
 import { solutionView } from '../solution/solution.ts';
 
@@ -10,10 +10,13 @@ export function readingPage(page: ReadingPage, send: Send): TemplateResult {
   const isDrill = entry.kind === 'drill';
   const place = isDrill ? placeOf(entry) : [entry.chapter, entryName(entry)].filter((part) => part !== '').join(' › ');
   const best = record.score && `Your best result: ${record.score.points} of ${counted(record.score.maxPoints, 'point')}.`;
-  const overview = isDrill ? nothing : numbered(lesson.tasks.map(({ title }) => inline(title)));
+  const overview = isDrill
+    ? nothing
+    : numbered(lesson.tasks.map(({ title, isOptional }) => inline(isOptional ? `${title} (optional)` : title)));
   return html`<p class="small split"><span>${place}</span><span>${record.isFinished ? 'Finished' : counted(entry.minutes, 'minute')}</span></p>
-    ${heading(entry.title)}<p>${inline(entry.summary)}</p>${best === undefined ? nothing : html`<p class="muted">${best}</p>`}
-    ${isDrill ? clockChoice(page, send) : nothing}${startButtons(page, send)}${record.isFinished || page.isPreview ? reference(page) : overview}
+    ${heading(entry.title)}${text(lesson.problem ?? '')}<p>${inline(entry.summary)}</p>
+    ${best === undefined ? nothing : html`<p class="muted">${best}</p>`}
+    ${isDrill ? clockChoice(page, send) : nothing}${startButtons(page, send)}${record.isFinished || page.isPreview ? [reference(page), docsLink(lesson)] : overview}
     ${footer(running === undefined ? nothing : button(`Back to ${running}`, () => send({ type: 'open' }), 'link'))}`;
 }
 

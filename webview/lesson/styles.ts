@@ -111,33 +111,15 @@ textarea::placeholder{color:var(--vscode-input-placeholderForeground)}
 progress{appearance:none;display:block;flex:none;width:100%;height:6px;margin:4px 0 8px;border-radius:3px;overflow:hidden;box-shadow:0 0 0 1px var(--edge)}
 progress::-webkit-progress-bar{background:var(--track)}
 progress::-webkit-progress-value{background:var(--ok)}
-.start{display:flex;flex-wrap:wrap;align-items:center;align-content:center;justify-content:center;gap:24px 48px;min-height:100vh;padding:24px clamp(18px,4vw,48px)}
-.hero{flex:1 1 320px;max-width:460px}
-.hero h1{font-size:2.15em}
-.lead{font-size:1.15em;color:var(--mute);margin-bottom:22px}
-.begin,.links{display:flex;flex-wrap:wrap;align-items:center;gap:6px 24px;margin:0}
-.begin .main{width:auto;min-height:38px;margin:0 -10px 0 0;padding:4px 20px;font-size:1.08em}
-.hero .numbered{margin:28px 0 0;border-bottom:1px solid var(--line)}
-.hero .numbered>li{padding:12px 0}
-.links{margin-top:22px}
-figure{flex:0 1 486px;margin:0;border:1px solid var(--line);border-radius:8px}
-figcaption{padding:10px 16px;border-top:1px solid var(--line);color:var(--mute)}
-.example{display:block;width:100%;font-size:12px;fill:var(--fg)}
-.example .middle{text-anchor:middle}
-.example .quiet{fill:var(--mute)}
-.example .mono{font-family:var(--mono)}
-.example .node{fill:var(--tint);stroke:var(--edge)}
-.example .server{fill:var(--tint);stroke:var(--line)}
-.example .chosen{fill:var(--acc0);stroke:var(--edge)}
-.example .line{stroke:var(--line);stroke-width:2}
-.example .wire,.example .badge{fill:none;stroke:var(--acc);stroke-width:1.3}
-.example .pending{fill:none;stroke:var(--warn);stroke-dasharray:3 2;stroke-width:1.3}
-.example .current .name{font-weight:600}
-.example .current .wire,.example .current .badge{stroke-width:2.2}
+.problem{margin:2px 0 8px;border-bottom:1px solid var(--line)}
+.docs a{color:var(--vscode-textLink-foreground)}
+.compared{display:grid;grid-template-columns:auto 1fr;gap:0 10px;overflow-wrap:normal}
+.compared .about{grid-column:span 2;overflow-wrap:anywhere}
+.compared .value{color:var(--fg);white-space:pre-line;overflow-wrap:anywhere}
+.note.hint .text{color:inherit}
 /* Above the editor of a small screen, a denser text leaves room for the goal and for Next task. */
 @media (max-height:500px){
   .page:has(>.segments){padding-top:6px;line-height:1.38}
-  .segments+h1{font-size:1.2em;margin:0 0 4px}
+  .segments~h1{font-size:1.2em;margin:0 0 4px}
 }
-@media (max-width:480px){figure{display:none}}
 `);

@@ -7,6 +7,7 @@ import { lastLook } from './markdown.ts';
 import {
   banner,
   button,
+  docsLink,
   fold,
   footer,
   goalList,
@@ -15,6 +16,7 @@ import {
   leaveLink,
   nextCard,
   placeOf,
+  problemOf,
   review,
   text,
   textBeforeAnswer,
@@ -35,8 +37,8 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
   if (task === undefined || progress === undefined) return passPage(page, send);
   const body = progress.status === 'current' ? currentTask : progress.status === 'ahead' ? taskAhead : finishedTask;
   const isCurrent = progress.status === 'current';
-  return html`<p class="small split"><span>${placeOf(entry)}</span><span>Task ${shown + 1} of ${lesson.tasks.length}</span></p>
-    ${segments(page, send)}${heading(task.title)}${notices(page, send)}${keyed(progress.status, body(page, task, progress, send))}
+  return html`<p class="small split"><span>${placeOf(entry)}</span><span>${shown < page.taskCount ? `Task ${shown + 1} of ${page.taskCount}` : 'Optional task'}</span></p>
+    ${segments(page, send)}${shown === 0 && isCurrent ? problemOf(lesson) : nothing}${heading(task.title)}${notices(page, send)}${keyed(progress.status, body(page, task, progress, send))}
     ${earlierFiles(page, send)}${footer(
       button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
@@ -45,8 +47,8 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
     )}`;
 }
 
-function segments({ lesson, state, shown }: RunningPage, send: Send): TemplateResult {
-  return html`<nav class="segments" aria-label="Tasks">${state.tasks.map(({ status }, task) => {
+function segments({ lesson, state, shown, taskCount }: RunningPage, send: Send): TemplateResult {
+  return html`<nav class="segments" aria-label="Tasks">${state.tasks.slice(0, taskCount).map(({ status }, task) => {
     const label = `Task ${task + 1}, ${statusWords[status]}: ${lesson.tasks[task]?.title}`;
     return html`<button class=${status} title=${label} aria-label=${label} aria-current=${task === shown ? 'step' : 'false'}
       @click=${() => send({ type: 'showTask', task })}></button>`;
@@ -82,8 +84,8 @@ function currentTask(page: RunningPage, task: LessonTask, progress: TaskState, s
   // A command would show the outcome before the answer.
   return html`${isAsking ? textBeforeAnswer(task.text) : text(task.text, send)}${asked}${fileLink(task, send)}
     ${applyButton(task, isAsking, send)}
-    ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(task, progress)}
-    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', solutionView(solution))}${analogy(page, send)}
+    ${isAsking ? nothing : goalList(task, progress.goals, { showsFound: true, showsPoints: false })}${hints(page, task, progress, send)}
+    ${solution.trim() === '' || isAsking ? nothing : fold('Solution', solutionView(solution), { onOpen: () => send({ type: 'opened' }) })}${analogy(page, send)}
     ${isAsking ? nothing : whatIfPart(page, send)}`;
 }
 
@@ -101,13 +103,15 @@ function applyButton({ open, text: instruction }: LessonTask, isAsking: boolean,
 }
 
 /** Each hint has the next one folded inside, so the learner reads only as many as needed. */
-function hints(task: LessonTask, progress: TaskState): Part {
-  const fitting = progress.hints.flatMap((index) => task.hints[index] ?? []);
-  const first = fitting[0]?.when === undefined ? 'Hint' : 'Hint for your situation';
-  return fitting.reduceRight<Part>(
-    (rest, { say }, index) => fold(index === 0 ? first : 'Another hint', html`${text(say)}${rest}`, { isHint: true }),
-    nothing,
-  );
+function hints({ unfoldedHint }: RunningPage, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
+  const say = (hint: number): Part => text(task.hints[hint]?.say ?? '');
+  const folded = progress.hints
+    .filter((hint) => hint !== unfoldedHint)
+    .reduceRight<Part>((rest, hint, place) => {
+      const title = place === 0 && unfoldedHint === undefined ? 'Hint' : 'Another hint';
+      return fold(title, html`${say(hint)}${rest}`, { isHint: true, onOpen: () => send({ type: 'opened', hint }) });
+    }, nothing);
+  return html`${unfoldedHint === undefined ? nothing : html`<div class="note hint"><p class="strong">Hint</p>${say(unfoldedHint)}</div>`}${folded}`;
 }
 
 function analogy({ role, roleTitle, analogy: chosen }: RunningPage, send: Send): Part {
@@ -126,14 +130,14 @@ function taskAhead({ entry, state, shown }: RunningPage, task: LessonTask, _prog
 
 function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, send: Send): TemplateResult {
   const { entry, lesson, state, shown } = page;
-  const next = lesson.tasks[shown + 1];
+  const isLast = shown + 1 >= page.taskCount;
   const isPaused = state.waitsForAnswer && shown + 1 === state.current;
   const isSkipped = progress.status === 'skipped';
   const solution = task.solution.trim() === '' ? nothing : solutionView(task.solution);
   return html`${isSkipped ? html`<p class="muted">The lesson solved this task for you.</p>${solution}` : nothing}
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}${lookAgain(task, send)}
     ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}
-    ${button(next === undefined ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: shown + 1 }))}
+    ${button(isLast ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: isLast ? lesson.tasks.length : shown + 1 }))}
     ${trace(progress, shown, send)}${analogy(page, send)}
     ${fold(
       'The task',
@@ -160,14 +164,21 @@ function trace({ trace: steps }: TaskState, task: number, send: Send): Part {
   return steps.length === 0 ? nothing : html`<h2>The steps that led here</h2>${traceSteps(steps, task, send)}`;
 }
 
+function optionalTask({ lesson, taskCount }: RunningPage, send: Send): Part {
+  const task = lesson.tasks[taskCount];
+  if (task === undefined) return nothing;
+  return html`<button class="second" @click=${() => send({ type: 'showTask', task: taskCount })}>Optional task: ${inline(task.title)}</button>`;
+}
+
 function passPage(page: RunningPage, send: Send): TemplateResult {
   const { entry, lesson, state, skipped } = page;
-  const last = lesson.tasks.length - 1;
+  const last = page.taskCount - 1;
   const task = lesson.tasks[last];
   const progress = state.tasks[last];
   const hasTask = task !== undefined && progress !== undefined;
   return html`${banner(resultText(page), skipped === 0 ? 'passed' : 'partly')}${heading(entry.title)}${notices(page, send)}
-    ${hasTask ? html`${outcome(task, progress)}${lookAgain(task, send)}` : nothing}${nextCard(page.next, send)}${review(lesson.review)}
+    ${hasTask ? html`${outcome(task, progress)}${lookAgain(task, send)}` : nothing}${nextCard(page.next, send)}${optionalTask(page, send)}
+    ${review(lesson.review)}${docsLink(lesson)}
     ${hasTask ? html`${trace(progress, last, send)}${analogy(page, send)}` : nothing}${whatIfPart(page, send)}
     ${fold(
       'The tasks',

@@ -32,7 +32,7 @@ export function seesStrip(user: User): void {
 function linesOf(page: Page): readonly string[] {
   switch (page.kind) {
     case 'start':
-      return [`start, ${page.finished} of ${page.total} finished, next: ${page.next?.id} at task ${page.task}`];
+      return ['no lesson'];
     case 'starting':
       return [`starting ${page.entry.id}`];
     case 'broken':

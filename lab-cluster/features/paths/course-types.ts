@@ -1,5 +1,4 @@
 // The course's index and what is known of one learner, as plain data. Home computes all that it shows from these.
-import type { Diagram } from '../../clients/drawing/diagram-types.ts';
 import type { ExamName } from '../exam/curricula.ts';
 
 export type StepKind = 'lesson' | 'drill' | 'task';
@@ -101,8 +100,8 @@ export interface Learner {
   readonly attempts: readonly Attempt[];
   /** The name of the chosen path. */
   readonly path?: string | undefined;
-  /** The step that the learner has left before its end, with the Application picture of its cluster. */
-  readonly stopped?: { readonly step: string; readonly task: number; readonly diagram?: Diagram | undefined } | undefined;
+  /** The step that the learner has left before its end. */
+  readonly stopped?: { readonly step: string; readonly task: number } | undefined;
   /** A mock exam that has not ended. */
   readonly runningExam?: ExamName | undefined;
 }

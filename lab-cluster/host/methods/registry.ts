@@ -22,6 +22,7 @@ import { draftLesson } from './draft-lesson.ts';
 import { endDrill } from './end-drill.ts';
 import { endLesson } from './end-lesson.ts';
 import { readLesson } from './read-lesson.ts';
+import { readPath } from './read-path.ts';
 import { skipTask } from './skip-task.ts';
 import { startExam } from './start-exam.ts';
 import { startLesson } from './start-lesson.ts';
@@ -210,6 +211,7 @@ export const methods = [
   packet,
   timeline,
   readLesson,
+  readPath,
   startLesson,
   endLesson,
   endDrill,

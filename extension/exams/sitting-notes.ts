@@ -1,0 +1,63 @@
+// Notes the results of mock exams and practised tasks in the learner's progress and attempts.
+import type * as vscode from 'vscode';
+import { isSolved } from '../../lab-cluster/features/paths/results.ts';
+import { isFinished, type Sitting } from '../../lab-cluster/index.ts';
+import type { ProgressStore } from '../lessons/progress-store.ts';
+import { noRecord } from '../lessons/saved-progress.ts';
+import { examId, examTaskId } from './exam-rows.ts';
+import { attemptIdOf, attemptOf } from './sitting-attempt.ts';
+import type { SittingStore } from './sitting-store.ts';
+
+/** The id of the last attempt in which the learner opened the solution. */
+const solutionKey = 'kubelab.exam.openedSolution';
+
+export class SittingNotes {
+  readonly #progress: ProgressStore;
+  readonly #memory: vscode.Memento;
+
+  constructor(progress: ProgressStore, workspaceState: vscode.Memento) {
+    this.#progress = progress;
+    this.#memory = workspaceState;
+  }
+
+  noteStart({ sitting }: SittingStore): void {
+    if (sitting?.exam !== undefined) this.#progress.noteRunningExam(sitting.exam);
+    else if (sitting !== undefined && !this.#isSolved(sitting)) this.#progress.noteStopped(`task/${sitting.tasks[0]?.name}`, 0);
+  }
+
+  noteSolution(sitting: Sitting): void {
+    void this.#memory.update(solutionKey, attemptIdOf(sitting));
+  }
+
+  /** Also for the exam that an earlier release has saved. */
+  async noteExam(store: SittingStore): Promise<void> {
+    const { sitting } = store;
+    const isOver = sitting === undefined || isFinished(sitting);
+    this.#progress.noteRunningExam(isOver ? undefined : sitting.exam);
+    if (isOver && sitting !== undefined && this.#progress.attempts.find(attemptIdOf(sitting)) === undefined)
+      await this.#add(sitting, store);
+  }
+
+  /** A practised task is one attempt. Each check renews it, until the task is solved. */
+  async noteCheck(store: SittingStore): Promise<void> {
+    const { sitting } = store;
+    if (sitting !== undefined && !this.#isSolved(sitting)) await this.#add(sitting, store);
+  }
+
+  #isSolved(sitting: Sitting): boolean {
+    return this.#progress.attempts.find(attemptIdOf(sitting))?.results.every(isSolved) === true;
+  }
+
+  async #add(sitting: Sitting, store: SittingStore): Promise<void> {
+    const progress = this.#progress;
+    const attempt = attemptOf(sitting, { nowMs: Date.now(), usedSolution: this.#memory.get(solutionKey) === attemptIdOf(sitting) });
+    const { exam, results } = attempt;
+    if (exam !== undefined)
+      progress.note(examId(exam.name), { ...noRecord, isFinished: exam.isPassed, score: { points: exam.percent, maxPoints: 100 } });
+    for (const { step } of results.filter(isSolved)) {
+      progress.note(examTaskId(step.replace('task/', '')), { ...noRecord, isFinished: true });
+      progress.noteStopped(step, undefined);
+    }
+    await progress.remember(attempt, { sitting, work: await store.works() });
+  }
+}

@@ -1,0 +1,141 @@
+// Home, the front page of the course: sends its webview the course and what is known of the learner, and opens the addresses that it names.
+import { vscode } from '../vscode.ts';
+import { findStep, nameOf } from '../../lab-cluster/features/paths/course-index.ts';
+import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
+import type { FromHome, HomeState, ToHome } from '../../webview/home/protocol.ts';
+import { isHomePage, type Route, readRoute } from '../../webview/home/routes.ts';
+import type { MockExams } from '../exams/mock-exams.ts';
+import { Emitter } from '../lab/emitter.ts';
+import { textOf } from '../lab/errors.ts';
+import type { Catalog } from '../lessons/catalog.ts';
+import { PagePanel } from '../lessons/page-panel.ts';
+import type { ProgressStore } from '../lessons/progress-store.ts';
+import type { CourseServices } from '../lessons/services.ts';
+import { homePageType } from '../views/registry.ts';
+import type { HomeRoom } from './home-room.ts';
+
+/** What Home uses of the course. */
+export interface HomeParts {
+  readonly services: CourseServices;
+  readonly catalog: Catalog;
+  readonly progress: ProgressStore;
+  readonly exams: MockExams;
+  /** The web app arranges its areas itself. */
+  readonly room: HomeRoom | undefined;
+  /** Continues the step if the learner has left it, and else starts it. */
+  readonly openStep: (step: Step) => Promise<void>;
+  readonly openPlayground: () => Promise<unknown>;
+}
+
+export class Home implements vscode.Disposable {
+  readonly panel: PagePanel<ToHome, FromHome>;
+  readonly #parts: HomeParts;
+  readonly #routes = new Emitter<Route>();
+  readonly #subscriptions: vscode.Disposable;
+  /** All that was posted, for a page that loads later. */
+  #posted: ToHome = { route: '#/' };
+
+  constructor(parts: HomeParts) {
+    const { services, catalog, progress, room } = parts;
+    const name = 'Learn Kubernetes';
+    this.#parts = parts;
+    this.panel = new PagePanel(services.extension.extensionUri, { type: homePageType, name, script: 'home.js', titleOf: () => name });
+    this.#subscriptions = vscode.Disposable.from(
+      this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) }))),
+      this.panel.onVisibility(() => (this.panel.isVisible ? this.#update() : void room?.giveBack())),
+      catalog.onChange(() => this.#update()),
+      progress.onChange(() => this.#update()),
+    );
+  }
+
+  /** Fires when Home changes to one of its own pages. */
+  readonly onRoute = this.#routes.event;
+
+  /** Shows a page of Home, a step or the playground. */
+  async open(hash = '#/'): Promise<unknown> {
+    const { room, openStep, openPlayground } = this.#parts;
+    const route = readRoute(hash);
+    if (route !== undefined && isHomePage(route)) return this.#show(hash, route, null);
+    const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
+    if (step === undefined && route?.page !== 'playground')
+      return this.#show('#/', { page: 'home' }, `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Paths.`);
+    await room?.giveBack();
+    return step === undefined ? openPlayground() : openStep(step);
+  }
+
+  /** A link may come from a stranger, so it asks before it replaces a cluster with unfinished work. */
+  async openLink(hash: string): Promise<unknown> {
+    const { services, catalog, progress } = this.#parts;
+    const route = readRoute(hash);
+    const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
+    const left = findStep(catalog.index, progress.learner.stopped?.step);
+    if (step === undefined || left === undefined || left.id === step.id) return this.open(hash);
+    const detail = `You have not finished “${left.title}”. Your finished tasks are kept, but your work on the current one may be lost.`;
+    return (await services.confirm({ message: `Open “${step.title}”?`, detail, action: 'Open It' })) && this.open(hash);
+  }
+
+  post(change: ToHome): void {
+    this.#posted = { ...this.#posted, ...change };
+    if (this.panel.hasLoaded) this.panel.post(change);
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  get #facts(): Pick<HomeState, 'course' | 'memory'> {
+    return { course: this.#parts.catalog.index, memory: this.#parts.progress.learner };
+  }
+
+  #update(): void {
+    const { course, memory } = this.#facts;
+    if (this.panel.isVisible) this.post({ memory, ...(course !== this.#posted.course && { course }) });
+  }
+
+  async #show(hash: string, route: Route, notice: string | null): Promise<void> {
+    this.post({ ...this.#facts, route: hash, notice });
+    this.#routes.fire(route);
+    this.panel.reveal(vscode.ViewColumn.One);
+    await this.#parts.room?.take();
+  }
+
+  /** A teacher's link also works if the learner's copy of the lessons is in another folder. */
+  async #find(id: string): Promise<Step | undefined> {
+    const { catalog } = this.#parts;
+    if (findStep(catalog.index, id) === undefined) await catalog.scan();
+    const isNamed = ({ kind, recordId }: Step): boolean =>
+      id.startsWith(`${kind}/`) && recordId.startsWith('workspace/') && nameOf(recordId) === nameOf(id);
+    return findStep(catalog.index, id) ?? catalog.index.steps.find(isNamed);
+  }
+
+  async #receive(message: FromHome): Promise<unknown> {
+    const { progress, exams, room } = this.#parts;
+    switch (message.type) {
+      case 'ready':
+        return this.post({ host: 'vscode', ...this.#posted, ...this.#facts });
+      case 'open':
+        return this.#follow(message.route, message.path);
+      case 'exam':
+      case 'continueExam':
+        await room?.giveBack();
+        return exams.open('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
+      case 'exportProgress':
+        return progress.exportFile();
+      case 'importProgress':
+        return progress.importFile();
+      default:
+        // The pages for reviews and teachers have their own listeners.
+        return undefined;
+    }
+  }
+
+  /** Home has already changed to a page of its own. */
+  async #follow(hash: string, path: string | undefined): Promise<unknown> {
+    const route = readRoute(hash);
+    if (path !== undefined) this.#parts.progress.choosePath(path);
+    this.post({ notice: null });
+    if (route === undefined || !isHomePage(route)) return this.open(hash);
+    this.#posted = { ...this.#posted, route: hash };
+    return this.#routes.fire(route);
+  }
+}

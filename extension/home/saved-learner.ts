@@ -1,0 +1,32 @@
+// Reads what Home knows of the learner from the two mementos. Pure, so that the web app can call it before the extension has loaded.
+import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
+import type { Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import { attemptsIn } from '../../lab-cluster/features/paths/saved-attempt.ts';
+import { readProgress } from '../lessons/saved-progress.ts';
+
+/** For all windows. A later format of the progress needs another key, because Settings Sync also brings it to older versions. */
+export const globalKeys = {
+  progress: 'kubelab.course.progress.v1',
+  attempts: 'kubelab.course.attempts.v1',
+  path: 'kubelab.course.path',
+} as const;
+
+/** Each workspace has its own clusters. */
+export const workspaceKeys = { stopped: 'kubelab.course.stopped', runningExam: 'kubelab.course.runningExam' } as const;
+
+interface Saved {
+  get(key: string): unknown;
+}
+
+export function savedLearner(globalState: Saved, workspaceState: Saved): Learner {
+  const records = readProgress(globalState.get(globalKeys.progress));
+  const [path, exam] = [globalState.get(globalKeys.path), workspaceState.get(workspaceKeys.runningExam)];
+  const [step, task] = ['step', 'task'].map((field) => valueAt(workspaceState.get(workspaceKeys.stopped), [field]));
+  return {
+    records: typeof records === 'string' ? {} : Object.fromEntries(records),
+    attempts: attemptsIn(globalState.get(globalKeys.attempts)),
+    path: typeof path === 'string' ? path : undefined,
+    stopped: typeof step === 'string' && typeof task === 'number' ? { step, task } : undefined,
+    runningExam: exam === 'CKA' || exam === 'CKAD' ? exam : undefined,
+  };
+}

@@ -1,0 +1,57 @@
+// Starts or continues the cluster of a lesson, writes the learner's files, and arranges the window meanwhile.
+import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { entryName } from '../../webview/lesson/protocol.ts';
+import { globalStorage } from '../host/places.ts';
+import { readSetting } from '../settings.ts';
+import type { CatalogEntry, LoadedLesson } from './catalog.ts';
+import { LearnerFiles } from './learner-files.ts';
+import type { Layout, LessonPanel } from './lesson-layout.ts';
+import type { NotedLesson } from './noted-lesson.ts';
+import { reloadFiles, saveFiles } from './open-files.ts';
+import type { SessionParts } from './running-lesson.ts';
+import type { CourseServices } from './services.ts';
+
+export interface LessonStart extends LoadedLesson {
+  readonly entry: CatalogEntry;
+  readonly task: number;
+  /** Of the lesson that should continue. */
+  readonly noted: NotedLesson | undefined;
+}
+
+export async function beginLesson(
+  services: CourseServices,
+  layout: Layout,
+  panel: LessonPanel,
+  { entry: listed, lesson, folder, task, noted }: LessonStart,
+): Promise<Omit<SessionParts, 'onChange' | 'requiresOptional'>> {
+  const { lab, keeper, extension } = services;
+  // A teacher may have changed the lesson since it was listed.
+  const entry = { ...listed, kind: lesson.kind, title: lesson.title, taskTitles: lesson.tasks.map(({ title }) => title) };
+  const files = await LearnerFiles.open(globalStorage(extension), entry.id);
+  const options = { timeOfDay: true, speed: readSetting(vscode.workspace.getConfiguration(), 'kubelab.speed') };
+  services.log('', `# ${entryName(entry)}: ${entry.title}`);
+  if (keeper.keepsOwnCluster) vscode.window.setStatusBarMessage('Your cluster is saved. Click “Lesson’s cluster” to switch back.', 10_000);
+  const keep = (): Promise<unknown> => keeper.open('lesson-cluster', { afresh: noted === undefined });
+  const started = lab
+    .startLesson({ folder, task, options }, keep)
+    .then(async ({ files: changed, isContinued: isKept = false, edition }) => {
+      await saveFiles(globalStorage(extension));
+      const names = isKept ? [] : await files.replace({ ...lesson.files, ...changed });
+      await reloadFiles(files.folder);
+      return { isContinued: isKept, replaced: names, played: edition ?? lesson };
+    });
+  const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
+  const arrange = async (): Promise<void> => {
+    // A solution may write the file, and the learner may have removed it before a reload.
+    const isCertain = noted === undefined && (open === undefined || Object.hasOwn(lesson.files, open));
+    // A lesson that continues does not open a page that the learner has closed.
+    if (!isCertain && (await started).isContinued && !panel.isOpen) return;
+    const file = open !== undefined && (isCertain || (await host.files.exists(files.pathOf(open)))) ? files.pathOf(open) : undefined;
+    await layout.arrange(files.folder, file, lesson.kind, started);
+  };
+  const [{ isContinued, replaced, played }] = await Promise.all([started, arrange()]);
+  const state = lab.lesson;
+  if (state === undefined) throw new Error('The cluster was stopped.');
+  return { services, layout, entry, lesson: played, files, state, replaced, task, continued: isContinued ? noted : undefined };
+}

@@ -1,0 +1,52 @@
+// Notes a running lesson or drill: in the window for a reload, in the learner's progress, and at its end as an attempt.
+import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
+import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import { isNewLearner } from '../../lab-cluster/features/paths/path-state.ts';
+import { daysSince, isSolved, latestResults } from '../../lab-cluster/features/paths/results.ts';
+import type { NotedLesson } from './noted-lesson.ts';
+import type { ProgressStore } from './progress-store.ts';
+import type { RunningLesson } from './running-lesson.ts';
+import type { CourseServices } from './services.ts';
+
+export function noteForReload({ entry, drill, record, hasOwnObjects, isOver, attempt }: RunningLesson, { keeper }: CourseServices): void {
+  const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task, hasOwnObjects, isOver, attempt };
+  keeper.running = { shelf: 'lesson-cluster', lesson };
+}
+
+export function noteProgress({ entry, record, isOver, commands, state }: RunningLesson, progress: ProgressStore): void {
+  progress.note(entry.id, record);
+  // Home keeps its first page until a task is tried.
+  const isTried = commands.length > 0 || state.tasks[0]?.answer !== undefined || !isNewLearner(progress.learner);
+  if (isTried) progress.noteStopped(stepIdOf(entry), isOver ? undefined : record.task);
+}
+
+/** The result is listed at once, because the learner may stop the cluster before it has sent their work. */
+export async function noteAttempt(running: RunningLesson, progress: ProgressStore, { lab }: CourseServices): Promise<void> {
+  const [attempt, { state }] = [attemptOf(running, progress.learner), running];
+  void progress.remember(attempt, { state, work: {} });
+  const work = await lab.call('lessonWork', null).catch(() => undefined);
+  if (work !== undefined && 'text' in work) await progress.remember(attempt, { state, work: { 0: work.text } });
+}
+
+function attemptOf({ entry, lesson, state, drill, attempt, taskCount }: RunningLesson, learner: Learner): Attempt {
+  const step = stepIdOf(entry);
+  const doneTasks = learner.records[entry.id]?.doneTasks ?? [];
+  const goals = lesson.tasks.slice(0, taskCount).flatMap((task, index) =>
+    task.goals.map(({ title, points }, goal) => {
+      return { title, points, isMet: drill === undefined ? doneTasks.includes(index) : state.tasks[0]?.goals[goal]?.isMet === true };
+    }),
+  );
+  const sum = (counted: typeof goals): number => counted.reduce((total, { points }) => total + points, 0);
+  const score = drill?.state.score ?? { points: sum(goals.filter(({ isMet }) => isMet)), maxPoints: sum(goals) };
+  const usedSolution = attempt.usedSolution || (drill !== undefined && hasMissedToday(learner, step));
+  const result = { step, ...score, goals, hints: (drill?.state ?? attempt).hints.length, usedSolution };
+  // Every learner gets the same cluster.
+  return { id: attempt.id, atMs: Date.now(), seed: 1, results: [result] };
+}
+
+/** The page after a drill shows its solution. */
+function hasMissedToday(learner: Learner, step: string): boolean {
+  const last = latestResults(learner).get(step);
+  const today = { nowMs: Date.now(), offsetMinutes: new Date().getTimezoneOffset() };
+  return last !== undefined && (last.usedSolution || !isSolved(last)) && daysSince(last.attempt.atMs, today) === 0;
+}

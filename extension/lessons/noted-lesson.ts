@@ -1,0 +1,27 @@
+// What a window notes of its lesson, so that it continues after a reload. The worker saves the progress with the cluster.
+import { ownerOf } from '../lab/cluster-owner.ts';
+import type { Running } from '../lab/running.ts';
+import type { SavedDrill } from './drill-run.ts';
+
+/** The part of an attempt that only the window knows. */
+export interface AttemptNotes {
+  readonly id: string;
+  /** The hints that the learner has opened, as `TASK/HINT`. */
+  readonly hints: readonly string[];
+  readonly usedSolution: boolean;
+}
+
+export interface NotedLesson {
+  readonly id: string;
+  readonly drill: SavedDrill | undefined;
+  /** Earlier releases noted none of these. */
+  readonly title?: string;
+  readonly task?: number;
+  readonly hasOwnObjects?: boolean;
+  readonly isOver?: boolean;
+  readonly attempt?: AttemptNotes;
+}
+
+export function lessonAmong(clusters: readonly (Running | undefined)[]): NotedLesson | undefined {
+  return clusters.find((cluster) => ownerOf(cluster) === 'lesson')?.lesson as NotedLesson | undefined;
+}

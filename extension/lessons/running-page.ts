@@ -1,0 +1,31 @@
+// Completes the page of a running lesson with what the course and the window know: earlier progress, the next step, the terminal.
+import { vscode } from '../vscode.ts';
+import { host } from '#host';
+import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
+import type { CourseIndex, Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import { nextStep } from '../../lab-cluster/features/paths/path-state.ts';
+import type { RunningPage } from '../../webview/lesson/protocol.ts';
+import { readSetting } from '../settings.ts';
+import type { RunningLesson } from './running-lesson.ts';
+import type { CourseServices } from './services.ts';
+
+export function runningPage(
+  { terminals }: CourseServices,
+  { page, entry, state, isOver, files }: RunningLesson,
+  { index, learner, attempt }: { readonly index: CourseIndex; readonly learner: Learner; readonly attempt: number },
+): RunningPage {
+  const doneTasks = learner.records[entry.id]?.doneTasks ?? [];
+  // The learner has done these tasks before the lesson continued in a new cluster.
+  const tasks = state.tasks.map((task, place) =>
+    task.status === 'skipped' && doneTasks.includes(place) ? { ...task, status: 'done' as const } : task,
+  );
+  return {
+    ...page,
+    attempt,
+    missingTerminal: isOver ? undefined : terminals.whyMissing(host.uriOf(files.folder)),
+    state: { ...state, tasks },
+    skipped: tasks.filter(({ status }) => status === 'skipped').length,
+    next: nextStep(index, learner, stepIdOf(entry)),
+    analogy: readSetting(vscode.workspace.getConfiguration(), 'kubelab.analogy'),
+  };
+}
