@@ -1,5 +1,6 @@
 // Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
-import type { Cluster, LessonState, Progress } from '../index.ts';
+import type { Cluster, Progress } from '../index.ts';
+import { shownState } from '../features/course/misses/shown-state.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 
@@ -67,15 +68,4 @@ export class LessonFeed implements LabFeature {
     if (text !== this.#sent) this.#lab.post({ event: 'lesson', state });
     this.#sent = text;
   }
-}
-
-/** In a drill, what the cluster has instead of a goal would give the cause away. */
-function shownState(progress: Progress): LessonState {
-  const state = progress.state();
-  if (progress.lesson.kind !== 'drill') return state;
-  const tasks = state.tasks.map((task) => ({
-    ...task,
-    goals: task.goals.map((goal) => (goal.isLost || goal.isDoubted ? goal : { ...goal, found: '' })),
-  }));
-  return { ...state, tasks };
 }

@@ -27,6 +27,10 @@ export interface Miss {
   readonly about?: string;
   readonly wanted: string;
   readonly actual: string;
+  /** The object whose problem would explain the miss: `plural/namespace/name`. */
+  readonly suspect?: string | undefined;
+  /** That problem. It is also the last sentence of the goal's text. */
+  readonly cause?: string;
 }
 
 export interface Verdict {
@@ -66,6 +70,11 @@ export function checksIn(value: unknown): readonly Check[] {
   if (!('fields' in value)) return checksIn(value['inner']);
   const check = value as unknown as Check;
   return [check, ...checksIn(check.fields)];
+}
+
+/** An inner check uses the words of the outer one where it has none. */
+export function withWords(inner: Check, outer: Words): Check {
+  return { ...inner, words: { ...outer, ...inner.words } };
 }
 
 /** Whether the result of a check follows from what components report in objects. */

@@ -10,7 +10,7 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import { workloadCounts } from '../../cluster/view/workload-counts.ts';
 import type { Lesson } from './lesson.ts';
 import { type LessonRun, startHeadless } from './lesson-run.ts';
-import { differenceOf } from './subset.ts';
+import { containsPart } from './subset.ts';
 import { type Typed, typedFields } from './typed-fields.ts';
 import { choiceIn, type ReleaseChoice } from '../../api/shared/releases/choice.ts';
 
@@ -122,7 +122,7 @@ function goalOf(request: AuditEvent, [before, after]: readonly (KubeObject | und
   const different =
     before === undefined ? changedPart(undefined, ownFields(request.requestObject)) : changedPart(ownFields(before), ownFields(after));
   const changed = typedFields(different, { ...typed, name: metadata.name });
-  const fields = isPlainObject(changed) && differenceOf(after, changed) === undefined ? changed : undefined;
+  const fields = isPlainObject(changed) && containsPart(after, changed) ? changed : undefined;
   if (before !== undefined && fields === undefined) return undefined;
   const ready = WORKLOADS.has(kind) ? workloadCounts(after as Parameters<typeof workloadCounts>[0]).ready : 0;
   const has = { ...fields, ...(ready > 0 && { status: { readyReplicas: ready } }) };

@@ -24,3 +24,9 @@ export function isMatch(pattern: string, text: string): boolean {
   const compiled = goRegex(`(?m)${pattern}`);
   return typeof compiled !== 'string' && compiled.matcher(text).find();
 }
+
+/** The text that a pattern stands for. Undefined if it allows different texts. */
+export function plainTextOf(pattern: string): string | undefined {
+  const core = pattern.replace(/^\^|(?<!\\)\$$|\\b/g, '');
+  return /^(?:[^\\^$|?*+()[\]{}]|\\\W)*$/.test(core) && /\w/.test(core) ? core.replace(/\\(\W)/g, '$1') : undefined;
+}

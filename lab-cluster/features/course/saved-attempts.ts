@@ -75,6 +75,13 @@ export function loadAttempts(lesson: Lesson, saved: SavedAttempts): Attempt[] | 
   });
 }
 
+/** Whether the lesson still has each saved goal in its place. */
+export function hasSavedGoals(lesson: Lesson, saved: SavedAttempts): boolean {
+  const present = checksOf(lesson);
+  const before = JSON.parse(saved.goals) as typeof present;
+  return before.every(([goals], task) => identityOf(goals) === identityOf(present[task]?.[0].slice(0, goals.length)));
+}
+
 /** As JSON, without the author's words. */
 function identityOf(checks: unknown): string {
   return JSON.stringify(checks ?? null, (_, value: unknown) => withoutWords(value));

@@ -87,8 +87,13 @@ export function pathOf({ plural, definition }: Selection, object: KubeObject): s
 }
 
 /** `There is no Pod with the labels app=web in the namespace shop.` */
-export function noneText({ kind, definition, name, namespace, labels }: Selection): string {
-  if (kind === definition) return `The cluster does not serve ${definition}.`;
+export function noneText(selection: Selection): string {
+  return selection.kind === selection.definition
+    ? `The cluster does not serve ${selection.kind}.`
+    : `There is no ${selectionText(selection)}.`;
+}
+
+export function selectionText({ kind, name, namespace, labels }: Selection): string {
   const place = namespace === '' || namespace === 'default' ? '' : ` in the namespace ${namespace}`;
-  return `There is no ${kind}${name === '' ? '' : ` ${name}`}${labels === '' ? '' : ` with the labels ${labels}`}${place}.`;
+  return `${kind}${name === '' ? '' : ` ${name}`}${labels === '' ? '' : ` with the labels ${labels}`}${place}`;
 }

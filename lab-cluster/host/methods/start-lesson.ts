@@ -5,7 +5,7 @@ import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
 import { LessonRun, optionsOf, prepare, solvedRun } from '../../features/course/lesson-run.ts';
 import { Progress } from '../../features/course/progress.ts';
 import { earlierEditions } from '../../features/course/read-lesson.ts';
-import { loadAttempts } from '../../features/course/saved-attempts.ts';
+import { hasSavedGoals, loadAttempts } from '../../features/course/saved-attempts.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
 import { check, isMap, optional, wholeFrom } from './checks.ts';
@@ -28,7 +28,7 @@ export const startLesson = defineMethod({
   params: { folder: files, task: optional(wholeFrom(0, 50, 'the index of a task')), options: optional(labOptions) },
   run(lab, { folder, task = 0, options = {} }) {
     const lesson = lessonIn(folder);
-    const continued = continueSaved(lab, lesson, options) ?? continueEarlier(lab, folder, options);
+    const continued = continueEarlier(lab, lesson, folder, options) ?? continueSaved(lab, lesson, options);
     return (continued ?? startAtTask(lab, lesson, task, options)).then((started) => {
       // The editor needs the progress before the answer.
       lab.feature(LessonFeed).update();
@@ -54,9 +54,11 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
 }
 
-function continueEarlier(lab: Lab, folder: LessonFolder, options: LabOptions): Promise<StartedLesson> | undefined {
+/** An earlier edition with the saved goals fits the saved cluster better than a lesson whose goals have changed. */
+function continueEarlier(lab: Lab, present: Lesson, folder: LessonFolder, options: LabOptions): Promise<StartedLesson> | undefined {
   const saved = lab.feature(Keeper).kept?.lesson;
-  const edition = saved && earlierEditions(folder).find((lesson) => loadAttempts(lesson, saved) !== undefined);
+  if (saved === undefined || hasSavedGoals(present, saved)) return undefined;
+  const edition = earlierEditions(folder).find((lesson) => hasSavedGoals(lesson, saved));
   return edition && continueSaved(lab, edition, options)?.then((started) => ({ ...started, edition }));
 }
 

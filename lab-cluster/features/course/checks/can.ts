@@ -37,7 +37,10 @@ export const can = defineCheck({
     const own = bindingsOf(cluster, user).filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
     const holds = own.some((binding) => rulesOf(cluster, binding).some((rule) => allows(rule, access)));
     const what = `${verb} ${resource}${subresource === '' ? '' : `/${subresource}`}`;
-    return { holds, text: `${user.name} ${holds ? 'may' : 'may not'} ${what} in ${namespace === '' ? 'the whole cluster' : namespace}.` };
+    const action = `${what} in ${namespace === '' ? 'the whole cluster' : namespace}`;
+    const [actual, wanted] = holds ? ['allowed', 'denied'] : ['denied', 'allowed'];
+    const about = `${action}${access.name === '' ? '' : ` (only ${access.name})`}, as ${user.name}`;
+    return { holds, text: `${user.name} ${holds ? 'may' : 'may not'} ${action}.`, miss: { about, wanted, actual } };
   },
 });
 
@@ -61,8 +64,12 @@ export const mayOnly = defineCheck({
       for (const rule of rulesOf(cluster, binding)) {
         const rights = (rule.resources ?? []).flatMap((resource) => rule.verbs.map((verb) => ({ verb, resource })));
         const more = rights.find(({ verb, resource }) => !isWithin(verb, resource) && !OF_EVERY_USER.test(`${verb} ${resource}`));
-        if (more !== undefined)
-          return { holds: false, text: `${user.name} may also ${more.verb} ${more.resource} in ${place ?? 'the whole cluster'}.` };
+        if (more === undefined) continue;
+        const extra = `also ${more.verb} ${more.resource} in ${place ?? 'the whole cluster'}`;
+        const allowed = `only ${verbs.join(', ')}${resources.length === 0 ? '' : ` on ${resources.join(', ')}`}${namespace === '*' ? '' : ` in ${namespace}`}`;
+        const actual = `${extra}, through ${binding.kind} ${binding.metadata.name}`;
+        const miss = { about: `the permissions of ${user.name}`, wanted: verbs.length === 0 ? 'none' : allowed, actual };
+        return { holds: false, text: `${user.name} may ${extra}.`, miss };
       }
     }
     return { holds: true, text: `${user.name} has no other permissions.` };

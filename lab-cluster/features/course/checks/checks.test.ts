@@ -7,6 +7,8 @@ import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { ScriptRunner } from '../../computer/script-runner.ts';
 import type { Check, World } from '../check.ts';
 import type { Deed } from '../deeds.ts';
+import { shownState } from '../misses/shown-state.ts';
+import { Progress } from '../progress.ts';
 import { testCheck } from './registry.ts';
 
 let cluster: Cluster;
@@ -56,7 +58,7 @@ const ETCD = 'etcd has 1 member, and 1 can vote together.';
 
 test.each([
   ['object: cm/new', '+ ConfigMap new exists.'],
-  ['object: cm/far', '- There is no ConfigMap far.'],
+  ['object: cm/far', '- There is no ConfigMap far in the namespace default, only in kube-public.'],
   ["object: cm/far, namespace: '*'", '+ ConfigMap far exists.'],
   ['object: pods, namespace: shop, labels: a=b', '- There is no Pod with the labels a=b in the namespace shop.'],
   ['object: node/node-1, namespace: shop', '+ Node node-1 exists.'],
@@ -64,48 +66,98 @@ test.each([
   ['object: cm/new, count: 0', '- ConfigMap new exists.'],
   ['object: secret/leaving, count: 0', '+ There is no Secret leaving.'],
   ['object: secret/leaving, labels: a=b', '- There is no Secret leaving with the labels a=b.'],
-  ["object: secret/leaving, where: 'has(object.metadata.deletionTimestamp)'", '+ Secret leaving exists.'],
+  [
+    "object: secret/leaving, where: 'has(object.metadata.deletionTimestamp)'",
+    '+ Secret leaving has metadata.deletionTimestamp 2026-01-01T00:00:06Z.',
+  ],
   ['object: pod/web, labels: tier=back', '- Pod web has tier=front, not tier=back.'],
   ['object: pod/web, labels: team=a', '- Pod web does not have team=a.'],
-  ...Object.entries({ 3: '+', 2: '-', '>=3': '+', '>3': '-', '> 2': '+', '<=3': '+', '<3': '-', '<4': '+' }).map(([count, sign]) => [
-    `object: pods, count: '${count}'`,
-    `${sign} There are 3 such pods.`,
-  ]),
-  ['object: pod/web, count: 2', '- There is 1 such Pod.'],
+  ...Object.entries({ 3: '', 2: '2', '>=3': '', '>3': 'at least 4', '> 2': '', '<=3': '', '<3': 'at most 2', '<4': '' }).map(
+    ([count, needed]) => [
+      `object: pods, count: '${count}'`,
+      needed === '' ? '+ There are 3 such pods.' : `- There are 3 such pods, but the goal needs ${needed}.`,
+    ],
+  ),
+  ['object: pod/web, count: 2', '- There is 1 such Pod, but the goal needs 2.'],
   ['object: cm/new, has: {data: {color: blue}}', '- ConfigMap new has data.color red, not blue.'],
-  ['object: cm, has: {data: {size: big}}', '- 0 of 3 configmaps match. ConfigMap new has no data.size.'],
-  ['object: cm, count: 2, where: "object.metadata.name == \'old\'"', '- 1 of 3 configmaps matches.'],
+  ['object: cm, has: {data: {size: big}}', '- 0 of 3 configmaps match. ConfigMap new has no data.size, which must be big.'],
+  ['object: cm, count: 2, where: "object.metadata.name == \'old\'"', '- 1 of 3 configmaps matches, but the goal needs 2.'],
   ['object: cm, where: "object.metadata.name == \'none\'"', '- No ConfigMap meets this goal.'],
-  ['object: deploy/shop, has: {status: {readyReplicas: 2}}', '- Deployment shop asks for 1 pod, and has 1 ready.'],
-  ['object: deploy/shop, condition: Available', '+ Deployment shop exists.'],
-  ['object: deploy/shop, condition: Available=False', '- Deployment shop has Available=True.'],
+  [
+    'object: deploy/shop, has: {status: {readyReplicas: 2}}',
+    '- Deployment shop asks for 1 pod, and has 1 ready. The goal needs 2 ready pods.',
+  ],
+  ['object: deploy/shop, condition: Available', '+ Deployment shop has the condition Available.'],
+  ['object: deploy/shop, condition: Available=False', '- Deployment shop has Available=True, not False.'],
   ['object: cm/new, condition: Ready', '- ConfigMap new has no condition Ready.'],
-  ["object: deploy/shop, where: 'object.spec.replicas > 1'", '- Deployment shop has spec.replicas 1.'],
-  ['object: pod/web, where: "object.spec.containers[0].image.endsWith(\'28\')"', '- Pod web has spec.containers[0].image nginx:1.27.'],
-  ["object: pod/web, where: 'object.spec.containers.size() > 1'", '- Pod web exists, but with different settings.'],
-  ["object: pod/web, where: 'object.kind == object.apiVersion'", '- Pod web exists, but with different settings.'],
-  ["object: deploy/shop, where: 'object.status.replicas > object.spec.replicas'", '- Deployment shop asks for 1 pod, and has 1 ready.'],
+  ["object: deploy/shop, where: 'object.spec.replicas > 1'", '- Deployment shop has spec.replicas 1, but the goal needs more than 1.'],
+  [
+    'object: pod/web, where: "object.spec.containers[0].image.endsWith(\'28\')"',
+    '- Pod web has spec.containers[0].image nginx:1.27, but the goal needs a value that ends with 28.',
+  ],
+  [
+    "object: pod/web, where: 'object.spec.containers.size() > 1'",
+    '- Pod web has spec.containers web, but the goal needs more than 1 item.',
+  ],
+  [
+    "object: pod/web, where: 'object.kind == object.apiVersion'",
+    '- Pod web has kind Pod and apiVersion v1, but the goal needs something else.',
+  ],
+  [
+    "object: deploy/shop, where: 'object.status.replicas > object.spec.replicas'",
+    '- Deployment shop has status.replicas 1 and spec.replicas 1, but the goal needs something else.',
+  ],
   [
     "object: deploy/shop, where: 'object.status.replicas == 1 && object.spec.paused'",
-    '- Deployment shop asks for 1 pod, and has 1 ready. The goal also checks its settings.',
+    '- Deployment shop has no spec.paused, but the goal needs the value true.',
   ],
-  ['object: ns/default, where: "object.status.phase == \'Terminating\'"', '- Namespace default has status.phase Active.'],
-  ["object: svc/web, where: 'has(object.status.loadBalancer.ingress)'", '- Service web exists, but has not reached this state.'],
-  ["object: endpointslice/kubernetes, where: 'object.endpoints.size() > 1'", '- EndpointSlice kubernetes has 1 ready endpoint.'],
+  [
+    'object: ns/default, where: "object.status.phase == \'Terminating\'"',
+    '- Namespace default has status.phase Active, but the goal needs Terminating.',
+  ],
+  [
+    "object: svc/web, where: 'has(object.status.loadBalancer.ingress)'",
+    '- Service web has no status.loadBalancer.ingress, but the goal needs this field.',
+  ],
+  [
+    "object: endpointslice/kubernetes, where: 'object.endpoints.size() > 1'",
+    '- EndpointSlice kubernetes has 1 ready endpoint, but the goal needs more than 1 item.',
+  ],
   ["object: pods, labels: app=web, together: 'objects.size() == 2'", '+ There are 2 such pods.'],
-  ["object: pods, labels: app=web, together: 'objects.size() == 1'", '- The pods exist, but together they do not meet this goal.'],
-  [`object: pods, labels: app=web, together: "objects.all(o, ${READY})"`, '- 1 of 2 pods are ready.'],
+  [
+    "object: pods, labels: app=web, together: 'objects.size() == 1'",
+    '- The cluster has 2 pods, but the goal needs a different combination.',
+  ],
+  [
+    `object: pods, labels: app=web, together: "objects.all(o, ${READY})"`,
+    '- The cluster has 1 Pod not ready and 1 Pod ready, but the goal needs a different combination.',
+  ],
   [
     'object: pods, labels: app=web, together: "objects.all(o, o.spec.containers[0].image == \'a\')"',
-    '- Pods: 2, with busybox and nginx:1.27.',
+    '- The cluster has 1 Pod with spec.containers[0].image busybox and 1 Pod with spec.containers[0].image nginx:1.27, but the goal needs a different combination.',
   ],
-  ['object: nodes, together: "objects.all(o, has(o.image))"', '- The nodes exist, but together they do not meet this goal.'],
+  [
+    'object: nodes, together: "objects.all(o, has(o.image))"',
+    '- The cluster has 2 nodes with no image, but the goal needs a different combination.',
+  ],
 
-  ['logs: pods, contains: no data, matches: base$', '+ The log of Pod crash has the text.'],
-  ['logs: pod/crash, contains: no data, previous: true, container: crash', '+ The log of Pod crash has the text.'],
-  ['logs: pod/crash, contains: no data, container: other', '- The log of Pod crash does not show this yet.'],
-  ['logs: pod/crash, contains: no data, matches: ^data', '- The log of Pod crash does not show this yet.'],
-  ['logs: pod/web, matches: ., previous: true', '- The log of Pod web does not show this yet.'],
+  ['logs: pods, contains: no data, matches: base$', '+ The log of Pod crash has "no database".'],
+  [
+    'logs: pod/crash, contains: no data, previous: true, container: crash',
+    '+ The previous log of container crash in Pod crash has "no database".',
+  ],
+  [
+    'logs: pod/crash, contains: no data, container: other',
+    '- The log of container other in Pod crash is empty, but the goal needs a line with "no data".',
+  ],
+  [
+    'logs: pod/crash, contains: no data, matches: ^data',
+    '- The log of Pod crash ends with "no database", but the goal needs a line with "data".',
+  ],
+  [
+    'logs: pod/web, matches: ., previous: true',
+    '- The previous log of Pod web is empty, but the goal needs the line that the task describes.',
+  ],
   ['logs: pod/none, contains: a', '- There is no Pod none.'],
 
   ['can: get, resource: pods/log, name: web, as: ann', '+ ann may get pods/log in default.'],
@@ -127,6 +179,14 @@ test.each([
   ['mayOnly: [list], as: bob', '- bob may also list nodes in the whole cluster.'],
   ["mayOnly: [list], as: bob, namespace: '*'", '+ bob has no other permissions.'],
 
+  [
+    'object: pod/web, where: "object.spec.containers.exists(c, c.name == \'a\' && has(c.args))", wanted: arguments',
+    '- Pod web has spec.containers (name web, no args), but the goal needs arguments.',
+  ],
+  [
+    'not: {object: cm/new, has: {data: {color: red}}}, wanted: another color',
+    '- ConfigMap new has data.color red, but the goal needs another color.',
+  ],
   ['running: etcd', '+ etcd runs.'],
   ['running: kubelet/node-1', '+ kubelet/node-1 runs.'],
   ['running: kubelet/node-2', '- kubelet/node-2 does not run.'],
@@ -136,11 +196,11 @@ test.each([
   ['etcd: {leader: etcd-1}', '- etcd-0 leads etcd.'],
   ['etcd: {alarm: NOSPACE}', '- etcd has no alarm.'],
   ['etcd: {key: colo}', '- etcd has no key colo.'],
-  ['etcd: {key: color, value: blue}', '- The key color has a different value.'],
+  ['etcd: {key: color, value: blue}', '- The key color has the value red, not blue.'],
   ['fault: cut-link', '- The cluster has had no fault cut-link.'],
   ['fault: any, target: node-1, is: repaired', '- The cluster has had no fault on node-1.'],
 
-  ['not: {object: cm/new}', '- ConfigMap new exists.'],
+  ['not: {object: cm/new}', '- ConfigMap new exists, which the goal does not allow.'],
   ['not: {object: cm/a}', '+ There is no ConfigMap a.'],
   ['any: [{object: cm/a}, {object: cm/new}]', '+ ConfigMap new exists.'],
   ['any: [{object: cm/a}, {object: cm/b}]', '- There is no ConfigMap a.'],
@@ -157,10 +217,25 @@ test.each([
   ['fault: switch-off, target: node-2', /^\+ Active: .*node-2/],
   ['fault: any, is: repaired', /^- Active: .*node-2/],
   ['reach: svc/web, from: {object: node/node-1}', /^\+ .*web/],
-  ['reach: pod/web, port: 81, from: {object: node/node-1}', /^- A test request fails\. .*81/],
+  ['reach: pod/web, port: 81, from: {object: node/node-1}', /^- A connection to Pod web fails\. .*81/],
   ['reach: svc/web, port: 81, from: {object: pod/web}', /^- .*81/],
 ])('{%s} takes its text from the cluster', (fields, pattern) => {
   expect(verdict(fields)).toMatch(pattern);
+});
+
+test('a goal that waits for a crashing pod names the cause, which a drill conceals with both values', () => {
+  const tasks = [{ goals: [{ title: 'G', object: 'pod/crash', condition: 'Ready' }] }];
+  const [inLesson, inDrill] = (['lesson', 'drill'] as const).map((kind) => {
+    const progress = new Progress({ ...lessonFrom({ tasks }), kind }, cluster);
+    const goal = shownState(progress).tasks[0]?.goals[0];
+    progress.stop();
+    return goal;
+  });
+  expect(inLesson).toMatchObject({
+    found: expect.stringContaining('code 1'),
+    miss: { wanted: 'True', actual: 'False', cause: expect.stringContaining('code 1') },
+  });
+  expect(inDrill).toEqual({ isMet: false, found: '', isLost: false });
 });
 
 describe('checks of what the learner did', () => {

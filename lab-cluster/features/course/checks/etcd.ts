@@ -1,8 +1,9 @@
 // `etcd`: the members of etcd, its alarms or one of its keys are in a certain state.
 import { stateOf } from '../../../components/etcd/data.ts';
 import { viewEtcd } from '../../../cluster/observe/observe-etcd.ts';
-import { counted } from '../../../base/text/phrases.ts';
+import { counted, listed } from '../../../base/text/phrases.ts';
 import { defineCheck } from '../check.ts';
+import { shownValue, verdictOf } from '../misses/shown.ts';
 
 const MAX_MEMBERS = 7;
 
@@ -41,9 +42,19 @@ export const etcd = defineCheck({
         (alarm === 'none' ? view.alarms.length > 0 : !view.alarms.includes(alarm)) &&
         `etcd has ${view.alarms.length === 0 ? 'no alarm' : `the alarm ${view.alarms.join(' and ')}`}.`,
       key !== undefined && stored === undefined && `etcd has no key ${key}.`,
-      value !== undefined && stored?.value !== value && `The key ${key} has a different value.`,
+      value !== undefined &&
+        stored?.value !== value &&
+        `The key ${key} has ${typeof stored?.value === 'string' ? `the value ${shownValue(stored.value)}` : 'an object'}, not ${value}.`,
     ];
     const problem = problems.find((each) => each !== false);
-    return { holds: problem === undefined, text: problem ?? state };
+    const wishes = [
+      quorum !== undefined && `${quorum ? 'a' : 'no'} quorum`,
+      members !== undefined && counted(members, 'member'),
+      available !== undefined && `${available} that can vote together`,
+      leader !== undefined && (leader === 'any' ? 'a leader' : `${leader} as the leader`),
+      alarm !== undefined && (alarm === 'none' ? 'no alarm' : `the alarm ${alarm}`),
+      key !== undefined && `the key ${key}${value === undefined ? '' : ` with the value ${value}`}`,
+    ].filter((wish) => wish !== false);
+    return problem === undefined ? verdictOf(true, state, 'a different state') : verdictOf(false, problem, listed(wishes, wishes.length));
   },
 });

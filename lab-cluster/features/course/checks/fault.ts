@@ -3,6 +3,7 @@ import { unknownFault } from '../../../cluster/faults/order.ts';
 import { faultKinds } from '../../../cluster/faults/registry.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { defineCheck } from '../check.ts';
+import { verdictOf } from '../misses/shown.ts';
 
 export const fault = defineCheck({
   key: 'fault',
@@ -19,9 +20,11 @@ export const fault = defineCheck({
     // After a reload, the cluster knows only its active faults.
     if (records.length > 0 && !marks.has(fields)) marks.set(fields, { eventCount: cluster.eventCount, timeUs: cluster.nowUs, text: '' });
     const active = records.filter(({ endedUs }) => endedUs === undefined);
-    if (active.length > 0) return { holds: state === 'active', text: `Active: ${listed(active.map(({ plan }) => plan.title))}.` };
     const words = `${name === 'any' ? 'fault' : `fault ${name}`}${target === undefined ? '' : ` on ${target}`}`;
-    if (!marks.has(fields)) return { holds: false, text: `The cluster has had no ${words}.` };
-    return { holds: state === 'repaired', text: `The ${words} is repaired.` };
+    if (active.length > 0)
+      return verdictOf(state === 'active', `Active: ${listed(active.map(({ plan }) => plan.title))}.`, `no active ${words}`);
+    if (!marks.has(fields))
+      return verdictOf(false, `The cluster has had no ${words}.`, `${state === 'active' ? 'an active' : 'a repaired'} ${words}`);
+    return verdictOf(state === 'repaired', `The ${words} is repaired.`, `an active ${words}`);
   },
 });

@@ -1,8 +1,9 @@
 // `requested`, `printed` and `sent`: the learner has done something during the task.
 import { defineCheck } from '../check.ts';
+import { verdictOf } from '../misses/shown.ts';
 import type { Deed } from '../deeds.ts';
 import { namedKind, unknownKind } from '../selection.ts';
-import { readPattern } from '../pattern.ts';
+import { plainTextOf, readPattern } from '../pattern.ts';
 import { isShown } from '../text-origin.ts';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'read', 'any'] as const;
@@ -28,7 +29,9 @@ export const requested = defineCheck({
         (name ?? deed.name) === deed.name,
     );
     const holds = tries.some((deed) => (code === undefined ? deed.code < 400 : deed.code === code));
-    return { holds, text: holds ? `You sent such a request for ${resource}.` : failureText(tries.at(-1)) };
+    if (holds) return verdictOf(true, `You sent such a request for ${resource}.`, 'no such request');
+    const wanted = `a request ${verb === 'any' ? 'for' : `to ${verb}`} ${resource}${name === undefined ? '' : ` ${name}`}`;
+    return verdictOf(false, failureText(tries.at(-1)), `${wanted} that ${code === undefined ? 'succeeds' : `gets the status ${code}`}`);
   },
 });
 
@@ -43,13 +46,16 @@ function failureText(last: { readonly resource: string; readonly name: string; r
 export const printed = defineCheck({
   key: 'printed',
   read: (reader) => readPattern(reader, 'printed') ?? '',
-  test(pattern, { deeds, isEarned }) {
+  test(pattern, { deeds, isEarned }, words) {
     const known = verdicts.get(deeds) ?? new Map<string, { readonly isShown: boolean; isEarned?: boolean }>();
     const found = known.get(pattern) ?? { isShown: isShown(pattern, deeds) };
     verdicts.set(deeds, known.set(pattern, found));
-    if (!found.isShown) return { holds: false, text: 'The terminal has not shown it yet.' };
+    const plain = plainTextOf(pattern);
+    const wanted = words.wanted ?? (plain === undefined ? 'the output that the task asks for' : `"${plain}"`);
+    // The text itself is often the answer that the learner must find, so the sentence has only the author's words.
+    if (!found.isShown) return verdictOf(false, `The terminal has not shown ${words.wanted ?? 'it'} yet.`, wanted, { actual: 'not shown' });
     if (isEarned === undefined || (found.isEarned ??= isEarned(pattern))) return { holds: true, text: 'The terminal has shown it.' };
-    return { holds: false, text: 'The terminal has shown the text, but it did not come from the cluster.' };
+    return verdictOf(false, 'The terminal has shown the text, but it did not come from the cluster.', wanted);
   },
 });
 
@@ -59,6 +65,7 @@ export const sent = defineCheck({
   test(outcome, { deeds }) {
     const packets = deeds.filter((deed) => deed.type === 'packet');
     const found = packets.findLast((packet) => outcome === 'any' || packet.outcome === outcome);
-    return { holds: found !== undefined, text: (found ?? packets.at(-1))?.verdict ?? 'You have not sent a request yet.' };
+    const wanted = `${found === undefined ? 'a' : 'no'} request${outcome === 'any' ? '' : ` that is ${outcome}`}`;
+    return verdictOf(found !== undefined, (found ?? packets.at(-1))?.verdict ?? 'You have not sent a request yet.', wanted);
   },
 });

@@ -1,12 +1,17 @@
 // `not`, `any` and `all`. They test every inner check each time, because checks about time must see every state.
-import { type CheckKind, defineCheck } from '../check.ts';
+import { type CheckKind, defineCheck, withWords } from '../check.ts';
+import { contrast, verdictOf } from '../misses/shown.ts';
 
 export const not = defineCheck({
   key: 'not',
   read: (reader, readInner) => reader.group('not', readInner),
-  test(inner, world) {
+  test(inner, world, words) {
     const verdict = inner && world.test(inner);
-    return { holds: verdict?.holds === false, text: verdict?.text ?? '' };
+    const { holds = true, text = '', miss } = verdict ?? {};
+    if (!holds) return { holds: true, text, miss };
+    if (words.wanted !== undefined)
+      return verdictOf(false, contrast(text, { wanted: words.wanted }), words.wanted, { ...miss, wanted: words.wanted });
+    return verdictOf(false, `${text.replace(/\.$/, '')}, which the goal does not allow.`, 'the opposite', miss);
   },
 });
 
@@ -22,9 +27,13 @@ function ofSeveral(key: string, deciding: boolean): CheckKind {
       if (checks.length === 0) reader.addProblem(key, 'must have at least one check');
       return checks;
     },
-    test(checks, world) {
-      const verdicts = checks.map((check) => world.test(check));
-      return verdicts.find(({ holds }) => holds === deciding) ?? { holds: !deciding, text: verdicts[0]?.text ?? '' };
+    test(checks, world, words) {
+      const verdicts = checks.map((check) => world.test(withWords(check, words)));
+      const decided = verdicts.find(({ holds }) => holds === deciding);
+      if (decided !== undefined) return decided;
+      // Of several ways, the learner has probably tried the one whose object exists.
+      const { text = '', miss } = verdicts.find((each) => each.miss?.about !== undefined) ?? verdicts[0] ?? {};
+      return { holds: !deciding, text, miss: miss && deciding ? { ...miss, wanted: words.wanted ?? miss.wanted } : miss };
     },
   });
 }

@@ -4,8 +4,10 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { loggedBetween } from '../../../components/node/runtime/container-output.ts';
 import { containerTable } from '../../../components/node/runtime/container-table.ts';
 import { defineCheck } from '../check.ts';
-import { noneText, readSelection, selected } from '../selection.ts';
-import { isMatch, readPattern } from '../pattern.ts';
+import { absenceOf } from '../misses/absence.ts';
+import { contrast, shownLines } from '../misses/shown.ts';
+import { pathOf, readSelection, selected } from '../selection.ts';
+import { isMatch, plainTextOf, readPattern } from '../pattern.ts';
 
 export const logs = defineCheck({
   key: 'logs',
@@ -15,15 +17,21 @@ export const logs = defineCheck({
     if (contains === undefined && matches === undefined) reader.addProblem('logs', 'needs `contains` or `matches` beside it');
     return { selection, contains, matches, container: reader.text('container'), isPrevious: reader.flag('previous') ?? false };
   },
-  test({ selection, contains = '', matches = '', ...which }, { cluster }) {
+  test({ selection, contains = '', matches = '', ...which }, { cluster }, words) {
     const pods = selected<Pod>(cluster, selection);
     const found = pods.find((pod) => logsOf(cluster, pod, which).some((log) => log.includes(contains) && isMatch(matches, log)));
-    if (found !== undefined) return { holds: true, text: `The log of Pod ${found.metadata.name} has the text.` };
-    const [first] = pods;
-    return {
-      holds: false,
-      text: first === undefined ? noneText(selection) : `The log of Pod ${first.metadata.name} does not show this yet.`,
-    };
+    const pod = found ?? pods[0];
+    if (pod === undefined) return { holds: false, ...absenceOf(cluster, selection) };
+    const log = `${which.isPrevious ? 'previous ' : ''}log of ${which.container === undefined ? '' : `container ${which.container} in `}Pod ${pod.metadata.name}`;
+    const lines = logsOf(cluster, pod, which).flatMap((each) => each.split('\n').filter(Boolean));
+    if (found !== undefined) {
+      const actual = shownLines([lines.findLast((line) => line.includes(contains) && isMatch(matches, line)) ?? lines.at(-1) ?? '']);
+      return { holds: true, text: `The ${log} has ${actual}.`, miss: { about: `the ${log}`, wanted: 'no such line', actual } };
+    }
+    const part = contains === '' || lines.join('\n').includes(contains) ? plainTextOf(matches) : contains;
+    const wanted = words.wanted ?? (part === undefined ? 'the line that the task describes' : `a line with "${part}"`);
+    const miss = { about: `the ${log}`, wanted, actual: shownLines(lines.slice(-1)), suspect: pathOf(selection, pod) };
+    return { holds: false, text: contrast(`The ${log} ${lines.length === 0 ? 'is empty' : `ends with ${miss.actual}`}`, miss), miss };
   },
 });
 

@@ -8,39 +8,61 @@ import { walkPacket } from '../../../components/network/walk.ts';
 import { createRng } from '../../../base/sim/rng.ts';
 import type { PacketOrder } from '../../../components/network/packet-walk-types.ts';
 import { defineCheck, type Verdict } from '../check.ts';
-import { noneText, readSelection, type Selection, selected } from '../selection.ts';
+import { absenceOf } from '../misses/absence.ts';
+import { verdictOf } from '../misses/shown.ts';
+import { readSelection, type Selection, selected, selectionText } from '../selection.ts';
+
+export interface ReachCheck {
+  readonly target: Selection;
+  readonly port: number | undefined;
+  readonly from: Selection | undefined;
+}
 
 /** A Service chooses its pod at random, so one answer says little. */
 const TRIES = 6;
 
-export const reach = defineCheck({
+export const reach = defineCheck<ReachCheck>({
   key: 'reach',
   read: (reader) => ({
     target: readSelection(reader, 'reach', ['services', 'pods']),
     port: reader.number('port', 1, 65_535),
     from: reader.group('from', (inner) => readSelection(inner, 'object', ['pods', 'nodes'])),
   }),
-  test({ target, port, from }, { cluster }): Verdict {
-    const [to, sender] = [keyIn(cluster, target), from && keyIn(cluster, from)];
-    if (to === undefined) return { holds: false, text: noneText(target) };
-    if (from !== undefined && sender === undefined) return { holds: false, text: noneText(from) };
-    const order: PacketOrder = {
-      [target.plural === 'pods' ? 'toPod' : 'service']: to,
-      ...(sender !== undefined && { [from?.plural === 'pods' ? 'fromPod' : 'fromNode']: sender }),
-      ...(port !== undefined && { port }),
-    };
+  test(check, { cluster }): Verdict {
+    const { target, port, from } = check;
+    const absent = [target, from].find((each) => each !== undefined && keyIn(cluster, each) === undefined);
+    if (absent !== undefined) return { holds: false, ...absenceOf(cluster, absent) };
+    const order = orderOf(cluster, check);
+    const way = `connection from ${from ? selectionText(from) : 'the internet'} to ${target.kind} ${target.name || target.labels}`.trim();
+    const about = `a ${way}${port === undefined ? '' : `, port ${port}`}`;
+    const failed = { about, suspect: `${target.plural}/${order.toPod ?? order.service}` };
     const planned = planOrder(cluster.parts, order);
-    if (!planned.ok) return { holds: false, text: planned.walk.verdict };
+    if (!planned.ok) return verdictOf(false, planned.walk.verdict, 'an answer', failed);
     const rng = createRng(1, 'reach');
-    let text = '';
     for (let tries = 0; tries < TRIES; tries++) {
       const { outcome, verdict } = walkPacket(clusterNetwork(cluster.parts), planned.request, rng);
-      if (outcome !== 'answered') return { holds: false, text: `A test request fails. ${verdict}` };
-      text = verdict;
+      if (outcome !== 'answered')
+        return verdictOf(false, `A connection to ${target.kind} ${nameIn(order)} fails. ${verdict}`, 'an answer', {
+          ...failed,
+          actual: outcome,
+        });
     }
-    return { holds: true, text };
+    return verdictOf(true, `A ${way} is answered.`, 'no answer', { about, actual: 'an answer' });
   },
 });
+
+/** For a check whose ends exist. */
+export function orderOf(cluster: Cluster, { target, port, from }: ReachCheck): PacketOrder {
+  return {
+    [target.plural === 'pods' ? 'toPod' : 'service']: keyIn(cluster, target) ?? '',
+    ...(from !== undefined && { [from.plural === 'pods' ? 'fromPod' : 'fromNode']: keyIn(cluster, from) ?? '' }),
+    ...(port !== undefined && { port }),
+  };
+}
+
+function nameIn({ service, toPod }: PacketOrder): string {
+  return (service ?? toPod)?.split('/')[1] ?? '';
+}
 
 /** Of several pods, one that runs and stays. */
 function keyIn(cluster: Cluster, selection: Selection): string | undefined {

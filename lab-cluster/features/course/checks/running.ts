@@ -8,6 +8,9 @@ export const running = defineCheck({
     // `etcd` stands for any of its members, and `kube-scheduler` for its instance on any control-plane node.
     const isMeant = (name: string): boolean => [name, name.replace(/(?<=^etcd)-\d+$|\/control-plane(?:-\d+)?$/, '')].includes(process);
     const holds = cluster.parts.kernel.processes().some(({ name, up }) => up && isMeant(name));
-    return { holds, text: `${process} ${holds ? 'runs' : 'does not run'}.` };
+    const [actual, wanted] = holds ? ['running', 'stopped'] : ['not running', 'running'];
+    const [program, node = 'control-plane'] = process.split('/');
+    const suspect = program === 'kubelet' || program === 'containerd' ? `nodes/${node}` : `pods/kube-system/${program}-${node}`;
+    return { holds, text: `${process} ${holds ? 'runs' : 'does not run'}.`, miss: { about: process, wanted, actual, suspect } };
   },
 });

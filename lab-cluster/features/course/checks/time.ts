@@ -1,12 +1,15 @@
 // `once`, `always` and `holds`: checks about the history of the task. Each remembers one instant.
-import { type Check, defineCheck, type Mark, readsObjects, type Verdict, type World } from '../check.ts';
+import { type Check, defineCheck, type Mark, readsObjects, type Verdict, withWords, type World } from '../check.ts';
+import { verdictOf } from '../misses/shown.ts';
+
+export const LOST_TEXT = 'It did not hold the whole time.';
 
 export const once = defineCheck({
   key: 'once',
   read: (reader, readInner) => ({ inner: reader.group('once', readInner) }),
-  test(fields, world) {
-    const verdict = fields.inner && !world.marks.has(fields) ? believed(fields.inner, world) : undefined;
-    if (verdict?.holds === false) return { holds: false, text: verdict.text };
+  test(fields, world, words) {
+    const verdict = fields.inner && !world.marks.has(fields) ? believed(withWords(fields.inner, words), world) : undefined;
+    if (verdict?.holds === false) return { holds: false, text: verdict.text, miss: verdict.miss };
     return { holds: true, text: markOf(fields, world, verdict?.text).text };
   },
 });
@@ -14,10 +17,11 @@ export const once = defineCheck({
 export const always = defineCheck({
   key: 'always',
   read: (reader, readInner) => ({ inner: reader.group('always', readInner) }),
-  test(fields, world) {
-    const verdict = fields.inner && !world.marks.has(fields) ? world.test(fields.inner) : undefined;
+  test(fields, world, words) {
+    const verdict = fields.inner && !world.marks.has(fields) ? world.test(withWords(fields.inner, words)) : undefined;
     if (verdict?.holds === true) return verdict;
-    return { holds: false, isLost: true, text: `It did not hold the whole time. ${markOf(fields, world, verdict?.text).text}` };
+    const { text } = markOf(fields, world, verdict?.text);
+    return { ...verdictOf(false, text, 'no interruption'), isLost: true, text: `${LOST_TEXT} ${text}` };
   },
 });
 
@@ -27,15 +31,16 @@ export const holds = defineCheck({
     if (!reader.has('for')) reader.addProblem('holds', 'needs `for` beside it, such as `for: 30s`');
     return { inner: reader.group('holds', readInner), forMs: reader.duration('for') ?? 0 };
   },
-  test(fields, world) {
-    const verdict = fields.inner && believed(fields.inner, world);
+  test(fields, world, words) {
+    const verdict = fields.inner && believed(withWords(fields.inner, words), world);
     if (verdict?.holds !== true) {
       world.marks.delete(fields);
-      return { holds: false, text: verdict?.text ?? '' };
+      return { holds: false, text: verdict?.text ?? '', miss: verdict?.miss };
     }
     const heldMs = (world.cluster.nowUs - markOf(fields, world).timeUs) / 1000;
     if (heldMs >= fields.forMs) return verdict;
-    return { holds: false, text: `It has held for ${Math.floor(heldMs / 1000)} of ${Math.ceil(fields.forMs / 1000)} seconds.` };
+    const [held, needed] = [Math.floor(heldMs / 1000), Math.ceil(fields.forMs / 1000)];
+    return verdictOf(false, `It has held for ${held} of ${needed} seconds.`, `${needed} s without interruption`, { actual: `${held} s` });
   },
 });
 

@@ -1,6 +1,6 @@
 // Writes values for the sentences of missed goals. Learners never see JSON there.
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import type { Miss } from '../check.ts';
+import type { Miss, Verdict } from '../check.ts';
 
 const MAX_CHARACTERS = 120;
 
@@ -9,12 +9,18 @@ export function contrast(clause: string, { wanted }: Pick<Miss, 'wanted'>): stri
   return `${clause.replace(/\.$/, '')}, but the goal needs ${wanted}.`;
 }
 
+/** For a check whose sentence says all that is there. */
+export function verdictOf(holds: boolean, text: string, wanted: string, more: Partial<Miss> = {}): Verdict {
+  return { holds, text, miss: { wanted, actual: text.replace(/\.$/, ''), ...more } };
+}
+
 /** A map reads `name web, port.number 80`. */
 export function shownValue(value: unknown): string {
   return shortened(
     wordsOf(value, '')
       .replace(/\s*\n\s*/g, ' ')
       .trim(),
+    typeof value === 'object' ? 2 * MAX_CHARACTERS : MAX_CHARACTERS,
   );
 }
 
@@ -36,6 +42,6 @@ function wordsOf(value: unknown, path: string): string {
   return value.length > 1 || isPlainObject(value[0]) ? `${path} (${items})` : `${path} ${items}`;
 }
 
-function shortened(text: string): string {
-  return text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
+function shortened(text: string, most = MAX_CHARACTERS): string {
+  return text.length > most ? `${text.slice(0, most)}…` : text;
 }

@@ -7,7 +7,8 @@ import { quoted } from '../../course/submission.ts';
 import type { ExamWorld } from './exam-world.ts';
 import { type Expected, linesOf, readExpected, textMiss } from './expected-text.ts';
 import { request } from './request-check.ts';
-import { errorOf, subjectOf } from './script-words.ts';
+import { errorOf, subjectOf, targetOf } from './script-words.ts';
+import { failedServiceSince } from './sent-request.ts';
 
 export interface FileCheck {
   readonly path: string;
@@ -51,6 +52,7 @@ const run = defineCheck({
   key: 'run',
   read: (reader) => ({ script: reader.requiredText('run') ?? '', expected: readExpected(reader) }),
   test({ script, expected }, world, words) {
+    const startUs = world.cluster.nowUs;
     const { stdout, stderr, exitCode } = (world as ExamWorld).run(script);
     const about = words.about ?? subjectOf(script);
     const printed = shownLines(linesOf(stdout));
@@ -61,7 +63,8 @@ const run = defineCheck({
       return { holds: difference === undefined, text: difference ? contrast(found(miss.actual), miss) : `${found(printed)}.`, miss };
     }
     const actual = errorOf(stderr) ?? (stdout.trim() === '' && difference === undefined ? 'something else' : printed);
-    const miss = { about, wanted: words.wanted ?? difference?.wanted ?? 'what the task describes', actual };
+    const suspect = failedServiceSince(world.cluster, startUs) ?? targetOf(script);
+    const miss = { about, wanted: words.wanted ?? difference?.wanted ?? 'what the task describes', actual, suspect };
     return { holds: false, text: words.failed ?? contrast(found(actual), miss), miss };
   },
 });

@@ -2,7 +2,7 @@
 import type { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
 import type { Miss, Words } from '../../course/check.ts';
 import { shownLines } from '../../course/misses/shown.ts';
-import { isMatch, readPattern } from '../../course/pattern.ts';
+import { isMatch, plainTextOf, readPattern } from '../../course/pattern.ts';
 import type { ExamWorld } from './exam-world.ts';
 
 export interface Expected {
@@ -52,9 +52,9 @@ export function textMiss(text: string, expected: Expected, { run }: ExamWorld, w
     const line = linesOf(text).find((each) => each.includes(present));
     return { wanted: `text without ${shownLines([present])}`, actual: shownLines([line ?? present]) };
   }
-  return matches === undefined || isMatch(matches, text)
-    ? undefined
-    : { wanted: words.wanted ?? 'the content that the task describes', actual };
+  if (matches === undefined || isMatch(matches, text)) return undefined;
+  const plain = plainTextOf(matches);
+  return { wanted: words.wanted ?? (plain === undefined ? 'the content that the task describes' : `"${plain}"`), actual };
 }
 
 /** Long texts are shortened, so they are shown from their first difference. */

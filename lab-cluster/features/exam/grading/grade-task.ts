@@ -6,6 +6,7 @@ import type { ScriptRunner } from '../../computer/script-runner.ts';
 import type { UserFiles } from '../../computer/user-files.ts';
 import { type Miss, readsObjects } from '../../course/check.ts';
 import { testCheck } from '../../course/checks/registry.ts';
+import { withCause } from '../../course/misses/cause.ts';
 import type { WrittenStatuses } from '../../course/written-statuses.ts';
 import type { ExamTask } from '../tasks/read-task.ts';
 import { shellWith } from '../tasks/task-start.ts';
@@ -33,7 +34,11 @@ const SCRIPT_LIMIT_MS = 60_000;
 /** The candidate may have chosen another context or namespace. */
 const OWN_KUBECONFIG = '/etc/examiner.conf';
 
-export function gradeTask({ goals, settleMs }: ExamTask, work: TaskWork): readonly GoalResult[] {
+export function gradeTask(task: Pick<ExamTask, 'goals' | 'settleMs'>, work: TaskWork): readonly GoalResult[] {
+  return settledResults(task, work).map((result) => withCause(result, work.cluster));
+}
+
+function settledResults({ goals, settleMs }: Pick<ExamTask, 'goals' | 'settleMs'>, work: TaskWork): readonly GoalResult[] {
   const { cluster } = work;
   const look = createLook(goals, work);
   const endUs = cluster.nowUs + settleMs * 1000;

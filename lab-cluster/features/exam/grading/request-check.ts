@@ -9,6 +9,7 @@ import { quoted } from '../../course/submission.ts';
 import type { ExamWorld } from './exam-world.ts';
 import { type Expected, readExpected, textMiss } from './expected-text.ts';
 import { errorOf } from './script-words.ts';
+import { failedServiceSince } from './sent-request.ts';
 
 export interface RequestCheck {
   readonly url: string;
@@ -62,12 +63,18 @@ export const request = defineCheck<RequestCheck>({
     const name = `request to ${url.replace(/^http:\/\//, '')}${extra}`;
     const about = `a ${name}`;
     const wanted = status === undefined ? 'a successful response' : status === 'none' ? 'no response' : `the status ${status}`;
+    const startUs = world.cluster.nowUs;
     const response = send(check, world as ExamWorld);
-    if (typeof response === 'string') return { holds: false, text: response, miss: { about, wanted, actual: 'it cannot be sent' } };
+    const end = from ?? check.via;
+    const own = end && `${end.definition ?? end.plural}/${end.namespace === '' ? '' : `${end.namespace}/`}${end.name}`;
+    const suspect = failedServiceSince(world.cluster, startUs) ?? own;
+    if (typeof response === 'string')
+      return { holds: false, text: response, miss: { about, wanted, actual: 'it cannot be sent', suspect } };
     const { code, actual, body } = response;
     const isRight = status === undefined ? code !== 'none' && code >= 200 && code < 300 : code === status;
     const miss = isRight ? textMiss(body, check.expected, world as ExamWorld, words) : { wanted, actual };
-    if (miss !== undefined) return { holds: false, text: contrast(`A ${name} gets ${miss.actual}`, miss), miss: { about, ...miss } };
+    if (miss !== undefined)
+      return { holds: false, text: contrast(`A ${name} gets ${miss.actual}`, miss), miss: { about, ...miss, suspect } };
     return { holds: true, text: `A ${name} gets ${actual}.`, miss: { about, wanted: 'a different result', actual } };
   },
 });

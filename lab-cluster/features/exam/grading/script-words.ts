@@ -1,5 +1,6 @@
 // Describes what a script of the examiner looks at, and how it failed, without showing the script.
 import { shownLines } from '../../course/misses/shown.ts';
+import { namedKind } from '../../course/selection.ts';
 import { linesOf } from './expected-text.ts';
 
 /** For a script without `about`: a noun phrase from the file, pod, node or object that it names. */
@@ -15,6 +16,13 @@ export function subjectOf(script: string): string {
   const [, verb, object] = /\bkubectl (get|logs) ([a-z][\w./-]*(?: [a-z][\w.-]*)?)/.exec(words) ?? [];
   if (object !== undefined) return verb === 'logs' ? `the log of ${object}` : `the ${object}`;
   return /\bhelm\b/.test(words) ? 'the Helm release' : 'the result of your work';
+}
+
+/** The pod or workload in which a script runs a command, or whose log it reads: `plural/namespace/name`. */
+export function targetOf(script: string): string | undefined {
+  const [, kind = 'pod', name] = /\b(?:exec|logs) (?:-n \S+ )?(?:(\w+)\/)?([a-z][\w.-]*)/.exec(script) ?? [];
+  const plural = namedKind(kind)?.plural;
+  return name && plural && `${plural}/${/ (?:-n|--namespace)[ =]([\w-]+)/.exec(script)?.[1] ?? 'default'}/${name}`;
 }
 
 /** The last error message, without the name of the program. */
