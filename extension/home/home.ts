@@ -13,6 +13,8 @@ import type { ProgressStore } from '../lessons/progress-store.ts';
 import type { CourseServices } from '../lessons/services.ts';
 import { homePageType } from '../views/registry.ts';
 import type { HomeRoom } from './home-room.ts';
+import { LeftClusterStore } from './left-cluster.ts';
+import { serveSmallCluster } from './small-cluster.ts';
 
 /** What Home uses of the course. */
 export interface HomeParts {
@@ -25,11 +27,14 @@ export interface HomeParts {
   /** Continues the step if the learner has left it, and else starts it. */
   readonly openStep: (step: Step) => Promise<void>;
   readonly openPlayground: () => Promise<unknown>;
+  /** The id of the lesson or drill whose cluster runs. */
+  readonly runningStep: () => string | undefined;
 }
 
 export class Home implements vscode.Disposable {
   readonly panel: PagePanel<ToHome, FromHome>;
   readonly #parts: HomeParts;
+  readonly #leftCluster: LeftClusterStore;
   readonly #routes = new Emitter<Route>();
   readonly #subscriptions: vscode.Disposable;
   /** All that was posted, for a page that loads later. */
@@ -40,7 +45,11 @@ export class Home implements vscode.Disposable {
     const name = 'Learn Kubernetes';
     this.#parts = parts;
     this.panel = new PagePanel(services.extension.extensionUri, { type: homePageType, name, script: 'home.js', titleOf: () => name });
+    this.#leftCluster = new LeftClusterStore(services.lab, services.extension.workspaceState, parts.runningStep);
+    serveSmallCluster(this.panel, services.lab, (line) => services.log(line));
     this.#subscriptions = vscode.Disposable.from(
+      this.#leftCluster,
+      this.#leftCluster.onChange(() => this.#update()),
       this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) }))),
       this.panel.onVisibility(() => (this.panel.isVisible ? this.#update() : void room?.giveBack())),
       catalog.onChange(() => this.#update()),
@@ -83,13 +92,13 @@ export class Home implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
-  get #facts(): Pick<HomeState, 'course' | 'memory'> {
-    return { course: this.#parts.catalog.index, memory: this.#parts.progress.learner };
+  get #facts(): Pick<HomeState, 'course' | 'memory'> & ToHome {
+    return { course: this.#parts.catalog.index, memory: this.#parts.progress.learner, leftCluster: this.#leftCluster.picture ?? null };
   }
 
   #update(): void {
-    const { course, memory } = this.#facts;
-    if (this.panel.isVisible) this.post({ memory, ...(course !== this.#posted.course && { course }) });
+    const { course, ...others } = this.#facts;
+    if (this.panel.isVisible) this.post({ ...others, ...(course !== this.#posted.course && { course }) });
   }
 
   async #show(hash: string, route: Route, notice: string | null): Promise<void> {

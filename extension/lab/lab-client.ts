@@ -149,6 +149,11 @@ export class LabClient {
     if (this.#starting === undefined || this.isRunning) this.#nextWorker.prepare(delayMs);
   }
 
+  /** Home's small cluster runs in the worker that waits for a start, and so warms it up. */
+  smallClusterFrame(params: LabMethods['smallCluster']['params']): Promise<LabMethods['smallCluster']['result']> {
+    return this.#nextWorker.borrow().call('smallCluster', params) as Promise<LabMethods['smallCluster']['result']>;
+  }
+
   /** Ends the worker that waits for a start. */
   dispose(): void {
     this.#nextWorker.dispose();

@@ -21,6 +21,12 @@ export class PreparedWorker<Event> {
     else if (this.#timer === undefined) this.#after(delayMs, () => this.#open());
   }
 
+  /** Returns the waiting worker, and starts one if need be. It keeps waiting. */
+  borrow(): WorkerChannel<Event> {
+    this.#after(unusedMs, () => this.dispose());
+    return this.#channel ?? this.#open();
+  }
+
   /** Returns the waiting worker, or else a new one. The caller owns it. */
   take(): WorkerChannel<Event> {
     return this.#release() ?? new WorkerChannel(this.#file, name);
@@ -30,11 +36,12 @@ export class PreparedWorker<Event> {
     void this.#release()?.dispose();
   }
 
-  #open(): void {
+  #open(): WorkerChannel<Event> {
     const channel = new WorkerChannel<Event>(this.#file, name, { warmsUp: true });
     this.#channel = channel;
     channel.onGone(() => this.#channel === channel && this.#release());
     this.#after(unusedMs, () => this.dispose());
+    return channel;
   }
 
   #release(): WorkerChannel<Event> | undefined {

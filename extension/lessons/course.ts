@@ -1,5 +1,6 @@
 // The course: decides what the lesson page shows, starts lessons, and keeps the Lessons view, the strip and the saved progress up to date.
 import { vscode } from '../vscode.ts';
+import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { host } from '#host';
 import { globalStorage, shippedPath } from '../host/places.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
@@ -94,6 +95,7 @@ export class Course implements vscode.Disposable {
       room: createLayout === undefined ? new HomeRoom() : undefined,
       openStep: (step) => this.#openStep(step),
       openPlayground: () => this.#openPlayground(),
+      runningStep: () => (this.#running === undefined || this.#isStarting ? undefined : stepIdOf(this.#running.entry)),
     });
     this.#subscriptions = vscode.Disposable.from(
       this.exams,

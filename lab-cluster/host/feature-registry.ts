@@ -13,6 +13,7 @@ import { LocalPorts } from './local-ports.ts';
 import { PacketFeed } from './packet-feed.ts';
 import { PictureFeed } from './picture-feed.ts';
 import { SessionFeed } from './session-feed.ts';
+import { SmallClusterHolder } from './small-cluster-holder.ts';
 import { Spares } from './spares/spares.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { TimeTravel } from './time-travel.ts';
@@ -38,4 +39,5 @@ export const features: readonly FeatureClass[] = [
   LocalPorts,
   TerminalFeed,
   Spares,
+  SmallClusterHolder,
 ];

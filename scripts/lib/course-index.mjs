@@ -15,9 +15,17 @@ export function courseIndex() {
       const place = { id: `${part}/${name.replace(/^\d+-/, '')}`, folder: `walkthroughs/${part}/${name}`, number: index + 1 };
       const optionalTasks = tasks.filter((task) => task.optional).length || undefined;
       const taskTitles = tasks.map((task) => task.title);
-      return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles, optionalTasks, lesson: lesson.lesson };
+      const keywords = kind === 'lesson' ? keywordsOf(tasks.map((task) => task.text).join('\n')) : undefined;
+      return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles, keywords, optionalTasks, lesson: lesson.lesson };
     });
   });
+}
+
+/** Words such as runAsUser and PVC, bold terms, single words in code, and the commands of kubectl. */
+function keywordsOf(text) {
+  const terms =
+    /\b[A-Za-z]+[A-Z][A-Za-z]*\b|(?<=\*\*)\w[\w -]*(?=\*\*)|(?<=`)[A-Za-z][A-Za-z-]{2,}(?=`)|(?<=kubectl )[a-z][a-z-]+|\b[a-z]+ctl\b/g;
+  return [...new Set(text.match(terms))].join(' ');
 }
 
 /** The `TaskEntry` of each exam task, in the order of the file names. */

@@ -151,6 +151,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/exam': feature('features/computer', 'features/course'),
   'lab-cluster/features/paths': feature('features/course', 'features/exam'),
   'lab-cluster/features/rehearsal': feature('features/try/supply.ts'),
+  'lab-cluster/features/small-cluster': feature('features/computer'),
   'lab-cluster/features/try': feature(),
   'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),
@@ -220,7 +221,14 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'webview/dev/apply-file.ts': { ours: lab('clients'), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },
   'webview/dev/play-lesson.ts': { ours: lab('features/course', 'base/text'), types: ['webview/dev'], packages: [] },
   webview: {
-    ours: lab('clients/drawing', 'features/paths', 'features/course/solution/solution-parts.ts'),
+    ours: lab(
+      'clients/drawing',
+      'features/paths',
+      'features/exam/curricula.ts',
+      'features/exam/score.ts',
+      'features/exam/sitting.ts',
+      'features/course/solution/solution-parts.ts',
+    ),
     types: lab('index.ts', 'host/protocol.ts'),
     packages: ['lit', 'markdown-it', '@vscode/webview-ui-toolkit'],
   },

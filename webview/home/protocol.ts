@@ -1,4 +1,8 @@
 // The messages between Home and its host: an editor tab, or the web app.
+import type { Diagram, Traffic } from '../../lab-cluster/clients/drawing/diagram-types.ts';
+import type { Overview } from '../../lab-cluster/clients/drawing/overview/overview-types.ts';
+import type { CourseIndex, Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { ExamName } from '../../lab-cluster/index.ts';
 
 export interface HomeState {
@@ -7,11 +11,19 @@ export interface HomeState {
   readonly route: string;
   /** The address of the web app, without a fragment. */
   readonly address?: string;
-  readonly course: unknown;
-  readonly memory: unknown;
+  readonly course: CourseIndex;
+  readonly memory: Learner;
+  readonly smallCluster?: SmallClusterFrame | { readonly problem: string };
+  readonly leftCluster?: LeftCluster;
   /** A problem, which stands above the page. */
   readonly notice?: string;
 }
+
+export type SmallClusterFrame = LabMethods['smallCluster']['result'];
+export type FrameRequest = LabMethods['smallCluster']['params'];
+
+/** The last picture of a step's cluster: its application with the calls that fail, or else its nodes. */
+export type LeftCluster = { readonly step: string } & ({ readonly diagram: Diagram; readonly traffic: Traffic } | Pick<Overview, 'nodes'>);
 
 /** Home merges each message into its state. `null` removes a member. Send `route` only to change the page. */
 export type ToHome = { readonly [Name in keyof HomeState]?: HomeState[Name] | null };
@@ -19,6 +31,7 @@ export type ToHome = { readonly [Name in keyof HomeState]?: HomeState[Name] | nu
 export type FromHome =
   /** The user followed a link. Home has already changed to a page of its own. `path`: the path in which the user chose this step. */
   | { readonly type: 'open'; readonly route: string; readonly path?: string | undefined }
+  | { readonly type: 'smallCluster'; readonly request: FrameRequest }
   /** Shows the page with the rules and the seed of a new mock exam. */
   | { readonly type: 'exam'; readonly exam: ExamName }
   | { readonly type: 'continueExam' | 'exportProgress' | 'importProgress' }

@@ -14,6 +14,8 @@ export interface Step {
   readonly summary: string;
   readonly minutes: number;
   readonly taskTitles: readonly string[];
+  /** For the search: the commands, fields and kinds that a lesson's texts name, with spaces between them. */
+  readonly keywords?: string | undefined;
   /** How many tasks at its end only exam paths require. */
   readonly optionalTasks: number;
   /** For a drill or an exam task: the id of the lesson that teaches it. */

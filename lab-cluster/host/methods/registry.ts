@@ -74,6 +74,7 @@ import { setTraffic } from './set-traffic.ts';
 import { runningTraffic } from './running-traffic.ts';
 import { setMachine } from './set-machine.ts';
 import { skip } from './skip.ts';
+import { smallCluster } from './small-cluster.ts';
 import { spans } from './spans.ts';
 import { speed } from './speed.ts';
 import { start } from './start.ts';
@@ -200,6 +201,7 @@ export const methods = [
   episode,
   flow,
   spans,
+  smallCluster,
   requests,
   flows,
   objectsAround,

@@ -1,4 +1,5 @@
 // What each page of Home gets for drawing.
+import type { Today } from '../../../lab-cluster/features/paths/course-types.ts';
 import type { FromHome, HomeState } from '../protocol.ts';
 import type { Route } from '../routes.ts';
 
@@ -12,4 +13,8 @@ export interface HomeContext {
   readonly open: (route: Route) => void;
   /** Draws again, after a page has changed something that only it keeps. */
   readonly redraw: () => void;
+}
+
+export function todayOf({ nowMs }: HomeContext): Today {
+  return { nowMs, offsetMinutes: new Date(nowMs).getTimezoneOffset() };
 }

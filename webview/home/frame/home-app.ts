@@ -5,6 +5,7 @@ import type { FromHome, HomeState, ToHome } from '../protocol.ts';
 import { hashOf, isHomePage, readRoute, type Route } from '../routes.ts';
 import type { HomeContext } from './context.ts';
 import { header } from './header.ts';
+import { icon } from './icons.ts';
 import { pageOf } from './pages.ts';
 
 export class HomeApp {
@@ -24,7 +25,7 @@ export class HomeApp {
   receive(changes: ToHome): void {
     this.#state = Object.fromEntries(Object.entries({ ...this.#state, ...changes }).filter(([, value]) => value !== null));
     const route = readRoute(changes.route ?? '');
-    if (route !== undefined && isHomePage(route)) this.#route = route;
+    if (route !== undefined && isHomePage(route) && hashOf(route) !== hashOf(this.#route)) this.#route = route;
     this.#draw();
   }
 
@@ -37,12 +38,16 @@ export class HomeApp {
     // The host would open the link in a browser.
     event.stopPropagation();
     event.preventDefault();
-    this.#open(route);
+    this.#open(route, (event.target as Element).closest('[data-path]')?.getAttribute('data-path') ?? undefined);
   }
 
-  #open(route: Route): void {
-    if (isHomePage(route)) this.receive({ route: hashOf(route) });
-    this.#send({ type: 'open', route: hashOf(route) });
+  /** To start a step from the map of a path chooses that path. */
+  #open(route: Route, path?: string): void {
+    if (isHomePage(route)) {
+      this.#route = route;
+      this.receive({ route: hashOf(route) });
+    }
+    this.#send({ type: 'open', route: hashOf(route), ...(route.page === 'step' && path !== undefined && { path }) });
   }
 
   #draw(): void {
@@ -61,7 +66,8 @@ export class HomeApp {
     const isNewPage = this.#shownPage !== undefined && this.#shownPage !== route.page;
     this.#shownPage = route.page;
     if (isNewPage) scrollTo(0, 0);
-    render(html`${state.host === 'vscode' ? header(context, route) : nothing}<main>${pageOf(context, route)}</main>`, this.#root);
+    const notice = state.notice && html`<p class="home-notice" role="alert">${icon('warning')}${state.notice}</p>`;
+    render(html`${state.host === 'vscode' ? header(context, route) : nothing}<main>${notice}${pageOf(context, route)}</main>`, this.#root);
     if (document.hasFocus() && (isNewPage || focused?.isConnected === false)) this.#focusHeading();
   }
 

@@ -1,12 +1,17 @@
 // Chooses the page of a route.
 import { html, type TemplateResult } from 'lit';
+import { isNewLearner } from '../../../lab-cluster/features/paths/path-state.ts';
+import { examsPage } from '../exams/exams-page.ts';
+import { firstPage } from '../first/first-page.ts';
+import { pathPage } from '../path/path-page.ts';
+import { returnPage } from '../return/return-page.ts';
 import type { Route } from '../routes.ts';
 import type { HomeContext } from './context.ts';
 
 export function pageOf(context: HomeContext, route: Route): TemplateResult {
   if (route.page === 'review') return html`<h1>Review</h1>`;
-  if (route.page === 'exams') return html`<h1>Exams</h1>`;
+  if (route.page === 'exams') return examsPage(context);
   if (route.page === 'teach') return html`<h1>Teach</h1>`;
-  if (route.page === 'paths') return html`<h1>Paths</h1>`;
-  return html`<h1>Home</h1><a href=${context.href({ page: 'step', step: 'lesson/what-a-cluster-is' })}>Start lesson 1</a>`;
+  if (route.page === 'paths') return pathPage(context, route);
+  return isNewLearner(context.state.memory) ? firstPage(context) : returnPage(context);
 }

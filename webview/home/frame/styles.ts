@@ -82,6 +82,14 @@ code{font:.92em var(--mono);font-variant-ligatures:none;color:inherit;background
 a.entry:hover{background:var(--tint)}
 .entry p{color:var(--mute);font-size:13px;margin-top:1px}
 .entry>small{white-space:nowrap}
+.empty-note{padding:26px 16px;font-size:13px;color:var(--mute)}
+.home-notice{display:flex;align-items:center;gap:10px;margin-bottom:16px;padding:10px 14px;border:1px solid var(--warn);border-radius:10px;overflow-wrap:anywhere}
+.switch{display:flex;flex-wrap:wrap;border-radius:7px;background:var(--tint2);padding:2px;font-size:13px;border:1px solid var(--bd)}
+.switch>*{flex:auto;padding:4px 11px;border-radius:5px;color:var(--mute);text-align:center}
+.switch>:hover{color:var(--hi)}
+.switch>:is([aria-current],[aria-pressed=true]){background:var(--bg);color:var(--hi);font-weight:600;box-shadow:var(--sh),inset 0 0 0 1px var(--ring)}
+.two-columns{display:grid;grid-template-columns:minmax(0,1fr);gap:30px 48px}
+@media(min-width:1101px){.two-columns{grid-template-columns:minmax(0,1fr) 376px}}
 @media(min-width:761px){.phone-only{display:none!important}}
 @media(max-width:1100px){.wide-only{display:none!important}}
 @media(max-width:760px){.no-phone{display:none!important}main{padding:18px 16px}.field{width:100%}}

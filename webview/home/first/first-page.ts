@@ -1,0 +1,80 @@
+// Home for a learner who has tried no task yet: one button, a running cluster, and the paths.
+import './small-cluster-element.ts';
+import { html, nothing, type TemplateResult } from 'lit';
+import { pathState } from '../../../lab-cluster/features/paths/path-state.ts';
+import { addStyles } from '../../theme/styles.ts';
+import type { HomeContext } from '../frame/context.ts';
+import { type HomeIcon, icon } from '../frame/icons.ts';
+import { openSearch } from '../path/path-page.ts';
+import { pathCard } from '../steps/path-cards.ts';
+import { ownPath, shownPaths } from '../steps/shown-paths.ts';
+import { courseSize, KIND_TITLES } from '../steps/words.ts';
+
+export function firstPage(context: HomeContext): TemplateResult {
+  const { state, href, send } = context;
+  const paths = shownPaths(state.course);
+  return html`<div class="first-page">
+    <section class="hero">
+      <div>
+        <h1>See what Kubernetes <br>does, and why.</h1>
+        <p class="lead">Learn by typing commands into a simulated cluster, and watch each step.
+          <span class="no-phone">It all runs in ${state.host === 'vscode' ? 'your editor' : 'this tab'}.</span></p>
+        ${startButton(context)}
+      </div>
+      <kl-small-cluster .answer=${state.smallCluster} .send=${send}></kl-small-cluster>
+    </section>
+    <div class="row section-head">
+      <h2 class="grow">${paths.length > 1 ? 'Or choose a path' : 'Or look around'}</h2>
+      <button class="link smaller" @click=${() => openSearch(context)}>Search <span class="no-phone">${courseSize(state.course)}</span></button>
+    </div>
+    <div class="choices ${paths.length > 4 ? 'has-many' : ''}">${paths.map((path) => pathCard(context, path))}</div>
+    <div class="other-places">
+      ${place(href({ page: 'playground' }), 'terminal', 'Playground', 'An empty cluster for your own files.')}
+      ${place(href({ page: 'teach' }), 'board', 'Teach', 'Set homework, and grade the hand-ins.')}
+    </div>
+    <small>Have you started on another computer? <button class="link" @click=${() => send({ type: 'importProgress' })}>Load your progress</button></small>
+  </div>`;
+}
+
+function startButton({ state, href }: HomeContext): TemplateResult | typeof nothing {
+  const path = ownPath(state);
+  const step = path && pathState(state.course, state.memory, path).next?.step;
+  if (step === undefined) return nothing;
+  return html`<div class="row start">
+    <a class="button large" href=${href({ page: 'step', step: step.id })}>${icon('play')}Start ${KIND_TITLES[step.kind].toLowerCase()} 1</a>
+    <span class="muted">${step.title} · ${step.minutes} min</span>
+  </div>`;
+}
+
+function place(link: string, shape: HomeIcon, title: string, sentence: string): TemplateResult {
+  return html`<a class="box row" href=${link}>
+    ${icon(shape)}<b>${title}</b><span class="muted no-phone ellipsis">${sentence}</span><span class="grow"></span>${icon('right')}
+  </a>`;
+}
+
+addStyles(`
+.hero{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:16px;align-items:center;margin:16px 0 36px}
+.hero h1{font-size:44px;line-height:50px;letter-spacing:-1.4px}
+.hero .lead{font-size:17px;line-height:26px;margin:16px 0 28px;max-width:430px;color:var(--mute)}
+.hero .start{gap:8px 16px;flex-wrap:wrap;white-space:normal}
+.first-page .choices{display:grid;grid-template-columns:repeat(auto-fit,minmax(22%,1fr));gap:16px}
+.first-page .has-many{grid-template-columns:repeat(3,1fr)}
+.first-page>small{margin-top:12px}
+.other-places{display:grid;grid-template-columns:1fr 1fr;gap:16px;margin-top:16px}
+.other-places a{height:52px;padding:0 14px 0 22px;border-radius:10px;gap:10px}
+.other-places a:hover{background:var(--tint)}
+.other-places .icon:first-child{margin-right:7px}
+@media(max-height:700px){.hero{margin:0 0 18px}}
+@media(max-width:1100px){.first-page .choices{grid-template-columns:repeat(auto-fit,minmax(40%,1fr))}.hero h1{font-size:34px;line-height:40px}}
+@media(max-width:760px){
+  .hero,.first-page .choices{grid-template-columns:minmax(0,1fr);gap:8px}
+  .hero{margin:0 0 18px;gap:0}
+  .hero>div{display:contents}
+  .hero h1{font-size:28px;line-height:33px;letter-spacing:-.8px}
+  .hero .lead{font-size:15px;line-height:22px;margin:8px 0 14px}
+  .hero .start{order:2;flex-direction:column;gap:6px;margin-top:14px;font-size:13px}
+  .hero .button{width:100%}
+  .other-places{gap:8px;margin-top:8px}
+  .other-places a{height:44px;padding:0 10px 0 16px;gap:4px}}
+@media(max-width:760px) and (max-height:500px){.hero .start{order:0;margin:0 0 14px}}
+`);

@@ -1,0 +1,74 @@
+// Draws the cluster that the learner has left, small and still: its Application picture, or its nodes if it has no application.
+import { html, nothing, type TemplateResult } from 'lit';
+import { customElement, property } from 'lit/decorators.js';
+import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
+import type { Diagram, Traffic } from '../../../lab-cluster/clients/drawing/diagram-types.ts';
+import { boundsOf, grown } from '../../../lab-cluster/clients/drawing/layout/boxes.ts';
+import { layOut } from '../../../lab-cluster/clients/drawing/layout/lay-out.ts';
+import type { Box } from '../../../lab-cluster/clients/drawing/layout-types.ts';
+import type { Overview } from '../../../lab-cluster/clients/drawing/overview/overview-types.ts';
+import { paintOverview } from '../../../lab-cluster/clients/drawing/overview/paint-overview.ts';
+import { boxAt } from '../../../lab-cluster/clients/drawing/paint/geometry.ts';
+import { paint } from '../../../lab-cluster/clients/drawing/paint/paint.ts';
+import { drawingMeasure } from '../../theme/measure.ts';
+import { addStyles } from '../../theme/styles.ts';
+import { PictureElement } from '../frame/picture-element.ts';
+import type { LeftCluster } from '../protocol.ts';
+
+interface Painted {
+  readonly markup: string;
+  readonly box: Box;
+  readonly label: string;
+}
+
+const MAX_SCALE = 1.2;
+
+@customElement('kl-left-cluster')
+export class LeftClusterElement extends PictureElement {
+  @property({ attribute: false }) picture: LeftCluster | undefined;
+
+  protected override render(): TemplateResult {
+    return html`<small>Your cluster, as you left it</small><div class="picture-area">${this.#drawing()}</div>`;
+  }
+
+  #drawing(): TemplateResult | typeof nothing {
+    const { picture, size } = this;
+    if (picture === undefined || size.width === 0) return nothing;
+    if ('nodes' in picture && picture.nodes.length === 0) return html`<p class="muted">It has no nodes yet.</p>`;
+    const { markup, box, label } = 'nodes' in picture ? this.#nodes(picture.nodes) : this.#application(picture.diagram, picture.traffic);
+    const scale = Math.min(MAX_SCALE, size.width / box.width, size.height / box.height);
+    // The painter escapes all texts.
+    return html`<svg class="kl-picture" role="img" aria-label=${label} width=${box.width * scale} height=${box.height * scale}
+      viewBox="${box.x} ${box.y} ${box.width} ${box.height}">${unsafeSVG(markup)}</svg>`;
+  }
+
+  #nodes(nodes: Overview['nodes']): Painted {
+    const box = boxAt(0, 0, 20 + nodes.length * 130, 102);
+    const label = nodes.map(({ name, isReady }) => `Node ${name} is ${isReady ? 'ready' : 'not ready'}.`).join(' ');
+    return { markup: paintOverview({ nodes, pods: [] }, box, drawingMeasure()).markup, box, label };
+  }
+
+  #application(diagram: Diagram, traffic: Traffic): Painted {
+    const measure = drawingMeasure();
+    const folded = diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name);
+    const wish = { width: this.size.width + 40, height: this.size.height + 70, folded, measure };
+    const fitted = layOut(diagram, { ...wish, level: 'fit' });
+    const layout = fitted.level === 'labels' ? layOut(diagram, { ...wish, level: 'pods' }) : fitted;
+    const hidesCauses = this.picture?.step.startsWith('lesson/') !== true;
+    const parts = paint({ diagram, layout, measure, traffic, hidesCauses, isSaved: true }).filter(
+      ({ role }) => role !== 'note' && role !== 'caption',
+    );
+    return {
+      markup: parts.map(({ markup }) => markup).join(''),
+      box: grown(boundsOf(parts.filter(({ role }) => role !== 'decoration').map(({ box }) => box)), 4),
+      label: parts.flatMap(({ role, label }) => (role === 'card' ? [label] : [])).join('; '),
+    };
+  }
+}
+
+addStyles(`
+kl-left-cluster{min-height:200px}
+kl-left-cluster>small{position:absolute;left:16px;top:12px}
+kl-left-cluster .picture-area{position:absolute;inset:32px 16px 12px;display:grid;place-content:center}
+kl-left-cluster svg *{pointer-events:none}
+`);

@@ -1,0 +1,99 @@
+// Home for a learner who comes back: where to continue, what to practise, and how far they are.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { ExamName } from '../../../lab-cluster/features/exam/curricula.ts';
+import { EXAM_MINUTES } from '../../../lab-cluster/features/exam/sitting.ts';
+import type { Path } from '../../../lab-cluster/features/paths/course-types.ts';
+import { pathState } from '../../../lab-cluster/features/paths/path-state.ts';
+import { type Proposal, proposalsOf } from '../../../lab-cluster/features/paths/proposals.ts';
+import { addStyles } from '../../theme/styles.ts';
+import { pastExams } from '../exams/past-exams.ts';
+import { type HomeContext, todayOf } from '../frame/context.ts';
+import { icon } from '../frame/icons.ts';
+import { pathEntry } from '../steps/path-cards.ts';
+import { ownPath, shownPaths } from '../steps/shown-paths.ts';
+import { stageMark, type StageState, stageStates } from '../steps/stage-mark.ts';
+import { reviewOf, stepTile } from '../steps/step-card.ts';
+import { KIND_TITLES, pathProgress } from '../steps/words.ts';
+import { continueBox } from './continue-box.ts';
+import { strengthBars } from './strength-bars.ts';
+
+const SHOWN_EXAMS = 3;
+
+export function returnPage(context: HomeContext): TemplateResult {
+  const { state, send } = context;
+  const path = ownPath(state);
+  const aside = [path?.exam === undefined ? otherPaths(context, path) : strengthBars(context, path.exam), mockExams(context, path?.exam)];
+  const hasAside = aside.some((part) => part !== undefined);
+  return html`${continueBox(context)}
+    <div class="return-page ${hasAside ? 'two-columns' : ''}">
+      <div>${practice(context)}${path && trail(context, path)}</div>
+      ${hasAside ? html`<div class="second-column">${aside}</div>` : nothing}
+      <small>Your progress stays in this ${state.host === 'vscode' ? 'editor' : 'browser'}.
+        <button class="link" @click=${() => send({ type: 'exportProgress' })}>Save a copy</button> or
+        <button class="link" @click=${() => send({ type: 'importProgress' })}>load one</button>.</small>
+    </div>`;
+}
+
+function practice(context: HomeContext): TemplateResult {
+  const proposals = proposalsOf(context.state.course, context.state.memory, todayOf(context));
+  const minutes = proposals.reduce((sum, { step }) => sum + step.minutes, 0);
+  const entry = ({ step, reason, missed }: Proposal): TemplateResult =>
+    html`<a class="entry" href=${context.href(missed ? reviewOf(missed) : { page: 'step', step: step.id })}>
+      ${stepTile(step.kind, 'open')}<div class="grow"><b>${step.title}</b><p>${reason}</p></div>
+      <small><span class="no-phone">${KIND_TITLES[step.kind]} · </span>${step.minutes} min</small>${icon('right')}
+    </a>`;
+  const none = html`<p class="empty-note">Nothing is due today. Practice for a lesson appears here a few days after you finish it.</p>`;
+  return html`<section>
+    <div class="row section-head"><h2>Practise today</h2>${minutes === 0 ? nothing : html`<span class="muted smaller">${minutes} min</span>`}</div>
+    <div class="box">${proposals.length === 0 ? none : proposals.map(entry)}</div>
+  </section>`;
+}
+
+function trail({ state, href }: HomeContext, path: Path): TemplateResult {
+  const progress = pathState(state.course, state.memory, path);
+  const stop = (stage: StageState): TemplateResult =>
+    html`<a class="is-${stage.status}" href=${href({ page: 'paths', path: path.name, stage: stage.number })} title=${stage.title}
+      aria-label="${stage.title}, ${stage.status}">${stageMark(stage)}<small class="no-phone ellipsis">${stage.title.split(' and ')[0]}</small></a>`;
+  return html`<section>
+    <div class="row section-head">
+      <h2>${path.title === path.exam ? `Your ${path.exam} path` : path.title}</h2><span class="muted smaller">${pathProgress(progress)}</span>
+      <a class="link smaller" href=${href({ page: 'paths', path: path.name })}>Open the map</a>
+    </div>
+    ${path.stages.length < 2 ? nothing : html`<div class="trail">${stageStates(path, progress).map(stop)}</div>`}
+  </section>`;
+}
+
+function otherPaths(context: HomeContext, own: Path | undefined): TemplateResult | undefined {
+  const others = shownPaths(context.state.course).filter(({ name }) => name !== own?.name);
+  if (others.length === 0) return undefined;
+  return html`<section><div class="row section-head"><h2>Other paths</h2></div><div class="box">${others.map((path) => pathEntry(context, path))}</div></section>`;
+}
+
+function mockExams(context: HomeContext, exam: ExamName | undefined): TemplateResult | undefined {
+  const past = pastExams(context);
+  if (past.length === 0 && exam === undefined) return undefined;
+  return html`<section>
+    <div class="row section-head">
+      <h2 class="grow">Mock exams</h2>
+      ${past.length > SHOWN_EXAMS ? html`<a class="link smaller" href=${context.href({ page: 'exams' })}>Show all ${past.length}</a>` : nothing}
+      ${exam && html`<button class="link smaller" @click=${() => context.send({ type: 'exam', exam })}>Start one · ${EXAM_MINUTES / 60} h</button>`}
+    </div>
+    ${past.length === 0 ? html`<p class="muted smaller">None yet. You can take one at any time.</p>` : past.slice(0, SHOWN_EXAMS)}
+  </section>`;
+}
+
+addStyles(`
+.return-page{display:grid;row-gap:28px;grid-template-rows:1fr auto}
+.return-page section+section{margin-top:28px}
+.return-page .strength+section{margin-top:33px}
+.return-page .section-head .link{margin-left:auto}
+@media(min-width:1101px){.return-page .second-column{grid-area:1/2/3}}
+.trail{display:grid;grid-template-columns:repeat(auto-fit,minmax(64px,1fr));row-gap:14px;margin-top:22px}
+.trail a{min-height:24px;position:relative;display:flex;flex-direction:column;align-items:center;gap:8px}
+.trail small{max-width:100%}
+.trail a:not(:last-child)::after{content:"";position:absolute;left:calc(50% + 15px);width:calc(100% - 30px);top:10px;border-top:1.5px dashed var(--quiet)}
+.trail a.is-done::after{border-top:1.5px solid var(--acc1)}
+.trail .is-current small{color:var(--hi);font-weight:600}
+.trail a:hover small{text-decoration:underline}
+@media(max-width:760px){.trail{grid-template-columns:repeat(auto-fit,minmax(28px,1fr));margin-top:14px}}
+`);

@@ -1,0 +1,36 @@
+// Shows the learner's strength in each domain of an exam. A bar opens the tasks of its domain.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { ExamName } from '../../../lab-cluster/features/exam/curricula.ts';
+import { PASS_PERCENT } from '../../../lab-cluster/features/exam/score.ts';
+import { shortDomain, type Strength, strengthOf } from '../../../lab-cluster/features/paths/strength.ts';
+import { addStyles } from '../../theme/styles.ts';
+import { openDomain } from '../exams/exams-page.ts';
+import type { HomeContext } from '../frame/context.ts';
+
+export function strengthBars(context: HomeContext, exam: ExamName): TemplateResult {
+  const bar = ({ domain, weight, attempts, percent, isWeakest }: Strength): TemplateResult =>
+    html`<button class=${isWeakest ? 'is-weakest' : ''} title="${domain}: ${weight} % of the exam" @click=${() => openDomain(context, exam, domain)}>
+      <span class="row">
+        <span class="ellipsis">${shortDomain(domain)}</span>${isWeakest ? html`<span class="muted">· weakest</span>` : nothing}<span class="grow"></span>
+        ${percent === undefined ? html`<small>${attempts === 0 ? 'no attempts yet' : 'too few attempts'}</small>` : html`<b class="number">${percent} %</b>`}
+      </span>
+      <span class="track"><i .style=${`width:${percent ?? 0}%`}></i></span>
+    </button>`;
+  return html`<section class="strength">
+    <div class="row section-head"><h2 class="grow">Strength by exam domain</h2><small class="pass-mark">pass mark ${PASS_PERCENT} %</small></div>
+    ${strengthOf(context.state.course, context.state.memory, exam).map(bar)}
+  </section>`;
+}
+
+addStyles(`
+.strength button{display:block;width:100%;margin-top:15px;font-size:13px;outline-offset:4px}
+.strength button:hover .ellipsis{text-decoration:underline}
+.strength .track{position:relative;background:var(--line);margin-top:4px}
+.strength :is(.track,i){display:block;height:6px;border-radius:3px}
+.strength i{background:var(--acc1)}
+.strength .is-weakest i{background:var(--warn)}
+.strength .track::after,.strength .pass-mark::before{content:"";display:inline-block;width:2px;height:12px;background:var(--fg);border-radius:1px}
+.strength .track::after{position:absolute;left:${PASS_PERCENT}%;top:-3px}
+.strength .pass-mark::before{margin:0 6px -2px 0}
+[data-vscode-theme-kind*=contrast] .strength .track{background:none;outline:1px solid var(--quiet)}
+`);

@@ -1,0 +1,36 @@
+// The circle of a stage, with its number or a tick.
+import { html, type TemplateResult } from 'lit';
+import { stepsIn } from '../../../lab-cluster/features/paths/course-index.ts';
+import type { Path } from '../../../lab-cluster/features/paths/course-types.ts';
+import type { PathState, StepState } from '../../../lab-cluster/features/paths/path-state.ts';
+import { addStyles } from '../../theme/styles.ts';
+import { icon } from '../frame/icons.ts';
+
+export interface StageState {
+  readonly title: string;
+  /** From 1. */
+  readonly number: number;
+  readonly steps: readonly StepState[];
+  readonly status: 'done' | 'current' | 'open';
+}
+
+export function stageStates({ stages }: Path, progress: PathState): readonly StageState[] {
+  return stages.map((stage, index) => {
+    const ids = stepsIn([stage]);
+    const steps = progress.steps.filter(({ step }) => ids.includes(step.id));
+    const status = steps.every((step) => step.status === 'done') ? 'done' : index === progress.stage ? 'current' : 'open';
+    return { title: stage.title, number: index + 1, steps, status };
+  });
+}
+
+export function stageMark({ status, number }: StageState): TemplateResult {
+  return html`<span class="stage-mark is-${status}" aria-hidden="true">${status === 'done' ? icon('check') : number}</span>`;
+}
+
+addStyles(`
+.stage-mark{flex:none;width:22px;height:22px;border-radius:11px;display:grid;place-items:center;font-size:12px;font-weight:600;color:var(--mute);
+  box-shadow:inset 0 0 0 1.5px var(--quiet)}
+.stage-mark .icon{width:13px;height:13px;stroke-width:2}
+.stage-mark.is-current{background:var(--acct);color:var(--bg);box-shadow:none}
+.stage-mark.is-done{color:var(--acct);background:var(--acc0);box-shadow:inset 0 0 0 1px var(--bd)}
+`);

@@ -1,0 +1,66 @@
+// The card of one step: filled if it is done, outlined if it is open, and with a cross if it was missed.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { StepKind } from '../../../lab-cluster/features/paths/course-types.ts';
+import type { StepState } from '../../../lab-cluster/features/paths/path-state.ts';
+import type { DatedResult } from '../../../lab-cluster/features/paths/results.ts';
+import { counted } from '../../lesson/protocol.ts';
+import { addStyles } from '../../theme/styles.ts';
+import type { HomeContext } from '../frame/context.ts';
+import { icon } from '../frame/icons.ts';
+import type { Route } from '../routes.ts';
+import { KIND_TITLES } from './words.ts';
+
+interface CardOptions {
+  readonly isNext?: boolean;
+  readonly showsKind?: boolean;
+  readonly showsSummary?: boolean;
+}
+
+export function stepCard({ href }: HomeContext, state: StepState, { isNext, showsKind, showsSummary }: CardOptions): TemplateResult {
+  const { step, status, isBegun, minutesLeft } = state;
+  const look = isNext === true ? 'next' : status;
+  const missed = status === 'missed' ? state.latest : undefined;
+  return html`<a class="card step-card is-${step.kind} is-${look}" href=${href(missed ? reviewOf(missed) : { page: 'step', step: step.id })}>
+    ${stepTile(step.kind, look)}
+    <span class="grow">
+      <b>${step.title}</b>
+      ${showsSummary === true && step.summary !== '' ? html`<p>${step.summary}</p>` : nothing}
+      <small>
+        ${status === 'done' ? html`${icon('check', 'ok')}<span class="screen-reader">Done.</span>` : nothing}
+        <span class=${showsKind === true ? '' : 'screen-reader'}>${KIND_TITLES[step.kind]} ·</span>
+        ${isBegun && status === 'open' ? `${minutesLeft} min left` : `${step.minutes} min`}
+        ${missed && html`· <span class="bad">${missed.points} of ${counted(missed.maxPoints, 'point')}</span>`}
+      </small>
+    </span>
+    ${isNext === true ? html`<span class="button">${isBegun ? 'Continue' : 'Start'}</span>` : nothing}
+  </a>`;
+}
+
+export function stepGrid(context: HomeContext, states: readonly StepState[]): TemplateResult {
+  return html`<div class="step-grid">${states.map((state) => stepCard(context, state, { showsKind: true }))}</div>`;
+}
+
+export function stepTile(kind: StepKind, look: StepState['status'] | 'next'): TemplateResult {
+  return html`<span class="tile medium is-${kind} ${look}">${icon(look === 'missed' ? 'cross' : kind)}</span>`;
+}
+
+export function reviewOf({ attempt, task }: DatedResult): Route {
+  return { page: 'review', attempt: attempt.id, task: attempt.exam && String(task + 1) };
+}
+
+addStyles(`
+.step-card{display:flex;align-items:center;gap:10px;min-height:72px;padding:6px 12px;font-size:13px;line-height:17px}
+.step-card b{font-weight:400}
+.step-card.is-lesson b{font-weight:600;font-size:14px}
+.step-card:hover b{text-decoration:underline}
+.step-card.is-drill{border-radius:36px;padding-left:16px}
+body:not([data-vscode-theme-kind*=contrast]) .step-card.is-done{--rim:24%;--face:4%;--glow:0%;--sh:0 0 #0000;--hi:var(--fg)}
+.step-card:is(.is-open,.is-missed){background:var(--bg);box-shadow:inset 0 0 0 1px var(--quiet)}
+.step-card.is-next{scroll-margin:24px;background:var(--bg);box-shadow:inset 0 0 0 2px var(--acct),0 0 0 5px var(--acc0);outline-offset:3px}
+.step-card .button{height:30px;padding:0 10px}
+.step-card p{color:var(--mute);margin:2px 0}
+.step-card small{display:flex;flex-wrap:wrap;align-items:center;gap:0 3px}
+.step-card small .icon{width:13px;height:13px}
+.step-grid{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(var(--card,250px),100%),1fr));gap:14px}
+@media(max-width:760px){.step-card{min-height:60px}.step-grid{gap:8px}}
+`);
