@@ -4,10 +4,12 @@ import { stateChecks } from '../../course/checks/registry.ts';
 import { contrast, shownLines } from '../../course/misses/shown.ts';
 import { isMatch } from '../../course/pattern.ts';
 import { quoted } from '../../course/submission.ts';
+import { containerOf } from './container-check.ts';
 import type { ExamWorld } from './exam-world.ts';
 import { type Expected, linesOf, readExpected, textMiss } from './expected-text.ts';
 import { request } from './request-check.ts';
 import { errorOf, subjectOf, targetOf } from './script-words.ts';
+import { unchanged } from './unchanged-check.ts';
 import { failedServiceSince } from './sent-request.ts';
 
 export interface FileCheck {
@@ -91,4 +93,4 @@ const unit = defineCheck({
   },
 });
 
-export const examChecks: readonly CheckKind[] = [...stateChecks, file, run, request, unit];
+export const examChecks: readonly CheckKind[] = [...stateChecks, file, run, request, unit, unchanged, containerOf];
