@@ -5,7 +5,7 @@ import { cleanPath } from '../../../base/text/clean-path.ts';
 import { defineCheck, type Miss, type Verdict } from '../../course/check.ts';
 import { contrast, shownLines, shownValue } from '../../course/misses/shown.ts';
 import { noneText, readSelection, type Selection, selected } from '../../course/selection.ts';
-import { differenceOf } from '../../course/subset.ts';
+import { containsPart } from '../../course/subset.ts';
 
 interface ContainerCheck {
   readonly selection: Selection;
@@ -69,7 +69,7 @@ export const containerOf = defineCheck<ContainerCheck>({
 });
 
 function missOf(container: Container, { volumes = [] }: Spec, { image, command, mounts, at, readOnly }: ContainerCheck): Miss | undefined {
-  if (image !== undefined && differenceOf(container, { image }) !== undefined)
+  if (image !== undefined && !containsPart(container, { image }, 'containers[0]'))
     return { wanted: `the image ${image}`, actual: `the image ${container.image}` };
   const line = [...(container.command ?? []), ...(container.args ?? [])].join(' ');
   if (command !== undefined && plainCommand(line) !== plainCommand(command))
@@ -79,7 +79,7 @@ function missOf(container: Container, { volumes = [] }: Spec, { image, command, 
     .filter(({ name }) => !name.startsWith('kube-api-access-'))
     .map((mount) => ({ ...mount, volume: volumes.find(({ name }) => name === mount.name) }));
   const placed = own.filter(({ mountPath }) => at === undefined || cleanPath(mountPath) === cleanPath(at));
-  const right = placed.find(({ volume }) => differenceOf(volume, mounts) === undefined);
+  const right = placed.find(({ volume }) => containsPart(volume, mounts, 'volumes[0]'));
   if (right === undefined) {
     const texts = (placed.length > 0 ? placed : own).map(({ volume, mountPath }) => mountText({ ...volume, name: undefined }, mountPath));
     return { wanted: mountText(mounts, at), actual: texts.join(' and ') || 'no volumeMounts' };

@@ -2,12 +2,14 @@
 import type { FieldReader } from '../../../api/shared/yaml/field-reader.ts';
 import type { Miss, Words } from '../../course/check.ts';
 import { shownLines } from '../../course/misses/shown.ts';
-import { isMatch, plainTextOf, readPattern } from '../../course/pattern.ts';
+import { isMatch, matchesOf, plainTextOf, readPattern } from '../../course/pattern.ts';
 import type { ExamWorld } from './exam-world.ts';
 
 export interface Expected {
   readonly is: string | undefined;
   readonly sameAs: string | undefined;
+  /** `is` and `sameAs` leave out the matches of this pattern. */
+  readonly ignore: string | undefined;
   readonly isAnyOrder: boolean;
   readonly contains: readonly string[];
   readonly lacks: readonly string[];
@@ -27,6 +29,7 @@ export function readExpected(reader: FieldReader): Expected {
   return {
     is: reader.has('is') ? texts('is').join('\n') : undefined,
     sameAs: reader.text('sameAs'),
+    ignore: readPattern(reader, 'ignore'),
     isAnyOrder: reader.flag('anyOrder') ?? false,
     contains: texts('contains'),
     lacks: texts('lacks'),
@@ -37,7 +40,10 @@ export function readExpected(reader: FieldReader): Expected {
 /** Undefined if the text is as expected. */
 export function textMiss(text: string, expected: Expected, { run }: ExamWorld, words: Words): Miss | undefined {
   const { is, sameAs, isAnyOrder, contains, lacks, matches } = expected;
-  const comparable = (whole: string): readonly string[] => (isAnyOrder ? linesOf(whole).toSorted() : linesOf(whole));
+  const comparable = (whole: string): readonly string[] => {
+    const lines = linesOf(without(expected.ignore, linesOf(whole).join('\n')));
+    return isAnyOrder ? lines.toSorted() : lines;
+  };
   const actual = shownLines(linesOf(text));
   const said = sameAs === undefined ? undefined : run(sameAs);
   // Otherwise an empty file would equal the output of a command that finds nothing.
@@ -55,6 +61,11 @@ export function textMiss(text: string, expected: Expected, { run }: ExamWorld, w
   if (matches === undefined || isMatch(matches, text)) return undefined;
   const plain = plainTextOf(matches);
   return { wanted: words.wanted ?? (plain === undefined ? 'the content that the task describes' : `"${plain}"`), actual };
+}
+
+function without(pattern: string | undefined, whole: string): string {
+  const found = pattern === undefined ? [] : matchesOf(pattern, whole);
+  return found.reduceRight((rest, { start, text }) => rest.slice(0, start) + rest.slice(start + text.length), whole);
 }
 
 /** Long texts are shortened, so they are shown from their first difference. */

@@ -6,6 +6,7 @@ import { ScriptRunner } from '../../computer/script-runner.ts';
 import { copyUserFiles, type UserFiles, writeUserFiles } from '../../computer/user-files.ts';
 import { ADD_ONS_READY_US, failureOf, optionsOf, strict, WAIT_LIMIT_US } from '../../course/lesson-run.ts';
 import { quoted } from '../../course/submission.ts';
+import { recordStart, START_RECORD } from '../grading/unchanged-check.ts';
 import type { ExamTask } from './read-task.ts';
 
 /** The manifests of `walkthroughs/samples/`, by their paths there. */
@@ -37,6 +38,8 @@ export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): U
   if (problem !== undefined) throw new Error(`start: ${problem}`);
   cluster.runToIdle(WAIT_LIMIT_US);
   cluster.forgetEpisodes();
+  const record = recordStart(task.goals, cluster, copyUserFiles(runner.computer.files));
+  if (record !== undefined) runner.computer.writeText(START_RECORD, record);
   return copyUserFiles(runner.computer.files);
 }
 
