@@ -163,7 +163,7 @@ export interface ClusterParts extends NetworkSources {
   /** The kubectl process on the user's laptop. */
   readonly kubectl: KubectlProcess;
   /** A lesson listens here. That changes no history. */
-  readonly answers: { recorder?: (answer: Answer) => void };
+  readonly answers: { recorder?: (answer: Answer) => void; onFrozenRead?: (request: ApiRequest) => void };
 }
 
 /** Text that a program of the user's computer has got from the cluster. */

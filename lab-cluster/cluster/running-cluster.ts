@@ -273,6 +273,7 @@ export class RunningCluster implements Cluster {
     const server = this.#apiServer();
     if (server === undefined || server === 'starting') return 'refused';
     const read = isReadOfTheStore(request, server.cache.catalog) ? frozenRead(server, request, () => this.read(request)) : undefined;
+    if (read !== undefined) this.parts.answers.onFrozenRead?.(request);
     return read && answerFrozen(server, request, this.#machines.laptop.address, read);
   }
 

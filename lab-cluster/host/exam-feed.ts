@@ -28,6 +28,7 @@ export class ExamFeed implements LabFeature {
   readonly #lab: Lab;
   #running: { readonly run: ExamRun; readonly terminals: ExamTerminals } | undefined;
   #desk: Desk | undefined;
+  #visit: ExamTerminals | undefined;
   #isSwitching = false;
   #hasUnsaved = false;
   #grading: Promise<void> | undefined;
@@ -53,6 +54,11 @@ export class ExamFeed implements LabFeature {
     this.#running = { run: new ExamRun(sitting, sources, dateMs), terminals: new ExamTerminals(this.#lab) };
     this.#show(sitting.current);
     this.#tick();
+  }
+
+  /** Gives the terminals the files of a replayed task, until another cluster starts. */
+  visit(desk: Desk): void {
+    (this.#visit = new ExamTerminals(this.#lab)).enter(desk, 'copy');
   }
 
   show(task: number): void {
@@ -91,6 +97,7 @@ export class ExamFeed implements LabFeature {
   onMessage(message: LabMessage): void {
     if (this.#desk === undefined || !('event' in message) || message.event !== 'terminal') return;
     this.#hasUnsaved = true;
+    if (message.change.type === 'line') this.#desk.recorder.note({ ...message.change, type: 'command' });
     if (message.change.type === 'output' && this.#running?.run.startClock() === true) this.#post();
   }
 
@@ -154,13 +161,16 @@ export class ExamFeed implements LabFeature {
   }
 
   #post(desk?: { readonly task: number; readonly text: string }): void {
-    if (this.#running !== undefined) this.#lab.post({ event: 'exam', sitting: this.#running.run.sitting, ...(desk && { desk }) });
+    const run = this.#running?.run;
+    const work = run?.takeGradedWork();
+    if (run !== undefined) this.#lab.post({ event: 'exam', sitting: run.sitting, ...(desk && { desk }), ...(work && { work }) });
   }
 
   #stop(): void {
     this.#cancelTick?.();
     this.#cancelPreparing?.();
     this.#running?.terminals.close();
-    this.#running = this.#desk = this.#grading = undefined;
+    this.#visit?.close();
+    this.#visit = this.#running = this.#desk = this.#grading = undefined;
   }
 }

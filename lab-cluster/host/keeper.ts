@@ -1,5 +1,6 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
 import { applyLasting, type Cluster, type ClusterOptions } from '../index.ts';
+import { delaysResume } from '../cluster/faults/lasting-faults.ts';
 import { Bookmarks } from './bookmarks.ts';
 import type { SavedPast } from './saved-past.ts';
 import { keptLooks, type NotedState, optionsToContinue, type UserNotes, withNotes } from './saved-notes.ts';
@@ -119,13 +120,8 @@ export class Keeper implements LabFeature, Saver {
     this.#file?.follow(source, options);
   }
 
-  /**
-   * A continued cluster runs only when its containers do, so that the user does not see them start again. That time would use up a fault
-   * with a duration. But the containers must run before `afterBoot` if an outage of the API begins then.
-   */
   delaysBoot(cluster: Cluster): boolean {
-    if (this.#continued === undefined || cluster.idle) return false;
-    return this.#faults.some(({ isLate }) => isLate === true) || !cluster.faults.active.some(({ values }) => Boolean(values['for']));
+    return this.#continued !== undefined && delaysResume(cluster, this.#faults);
   }
 
   /** Faults of containers need them running. */
@@ -178,6 +174,7 @@ export class Keeper implements LabFeature, Saver {
       ports: lab.feature(LocalPorts).save(),
       openedServices: [...lab.feature(LocalPorts).openedServices],
       memos: [...this.memos],
+      work: lab.feature(LessonFeed).recorder?.save(),
     };
   }
 

@@ -97,7 +97,13 @@ export type LabMessage =
   /** Undefined: the lesson has ended. */
   | { readonly event: 'lesson'; readonly state: LessonState | undefined }
   /** After each change of a mock exam. `desk`: the cluster and the files of one task, for the method `startExam`. */
-  | { readonly event: 'exam'; readonly sitting: Sitting; readonly desk?: { readonly task: number; readonly text: string } }
+  | {
+      readonly event: 'exam';
+      readonly sitting: Sitting;
+      readonly desk?: { readonly task: number; readonly text: string };
+      /** The work text of a task that has just been graded. */
+      readonly work?: { readonly task: number; readonly text: string };
+    }
   | { readonly event: 'rehearsal'; readonly progress: RehearsalProgress }
   /** The kept cluster cannot be saved, or can be saved again. */
   | { readonly event: 'saving'; readonly works: boolean; readonly text: string }

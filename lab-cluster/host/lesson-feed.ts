@@ -1,5 +1,8 @@
 // Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
-import type { Cluster, Progress } from '../index.ts';
+import { LessonRecorder, type LessonRecording } from '../features/hand-in/record/lesson-recorder.ts';
+import type { Begin } from '../features/hand-in/work.ts';
+import type { LabMessage } from './lab-messages.ts';
+import type { Cluster, ClusterOptions, Progress } from '../index.ts';
 import { shownState } from '../features/course/misses/shown-state.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
@@ -7,6 +10,7 @@ import type { Lab } from './lab.ts';
 export class LessonFeed implements LabFeature {
   readonly #lab: Lab;
   #progress: Progress | undefined;
+  #recorder: LessonRecorder | undefined;
   #sent = '';
   /** The task for whose question the cluster has paused. The user may continue it without an answer. */
   #pausedFor: number | undefined;
@@ -30,8 +34,29 @@ export class LessonFeed implements LabFeature {
     if (this.#progress !== undefined && progress === undefined) this.#lab.post({ event: 'lesson', state: undefined });
     this.#progress?.stop();
     this.#progress = progress;
+    this.#recorder?.stop();
+    this.#recorder = undefined;
     this.#sent = '';
     this.#pausedFor = undefined;
+  }
+
+  /** Undefined also in a lesson that an earlier release has started. */
+  get recorder(): LessonRecorder | undefined {
+    return this.#recorder;
+  }
+
+  /** Records the learner's work from here on. */
+  record(begin: Begin, earlier: LessonRecording | undefined): void {
+    this.#recorder = new LessonRecorder(this.progress, this.#lab.options, begin, earlier);
+  }
+
+  onMessage(message: LabMessage): void {
+    if ('event' in message && message.event === 'terminal' && message.change.type === 'line')
+      this.#recorder?.noteCommand(message.change.line, message.change.exitCode);
+  }
+
+  beforeReplace(cluster: Cluster, options: ClusterOptions): void {
+    this.#recorder?.follow(cluster, options);
   }
 
   beforeStart(): void {
@@ -40,6 +65,7 @@ export class LessonFeed implements LabFeature {
 
   afterReplace(cluster: Cluster): void {
     this.#progress?.follow(cluster);
+    this.#recorder?.afterFollow();
     this.#pausedFor = undefined;
   }
 

@@ -4,6 +4,7 @@ import type { Look } from '../clients/drawing/diagram-types.ts';
 import type { Cluster, ClusterOptions, LastingFault, Progress, SavedAttempts, SavedState } from '../index.ts';
 import { lastingFaults, savedRelease, withExactRelease } from '../index.ts';
 import type { SavedDisk } from '../features/computer/saved-disk.ts';
+import type { LessonRecording } from '../features/hand-in/record/lesson-recorder.ts';
 import type { Speed } from './lab-messages.ts';
 import { lookList } from './methods/checks.ts';
 import { type LabOptions, params } from './methods/start-options.ts';
@@ -22,6 +23,8 @@ export interface UserNotes {
   readonly computers?: readonly (readonly [string, SavedDisk])[];
   readonly ports?: readonly (readonly [string, number])[];
   readonly openedServices?: readonly string[];
+  /** What the learner has done in the lesson, for a hand-in. */
+  readonly work?: LessonRecording | undefined;
   /** The lists of the method `memo`. */
   readonly memos?: readonly (readonly [string, readonly unknown[]])[];
 }

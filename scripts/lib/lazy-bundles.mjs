@@ -144,6 +144,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(features\/exam|clients\/kubectl)\/|^yaml$/,
   }),
   lazyBundle({
+    what: 'The code that grades hand-ins',
+    entry: 'lab-cluster/features/hand-in/replays.ts',
+    file: 'host/replays.cjs',
+    loaders: [{ source: 'lab-cluster/features/hand-in/load-replays.ts', load: 'loadReplays', exported: 'replays' }],
+    ownModules: /^lab-cluster\/(features\/(exam|hand-in)|clients\/kubectl)\/|^yaml$/,
+  }),
+  lazyBundle({
     what: 'The code of rehearsals',
     entry: 'lab-cluster/features/rehearsal/rehearsal.ts',
     file: 'rehearsal/rehearsal.cjs',

@@ -52,3 +52,12 @@ export function applyLasting(cluster: Cluster, faults: readonly LastingFault[]):
   if (left.length < faults.length) cluster.forgetEpisodes();
   return left;
 }
+
+/**
+ * A continued cluster runs only when its containers do, so that the user does not see them start again. That time would use up a fault
+ * with a duration. But the containers must run first if one of the `waiting` faults begins an outage of the API.
+ */
+export function delaysResume(cluster: Cluster, waiting: readonly LastingFault[]): boolean {
+  if (cluster.idle) return false;
+  return waiting.some(({ isLate }) => isLate === true) || !cluster.faults.active.some(({ values }) => Boolean(values['for']));
+}

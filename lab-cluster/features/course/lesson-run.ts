@@ -72,6 +72,20 @@ export function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptio
   return new Progress(lesson, cluster, options);
 }
 
+/** The same, but it also runs the solutions of the tasks before `task`, which count as skipped. */
+export function prepareAtTask(lesson: Lesson, cluster: Cluster, task: number): LessonRun {
+  const progress = prepare(lesson, cluster);
+  const run = new LessonRun(progress, lesson.files);
+  while (progress.current < Math.min(task, lesson.tasks.length)) {
+    const { current } = progress;
+    const problem = run.solve();
+    if (problem !== undefined) throw new Error(`tasks[${current}].solution ${problem}`);
+  }
+  for (let index = 0; index < task; index++) progress.skip(index);
+  progress.startedAt = cluster.eventCount;
+  return run;
+}
+
 export class LessonRun {
   readonly progress: Progress;
   readonly #runner: ScriptRunner;

@@ -36,6 +36,8 @@ export class Progress {
   startedAt: number;
   /** How much the learner has sent and received in all tasks. */
   readonly recorded = { deeds: 0, characters: 0 };
+  /** For the record of the learner's work. */
+  listener: { readonly onDeed: (deed: Deed) => void; readonly onEnd: (task: number) => void } | undefined;
   #cluster: Cluster;
   #isRevealed = false;
   #attempts: Attempt[];
@@ -110,7 +112,7 @@ export class Progress {
   /** `output`: what the question's script printed. */
   answer(choice: number, output: string): void {
     this.#attempt.answer = { choice, output, at: this.#cluster.eventCount };
-    this.#testAgain();
+    this.testAgain();
   }
 
   /** Marks a task as skipped. The current one ends, whether its goals are met or not. */
@@ -118,20 +120,20 @@ export class Progress {
     const attempt = this.#attempts[index];
     if (attempt?.end !== undefined) attempt.end = { ...attempt.end, status: 'skipped' };
     else if (index === this.current && this.task !== undefined) this.#end('skipped');
-    this.#testAgain();
+    this.testAgain();
   }
 
   /** Opens the last finished task again. It ends at once if its goals are still met. */
   reopen(): void {
     this.#attempts.pop();
     this.#attempt.end = undefined;
-    this.#testAgain();
+    this.testAgain();
   }
 
   /** Forgets the requests and the output of the current task so far. */
   forgetDeeds(): void {
     this.#attempt.deeds = [];
-    this.#testAgain();
+    this.testAgain();
   }
 
   /** Takes over how the learner finished the tasks in an earlier cluster. */
@@ -159,7 +161,7 @@ export class Progress {
     if (attempt.answer !== undefined && attempt.answer.at > now) attempt.answer = undefined;
     for (const [fields, { eventCount }] of attempt.marks) if (eventCount > now) attempt.marks.delete(fields);
     this.#hideCauses();
-    this.#testAgain();
+    this.testAgain();
   }
 
   /** The same progress for a copy of the cluster. */
@@ -234,6 +236,7 @@ export class Progress {
     const trace = this.#startTrace ?? traceOf(this.#cluster, this.lesson, this.current);
     this.#attempt.end = { status, at: this.#cluster.eventCount, trace };
     this.#attempts.push(newAttempt());
+    this.listener?.onEnd(this.current - 1);
     this.reveal();
   }
 
@@ -246,6 +249,7 @@ export class Progress {
 
   /** The cluster may be in the middle of an event, so the test comes later. */
   #record(deed: Deed): void {
+    this.listener?.onDeed(deed);
     this.recorded.deeds++;
     this.recorded.characters += lengthOf(deed);
     this.#attempt.deeds = withDeed(this.#attempt.deeds, deed);
@@ -256,7 +260,7 @@ export class Progress {
     return new WrittenStatuses(cluster, (plural) => this.#solved?.().statuses.has(plural) ?? true, fields);
   }
 
-  #testAgain(): void {
+  testAgain(): void {
     this.#tested.revision = -1;
     this.observe();
   }

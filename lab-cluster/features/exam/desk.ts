@@ -11,6 +11,7 @@ import { inputEntry, inputIn } from '../../cluster/time/session-format.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import type { UserFiles } from '../computer/user-files.ts';
 import { type WrittenField, WrittenStatuses } from '../course/written-statuses.ts';
+import { type Recording, WorkRecorder } from '../hand-in/record/work-recorder.ts';
 import type { TaskWork } from './grading/grade-task.ts';
 import type { ExamTask } from './tasks/read-task.ts';
 import { optionsOfTask, type Samples, startTask } from './tasks/task-start.ts';
@@ -20,6 +21,7 @@ export interface Desk extends TaskWork {
   files: UserFiles;
   /** The latest line is the last. */
   history: readonly string[];
+  readonly recorder: WorkRecorder;
 }
 
 interface SavedDesk extends Pick<Desk, 'options' | 'files' | 'history'> {
@@ -31,12 +33,14 @@ interface SavedDesk extends Pick<Desk, 'options' | 'files' | 'history'> {
   readonly state: SavedState | undefined;
   readonly faults: readonly LastingFault[];
   readonly writtenFields: readonly WrittenField[];
+  /** Earlier releases saved none. */
+  readonly work?: Recording;
 }
 
 /** Twenty clusters share the memory, and an exam has no rewind. */
 const HISTORY_MEGABYTES = 16;
 /** The start runs faster than real time. The cluster's date begins earlier, so that it is not ahead afterwards. */
-const START_MS = 600_000;
+export const START_MS = 600_000;
 const RESTART_US = 30_000_000;
 
 /** If the task's `start` fails, the desk has the cluster as it is then, and `problem` says why. */
@@ -50,7 +54,7 @@ export function createDesk(task: ExamTask, samples: Samples, dateMs: number): { 
   }
 }
 
-export function saveDesk({ cluster, options, files, history, statuses }: Desk): string {
+export function saveDesk({ cluster, options, files, history, statuses, recorder }: Desk): string {
   statuses.update(cluster);
   const { eventCount, nowUs, dateMs, traceHash } = cluster;
   const inputs = cluster.inputs.map(inputEntry);
@@ -65,6 +69,7 @@ export function saveDesk({ cluster, options, files, history, statuses }: Desk): 
     writtenFields: statuses.fieldsAt(eventCount),
     files,
     history,
+    work: recorder.recording,
   } satisfies SavedDesk);
 }
 
@@ -74,13 +79,19 @@ export function saveDesk({ cluster, options, files, history, statuses }: Desk): 
  */
 export function restoreDesk(text: string): Desk {
   const saved = parseTaggedJson(text) as SavedDesk;
-  const { state, recording, dateMs } = saved;
+  const { state, recording } = saved;
   try {
     const cluster = recording && replay(createCluster, saved.options, recording.inputs.map(inputIn), recording.end);
     if (cluster && (cluster.traceHash === recording?.hash || state === undefined)) return deskOf(cluster, saved.options, saved);
   } catch {
     // The inputs of another release may not run here. The stored state still has the candidate's work.
   }
+  return restartDesk(saved);
+}
+
+/** Starts every process again from the stored state. */
+export function restartDesk(saved: Omit<SavedDesk, 'release'>): Desk {
+  const { state, dateMs, work } = saved;
   if (state === undefined) throw new Error('the text has neither inputs that run nor a state');
   const options = { ...saved.options, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
   const cluster = createCluster(options);
@@ -88,15 +99,27 @@ export function restoreDesk(text: string): Desk {
   const left = applyLasting(cluster, early);
   cluster.runUntil(cluster.nowUs + RESTART_US);
   applyLasting(cluster, [...left, ...saved.faults.filter(({ isLate }) => isLate === true)]);
-  return deskOf(cluster, options, saved);
+  const recorder = new WorkRecorder(work);
+  if (work !== undefined) recorder.begin({ type: 'reload' }, cluster, options);
+  return deskOf(cluster, options, saved, recorder);
+}
+
+/** Without `work`, the candidate's inputs begin with the first that no script of a task sends. */
+function recorderOf(cluster: Cluster, options: ClusterOptions, work?: Recording): WorkRecorder {
+  const recorder = new WorkRecorder(work, cluster);
+  if (work !== undefined || options.resume !== undefined) return recorder;
+  const first = cluster.inputs.findIndex(({ input }) => input.type === 'clock' || (input.type === 'api' && input.bare === true));
+  recorder.begin({ type: 'start', task: 0 }, cluster, options, first < 0 ? undefined : first);
+  return recorder;
 }
 
 function deskOf(
   cluster: Cluster,
   options: ClusterOptions,
-  { files, history, writtenFields }: Pick<SavedDesk, 'files' | 'history' | 'writtenFields'>,
+  { files, history, writtenFields, work }: Pick<SavedDesk, 'files' | 'history' | 'writtenFields' | 'work'>,
+  recorder = recorderOf(cluster, options, work),
 ): Desk {
   cluster.faults.hidesCauses = true;
   cluster.faults.hiddenUpTo = cluster.faults.records.at(-1)?.id ?? 0;
-  return { cluster, options, files, history, statuses: new WrittenStatuses(cluster, () => false, writtenFields) };
+  return { cluster, options, files, history, recorder, statuses: new WrittenStatuses(cluster, () => false, writtenFields) };
 }

@@ -65,6 +65,7 @@ export class ExamRun {
   readonly #dateMs: () => number;
   /** When each task was last the current one. */
   readonly #leftMs = new Map<number, number>();
+  #gradedWork: { readonly task: number; readonly text: string } | undefined;
 
   constructor(sitting: Sitting, sources: ExamSources, dateMs: () => number) {
     this.#sitting = sitting;
@@ -146,8 +147,19 @@ export class ExamRun {
     this.#grade(this.#sitting.current);
   }
 
+  /** The work text of the task that was graded since the last call. */
+  takeGradedWork(): { readonly task: number; readonly text: string } | undefined {
+    const work = this.#gradedWork;
+    this.#gradedWork = undefined;
+    return work;
+  }
+
   #grade(index: number): void {
     try {
+      const { recorder, files } = this.desk(index);
+      const { runs, end } = recorder.recording;
+      if (runs.length > 0 && end === undefined)
+        this.#gradedWork = { task: index, text: recorder.text({ seed: this.#sitting.seed, files }) };
       this.#change(index, { results: gradeTask(this.#task(index), this.desk(index)) });
     } catch (error) {
       // A fault of the simulation in one task must not cost the candidate the whole result.
@@ -187,7 +199,7 @@ export class ExamRun {
   }
 }
 
-function taskOf({ name, file, kubernetes }: Pick<SatTask, 'name' | 'file' | 'kubernetes'>, seed: number): ExamTask {
+export function taskOf({ name, file, kubernetes }: Pick<SatTask, 'name' | 'file' | 'kubernetes'>, seed: number): ExamTask {
   const read = readTask(name, file, seed);
   if ('problems' in read) throw new Error(`${name}: ${read.problems.join('; ')}`);
   return { ...read.task, cluster: { ...read.task.cluster, ...choiceIn({ kubernetes }) } };

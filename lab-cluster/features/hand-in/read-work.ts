@@ -1,9 +1,8 @@
 // Reads a work text, which may come from a stranger. It ignores unknown fields, which a later release may add.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { parseTaggedJson } from '../../cluster/time/session-json.ts';
-import { type Checkpoint, type Note, type Work, WORK_FORMAT } from './work.ts';
+import { type Checkpoint, type Note, type Work, WORK_FORMAT, WORK_LIMITS } from './work.ts';
 
-export const WORK_LIMITS = { runs: 100, entries: 100_000, characters: 8 * 1024 * 1024 } as const;
 /** The year 2100. */
 const LATEST_DATE_MS = 4_102_444_800_000;
 
@@ -14,11 +13,16 @@ const NOTES: Readonly<Record<Note['type'], Rules>> = {
   output: { text: isText },
   answer: { program: isText, command: isText, text: isText },
   read: { request: isPlainObject },
-  choice: { task: isWhole, choice: isWhole },
+  choice: { task: isWhole, choice: isWhole, files: (files = {}) => isTextMap(files) },
   next: { task: isWhole },
   alias: { text: isText, plural: isText, field: isText, family: isText, rank: isWhole },
 };
-const BEGINS: Readonly<Record<string, Rules>> = { start: { task: isWhole }, reload: {}, restore: { revision: isWhole, atUs: isInstant } };
+const BEGINS: Readonly<Record<string, Rules>> = {
+  start: { task: isWhole },
+  rewind: { run: isWhole, inputs: isWhole },
+  reload: {},
+  restore: { revision: isWhole, atUs: isInstant },
+};
 
 /** Throws an error that names the field and the rule. */
 export function readWork(text: string): Work {
@@ -50,7 +54,7 @@ function checkRun(run: unknown, path: string): void {
   expectField(isPlainObject(run), path, 'a map');
   const { begin, options, from, to, entries } = run;
   const isKnown = isPlainObject(begin) && Object.hasOwn(BEGINS, String(begin['type']));
-  expectField(isKnown && follows(begin, BEGINS), `${path}.begin`, 'a start, a reload or a restore');
+  expectField(isKnown && follows(begin, BEGINS), `${path}.begin`, 'a start, a rewind, a reload or a restore');
   expectField(isPlainObject(options), `${path}.options`, 'a map');
   const { calendarMs = 0, keySecret = '', rootCertificate = '' } = options;
   expectField(typeof calendarMs === 'number' && Math.abs(calendarMs) <= LATEST_DATE_MS, `${path}.options.calendarMs`, 'a date');
@@ -82,6 +86,10 @@ function isInstant(value: unknown): value is number {
 
 export function isText(value: unknown): value is string {
   return typeof value === 'string';
+}
+
+export function isTextMap(value: unknown): value is Readonly<Record<string, string>> {
+  return isPlainObject(value) && Object.values(value).every(isText);
 }
 
 export function isWhole(value: unknown): value is number {

@@ -5,6 +5,8 @@ import type { UserFiles } from '../computer/user-files.ts';
 import type { LessonFolder } from '../course/lesson.ts';
 
 export const WORK_FORMAT = 1;
+/** `entries` holds for each run. */
+export const WORK_LIMITS = { runs: 200, entries: 100_000, characters: 4 * 1024 * 1024 } as const;
 
 /** Its JSON is the *work text*. It has no starting state, goal or cluster state: a replay makes these from a `WorkSource`. */
 export interface Work {
@@ -36,6 +38,8 @@ export interface Run {
 export type Begin =
   /** A new cluster, in which the solutions of the tasks before `task` have run. */
   | { readonly type: 'start'; readonly task: number }
+  /** The history of an earlier run up to `from`, where its cluster had this number of inputs. */
+  | { readonly type: 'rewind'; readonly run: number; readonly inputs: number }
   /** The cluster of the run before was saved at its end, and started again. */
   | { readonly type: 'reload' }
   /** The same, but with etcd's content of an earlier instant. */
@@ -54,7 +58,8 @@ export type Note =
   | ({ readonly type: 'answer' } & Answer)
   /** A request to the paused cluster. */
   | { readonly type: 'read'; readonly request: ApiRequest }
-  | { readonly type: 'choice'; readonly task: number; readonly choice: number }
+  /** `files`: those of the learner, for the script of the question. */
+  | { readonly type: 'choice'; readonly task: number; readonly choice: number; readonly files?: Readonly<Record<string, string>> }
   /** The learner left this task here. It says only when to test the goals. */
   | { readonly type: 'next'; readonly task: number }
   | Alias;

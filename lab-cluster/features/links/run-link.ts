@@ -1,11 +1,10 @@
 // Builds the cluster of a link: by an exact replay, or else by running its commands again. It ends at the limits of links.
-import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { RELEASE } from '../../base/release.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
-import { valueAt } from '../../clients/kubectl/values.ts';
-import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../cluster/cluster-types.ts';
+import type { Cluster, ClusterOptions, LoggedInput } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
+import { withOwnVersions } from '../../cluster/time/own-versions.ts';
 import { replaySteps } from '../../cluster/time/replay.ts';
 import { inputIn, stateIn } from '../../cluster/time/session-format.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
@@ -124,29 +123,4 @@ function* repeat(cluster: Cluster, inputs: readonly LoggedInput[], instantUs: Mi
   }
   yield* runTo(cluster, instantUs + delayUs);
   return rejected;
-}
-
-/** The objects have other versions and UIDs here. */
-function withOwnVersions(cluster: Cluster, input: Input): Input {
-  if (input.type !== 'api') return input;
-  const { method, path, body: sent } = input.request;
-  const body = typeof sent === 'string' ? jsonIn(sent) : sent;
-  if (!isPlainObject(body)) return input;
-  const changed = (fields: object): Input => ({ ...input, request: { ...input.request, body: { ...body, ...fields } } });
-  if (method === 'DELETE') return changed({ preconditions: {} });
-  const { metadata } = body;
-  if (method === 'POST' || !isPlainObject(metadata)) return input;
-  const stored = cluster.read({ method: 'GET', path }).body;
-  const own = ['resourceVersion', 'uid']
-    .filter((name) => name in metadata)
-    .map((name) => [name, valueAt(stored, ['metadata', name]) ?? metadata[name]]);
-  return own.length === 0 ? input : changed({ metadata: { ...metadata, ...Object.fromEntries(own) } });
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

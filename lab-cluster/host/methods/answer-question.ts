@@ -9,10 +9,12 @@ export const answerQuestion = defineMethod({
   name: 'answerQuestion',
   params: { choice: wholeFrom(0, 999, 'the index of a choice'), files: optional(files) },
   run(lab, { choice, files: own }) {
-    const { progress } = lab.feature(LessonFeed);
+    const { progress, recorder } = lab.feature(LessonFeed);
     if (!progress.hasOpenQuestion) throw new Error('the current task has no open question');
     if (progress.task?.question?.choices[choice] === undefined) throw new Error(`the question has no choice ${choice}`);
-    lab.runDirectly(() => new LessonRun(progress, own ?? progress.lesson.files).answer(choice));
+    const given = own ?? progress.lesson.files;
+    const answer = (): void => new LessonRun(progress, given).answer(choice);
+    lab.runDirectly(() => (recorder === undefined ? answer() : recorder.noteChoice(choice, given, answer)));
     return lab.state();
   },
 });

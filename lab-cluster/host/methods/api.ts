@@ -1,5 +1,7 @@
 // Sends a Kubernetes API request. A GET reads the store; every other request is an input, which a rewind runs again.
 import { Keeper } from '../keeper.ts';
+import { actionOf, objectOf } from '../../cluster/inputs/kubectl-process.ts';
+import { LessonFeed } from '../lesson-feed.ts';
 import { TerminalFeed } from '../terminal-feed.ts';
 import { type ApiRequest, type ApiResponse, storesObjects, type UserInfo } from '../../index.ts';
 import { check, type ChecksOf, isMap, isText, isTexts, optional, text, texts } from './checks.ts';
@@ -33,7 +35,12 @@ export const api = defineMethod({
     if (lab.feature(Keeper).problem !== undefined && storesObjects(request)) throw new Error(lab.feature(Keeper).problem);
     if (storesObjects(request)) lab.feature(TerminalFeed).announceImages();
     return lab.waitForAnswer((cluster, resolve) => {
-      cluster.apply({ type: 'api', request }, (output) => output.type === 'api' && resolve(output.response));
+      cluster.apply({ type: 'api', request }, (output) => {
+        if (output.type !== 'api') return;
+        const line = `# ${actionOf(request)} ${objectOf(request)}, from the editor`;
+        if (storesObjects(request)) lab.feature(LessonFeed).recorder?.noteCommand(line, output.response.code < 400 ? 0 : 1);
+        resolve(output.response);
+      });
     });
   },
 });

@@ -7,6 +7,9 @@ export const endDrill = defineMethod({
   params: {},
   run(lab) {
     lab.feature(LessonFeed).running?.reveal();
+    lab.feature(LessonFeed).recorder?.stop();
+    // The answer waits until the end of the recording is saved.
+    lab.changeCount++;
     return null;
   },
 });

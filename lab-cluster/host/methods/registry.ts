@@ -87,6 +87,7 @@ import { unwatch } from './unwatch.ts';
 import { verdicts } from './verdicts.ts';
 import { watch } from './watch.ts';
 import { why } from './why.ts';
+import { lessonWork, openWork } from './work.ts';
 import { restore } from './restore.ts';
 import { fork } from './fork.ts';
 import { addBookmark } from './add-bookmark.ts';
@@ -210,6 +211,8 @@ export const methods = [
   etcdValue,
   explain,
   why,
+  lessonWork,
+  openWork,
   packet,
   timeline,
   readLesson,

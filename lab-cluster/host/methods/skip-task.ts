@@ -9,7 +9,7 @@ export const skipTask = defineMethod({
   async run(lab) {
     const before = lab.feature(LessonFeed).progress;
     const options = { speed: lab.pace.speed, timeOfDay: lab.followsDate, images: lab.options.images ?? [] };
-    const started = await startAtTask(lab, before.lesson, before.current + 1, options);
+    const started = await startAtTask(lab, before.lesson, before.current + 1, options, lab.feature(LessonFeed).recorder?.save());
     lab.feature(LessonFeed).progress.keepResultsOf(before);
     // The editor takes an answer without progress for a failed solution.
     lab.feature(LessonFeed).update();

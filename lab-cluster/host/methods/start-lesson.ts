@@ -2,10 +2,11 @@
 import { LessonFeed } from '../lesson-feed.ts';
 import { Keeper } from '../keeper.ts';
 import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
-import { LessonRun, optionsOf, prepare, solvedRun } from '../../features/course/lesson-run.ts';
+import { optionsOf, prepareAtTask, solvedRun } from '../../features/course/lesson-run.ts';
 import { Progress } from '../../features/course/progress.ts';
 import { earlierEditions } from '../../features/course/read-lesson.ts';
 import { hasSavedGoals, loadAttempts } from '../../features/course/saved-attempts.ts';
+import type { LessonRecording } from '../../features/hand-in/record/lesson-recorder.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
 import { check, isMap, optional, wholeFrom } from './checks.ts';
@@ -49,6 +50,7 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
     lab
       .feature(LessonFeed)
       .set(new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }));
+    if (kept.work !== undefined) lab.feature(LessonFeed).record({ type: 'reload' }, kept.work);
   };
   const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);
   return started.then((state) => ({ ...state, files: {}, isContinued: true }));
@@ -62,23 +64,22 @@ function continueEarlier(lab: Lab, present: Lesson, folder: LessonFolder, option
   return edition && continueSaved(lab, edition, options)?.then((started) => ({ ...started, edition }));
 }
 
-/** Of `options`, only the speed, the date and the images count. */
-export async function startAtTask(lab: Lab, lesson: Lesson, task: number, options: LabOptions): Promise<StartedLesson> {
+/** Of `options`, only the speed, the date and the images count. `earlier`: the learner's work before a skip. */
+export async function startAtTask(
+  lab: Lab,
+  lesson: Lesson,
+  task: number,
+  options: LabOptions,
+  earlier?: LessonRecording,
+): Promise<StartedLesson> {
   const { speed = 1, timeOfDay = false, images = [] } = options;
   const own = optionsOf(lesson);
   let changed: Lesson['files'] = {};
   const state = await lab.start({ ...own, images: [...images, ...(own.images ?? [])], timeOfDay, speed }, (cluster) => {
-    const progress = prepare(lesson, cluster);
-    const run = new LessonRun(progress, lesson.files);
-    while (progress.current < Math.min(task, lesson.tasks.length)) {
-      const { current } = progress;
-      const problem = run.solve();
-      if (problem !== undefined) throw new Error(`tasks[${current}].solution ${problem}`);
-    }
-    for (let index = 0; index < task; index++) progress.skip(index);
-    progress.startedAt = cluster.eventCount;
+    const run = prepareAtTask(lesson, cluster, task);
     changed = run.changedFiles;
-    lab.feature(LessonFeed).set(progress);
+    lab.feature(LessonFeed).set(run.progress);
+    lab.feature(LessonFeed).record({ type: 'start', task }, earlier);
   });
   return { ...state, files: changed };
 }

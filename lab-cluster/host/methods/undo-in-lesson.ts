@@ -14,6 +14,7 @@ export const undoInLesson = defineMethod({
     if (change === undefined) return false;
     const wasWaiting = lab.feature(LessonFeed).progress.waitsForAnswer;
     lab.replaceCluster(lab.feature(Spares).replayTo({ eventCount: change.eventCount }));
+    lab.feature(LessonFeed).recorder?.noteCommand('# Undo', 0);
     if (wasWaiting) lab.pace.set({ paused: false });
     return true;
   },

@@ -1,0 +1,29 @@
+// Adapts a logged request to a cluster with another history.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { valueAt } from '../../clients/kubectl/values.ts';
+import type { Cluster, Input } from '../cluster-types.ts';
+
+/** The objects have other versions and UIDs here. */
+export function withOwnVersions(cluster: Cluster, input: Input): Input {
+  if (input.type !== 'api') return input;
+  const { method, path, body: sent } = input.request;
+  const body = typeof sent === 'string' ? jsonIn(sent) : sent;
+  if (!isPlainObject(body)) return input;
+  const changed = (fields: object): Input => ({ ...input, request: { ...input.request, body: { ...body, ...fields } } });
+  if (method === 'DELETE') return changed({ preconditions: {} });
+  const { metadata } = body;
+  if (method === 'POST' || !isPlainObject(metadata)) return input;
+  const stored = cluster.read({ method: 'GET', path }).body;
+  const own = ['resourceVersion', 'uid']
+    .filter((name) => name in metadata)
+    .map((name) => [name, valueAt(stored, ['metadata', name]) ?? metadata[name]]);
+  return own.length === 0 ? input : changed({ metadata: { ...metadata, ...Object.fromEntries(own) } });
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,46 @@
+// Builds the cluster of a work for a user who wants to look at it.
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
+import type { Lesson, LessonFolder } from '../course/lesson.ts';
+import { readLesson } from '../course/read-lesson.ts';
+import type { Desk } from '../exam/desk.ts';
+import { taskOf } from '../exam/exam-run.ts';
+import type { ReplayOptions } from './player.ts';
+import { readWork } from './read-work.ts';
+import { replayLesson } from './replay-lesson.ts';
+import { replayTask } from './replay-task.ts';
+import type { WorkSource } from './work.ts';
+
+export interface Fork {
+  readonly cluster: Cluster;
+  readonly options: ClusterOptions;
+  /** Of an exam task. */
+  readonly desk?: Desk;
+  readonly isExact: boolean;
+}
+
+/** The cluster shows the causes that a drill or an exam hides. */
+export function forkWork(text: string, source: WorkSource, until: ReplayOptions): Fork {
+  const work = readWork(text);
+  if ('folder' in source) {
+    const { progress, options, isExact } = replayLesson(work, lessonOf(source.folder), until);
+    progress.stop();
+    return { cluster: progress.cluster, options, isExact };
+  }
+  const { desk, isExact } = replayTask(work, taskOf(source, work.seed ?? 0), source.samples, until);
+  const { cluster, options } = desk;
+  cluster.faults.hidesCauses = false;
+  cluster.faults.hiddenUpTo = 0;
+  return { cluster, options, desk, isExact };
+}
+
+let last: { readonly key: string; readonly lesson: Lesson } | undefined;
+
+/** The hand-ins of a class get the same object, so that its solutions run only once. */
+export function lessonOf(folder: LessonFolder): Lesson {
+  const key = JSON.stringify(folder);
+  if (last?.key === key) return last.lesson;
+  const read = readLesson(folder);
+  if ('problems' in read) throw new Error(`your copy of the lesson has a problem: ${read.problems[0]}`);
+  last = { key, lesson: read.lesson };
+  return read.lesson;
+}

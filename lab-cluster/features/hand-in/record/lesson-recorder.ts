@@ -1,0 +1,111 @@
+// Records the work in a lesson or drill, across skips, undos and reloads.
+import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
+import { checksIn } from '../../course/check.ts';
+import type { Deed } from '../../course/deeds.ts';
+import type { Progress } from '../../course/progress.ts';
+import { marksBefore, marksOf, type TaskMarks } from '../lesson-marks.ts';
+import type { Begin, Note } from '../work.ts';
+import { type Recording, WorkRecorder } from './work-recorder.ts';
+
+export interface LessonRecording {
+  readonly recording: Recording;
+  readonly before: readonly TaskMarks[];
+  /** The marks at the end of the recording. */
+  readonly marks: readonly TaskMarks[];
+}
+
+export interface LessonWork {
+  readonly text: string;
+  readonly marks: readonly TaskMarks[];
+  /** Why the later work is missing. It continues "because". */
+  readonly cut?: string;
+}
+
+/** In a longer recording, only the tasks that ask for a printed text keep the terminal's output. */
+const ALL_OUTPUT_CHARACTERS = 100_000;
+
+export class LessonRecorder {
+  readonly #work: WorkRecorder;
+  readonly #progress: Progress;
+  #before: readonly TaskMarks[];
+  #marks: readonly TaskMarks[];
+  #isCommandRunning = false;
+
+  /** `earlier`: the recording before a skip or a reload. */
+  constructor(progress: Progress, options: ClusterOptions, begin: Begin, earlier?: LessonRecording) {
+    this.#progress = progress;
+    this.#work = new WorkRecorder(earlier?.recording);
+    this.#marks = earlier?.marks ?? [];
+    this.#before = begin.type === 'start' ? marksBefore(begin.task, this.#marks) : (earlier?.before ?? []);
+    this.#work.begin(begin, progress.cluster, options);
+    this.#listenTo(progress.cluster);
+    progress.listener = { onDeed: (deed) => this.#noteDeed(deed), onEnd: (task) => this.#noteEnd(task) };
+    if (progress.lesson.kind === 'drill' && progress.current > 0) this.stop();
+  }
+
+  get work(): LessonWork {
+    const { recording, marks } = this.save();
+    return { text: this.#work.text(), marks, ...(recording.end && { cut: recording.end }) };
+  }
+
+  save(): LessonRecording {
+    const { recording } = this.#work;
+    if (recording.end === undefined) this.#marks = marksOf(this.#progress.state(), this.#before, recording.runs.length - 1);
+    return { recording: { ...recording }, before: this.#before, marks: this.#marks };
+  }
+
+  /** Call this before the progress follows the cluster. */
+  follow(cluster: Cluster, options: ClusterOptions): void {
+    this.save();
+    this.#work.follow(cluster, options);
+    this.#listenTo(cluster);
+  }
+
+  /** A rewind can open a task again that a solution did. */
+  afterFollow(): void {
+    this.#before = this.#before.slice(0, this.#progress.current);
+  }
+
+  noteCommand(line: string, exitCode: number): void {
+    const note = { type: 'command', line, exitCode } as const;
+    if (this.#isCommandRunning && this.#work.recording.end === '') this.#work.noteLate(note);
+    else this.#work.note(note);
+    this.#isCommandRunning = false;
+  }
+
+  /** `answer` runs the script of the question, which a replay takes from its own copy of the lesson. */
+  noteChoice(choice: number, files: Readonly<Record<string, string>>, answer: () => void): void {
+    const { current: task, lesson } = this.#progress;
+    this.#work.note({ type: 'choice', task, choice, ...(lesson.tasks[task]?.question?.outcome && { files }) });
+    this.#work.without(answer);
+    for (let ended = task; ended < this.#progress.current; ended++) this.#work.note({ type: 'next', task: ended });
+  }
+
+  /** The marks of a drill stay as they are at its end. */
+  stop(): void {
+    this.save();
+    this.#work.stop();
+  }
+
+  #listenTo(cluster: Cluster): void {
+    cluster.parts.answers.onFrozenRead = (request) => this.#work.note({ type: 'read', request });
+  }
+
+  #noteDeed({ eventCount: _, ...deed }: Deed): void {
+    const { characters, end } = this.#work.recording;
+    if (end === undefined && deed.type !== 'output') this.#isCommandRunning = true;
+    // A replay sees requests and packets by itself.
+    if (deed.type !== 'output' && deed.type !== 'answer') return;
+    if (characters + deed.text.length < ALL_OUTPUT_CHARACTERS || this.#asksForText()) this.#work.note(deed satisfies Note);
+  }
+
+  #asksForText(): boolean {
+    const { goals = [], hints = [] } = this.#progress.task ?? {};
+    return checksIn([goals.map(({ check }) => check), hints.map(({ when }) => when)]).some(({ key }) => key === 'printed');
+  }
+
+  #noteEnd(task: number): void {
+    this.#work.note({ type: 'next', task });
+    if (this.#progress.lesson.kind === 'drill') this.stop();
+  }
+}
