@@ -4,6 +4,7 @@ import type { GoalState, LessonState } from '../course/lesson-state.ts';
 export interface TaskMarks {
   /** `given`: a solution did the task, and the learner never tried it. */
   readonly status: 'done' | 'open' | 'given' | 'ahead';
+  readonly isSkipped?: true;
   /** Empty if the learner has not tried the task. */
   readonly goals: readonly GoalState[];
   /** The index of the hint that fitted best when the learner left the task. */
@@ -25,6 +26,13 @@ export function marksOf({ tasks, current }: LessonState, before: readonly TaskMa
 export function marksBefore(task: number, marks: readonly TaskMarks[]): readonly TaskMarks[] {
   return Array.from({ length: task }, (_, index) => {
     const own = marks[index];
-    return own === undefined || own.status === 'ahead' ? { status: 'given', goals: [] } : own;
+    return own === undefined || own.status === 'ahead' ? { status: 'given', goals: [], isSkipped: true } : { ...own, isSkipped: true };
   });
+}
+
+/** The index of the attempt that counts for a task: the latest, unless that skipped a task which an earlier one did. The lesson's page agrees. */
+export function countedAttempt(attempts: readonly (readonly TaskMarks[])[], task: number): number {
+  const latest = attempts.at(-1) ?? [];
+  const done = attempts.findLastIndex((marks) => marks[task]?.status === 'done');
+  return done >= 0 && latest[task]?.isSkipped === true ? done : attempts.length - 1;
 }

@@ -1,4 +1,6 @@
 // The code that replays a learner's work. The build gives it a file of its own, which `load-replays.ts` loads.
+import { exampleWork } from './example-work.ts';
 import { forkWork } from './fork-work.ts';
+import { gradeHandIn } from './grade-hand-in.ts';
 
-export const replays = { forkWork } as const;
+export const replays = { exampleWork, gradeHandIn, forkWork } as const;

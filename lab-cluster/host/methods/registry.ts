@@ -87,7 +87,7 @@ import { unwatch } from './unwatch.ts';
 import { verdicts } from './verdicts.ts';
 import { watch } from './watch.ts';
 import { why } from './why.ts';
-import { lessonWork, openWork } from './work.ts';
+import { exampleWork, gradeHandIn, lessonWork, openWork } from './work.ts';
 import { restore } from './restore.ts';
 import { fork } from './fork.ts';
 import { addBookmark } from './add-bookmark.ts';
@@ -213,6 +213,8 @@ export const methods = [
   why,
   lessonWork,
   openWork,
+  gradeHandIn,
+  exampleWork,
   packet,
   timeline,
   readLesson,

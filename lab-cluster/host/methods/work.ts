@@ -39,3 +39,28 @@ export const openWork = defineMethod({
     return { ...lab.state(), isExact };
   },
 });
+
+const sources = check<readonly WorkSource[]>(
+  'a list of sources',
+  (value) => Array.isArray(value) && value.every((each) => source.holds(each)),
+);
+
+/** It uses clusters of its own, and blocks the worker meanwhile. */
+export const gradeHandIn = defineMethod({
+  name: 'gradeHandIn',
+  params: { text, sources },
+  run(lab, order) {
+    try {
+      return loadReplays().gradeHandIn(order.text, order.sources, { nowMs: () => lab.platform.nowMs() });
+    } catch (error) {
+      // A damaged input can cause any error, so none is reported as a bug.
+      throw new Error((error as Error).message);
+    }
+  },
+});
+
+export const exampleWork = defineMethod({
+  name: 'exampleWork',
+  params: { folder: files, learner: whole },
+  run: (_, { folder, learner }) => loadReplays().exampleWork(folder, learner),
+});

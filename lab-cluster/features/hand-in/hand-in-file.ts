@@ -1,0 +1,99 @@
+// Writes and reads the file that a learner hands in. docs/teach/homework.md describes it, and every later release must read it.
+import { isPlainObject } from '../../api/shared/object/plain-object.ts';
+import { RELEASE } from '../../base/release.ts';
+import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
+import { HAND_IN_LIMITS, plainName, TOO_LARGE } from './class/file-limits.ts';
+import { checkedWork, expectField, isRelease, isText, isTextMap, isWhole } from './read-work.ts';
+import type { Work } from './work.ts';
+
+const FORMAT = 1;
+const MAX_PARTS = 50;
+const ASK_AGAIN = 'Ask the learner to click Hand in.';
+export const HAND_IN_EXTENSION = 'kubelab-hand-in';
+
+export interface HandIn {
+  readonly release: string;
+  readonly name: string;
+  /** By the learner's clock, in milliseconds since 1970. */
+  readonly savedMs: number;
+  /** `lesson/NAME`, `drill/NAME`, `task/NAME`, `exam/CKA` or `exam/CKAD`. */
+  readonly step: string;
+  readonly seed: number;
+  readonly hints: number;
+  /** For each task, a 1 or 0 for each goal as the learner saw it. It only lets the grader say that its own marks differ. */
+  readonly seen: readonly string[];
+  /** The learner's folder of a lesson or drill, for the teacher to read. */
+  readonly files: Readonly<Record<string, string>>;
+  /** An exam has one for each task, without `work` if that was never opened. A lesson has the attempts that did its tasks, the latest last. */
+  readonly parts: readonly { readonly task?: string; readonly work?: Work }[];
+}
+
+export function writeHandIn(handIn: Omit<HandIn, 'release'>): string {
+  return `${taggedJson({ kubelab: 'hand-in', format: FORMAT, release: RELEASE, ...handIn, name: plainName(handIn.name) })}\n`;
+}
+
+export function seenText(goals: readonly { readonly isMet: boolean }[]): string {
+  return goals.map(({ isMet }) => Number(isMet)).join('');
+}
+
+/** Throws an error with sentences for the teacher. */
+export function readHandIn(text: string): HandIn {
+  if (text.length > HAND_IN_LIMITS.bytes) throw new Error(TOO_LARGE);
+  const file = parsed(text.trim());
+  const { format, release, name, savedMs, step, seed, hints, seen, files, parts } = file;
+  expectField(isWhole(format) && format > 0, 'format', 'a whole number from 1');
+  if (format > FORMAT)
+    throw new Error(`The file has format ${format}, and this version reads format ${FORMAT}. Update Kubelab to grade it.`);
+  expectField(isRelease(release), 'release', 'a version');
+  expectField(isText(name) && plainName(name) !== '', 'name', 'a text that is not empty');
+  expectField(isWhole(savedMs), 'savedMs', 'a date');
+  const isStep = isText(step) && /^(?:(?:lesson|drill|task)\/[^\p{Cc}\p{Cf}]{1,300}|exam\/CKAD?)$/u.test(step);
+  expectField(isStep, 'step', 'a lesson, a drill, a task or an exam');
+  expectField(isWhole(seed), 'seed', 'a whole number');
+  expectField(isWhole(hints) && hints < 10_000, 'hints', 'a whole number below 10000');
+  expectField(Array.isArray(seen) && seen.every(isText), 'seen', 'a list of texts');
+  expectField(isTextMap(files), 'files', 'a map of texts');
+  return { release, name: plainName(name), savedMs, step, seed, hints, seen, files, parts: checkedParts(parts, step, seed) };
+}
+
+/** What else of Kubelab a learner may send by mistake. `start`: the beginning of the file. */
+export function kindOfFile(start: string): 'hand-in' | 'session file' | 'shared link' | 'progress export' | undefined {
+  if (/"kubelab":\s*"hand-in"/.test(start)) return 'hand-in';
+  if (/^\s*\{\s*"kubelab":\s*"session"/.test(start)) return 'session file';
+  if (/^\s*\{\s*"(?:format|kubelab)":\s*"(?:kubelab[- ])?progress/.test(start)) return 'progress export';
+  return /^\s*(?:\S*[#&])?link=\d+\./.test(start) ? 'shared link' : undefined;
+}
+
+function parsed(text: string): Readonly<Record<string, unknown>> {
+  const kind = kindOfFile(text.slice(0, 1000));
+  try {
+    const file = parseTaggedJson(text);
+    if (isPlainObject(file) && file['kubelab'] === 'hand-in') return file;
+  } catch {
+    // The beginning says more about the file than the parser does.
+  }
+  if (kind === 'hand-in') throw new Error('The file is damaged or incomplete. Ask the learner to send it again.');
+  if (text === '') throw new Error('The file is empty. Ask the learner to send it again.');
+  if (text.startsWith('PK\x03\x04')) throw new Error('This is a zip archive, not a hand-in. Unpack it first.');
+  throw new Error(`This is ${kind === undefined ? '' : `a ${kind}, `}not a hand-in. ${ASK_AGAIN}`);
+}
+
+function checkedParts(parts: unknown, step: string, seed: number): HandIn['parts'] {
+  const most = /^(?:lesson|exam)\//.test(step) ? MAX_PARTS : 1;
+  expectField(
+    Array.isArray(parts) && parts.length > 0 && parts.length <= most,
+    'parts',
+    `a list of ${most === 1 ? 'one' : `1 to ${most}`}`,
+  );
+  const tasks = new Set<string>();
+  return parts.map((part: unknown, index) => {
+    const path = `parts[${index}]`;
+    expectField(isPlainObject(part), path, 'a map');
+    const { task, work } = part;
+    if (/^(?:lesson|drill)\//.test(step)) return { work: checkedWork(work, `${path}.work`) };
+    const isNamed = isText(task) && /^[\w-]{1,100}$/.test(task) && (most > 1 || step === `task/${task}`);
+    expectField(isNamed && !tasks.has(task), `${path}.task`, 'the name of an exam task, used once');
+    tasks.add(task);
+    return work === undefined ? { task } : { task, work: { ...checkedWork(work, `${path}.work`), seed } };
+  });
+}
