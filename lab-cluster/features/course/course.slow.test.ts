@@ -29,25 +29,37 @@ describe('a check', () => {
   test.each([
     [{ object: 'deploy/web', condition: 'Available', has: { status: { readyReplicas: 2 } } }, ''],
     [{ object: 'deploy/web', has: { spec: { replicas: 3 } } }, 'Deployment web has spec.replicas 2, not 3.'],
-    [{ object: 'deploy/web', namespace: 'shop' }, 'There is no Deployment web in the namespace shop.'],
+    [{ object: 'deploy/web', namespace: 'shop' }, 'There is no Deployment web in the namespace shop, only in default.'],
     [{ object: 'deploy/coredns', namespace: '*' }, ''],
-    [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods.'],
+    [{ object: 'pods', labels: 'app=web', count: '>2' }, 'There are 2 such pods, but the goal needs at least 3.'],
     [{ object: 'pods', labels: 'app=web', together: 'objects[0].spec.nodeName != objects[1].spec.nodeName' }, ''],
-    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client exists, but with different settings.'],
-    [{ object: 'deploy/web', where: 'object.status.readyReplicas >= 6' }, 'Deployment web asks for 2 pods, and has 2 ready.'],
+    [{ object: 'pod/client', where: 'object.spec.missing == 1' }, 'Pod client has no spec.missing, but the goal needs 1.'],
+    [
+      { object: 'deploy/web', where: 'object.status.readyReplicas >= 6' },
+      'Deployment web has status.readyReplicas 2, but the goal needs at least 6.',
+    ],
     [{ object: 'pod/client', condition: 'Ready=False' }, expect.stringMatching(/^Pod client: Running on node-\d, 1 of 1 container ready/)],
     [{ object: 'pods', condition: 'Ready', where: "object.metadata.name == 'cache'" }, 'No Pod meets this goal.'],
-    [{ object: 'deploy/web', where: 'string(object.spec.replicas) == "9"' }, 'Deployment web has spec.replicas 2.'],
-    [{ object: 'pod/client', where: 'object.spec.containers[0].image.contains("x:")' }, 'Pod client has spec.containers[0].image busybox.'],
-    [{ object: 'pods', labels: 'app=web', together: 'objects.all(p, p.spec.containers[0].image == "a")' }, 'Pods: 2, with nginx:1.27.'],
+    [
+      { object: 'deploy/web', where: 'string(object.spec.replicas) == "9"' },
+      'Deployment web has spec.replicas 2, but the goal needs something else.',
+    ],
+    [
+      { object: 'pod/client', where: 'object.spec.containers[0].image.contains("x:")' },
+      'Pod client has spec.containers[0].image busybox, but the goal needs a value that contains x:.',
+    ],
+    [
+      { object: 'pods', labels: 'app=web', together: 'objects.all(p, p.spec.containers[0].image == "a")' },
+      'The cluster has 2 pods with spec.containers[0].image nginx:1.27, but the goal needs a different combination.',
+    ],
     [{ object: 'pod/client', labels: 'run=Client' }, 'Pod client has run=client, not run=Client.'],
     [
       { object: 'endpointslices', labels: 'kubernetes.io/service-name=web', where: 'object.endpoints.size() >= 5' },
-      expect.stringMatching(/has 2 ready endpoints\.$/),
+      expect.stringMatching(/has 2 ready endpoints, but the goal needs at least 5/),
     ],
-    [{ not: { object: 'pod/client' } }, 'Pod client exists.'],
+    [{ not: { object: 'pod/client' } }, 'Pod client exists, which the goal does not allow.'],
     [{ logs: 'pod/client', matches: '^hello \\d+$' }, ''],
-    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client does not show this yet.'],
+    [{ logs: 'pod/client', contains: 'bye' }, 'The log of Pod client ends with "hello 42", but the goal needs a line with "bye".'],
     [{ reach: 'service/web', from: { object: 'pod/client' } }, ''],
     [{ reach: 'service/wrong', from: { object: 'node/node-1' } }, expect.stringMatching(/81/)],
     [{ can: 'get', resource: 'pods/log', as: 'jane' }, ''],
@@ -65,7 +77,9 @@ describe('a check', () => {
     [{ any: [{ running: 'nothing' }, { running: 'kubelet/node-1' }] }, ''],
   ])('%j finds %j, and changes nothing', (goal, found) => {
     const { traceHash } = cluster;
-    expect(goalOf(runOf(goal))).toEqual({ isMet: found === '', found, isLost: false });
+    const plain = expect.stringMatching(/^[^{}]+$/);
+    const miss = found === '' ? undefined : expect.objectContaining({ wanted: plain, actual: plain });
+    expect(goalOf(runOf(goal))).toEqual({ isMet: found === '', found, isLost: false, miss });
     expect(cluster.traceHash).toBe(traceHash);
   });
 
@@ -98,7 +112,7 @@ describe('a check', () => {
     const run = runOf({ always: { object: 'cm/forbidden', count: 0 } });
     expect(goalOf(run)).toMatchObject({ isMet: true });
     run.type('kubectl create cm forbidden; kubectl delete cm forbidden');
-    expect(goalOf(run)).toEqual({ isMet: false, isLost: true, found: 'It did not hold the whole time. ConfigMap forbidden exists.' });
+    expect(goalOf(run)).toMatchObject({ isMet: false, isLost: true, found: 'It did not hold the whole time. ConfigMap forbidden exists.' });
   });
 });
 

@@ -55,7 +55,7 @@ test('says what the cluster has instead, and puts the hint for a mistake first',
         ...task,
         status: 'current',
         goals: [
-          { ...open, found: 'There is no ConfigMap a.' },
+          { ...open, found: 'There is no ConfigMap a.', miss: { wanted: 'ConfigMap a', actual: 'none; the nearest name is aa' } },
           { ...open, isMet: true },
         ],
         hints: [1, 0],
