@@ -34,7 +34,7 @@ import { mustRun } from './lib/exec.mjs';
 import { out } from './lib/paths.mjs';
 import { printTable } from './lib/table.mjs';
 
-const usage = `npm run bench -- [--only PART,…] [--quick] [--before FILE]
+const usage = `npm run bench -- [--only PART,…] [--quick] [--before FILE] [--site FOLDER]
 
 Measures this version of kubelab, and prints a table.
 
@@ -77,6 +77,8 @@ Measures this version of kubelab, and prints a table.
                   waits       where a learner waits, in a real VS Code: starts, Undo, rewinds, the terminal, a reload
                   starts      the first of these waits, up to the start of a lesson, in four rounds. It runs only if it is named
                   page        the page: its bytes, and the time to the first running pod, beside the extension
+                  home        the web app: bytes and time until Home is usable, and the time to the first running pod
+  --site FOLDER   also measure an older web app in the part home. FOLDER is its dist/page
   --quick         smaller sizes and shorter times
   --before FILE   also measure another version, in the parts scale, nodes, containers, idle, day, presets, run, hidden, paint, view, data, sizes,
                   releases, rehearsal, keystroke, waits and starts.
@@ -91,6 +93,7 @@ const quick = process.argv.includes('--quick');
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1].split(',') : [];
 const before = process.argv.includes('--before') ? process.argv[process.argv.indexOf('--before') + 1] : undefined;
 const application = process.argv.includes('--application') ? process.argv[process.argv.indexOf('--application') + 1] : undefined;
+const olderSite = process.argv.includes('--site') ? process.argv[process.argv.indexOf('--site') + 1] : undefined;
 const other = before === undefined ? undefined : path.resolve(before, '../../..');
 const say = (line) => console.error(line);
 
@@ -133,6 +136,7 @@ const parts = {
   starts: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other, part: 'starts' }),
   vscode: async () => (await import('./bench/vscode.mjs')).measureVscode({ quick, say }),
   page: async () => (await import('./bench/page.mjs')).measurePage({ quick, say }),
+  home: async () => (await import('./bench/home.mjs')).measureHome({ quick, olderSite }),
   waits: async () => (await import('./bench/waits.mjs')).measureWaits({ quick, say, other }),
 };
 

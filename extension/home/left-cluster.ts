@@ -6,7 +6,7 @@ import type { LabClient } from '../lab/lab-client.ts';
 import { throttle } from '../lab/throttle.ts';
 import type { vscode } from '../vscode.ts';
 
-const key = 'kubelab.home.leftCluster';
+export const leftClusterKey = 'kubelab.home.leftCluster';
 /** A closing window gives no time for a last picture, so they are taken while the learner works. */
 const everyMs = 3000;
 const maxCharacters = 60_000;
@@ -37,7 +37,7 @@ export class LeftClusterStore {
   }
 
   get picture(): LeftCluster | undefined {
-    return this.#memory.get(key);
+    return this.#memory.get(leftClusterKey);
   }
 
   dispose(): void {
@@ -56,7 +56,7 @@ export class LeftClusterStore {
     const picture: LeftCluster = nodes === undefined ? { step, diagram, traffic: failing } : { step, nodes };
     const kept = JSON.stringify(picture).length > maxCharacters ? undefined : picture;
     if (step !== this.#runningStep() || JSON.stringify(kept) === JSON.stringify(this.picture)) return;
-    await this.#memory.update(key, kept);
+    await this.#memory.update(leftClusterKey, kept);
     this.#changes.fire();
   }
 }

@@ -53,7 +53,8 @@ export const host: Host = {
       },
       error: (text: string) => onEnd(`stopped: ${text}`),
     };
-    const worker = startWebWorker(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
+    const { start = startWebWorker } = webWorkerSettings;
+    const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
     return worker;
   },
   // A page from a plain http server has no `randomUUID`.

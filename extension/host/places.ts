@@ -17,6 +17,11 @@ export function globalStorage(extension: vscode.ExtensionContext): string {
   return host.pathOf(extension.globalStorageUri);
 }
 
+/** The page gives each tab a global storage of its own, for the files of its lesson. All tabs share this folder. */
+export function sharedStorage(extension: vscode.ExtensionContext & { readonly sharedStorageUri?: vscode.Uri }): string {
+  return host.pathOf(extension.sharedStorageUri ?? extension.globalStorageUri);
+}
+
 /** Windows without a workspace folder share one. */
 export function workspaceStorage(extension: vscode.ExtensionContext): string {
   return host.pathOf(extension.storageUri ?? extension.globalStorageUri);

@@ -33,6 +33,8 @@ export const webWorkerSettings: {
   /** The absolute address of a shipped file in gzip format. A worker starts without waiting for the parts that have one. */
   gzipUrlOf?: (path: string) => string | undefined;
   keepsClusters: boolean;
+  /** Replaces `startWebWorker`, because the page starts its first worker before the extension has loaded. */
+  start?: typeof startWebWorker;
 } = { keepsClusters: true };
 
 type SharedBlob = Required<WorkerScript<Blob>>;

@@ -117,13 +117,18 @@ export class ClusterKeeper implements vscode.Disposable {
     if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
     else if (isExpected && result.options === undefined && window === this.#window)
-      void this.#warn(`A new cluster starts, because ${this.#storage} has no saved one. Another window of this workspace may be using it.`);
+      void this.#warn(`A new cluster starts, because ${this.#whyNoneIsSaved}`);
     if (result.options !== undefined) this.#sayOnce();
     return result.options;
   }
 
   dispose(): void {
     this.#subscription.dispose();
+  }
+
+  get #whyNoneIsSaved(): string {
+    if (!host.hasPorts) return 'this browser has no saved one. The tab may have closed while its cluster was starting.';
+    return `${this.#storage} has no saved one. Another window of this workspace may be using it.`;
   }
 
   #sayOnce(): void {

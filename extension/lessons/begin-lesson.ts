@@ -41,7 +41,8 @@ export async function beginLesson(
       await reloadFiles(files.folder);
       return { isContinued: isKept, replaced: names, played: edition ?? lesson };
     });
-  const open = [...lesson.tasks.slice(task), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
+  // A task without a file of its own continues with that of the task before.
+  const open = [...lesson.tasks.slice(0, task + 1).reverse(), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
   const arrange = async (): Promise<void> => {
     // A solution may write the file, and the learner may have removed it before a reload.
     const isCertain = noted === undefined && (open === undefined || Object.hasOwn(lesson.files, open));

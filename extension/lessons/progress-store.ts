@@ -7,7 +7,7 @@ import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-t
 import { type AttemptDetails, AttemptStore } from '../home/attempt-store.ts';
 import { progressFileText, readProgressFile } from '../home/progress-file.ts';
 import { globalKeys, savedLearner, workspaceKeys } from '../home/saved-learner.ts';
-import { globalStorage } from '../host/places.ts';
+import { sharedStorage } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showInformation, showWarning } from '../notifications.ts';
@@ -28,7 +28,7 @@ export class ProgressStore {
     this.#memory = extension.globalState;
     this.#workspace = extension.workspaceState;
     extension.globalState.setKeysForSync([progressKey]);
-    this.attempts = new AttemptStore(this.#memory, host.path.join(globalStorage(extension), 'attempts'));
+    this.attempts = new AttemptStore(this.#memory, host.path.join(sharedStorage(extension), 'attempts'));
     this.attempts.onChange(() => this.#changes.fire());
     this.readAgain();
   }

@@ -1,8 +1,11 @@
-// Entry of the page.
+// Entry of the page's main program.
 import { textOf } from '../lab/errors.ts';
-import { isEmbedded } from './embed/embedded.ts';
+import type { EarlyPage } from './early/early-page.ts';
 import { startPage } from './start-page.ts';
 
-startPage(isEmbedded() ? { storage: 'memory', isEmbedded: true } : { storage: 'browser' }).catch((error: unknown) => {
-  document.querySelector('#loading p')?.replaceChildren(`The page did not start: ${textOf(error)}`);
-});
+void (Reflect.get(globalThis, 'kubelabEarly') as Promise<EarlyPage>).then((early) =>
+  startPage(early).catch((error: unknown) => {
+    document.getElementById('loading')?.remove();
+    early.header.update({ isBusy: false, problem: `The page did not start: ${textOf(error)}` });
+  }),
+);

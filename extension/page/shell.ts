@@ -1,5 +1,4 @@
 // Creates the parts of the page's window, and puts them into the document. They know nothing of the running extension.
-import './theme/base.css';
 import { commands as described } from '../commands/registry.ts';
 import { textOf } from '../lab/errors.ts';
 import { CommandTable } from './commands/command-table.ts';
@@ -10,26 +9,19 @@ import { showInputBox } from './dialogs/input-box.ts';
 import { showMenu } from './dialogs/menu.ts';
 import { Messages } from './dialogs/messages.ts';
 import { showQuickPick } from './dialogs/quick-pick.ts';
+import type { EarlyPage } from './early/early-page.ts';
 import type { WorkspaceHost } from './files/workspace-host.ts';
 import { openWorkspace } from './files/workspace.ts';
 import { Frame } from './frame/frame.ts';
-import { Header } from './frame/header.ts';
 import { StatusLine } from './frame/status-line.ts';
 import { Panels } from './panels/panels.ts';
 import { TerminalTabs } from './terminal/terminal-tabs.ts';
-import { Themes } from './theme/themes.ts';
 import { TreeViews } from './trees/tree-views.ts';
 
-export interface PageOptions {
-  /** With `memory`, the page neither reads nor changes what the browser has saved. */
-  readonly storage: 'browser' | 'memory';
-  /** The header is then slim, and has no menu of the course. */
-  readonly isEmbedded?: boolean;
-}
+export type Shell = ReturnType<typeof createShell>;
 
-export type Shell = Awaited<ReturnType<typeof createShell>>;
-
-export async function createShell({ storage, isEmbedded = false }: PageOptions) {
+export function createShell(early: EarlyPage) {
+  const { storage, themes, header } = early;
   const commands = new CommandTable(described);
   const messages = new Messages();
   const report = (error: unknown): void => void messages.show('error', textOf(error));
@@ -45,28 +37,25 @@ export async function createShell({ storage, isEmbedded = false }: PageOptions) 
     showMenu: (menu, at, keys, argument, own) =>
       void showMenu('Actions', [...commands.menu(menu, keys, argument), ...own], at).catch(report),
   };
-  const workspace = await openWorkspace(host, { storage });
+  const workspace = openWorkspace(host, storage);
   const { settings, editors } = workspace;
-  const themes = new Themes(settings);
-  const header = new Header({ run, themes, storage: workspace.storage, isEmbedded });
   const frame = new Frame(editors, settings);
   const debug = new Debugger(report, () => frame.terminals.focus());
   frame.terminals.body.append(debug.element);
-  document.body.append(header.element, frame.element, frame.switcher, messages.element);
+  document.body.append(frame.element, frame.switcher, messages.element);
   return {
+    ...early,
     commands,
     run,
     report,
     messages,
     workspace,
-    themes,
-    header,
     frame,
     debug,
     configuration: createConfiguration(settings),
-    status: new StatusLine(run, (item) => header.setOwner(item)),
+    status: new StatusLine(run, (owner) => header.update({ owner })),
     panels: new Panels(frame, themes, workspace.context.workspaceState),
     terminals: new TerminalTabs(frame.terminals, themes, settings),
-    trees: new TreeViews({ commands, run, side: frame.side, header }),
+    trees: new TreeViews({ commands, run, side: frame.side }),
   };
 }

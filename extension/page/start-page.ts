@@ -2,31 +2,33 @@
 import type * as api from 'vscode';
 import { version } from '../../package.json';
 import type { App } from '../app.ts';
+import { webWorkerSettings } from '../host/web-worker.ts';
 import { activate } from '../web-main.ts';
 import { addPageCommands } from './commands/page-commands.ts';
+import type { EarlyPage } from './early/early-page.ts';
 import { createArrangement } from './frame/arrangement.ts';
+import { Navigation } from './frame/navigation.ts';
 import { Places } from './frame/places.ts';
 import { addLinks } from './share/page-links.ts';
-import { createShell, type PageOptions } from './shell.ts';
+import { createShell } from './shell.ts';
+import { protectProgress } from './storage/lasting-storage.ts';
 import { install } from './vscode.ts';
 import { createWorkbench } from './workbench.ts';
 
-export async function startPage(options: PageOptions): Promise<void> {
-  const shell = await createShell(options);
-  const { workspace, commands, report } = shell;
+export async function startPage(early: EarlyPage): Promise<void> {
+  Object.assign(webWorkerSettings, { start: early.startWorker, keepsClusters: early.storage.isSaved });
+  const shell = createShell(early);
+  const { workspace, commands } = shell;
   install(createWorkbench(shell));
   for (const [id, handler] of Object.entries(workspace.commands)) commands.register(id, handler);
   const places = new Places(shell, (): App => app);
   const context = { ...workspace.context, subscriptions: [], extension: { packageJSON: { version } } };
   const { app } = await activate(context as unknown as api.ExtensionContext, createArrangement(places));
+  const navigation = new Navigation(shell, app, places);
   addPageCommands(shell, app, places);
-  const showFirst = addLinks(shell, app, places);
-  addEventListener('hashchange', () => void places.followAddress().catch(report));
+  commands.register('kubelab.page.showWork', () => navigation.showWork());
+  protectProgress(shell, app.course.load().progress);
   document.getElementById('loading')?.remove();
-  // On a slow network the cluster view is there long before the worker, and would offer to start a second cluster.
-  const unveil = shell.frame.veilPicture();
-  const states = app.lab.onState((state) => state !== null && unveil());
-  await showFirst().catch(report);
-  states.dispose();
-  unveil();
+  navigation.start(addLinks(shell, app, places, navigation));
+  early.handOver(shell.run);
 }

@@ -56,7 +56,7 @@ async function measureRound(browser, drive, site) {
       return drive.firstPod(page, '.lenses button');
     });
   site.sent.length = 0;
-  const lessonMs = await visit((page) => drive.firstLesson(page, site.url));
+  const lessonMs = await visit((page) => drive.firstLesson(page, `${site.url}#/lesson/what-a-cluster-is`));
   // The packs are gzipped already.
   const bytes = site.sent.reduce((sum, sent) => sum + (sent.name.endsWith('.html') ? gzipSync(sent.bytes) : sent.bytes).length, 0);
   const [served, file] = [await firstPod(site.url), await firstPod(site.singleFileUrl)];

@@ -22,6 +22,8 @@ export const pageBundles = [
     shipped: true,
     options: { ...browser, alias: { vscode: './extension/page/vscode.ts' } },
   },
+  { entry: 'extension/page/early/main.ts', file: 'page-code/early.js', shipped: true, options: browser },
+  { entry: 'extension/page/offline/service-worker.ts', file: 'page-code/service-worker.js', shipped: true, options: browser },
   { entry: 'extension/page/loader/served.ts', file: 'page-code/served.js', shipped: true, options: browser },
   { entry: 'extension/page/loader/single-file.ts', file: 'page-code/single-file.js', shipped: true, options: browser },
   { entry: 'webview/lesson/markdown.ts', file: 'page-code/markdown.js', shipped: true, options: { ...browser, format: 'esm' } },
@@ -37,7 +39,7 @@ const FILES = [
   'dist/extension/course.json',
   'dist/extension/exam-tasks.json',
   'dist/extension/paths.json',
-  ...['main', 'lesson', 'exam', 'rehearsal'].map((name) => `dist/webview/${name}.js`),
+  ...['home', 'main', 'lesson', 'exam', 'rehearsal'].map((name) => `dist/webview/${name}.js`),
   'docs/reference/coverage.md',
   'media/cluster-light.svg',
 ];
@@ -68,12 +70,16 @@ async function pageParts() {
   const shipped = [...FILES, ...JSON.parse(read('dist/web/parts.json')), ...FOLDERS.flatMap(filesBelow)];
   const files = Object.fromEntries([
     ...shipped.map((file) => [file, read(file)]),
-    ...['main.js', 'main.css', 'markdown.js'].map((name) => [`page/${name}`, read(`dist/page-code/${name}`)]),
+    ...['early.js', 'early.css', 'main.js', 'main.css', 'markdown.js'].map((name) => [`page/${name}`, read(`dist/page-code/${name}`)]),
     ['licences.txt', ['NOTICE', 'LICENSE', 'THIRD-PARTY-NOTICES.md'].map(read).join('\n\n')],
   ]);
   const { outlineHtml } = await importBuilt('outline.mjs');
   return {
-    loaders: { served: read('dist/page-code/served.js'), singleFile: read('dist/page-code/single-file.js') },
+    loaders: {
+      served: read('dist/page-code/served.js'),
+      singleFile: read('dist/page-code/single-file.js'),
+      serviceWorker: read('dist/page-code/service-worker.js'),
+    },
     outline: outlineHtml,
     files,
   };

@@ -169,6 +169,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'),
     packages: ['node:*', 'yaml'],
   },
+  // It reads the paths of a teacher.
+  'lab-cluster/command/page': { ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/paths'), packages: ['node:*'] },
   // Its threads play the single runs of a rehearsal.
   'lab-cluster/command/rehearsal': {
     ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/rehearsal'),
@@ -197,15 +199,16 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/page': {
     ours: [
-      ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts'),
+      ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
       'extension',
+      'webview/home/routes.ts',
       'package.json',
       'webview/theme',
       'webview/home/protocol.ts',
       'webview/home/routes.ts',
       'webview/lesson/protocol.ts',
     ],
-    types: ['webview/lesson/markdown.ts'],
+    types: ['webview/lesson/markdown.ts', 'webview/exam/protocol.ts', 'webview/home/protocol.ts'],
     packages: [
       'vscode',
       '@vscode/debugprotocol',

@@ -2,6 +2,8 @@
 import { html, render } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
 import type { App } from '../../app.ts';
+import { lessonsViewId } from '../../views/registry.ts';
+import { showMenu } from '../dialogs/menu.ts';
 import { showQuickPick } from '../dialogs/quick-pick.ts';
 import { SHIPPED } from '../files/paths.ts';
 import type { Places } from '../frame/places.ts';
@@ -13,8 +15,20 @@ import type { PaletteItem } from './command-table.ts';
 import { changeSetting } from './configuration.ts';
 import { pagePicker, paletteItems } from './palette.ts';
 
+const MENU = [
+  ['progress', 'Export Progress', 'kubelab.exportProgress'],
+  ['progress', 'Import Progress…', 'kubelab.importProgress'],
+  ['page', 'Open in VS Code', 'kubelab.page.openInVsCode'],
+  ['page', 'Light or Dark Theme', 'kubelab.page.switchColours'],
+  ['page', 'Settings…', 'kubelab.page.changeSetting'],
+  ['page', 'Licences', 'kubelab.page.showLicences'],
+] as const;
+
 export function addPageCommands(shell: Shell, app: App, places: Places): void {
-  const { commands, run, frame, status, terminals, themes, messages, header, debug } = shell;
+  const { commands, run, frame, status, terminals, themes, messages, header, home, debug } = shell;
+  const choices = MENU.map(([group, label, command]) => ({ group, label, run: () => run(command) }));
+  commands.register('kubelab.page.showMenu', (at: HTMLElement) => showMenu('Menu', choices, at));
+  commands.register(`${lessonsViewId}.focus`, () => app.course.load().home.open('#/paths'));
   commands.register('kubelab.page.showCommands', () => pickCommand(shell, 'Kubelab: commands', paletteItems(commands, app)));
   commands.register(pagePicker.id, () => pickCommand(shell, 'Web App', commands.own));
   commands.offer('kubelab.page.openPlayground', 'Open the Playground', () => places.openPlayground());
@@ -41,7 +55,7 @@ export function addPageCommands(shell: Shell, app: App, places: Places): void {
     event.stopPropagation();
     if (document.querySelector('dialog[open]') !== null) return;
     if (event.key === 'F1') run('kubelab.page.showCommands');
-    else frame.cycleFocus(event.shiftKey ? -1 : 1, [debug.element, messages.element, header.element]);
+    else frame.cycleFocus(event.shiftKey ? -1 : 1, [debug.element, messages.element, header.element], home.isShown ? home : undefined);
   };
   addEventListener('keydown', press, { capture: true });
 }

@@ -59,6 +59,11 @@ export class Messages {
     };
   }
 
+  /** Closes the errors with buttons, such as Restart. In another place, those would act on the wrong cluster. */
+  closeErrors(): void {
+    for (const message of this.#messages) if (message.level === 'error' && message.buttons.length > 0) this.#close(message);
+  }
+
   #add(message: Message): void {
     for (const same of this.#messages.filter(({ text }) => text === message.text)) this.#close(same);
     this.#messages = [...this.#messages, message];

@@ -1,13 +1,11 @@
 // The form of the page for a frame in an article: it loads nothing before a click, and stores nothing.
 
-/** It is in the query, because the page removes fragments that it has followed. */
+/** It is in the query, because the page uses the fragment for its own addresses. */
 export function isEmbedded(): boolean {
   return new URLSearchParams(location.search).has('embed');
 }
 
-const STYLES = `#loading:has(.start){grid-template:52px 1fr/1fr 0}
-#loading .start{display:grid;place-content:center;justify-items:center;border:0;text-align:center}
-.start button{padding:12px 24px;border:1px solid #0000;border-radius:8px;background:#0067c0;color:#fff;font:inherit;font-size:16px;font-weight:600;cursor:pointer}
+const STYLES = `.start button{padding:12px 24px;border:1px solid #0000;border-radius:8px;background:#0067c0;color:#fff;font:inherit;font-size:16px;font-weight:600;cursor:pointer}
 .start button:focus-visible{outline:2px solid light-dark(#0067c0,#fff);outline-offset:2px}`;
 
 /** Shows a button in the outline of the page, and resolves when the reader has clicked it. */

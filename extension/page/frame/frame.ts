@@ -1,9 +1,11 @@
 // The four areas of the page: lesson and files, the editor, the picture and the terminals. An empty one gives its room to the others.
-// A phone shows one at a time, but the picture together with the terminal.
+// A phone shows one at a time, with the terminal below the picture, and after Run also below the lesson.
 import { html, render, type TemplateResult } from 'lit';
 import type * as api from 'vscode';
 import { icon, type IconName } from '../../../webview/theme/icons.ts';
+import { isEditedCopy } from '../files/paths.ts';
 import type { PageWorkspace } from '../files/workspace.ts';
+import { EventEmitter } from '../values/api-values.ts';
 import './frame.css';
 import { Pane } from './pane.ts';
 import { addSplitter } from './splitter.ts';
@@ -27,7 +29,13 @@ export class Frame {
   readonly #wide = matchMedia('(min-width: 1700px)');
   /** A laptop has no room for a lesson above its file. */
   readonly #low = matchMedia('(min-width: 1240px) and (max-height: 819px)');
+  readonly #wishes = new EventEmitter<void>();
   #front: Area = this.side;
+  #isCovered = false;
+  #hasTerminalBelowSide = false;
+
+  /** Fires when the user should see the areas instead of Home. */
+  readonly onWanted = this.#wishes.event;
 
   constructor(editors: PageWorkspace['editors'], memory: api.Memento) {
     const element = Object.assign(document.createElement('div'), { className: 'pane editing' });
@@ -49,7 +57,7 @@ export class Frame {
       pane.onWanted(() => pane.element.matches('.is-covered') && this.bringToFront(pane));
     }
     editors.onDidChangeTabs(() => this.#update());
-    editors.onDidShow(({ preserveFocus }) => this.bringToFront(preserveFocus ? this.#front : this.#editor));
+    editors.onDidShow(({ preserveFocus }) => (preserveFocus ? this.#update() : this.bringToFront(this.#editor)));
     for (const { media } of [this.#phone, this.#wide, this.#low]) matchMedia(media).addEventListener('change', () => this.#update());
     this.#update();
   }
@@ -72,16 +80,29 @@ export class Frame {
 
   bringToFront(area: Area): void {
     this.#front = area;
+    this.#hasTerminalBelowSide = false;
+    this.#update();
+    this.#wishes.fire();
+  }
+
+  /** On a phone the lesson stays in view, because it explains the output. */
+  uncoverTerminal(): void {
+    this.#hasTerminalBelowSide = true;
     this.#update();
   }
 
-  /** Moves the keyboard to the next area or the one before. `others` follow the areas, if they have a button. */
-  cycleFocus(step: 1 | -1, others: readonly HTMLElement[]): void {
+  setCovered(isCovered: boolean): void {
+    this.#isCovered = isCovered;
+    this.#update();
+  }
+
+  /** Moves the keyboard to the next area or the one before. `others` follow the areas, if they have a button. `cover` replaces the areas. */
+  cycleFocus(step: 1 | -1, others: readonly HTMLElement[], cover: Area | undefined): void {
     const outside = others.flatMap((element) => {
-      const button = element.querySelector('button');
+      const button = element.querySelector<HTMLElement>('a, button:not([hidden])');
       return button === null ? [] : [{ element, focus: () => button.focus() }];
     });
-    const stops = [...this.#areas, ...outside].filter(({ element }) => !element.hidden);
+    const stops = [...(cover === undefined ? this.#areas : [cover]), ...outside].filter(({ element }) => !element.hidden);
     const next = stops.at((stops.findLastIndex(({ element }) => element.contains(document.activeElement)) + step) % stops.length);
     if (next === this.#editor) this.bringToFront(next);
     next?.focus();
@@ -102,8 +123,13 @@ export class Frame {
     const wantsColumn = this.#wide.matches || (this.#low.matches && this.purpose !== 'playground');
     this.element.classList.toggle('has-editor-column', wantsColumn && !this.#editor.element.hidden && !picture.element.hidden);
     if (this.#front.element.hidden) this.#front = side;
+    this.element.classList.toggle(
+      'edits-object',
+      this.#editors.visible.some(({ document }) => isEditedCopy(document.uri.path)),
+    );
+    const hasTerminalBelow = this.#front === picture || (this.#front === side && this.#hasTerminalBelowSide);
     for (const area of this.#areas) {
-      const isCovered = this.#phone.matches && area !== this.#front && !(area === terminals && this.#front === picture);
+      const isCovered = this.#isCovered || (this.#phone.matches && area !== this.#front && !(area === terminals && hasTerminalBelow));
       area.element.classList.toggle('is-covered', isCovered);
       if (area instanceof Pane) area.setCovered(isCovered);
     }

@@ -6,13 +6,15 @@ import { audit, tabTo, untilFocused } from '../../test/page/window.ts';
 
 const { openPage } = usePage();
 
-test('a first visit lands in lesson 1, and the keyboard reaches every area and leaves it', needsPage, async () => {
+test('the keyboard starts lesson 1 from Home, and reaches every area and leaves it', needsPage, async () => {
   const tab = await openPage('', { colorScheme: 'dark' });
-  const { page, lesson } = tab;
+  const { page, lesson, home } = tab;
   const press = async (key: string, area?: string): Promise<void> => {
     await page.keyboard.press(key);
     if (area !== undefined) await untilFocused(page.locator(area));
   };
+  await tabTo(tab, home.getByRole('link', { name: 'Start lesson 1' }));
+  await press('Enter');
   await tab.untilTerminalShows('what-a-cluster-is $');
   await tabTo(tab, lesson.getByRole('button', { name: /^Run/ }).first());
   await audit(tab, 'lesson 1');
@@ -25,11 +27,12 @@ test('a first visit lands in lesson 1, and the keyboard reaches every area and l
   await page.keyboard.type('namesp\t\n');
   await tab.untilTerminalShows('kube-public');
   await press('Shift+Tab', '.terminals .pane-bar');
-  await press('F6', '.top .place');
-  await press('Enter', '.course [role=tree]');
-  await audit(tab, 'the menu of the course');
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await press(key);
-  await tabTo(tab, lesson.getByRole('button', { name: /^Start/ }).first());
+  await press('F6', '.top .to-home');
+  await press('Tab');
+  await press('Enter');
+  await home.locator('a[href$="lesson/first-pod"]').first().waitFor();
+  await press('F6', '.home-area');
+  await tabTo(tab, home.locator('a[href$="lesson/first-pod"]').first());
   await press('Enter');
   await tab.untilTerminalShows('first-pod $');
   await press('F6', '.cm-content');

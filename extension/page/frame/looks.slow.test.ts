@@ -42,7 +42,9 @@ test('the areas fill each screen, and follow the colours of the system or the sw
   await audit(tab, 'the lesson on a phone');
   await tab.press(/^Run/);
   await tab.untilTerminalShows('app=web');
-  await cluster.getByText('Lesson 6, task 1').waitFor();
+  expect(await lesson.owner().isVisible()).toBe(true);
+  await page.getByRole('navigation').getByRole('button', { name: 'Picture' }).click();
+  await cluster.getByText('Lesson, task 1').waitFor();
   await audit(tab, 'the picture on a phone');
   await page.getByRole('navigation').getByRole('button', { name: 'Editor' }).click();
   expect(await tab.editorText()).toContain('kind: Service');

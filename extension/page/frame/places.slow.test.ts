@@ -4,7 +4,7 @@ import { scoreOf } from '../../../lab-cluster/index.ts';
 import { drawnSitting, quickestTasks } from '../../test/drive/exam.ts';
 import { runCommand } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
-import { audit, chooseInCourse } from '../../test/page/window.ts';
+import { audit, goTo, LESSON_1, untilAddress } from '../../test/page/window.ts';
 import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const { openPage } = usePage();
@@ -13,27 +13,24 @@ const MARKUP = '<img src=x class=injected>';
 test('a lesson and the playground keep their state, and the texts of users stay text', needsPage, async () => {
   const tab = await openPage(`#lesson=${MARKUP}`);
   const { page } = tab;
-  await page.locator('.message').getByText(MARKUP).waitFor();
+  await tab.home.getByText('This course has nothing at').waitFor();
+  await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
   await tab.type('kubectl get nodes');
   await tab.press('Next task');
-  await audit(tab, 'a message');
-  await page.getByRole('button', { name: 'Close the message' }).click();
 
   await page.evaluate("location.hash = 'lesson=lessons/services'");
-  await page.getByRole('dialog', { name: 'Open another lesson?' }).press('Escape');
+  await page.getByRole('dialog', { name: /^Open “Services/ }).press('Escape');
+  await untilAddress(tab, LESSON_1);
   await tab.type('kubectl create configmap kept');
   await tab.untilTerminalShows(/kept created.*what-a-cluster-is/);
-  await chooseInCourse(tab, 'Lessons', /^2\. /);
-  await tab.lesson
-    .getByRole('button', { name: /^Start/ })
-    .first()
-    .waitFor();
+  await goTo(tab, 'Paths');
+  await tab.terminal.waitFor({ state: 'hidden' });
   await page.evaluate("location.hash = 'lesson=lessons/what-a-cluster-is'");
   await tab.lesson.getByText('Task 2 of 3').waitFor();
   await tab.type('kubectl get configmaps -o name');
   await tab.untilTerminalShows('configmap/kept');
   await page.evaluate("location.hash = 'playground'");
-  await page.getByRole('button', { name: 'Open It' }).click();
+  await untilAddress(tab, '#/playground');
   await tab.untilTerminalShows('workspace $');
   await tab.type('kubectl create configmap mine');
   await tab.untilTerminalShows('mine created');
@@ -49,8 +46,8 @@ test('a lesson and the playground keep their state, and the texts of users stay 
   await tab.untilTerminalShows('configmap/mine');
   expect(await tab.editorText()).toContain('kind: Deployment');
 
-  await chooseInCourse(tab, 'Lessons', /^1\. What a cluster is, 1\/3/);
-  await tab.press(/^Continue/);
+  await goTo(tab, 'Home');
+  await tab.home.getByRole('link', { name: 'Continue' }).click();
   await tab.untilTerminalShows('what-a-cluster-is $');
   await tab.lesson.getByText('Task 2 of 3').waitFor();
   expect([await page.locator('.xterm').count(), await tab.editor.count()]).toEqual([1, 0]);
@@ -65,7 +62,8 @@ test('a mock exam runs from its start to its grade, over a reload', needsPage, a
   const exam = page.frameLocator('iframe[data-view="kubelab.exam"]');
   const press = (name: string | RegExp): Promise<void> => exam.getByRole('button', { name }).first().press('Enter');
   await tab.untilTerminalShows('workspace $');
-  await chooseInCourse(tab, 'Mock exams', /^CKAD mock exam/);
+  await goTo(tab, 'Exams');
+  await tab.home.getByRole('button', { name: 'Start a CKAD mock exam' }).click();
   await exam.getByLabel('Seed').fill('1');
   await audit(tab, 'before the exam');
   await exam.getByLabel('Seed').press('Enter');
@@ -75,7 +73,7 @@ test('a mock exam runs from its start to its grade, over a reload', needsPage, a
   await tab.untilTerminalShows(`task-${solved + 1} `);
   await tab.type(`{\n${runnable(sitting.tasks[solved]?.solution ?? '').trimEnd()}\n}; echo "is" solved`);
   await tab.untilTerminalShows('is solved');
-  await chooseInCourse(tab, 'Playground');
+  await goTo(tab, 'Playground');
   await page.getByText('A mock exam is running. End it first.').waitFor();
   await audit(tab, 'a task of the exam');
 
@@ -87,11 +85,12 @@ test('a mock exam runs from its start to its grade, over a reload', needsPage, a
   await page.getByRole('button', { name: 'End Exam' }).click();
   await exam.getByText(`You solved 1 of ${sitting.tasks.length} tasks`).waitFor();
   await audit(tab, 'the score');
+  expect(await page.getByRole('button', { name: 'Share' }).count()).toBe(0);
   const graded = sitting.tasks.map((task, index) => ({ ...task, results: task.goals.map(() => ({ isMet: index === solved, found: '' })) }));
   const { percent } = scoreOf('CKAD', graded);
   await page.reload();
   expect(await exam.locator('.ring b').innerText()).toBe(String(percent));
-  await chooseInCourse(tab, 'Mock exams');
-  await page.getByRole('treeitem', { name: `CKAD mock exam, best ${percent} %` }).waitFor();
+  await goTo(tab, 'Exams');
+  await tab.home.getByText(`1 attempt · best ${percent} %`).waitFor();
   expect(tab.errors).toEqual([]);
 });

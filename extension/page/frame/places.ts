@@ -1,14 +1,15 @@
 // The places of the page: the course, an exam, a link and the playground. It fills the areas for each, and returns there after a reload.
 import type * as api from 'vscode';
-import { entryName } from '../../../webview/lesson/protocol.ts';
 import type { App } from '../../app.ts';
 import { EXAM_RUNS } from '../../exams/mock-exams.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
 import { examPageType, lessonPageType, rehearsalPageType } from '../../views/registry.ts';
 import { vscode } from '../../vscode.ts';
+import { OPENED_LINK, PLAYGROUND } from '../early/address.ts';
+import type { Work } from '../early/header.ts';
 import { WORKSPACE } from '../files/paths.ts';
 import type { Shell } from '../shell.ts';
-import { Uri, ViewColumn } from '../values/api-values.ts';
+import { EventEmitter, Uri, ViewColumn } from '../values/api-values.ts';
 import type { Tab } from './pane.ts';
 
 type Place = 'course' | 'exam' | 'playground' | 'link';
@@ -23,8 +24,14 @@ export class Places {
   readonly #app: () => App;
   readonly #memory: api.Memento;
   readonly #files: Tab;
+  readonly #changes = new EventEmitter<void>();
+  readonly #emptied = new EventEmitter<void>();
   #place: Place | undefined;
   #folder: api.Uri | undefined;
+
+  readonly onChange = this.#changes.event;
+  /** Fires when the user has closed the last page, and no cluster of theirs follows. */
+  readonly onEmpty = this.#emptied.event;
 
   constructor(shell: Shell, app: () => App) {
     const { context, filesTab, editors } = shell.workspace;
@@ -34,67 +41,85 @@ export class Places {
     this.#files = { label: 'Files', rank: 1, element: filesTab.element };
     shell.frame.side.add(this.#files);
     shell.panels.onClose((type) => type === examPageType && queueMicrotask(() => void this.leave('exam').catch(shell.report)));
+    shell.panels.onClose(() => setTimeout(() => this.isEmpty && !this.#isLinkOpening && this.#emptied.fire()));
+    shell.panels.onWork(() => this.#changes.fire());
     editors.onDidChangeTabs(() => this.#noteOpenFiles());
   }
 
-  /** The place that the address names, or else the one before the reload, or else the first lesson that is not finished. */
-  async showFirst(): Promise<void> {
-    const { keeper, course, clusterView, ensureCluster } = this.#app();
-    const { panels, header } = this.#shell;
-    const noted = keeper.running?.lesson;
-    const saved = this.#memory.get<Place>(PLACE);
-    if (noted !== undefined) {
-      if (sittingKindOf(noted) === undefined) {
-        clusterView.show(true);
-        await panels.restore(lessonPageType, 'Lesson');
-      }
-      await ensureCluster();
-    } else if (keeper.running !== undefined && location.hash !== '') await ensureCluster();
-    if ((await this.followAddress()) || this.#place !== undefined) return;
-    if (keeper.linkFolder !== undefined) return this.showLink(Uri.file(keeper.linkFolder), undefined);
-    if (saved === 'exam') {
-      await panels.restore(examPageType, 'Mock Exam');
-      this.#place = saved;
-      this.#shell.frame.setPurpose(saved);
-      return header.setPlace('Mock exam');
-    }
-    const { page } = course.load();
-    if (saved === 'playground' || keeper.running !== undefined || page.kind !== 'start' || page.next === undefined)
-      return this.#showPlayground();
-    await this.#startLesson(page.next.id);
+  get isEmpty(): boolean {
+    return this.#place === undefined && !this.#shell.panels.hasPage;
   }
 
-  get isShown(): boolean {
-    return this.#place !== undefined;
+  /** Undefined on the way from one place to another. */
+  get work(): Work | undefined {
+    const { panels } = this.#shell;
+    if (panels.hasPage) return panels.work;
+    if (this.#place === 'link') return { address: OPENED_LINK, title: 'Shared link' };
+    return this.#place === 'playground' || this.#place === undefined ? { address: PLAYGROUND, title: 'Playground' } : undefined;
+  }
+
+  /** The pages before and after a mock exam have no cluster, and the exam itself allows no link. */
+  get canShare(): boolean {
+    return this.#place !== undefined && this.work?.address.startsWith('#/exam/') === false;
+  }
+
+  /** Fills the areas for the lesson, the exam or the link that ran before. */
+  async restore(): Promise<void> {
+    const { keeper, clusterView, ensureCluster } = this.#app();
+    const noted = keeper.running?.lesson;
+    if (noted === undefined) return this.showOpenedLink();
+    if (sittingKindOf(noted) === undefined) {
+      clusterView.show(true);
+      await this.#shell.panels.restore(lessonPageType, 'Lesson');
+    }
+    await ensureCluster();
+  }
+
+  /** False unless the score of an exam was shown before the reload. */
+  async restoreScore(): Promise<boolean> {
+    if (!this.isEmpty || this.#memory.get<Place>(PLACE) !== 'exam') return false;
+    this.#place = 'exam';
+    this.#shell.frame.setPurpose('exam');
+    await this.#shell.panels.restore(examPageType, 'Mock Exam');
+    return true;
+  }
+
+  /** After a reload the playground's cluster continues by itself. Another one can replace it only when it has started. */
+  async untilOwnClusterRuns(): Promise<void> {
+    const { keeper, ensureCluster } = this.#app();
+    if (keeper.running !== undefined && keeper.running.lesson === undefined) await ensureCluster();
+  }
+
+  /** Shows the playground, if its cluster has continued without it. */
+  async showOwnCluster(): Promise<void> {
+    if (this.#place === undefined && this.#app().keeper.running !== undefined) await this.#showPlayground();
+  }
+
+  async showOpenedLink(): Promise<void> {
+    const { linkFolder } = this.#app().keeper;
+    if (linkFolder !== undefined) await this.showLink(Uri.file(linkFolder), undefined);
   }
 
   /** Shows the place of the cluster that ran before a link. */
-  showAgain(): Promise<void> {
+  async showAgain(): Promise<void> {
     this.#place = undefined;
-    return this.showFirst();
+    await this.restore();
+    await this.showOwnCluster();
+    this.#changes.fire();
+    if (this.isEmpty) this.#emptied.fire();
   }
 
-  /** Follows `#lesson=ID` and `#playground` once, so that a reload stays where the user has gone since. False if it goes nowhere. */
-  async followAddress(): Promise<boolean> {
-    const wishes = new URLSearchParams(location.hash.slice(1));
-    const id = wishes.get('lesson');
-    if (id === null && !wishes.has('playground')) return false;
-    history.replaceState(null, '', location.href.split('#')[0]);
-    if (!(await this.#mayLeaveFor(id))) return false;
-    await (id === null ? this.#showPlayground() : this.#startLesson(id));
-    const { page } = this.#app().course.load();
-    const isFound = id === null || (page.kind !== 'start' && page.entry.id === id);
-    if (!isFound)
-      void this.#shell.messages.show('warning', `The lesson “${id.slice(0, 100)}” did not start. Choose one in the menu at the top.`);
-    return isFound;
+  async mayLeaveLink(): Promise<boolean> {
+    const { keeper, confirm } = this.#app();
+    const detail = 'Opening this address stops the cluster of the link. Its objects will be lost.';
+    return keeper.linkFolder === undefined || confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' });
   }
 
   async showLesson(folder: Uri, file: Uri | undefined, kind: 'lesson' | 'drill'): Promise<void> {
-    const { course, clusterView, terminals } = this.#app();
+    const { clusterView, terminals } = this.#app();
     const { frame, workspace } = this.#shell;
-    const { page } = course.load();
     frame.setPurpose(kind);
-    await this.#enter('course', page.kind === 'start' ? 'Course' : `${entryName(page.entry)}: ${page.entry.title}`, folder);
+    await this.#enter('course', folder);
     clusterView.show(true);
     frame.bringToFront(frame.side);
     if (file !== undefined) await workspace.editors.show(file, { preview: false, preserveFocus: true });
@@ -106,18 +131,18 @@ export class Places {
     const { frame, workspace } = this.#shell;
     frame.setPurpose('playground');
     clusterView.show(true);
-    await this.#enter('link', 'Shared link', folder);
+    await this.#enter('link', folder);
     frame.side.show(this.#files, { preserveFocus: true });
     if (file !== undefined) await workspace.editors.show(Uri.file(file.path), { preview: false, preserveFocus: true });
     await terminals.open({ folder, preserveFocus: true });
   }
 
   async showExam(folder: api.Uri): Promise<void> {
-    const { course, clusterView, terminals } = this.#app();
+    const { clusterView, terminals } = this.#app();
     const { frame } = this.#shell;
     frame.setPurpose('exam');
     clusterView.close();
-    await this.#enter('exam', course.load().exams.running === 'exam' ? 'Mock exam' : 'Exam task', folder);
+    await this.#enter('exam', folder);
     await terminals.open({ folder, viewColumn: ViewColumn.Two, editor: 'terminal' });
     frame.bringToFront(frame.side);
   }
@@ -136,13 +161,13 @@ export class Places {
     else if (running.shelf === 'cluster') await this.#showPlayground();
   }
 
-  /** If the user has closed the page of this place, the playground follows. */
+  /** If the user has closed the page of this place, the playground follows, unless Home is shown. */
   async leave(place: 'course' | 'exam'): Promise<void> {
     const isOpen = this.#shell.panels.get(place === 'exam' ? examPageType : lessonPageType) !== undefined;
     // A link that opens has stopped the lesson, and shows its own place soon.
-    if (place !== this.#place || isOpen || this.#app().keeper.running?.link?.isOpening === true) return;
+    if (place !== this.#place || isOpen || this.#isLinkOpening) return;
     this.#place = undefined;
-    await this.#showPlayground();
+    if (!this.#shell.home.isShown) await this.#showPlayground();
   }
 
   /** A lesson or an exam first gets its own terminal back. An exam has no second one. */
@@ -153,30 +178,12 @@ export class Places {
     else await this.#shell.commands.execute('workbench.action.terminal.new');
   }
 
-  /** On a phone, the lesson covers the picture and the terminal below it. */
   uncoverTerminal(): void {
-    this.#shell.frame.bringToFront(this.#shell.frame.picture);
+    this.#shell.frame.uncoverTerminal();
   }
 
-  /** The lesson or exam that runs. */
-  get #noted(): { readonly id?: string } | undefined {
-    return this.#app().keeper.running?.lesson as { readonly id?: string } | undefined;
-  }
-
-  /** An address may come from a stranger. `id`: the lesson that it names. The playground's cluster is kept, so it needs no question. */
-  async #mayLeaveFor(id: string | null): Promise<boolean> {
-    const { keeper, confirm } = this.#app();
-    const noted = this.#noted;
-    if (sittingKindOf(noted) === 'exam') throw new Error(EXAM_RUNS);
-    if (noted === undefined ? keeper.linkFolder === undefined : noted.id === id) return true;
-    return confirm({
-      message: `Open ${id === null ? 'the playground' : 'another lesson'}?`,
-      detail:
-        id === null && noted !== undefined
-          ? 'The current cluster is saved, so you can switch back to it.'
-          : 'Opening this address stops the current cluster. Your finished tasks are kept, but your work on the current one will be lost.',
-      action: 'Open It',
-    });
+  get #isLinkOpening(): boolean {
+    return this.#app().keeper.running?.link?.isOpening === true;
   }
 
   /** Leaves a lesson or a link, and shows the user's own cluster. */
@@ -198,32 +205,21 @@ export class Places {
     await exams.leavePractice();
     frame.setPurpose('playground');
     clusterView.show(true);
-    await this.#enter('playground', 'Playground', folder);
+    await this.#enter('playground', folder);
     frame.side.show(this.#files, { preserveFocus: true });
     // Another tab may have deleted a file.
     for (const path of paths)
       await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
   }
 
-  async #startLesson(id: string): Promise<void> {
-    const { course: loader, clusterView, lab } = this.#app();
-    const course = loader.load();
-    // The lesson's page may show another lesson, which the user only reads.
-    const isRunning = lab.lesson !== undefined && this.#noted?.id === id;
-    // The cluster's worker loads while another one reads the lesson.
-    lab.expectStart();
-    clusterView.show(true);
-    await (isRunning ? course.open(id) : course.start(id, course.progress.of(id).task));
-  }
-
   /** Closes what belongs to another place, or to another lesson. */
-  async #enter(place: Place, title: string, folder: api.Uri): Promise<void> {
-    const { header, panels, frame, terminals, debug, workspace } = this.#shell;
+  async #enter(place: Place, folder: api.Uri): Promise<void> {
+    const { messages, panels, frame, terminals, debug, workspace } = this.#shell;
     const isMove = this.#folder !== undefined && this.#folder.path !== folder.path;
     this.#place = place;
     this.#folder = folder;
     void this.#memory.update(PLACE, place);
-    header.setPlace(title);
+    this.#changes.fire();
     if (place !== 'course') panels.get(lessonPageType)?.dispose();
     if (place === 'exam') frame.side.remove(this.#files);
     else {
@@ -232,6 +228,7 @@ export class Places {
       workspace.filesTab.showFolder(place === 'playground' ? undefined : folder);
     }
     if (!isMove) return;
+    messages.closeErrors();
     debug.disconnect();
     panels.get(rehearsalPageType)?.dispose();
     this.#app().terminals.close();

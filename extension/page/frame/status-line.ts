@@ -4,7 +4,7 @@ import { ownerItemId } from '../../views/status-bar.ts';
 import { splitIcon } from '../theme/icons.ts';
 import { Disposable } from '../values/api-values.ts';
 
-export interface StatusItem {
+interface StatusItem {
   text: string;
   tooltip?: string;
   command?: string;

@@ -10,6 +10,7 @@ import { PAGE_FOLDER, serveSite } from '../../test/page/driver.ts';
 import { ready } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { solveLesson } from '../../test/page/solve-lesson.ts';
+import { LESSON_1 } from '../../test/page/window.ts';
 import { smallCourse } from '../../test/small-course.ts';
 
 const { openPage } = usePage();
@@ -70,11 +71,12 @@ test(
         .replace('again.', 'again.\n    explanation: Done.'),
     });
     execFileSync(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'page', '--lessons', 'lessons/paint'], { cwd: folder });
-    const tab = await openPage(pathToFileURL(path.join(PAGE_FOLDER, 'kubelab.html')).href);
+    const tab = await openPage(pathToFileURL(path.join(PAGE_FOLDER, 'kubelab.html')).href + LESSON_1);
     await tab.untilTerminalShows('$');
     await tab.page.goto(pathToFileURL(path.join(folder, 'kubelab-page/kubelab.html')).href);
+    await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
     await solveLesson(tab, path.join(folder, 'lessons/paint'));
-    expect(await tab.page.locator('header').innerText()).toContain(`Lesson 1: ${title}`);
+    expect(await tab.page.locator('header').innerText()).toContain(title);
     expect(tab.errors).toEqual([]);
   },
 );

@@ -1,29 +1,40 @@
-// Reads the files of the product from their packs, and runs the page's program, or says why it cannot.
+// Reads the files of the product from their packs, and runs the page's two programs, or says why it cannot.
 import { PACK_INDEX_ID, type PackIndex } from '../../../lab-cluster/base/text/page-packs.ts';
 import { isEmbedded, waitForStart } from '../embed/embedded.ts';
-import { type ShippedFiles, scriptUrl } from '../files/shipped-files.ts';
+import { type ShippedFiles, scriptUrl, shippedText } from '../files/shipped-files.ts';
 
 /** Rejects with a sentence for the user. */
 type Unpack = (pack: string, size: number) => Promise<Uint8Array>;
 
-export async function loadPage(unpack: Unpack): Promise<void> {
+/** Resolves to false after a failure. */
+export async function loadPage(unpack: Unpack): Promise<boolean> {
   try {
     if (!CSS.supports('color', 'light-dark(red, red)'))
       throw new Error('This browser is too old. The page needs Chrome or Edge 123, Firefox 121 or Safari 17.5.');
     if (isEmbedded()) await waitForStart();
     const files = createReader(unpack);
     Reflect.set(globalThis, 'kubelabFiles', files);
-    const [styles, src] = await Promise.all([files.read('page/main.css'), scriptUrl('page/main.js')]);
-    document.head.append(
-      Object.assign(document.createElement('style'), { textContent: new TextDecoder().decode(styles) }),
-      Object.assign(document.createElement('script'), { src }),
-    );
+    await run('early');
+    await (Reflect.get(globalThis, 'kubelabEarly') as Promise<unknown>);
+    await run('main');
+    return true;
   } catch (error) {
     const message = Object.assign(document.createElement('p'), { textContent: (error as Error).message });
     message.setAttribute('role', 'alert');
     message.style.cssText = 'margin: 2em; font: 18px system-ui';
     document.body.replaceChildren(message);
+    return false;
   }
+}
+
+async function run(program: 'early' | 'main'): Promise<void> {
+  const [textContent, src] = await Promise.all([shippedText(`page/${program}.css`), scriptUrl(`page/${program}.js`)]);
+  await new Promise((onload) =>
+    document.head.append(
+      Object.assign(document.createElement('style'), { textContent }),
+      Object.assign(document.createElement('script'), { src, onload }),
+    ),
+  );
 }
 
 export async function gunzip({ body }: Response): Promise<Uint8Array> {
@@ -47,10 +58,14 @@ function createReader(unpack: Unpack): ShippedFiles {
     loading.catch(() => loaded.delete(pack));
     return loading;
   };
-  for (const { name, isEarly } of index) if (isEarly) void load(name);
   return {
     sizes: new Map(index.flatMap(({ files }) => files)),
+    preload() {
+      for (const { name, isEarly } of index) if (isEarly) void load(name);
+    },
     gzipUrlOf(path) {
+      // A browser may send the blocking request of a worker past the service worker.
+      if (!navigator.onLine) return undefined;
       const pack = index.find(({ files }) => files.length === 1 && files[0]?.[0] === path)?.name;
       return pack && new URL(pack, location.href).href;
     },

@@ -1,14 +1,15 @@
-// The script of kubelab.html. It stands before the one pack, so that it also runs in a file whose end is missing.
+// The script of kubelab.html. It stands between Home's pack and the large one, so that it also runs in a file whose end is missing.
 import { decompress } from 'brotli/decompress';
-import { bytesOfPackText } from '../../../lab-cluster/base/text/page-packs.ts';
+import { bytesOfPackText, INLINE_PACKS } from '../../../lab-cluster/base/text/page-packs.ts';
 import { gunzip, loadPage } from './load-page.ts';
 
-async function unpack(pack: string, size: number): Promise<Uint8Array> {
+const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
+
+void loadPage(async (pack, size) => {
+  const read = (): Promise<Uint8Array> => gunzip(new Response(bytesOfPackText(document.getElementById(pack)?.textContent ?? '')));
   try {
-    return decompress(await gunzip(new Response(bytesOfPackText(document.getElementById(pack)?.textContent ?? ''))), size);
+    return pack === INLINE_PACKS.home ? await read() : decompress(await parsed.then(read), size);
   } catch (cause) {
     throw new Error('This file is incomplete or damaged. Download it again.', { cause });
   }
-}
-
-addEventListener('DOMContentLoaded', () => void loadPage(unpack));
+});

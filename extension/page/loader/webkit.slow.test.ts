@@ -9,6 +9,7 @@ test.each(['server', 'disk'])('lesson 1 passes in WebKit, with the page from a %
   const site = await serveSite();
   onTestFinished(() => site.close());
   const tab = await openWebKit(source === 'disk' ? site.singleFileUrl : site.url, `out/screenshots/webkit/${source}.png`);
+  await tab.click({ frame: 'iframe[data-view="kubelab.home"]', css: 'a.button', text: 'Start lesson 1' });
   await tab.until({ css: '.xterm-rows', text: '$' });
   // `explain` loads the worker's only JSON file.
   await tab.type({ css: '.xterm textarea' }, `kubectl get nodes; kubectl explain pod.spec.hostname${ENTER}`);

@@ -9,6 +9,7 @@ export class FrameView {
   /** What the page has saved with `setState`. */
   state: unknown;
   onState: (() => void) | undefined;
+  onPost: ((message: unknown) => void) | undefined;
   readonly #type: string;
   readonly #title: string;
   readonly #theme: () => Theme;
@@ -39,6 +40,7 @@ export class FrameView {
 
   /** Each page says when it is ready, and then gets its content again. As in VS Code, a message passes through JSON. */
   postMessage(message: unknown): Promise<boolean> {
+    this.onPost?.(message);
     this.#frame?.contentWindow?.postMessage(JSON.parse(JSON.stringify(message)), '*');
     return Promise.resolve(this.#frame !== undefined);
   }

@@ -1,8 +1,12 @@
 // The webview panels of the extension as tabs: lessons and exams at the left, the cluster view and reports at the right.
 import type * as api from 'vscode';
+import type { ExamPage } from '../../../webview/exam/protocol.ts';
+import type { Page } from '../../../webview/lesson/protocol.ts';
 import type { Theme } from '../../../webview/theme/default-themes.ts';
 import { clusterViewType, examPageType, lessonPageType } from '../../views/registry.ts';
+import type { Work } from '../early/header.ts';
 import type { Frame } from '../frame/frame.ts';
+import { workOf } from '../frame/page-work.ts';
 import type { Pane, Tab } from '../frame/pane.ts';
 import type { Themes } from '../theme/themes.ts';
 import { Disposable, EventEmitter } from '../values/api-values.ts';
@@ -19,9 +23,13 @@ export class Panels {
   readonly #open = new Map<string, Panel>();
   readonly #serializers = new Map<string, api.WebviewPanelSerializer>();
   readonly #closes = new EventEmitter<string>();
+  readonly #workChanges = new EventEmitter<void>();
+  /** What the open pages of a lesson and an exam show. The last one was in front most recently. */
+  readonly #works = new Map<string, Work | undefined>();
 
   /** Fires with the type of the panel. */
   readonly onClose = this.#closes.event;
+  readonly onWork = this.#workChanges.event;
 
   constructor(frame: Frame, themes: Themes, memory: api.Memento) {
     this.#memory = memory;
@@ -42,6 +50,7 @@ export class Panels {
       isRetained: type !== clusterViewType,
     });
     this.#open.set(type, panel);
+    if (isAtSide) this.#followWork(type, panel);
     panel.onDidDispose(() => {
       this.#open.delete(type);
       this.#closes.fire(type);
@@ -55,6 +64,14 @@ export class Panels {
     return new Disposable(() => this.#serializers.delete(type));
   };
 
+  get hasPage(): boolean {
+    return this.#works.size > 0;
+  }
+
+  get work(): Work | undefined {
+    return [...this.#works.values()].at(-1);
+  }
+
   get(type: string): Panel | undefined {
     return this.#open.get(type);
   }
@@ -63,6 +80,26 @@ export class Panels {
   async restore(type: string, title: string): Promise<void> {
     if (this.#open.has(type)) return;
     await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
+  }
+
+  #followWork(type: string, panel: Panel): void {
+    const works = this.#works;
+    works.set(type, undefined);
+    panel.webview.onPost = (page) => {
+      const work = workOf(page as Page | ExamPage);
+      if (work === undefined || work.address === works.get(type)?.address || !works.has(type)) return;
+      works.set(type, work);
+      this.#workChanges.fire();
+    };
+    panel.onDidChangeViewState(() => {
+      const work = works.get(type);
+      if (panel.visible && works.delete(type)) works.set(type, work);
+      this.#workChanges.fire();
+    });
+    panel.onDidDispose(() => {
+      works.delete(type);
+      this.#workChanges.fire();
+    });
   }
 
   /** The tab and the selection outlast a reload. An instant of the past does not, because the continued cluster has a new history. */

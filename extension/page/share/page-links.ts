@@ -1,10 +1,12 @@
 // Connects links with the page: its two buttons, and the link in its address.
 import type { App } from '../../app.ts';
+import { HOME, hasLink } from '../early/address.ts';
 import { isEmbedded } from '../embed/embedded.ts';
+import type { Navigation } from '../frame/navigation.ts';
 import type { Places } from '../frame/places.ts';
 import type { Shell } from '../shell.ts';
 import { Uri } from '../values/api-values.ts';
-import { offerForEditor, offerLink } from './share-dialog.ts';
+import { offerForEditor, offerLink, offerRoute } from './share-dialog.ts';
 
 const AGAIN = {
   message: 'Open the link again?',
@@ -12,8 +14,8 @@ const AGAIN = {
   action: 'Open Link',
 };
 
-/** Returns the function that shows the first place, which may be that of a link. */
-export function addLinks({ commands, report }: Shell, app: App, places: Places): () => Promise<void> {
+/** Returns the function that opens the link with which the page was loaded, if there is one. */
+export function addLinks({ commands, home }: Shell, app: App, places: Places, navigation: Navigation): (() => Promise<void>) | undefined {
   const links = app.links();
   let offer = offerLink;
   links.screen = {
@@ -27,6 +29,8 @@ export function addLinks({ commands, report }: Shell, app: App, places: Places):
   };
   commands.register('kubelab.page.share', () => commands.execute('kubelab.shareLink'));
   commands.offer('kubelab.page.openInVsCode', 'Open in VS Code', async () => {
+    if (home.isShown) return offerRoute(home.route.startsWith('#/review/') ? HOME : home.route);
+    if (!places.canShare) return offerRoute('#/exams');
     offer = offerForEditor;
     await commands.execute('kubelab.shareLink');
     offer = offerLink;
@@ -36,23 +40,24 @@ export function addLinks({ commands, report }: Shell, app: App, places: Places):
     await commands.execute('kubelab.page.handleUri', Uri.file('/open').with({ fragment }));
     forgetLink();
   };
-  addEventListener('hashchange', () => void open(takeLink()).catch(report));
+  addEventListener('hashchange', () => {
+    const pasted = takeLink();
+    if (pasted !== undefined) navigation.open(() => open(pasted));
+  });
+  const fragment = takeLink();
+  const interrupted = fragment === undefined ? pendingLink() : undefined;
+  if ((fragment ?? interrupted) === undefined) return undefined;
   return async () => {
-    const fragment = takeLink();
-    const interrupted = fragment === undefined ? pendingLink() : undefined;
-    // The user sees the earlier work behind the question, and stays there after Cancel.
-    if (app.keeper.running !== undefined) await places.showFirst();
     // Without a cluster a link opens unasked, but this one may have crashed the tab.
     if (interrupted !== undefined && app.lab.state === null && !(await app.confirm(AGAIN))) forgetLink();
     else await open(fragment ?? interrupted);
-    if (!places.isShown) await places.showFirst();
   };
 }
 
 /** The link leaves the address, so that a reload continues the saved cluster. An embedded page has none, and opens the link again. */
 function takeLink(): string | undefined {
   const fragment = location.hash.slice(1);
-  if (!/^link(?:=|%3D)/.test(fragment)) return undefined;
+  if (!hasLink()) return undefined;
   if (!isEmbedded()) history.replaceState({ link: fragment }, '', location.href.split('#')[0]);
   return fragment;
 }

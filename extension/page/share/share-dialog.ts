@@ -6,6 +6,7 @@ import { printable } from '../../links/link-sentences.ts';
 import type { LinkSupport, MadeLink } from '../../links/link-support.ts';
 import { clipboard } from '../dialogs/clipboard.ts';
 import { showDialog } from '../dialogs/dialog.ts';
+import { servedAddress } from '../early/address.ts';
 import { embedSnippet } from '../embed/embedded.ts';
 import './share.css';
 
@@ -13,9 +14,8 @@ import './share.css';
 const MAX_EDITOR_ADDRESS = 2000;
 
 export async function offerLink(link: MadeLink, links: LinkSupport): Promise<void> {
-  const page = configuredPage() ?? location.href.replace(/[?#].*/s, '');
+  const page = configuredPage() ?? servedAddress() ?? 'kubelab.html';
   const isOnServer = page.startsWith('http');
-  // The path of a local file tells the user's name, and is of no use on another computer.
   const address = `${isOnServer ? page : 'kubelab.html'}#${link.fragment}`;
   let copied = '';
   const content = (close: (wish?: 'file') => void, redraw: () => void): TemplateResult => {
@@ -63,6 +63,18 @@ export async function offerForEditor({ fragment, isTooLong }: MadeLink, links: L
       ${isTooLong ? nothing : button}
     </div>`;
   if ((await showDialog('Open in VS Code', content, { kind: 'share' })) === 'file') await links.saveAsFile(address);
+}
+
+/** For a page without a cluster. VS Code shows the same page of Home. */
+export async function offerRoute(route: string): Promise<void> {
+  const content = (close: () => void): TemplateResult => html`
+    <p>VS Code opens the course. It needs the extension Learning Lab for Kubernetes.</p>
+    <p class="muted">To take your progress with you, export it from this page’s menu, and import it there.</p>
+    <div class="buttons">
+      <button class="button" @click=${() => close()}>Close</button>
+      <a class="button primary" autofocus href=${editorAddress() + route}>Open VS Code</a>
+    </div>`;
+  await showDialog('Open in VS Code', content, { kind: 'share' });
 }
 
 function list(title: string, lines: readonly string[]): TemplateResult | typeof nothing {

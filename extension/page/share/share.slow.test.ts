@@ -8,6 +8,7 @@ import { axeFindings } from '../../test/drive/lesson.ts';
 import type { PageTab } from '../../test/page/driver.ts';
 import { answer, button, chooseForFile, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
+import { LESSON_1, untilAddress } from '../../test/page/window.ts';
 import { embedSnippet } from '../embed/embedded.ts';
 
 const { openPage, site } = usePage();
@@ -50,7 +51,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await upload(tab, { 'small.kubelab-link': small });
   await runCommand(tab, 'Stop Cluster');
   await button(tab, 'Keep in Playground').click();
-  await button(tab, /^Playground/).waitFor();
+  await untilAddress(tab, '#/playground');
   await expect.poll(() => fileNames(tab)).toEqual(['first-app.yaml', 'link/first-app.yaml', 'link/small.kubelab-link']);
   // This state remains if a link crashes the tab.
   await tab.page.evaluate((link) => history.replaceState({ link }, ''), small);
@@ -65,7 +66,7 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
 });
 
 test('a lesson outlasts bad links, and comes back after a link that has survived a reload', needsPage, async () => {
-  const tab = await openPage();
+  const tab = await openPage(LESSON_1);
   await tab.type('kubectl create configmap mine');
   await tab.untilTerminalShows('mine created');
   for (const [name, fragment, reason] of [...unreadableLinks, ...linksWithBadFiles]) {
@@ -94,7 +95,7 @@ test('a lesson outlasts bad links, and comes back after a link that has survived
     await button(tab, 'Leave the link’s cluster').click();
     await button(tab, choice).click();
   }
-  await button(tab, /^Lesson 1/).waitFor();
+  await untilAddress(tab, LESSON_1);
   await expectObject(tab, 'configmap/mine');
   expect(tab.errors).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { browserStorage, IS_SAME_SIMULATION, samplePath } from '../../../lab-cluster/testing/sessions/earlier-release.node.ts';
 import { downloaded, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
-import { chooseInCourse } from '../../test/page/window.ts';
+import { goTo } from '../../test/page/window.ts';
 
 const { openPage, profile, site } = usePage();
 
@@ -44,7 +44,7 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
   await tab.page.getByRole('button', { name: 'End Exam' }).click();
   await exam.getByText('You solved 0 of').waitFor();
 
-  await chooseInCourse(tab, 'Playground');
+  await goTo(tab, 'Playground');
   await tab.untilTerminalShows('workspace $');
   await tab.type('cat first-app.yaml; kubectl get configmaps -o name');
   await tab.untilTerminalShows(/grüß dich.*configmap\/after.*configmap\/before/);
@@ -53,8 +53,8 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
   await tab.type('kubectl get configmap after');
   await tab.untilTerminalShows('"after" not found');
 
-  await chooseInCourse(tab, 'Lessons', /What a cluster is, 1\/3/);
-  await tab.press(/^Continue/);
+  await goTo(tab, 'Home');
+  await tab.home.getByRole('link', { name: 'Continue' }).click();
   await tab.untilTerminalShows('what-a-cluster-is $');
   await tab.lesson.getByText('Task 2 of 3').waitFor();
   expect(tab.errors).toEqual([]);

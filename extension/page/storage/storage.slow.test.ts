@@ -26,10 +26,10 @@ test('the single file keeps progress and the last keystroke over a reload, and a
   (await profile()).on('request', (request) => asked.push(request.url()));
   const { singleFileUrl } = await site();
   const tab = await openPage(singleFileUrl);
+  await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
   await tab.press('Run kubectl get nodes');
   await tab.press('Next task');
   await tab.page.goto(`${singleFileUrl}#playground`);
-  await tab.page.getByRole('button', { name: 'Open It' }).click();
   await (await ready(tab)).editor.pressSequentially('# größe');
   await tab.page.reload();
   expect(await (await ready(tab)).editorText()).toMatch(/^# größe/);

@@ -1,22 +1,18 @@
-// Gives each tree view of the extension its place: the lessons are the menu of the course, and the others are tabs at the left.
+// Gives each tree view of the extension its place: a tab at the left. Home replaces the view of the lessons.
 import { html, render } from 'lit';
 import type * as api from 'vscode';
 import { icon } from '../../../webview/theme/icons.ts';
-import type { LessonRow } from '../../lessons/lesson-rows.ts';
 import { lessonsViewId, views } from '../../views/registry.ts';
 import type { CommandTable } from '../commands/command-table.ts';
 import { showMenu } from '../dialogs/menu.ts';
-import type { Header } from '../frame/header.ts';
 import type { Pane, Tab } from '../frame/pane.ts';
 import { toolButton } from '../theme/icons.ts';
-import { CourseMenu } from './course-menu.ts';
 import { type RowActions, Tree } from './tree.ts';
 
 interface TreeParts {
   readonly commands: CommandTable;
   readonly run: (command: string, ...args: unknown[]) => void;
   readonly side: Pane;
-  readonly header: Header;
 }
 
 export class TreeViews {
@@ -26,20 +22,15 @@ export class TreeViews {
     this.#parts = parts;
   }
 
-  create<Node>(id: string, provider: api.TreeDataProvider<Node>): Tree<Node> | Tree<LessonRow> {
-    const { commands, run, header } = this.#parts;
+  create<Node>(id: string, provider: api.TreeDataProvider<Node>): Tree<Node> {
+    const { commands, run } = this.#parts;
     const actions: RowActions<unknown> = {
       run: ({ command, arguments: args = [] }) => run(command, ...(args as unknown[])),
       menuOf: ({ contextValue }, node) => commands.menu('view/item/context', { view: id, viewItem: contextValue }, node),
     };
-    if (id === lessonsViewId) {
-      const menu = new CourseMenu(provider as unknown as api.TreeDataProvider<LessonRow>, actions);
-      commands.register(`${id}.focus`, () => menu.show(header.menuButton));
-      return menu.tree;
-    }
     const view: { readonly name: string; readonly when?: string } = views.find((each) => each.id === id) ?? { name: id };
     const tree = new Tree<Node>(view.name, provider, actions);
-    commands.register(`${id}.focus`, this.#addTab(id, tree, view.when));
+    if (id !== lessonsViewId) commands.register(`${id}.focus`, this.#addTab(id, tree, view.when));
     return tree;
   }
 

@@ -90,12 +90,6 @@ export class Tree<Node> {
     this.#select(this.#rows.find(({ key }) => key === id));
   }
 
-  /** With `isWanted`, the last such row becomes the active one. */
-  focus(isWanted?: (node: Node) => boolean): void {
-    this.element.querySelector<HTMLElement>('[role=tree]')?.focus();
-    if (isWanted !== undefined) this.#select(this.#rows.findLast(({ node }) => isWanted(node)));
-  }
-
   dispose(): void {
     this.#subscription?.dispose();
   }

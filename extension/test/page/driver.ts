@@ -23,7 +23,7 @@ export interface Site {
   close(): void;
 }
 
-export async function serveSite(folder = PAGE_FOLDER): Promise<Site> {
+export async function serveSite(folder = PAGE_FOLDER, caching = 'max-age=600'): Promise<Site> {
   const sent: Site['sent'] = [];
   const server = createServer(({ url = '' }, response) => {
     const { pathname } = new URL(url, 'http://localhost');
@@ -32,8 +32,8 @@ export async function serveSite(folder = PAGE_FOLDER): Promise<Site> {
     readFile(path.join(folder, name)).then(
       (bytes) => {
         sent.push({ name, bytes });
-        const type = name.endsWith('.html') ? 'text/html' : 'application/octet-stream';
-        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600' }).end(bytes);
+        const type = name.endsWith('.html') ? 'text/html' : name.endsWith('.js') ? 'text/javascript' : 'application/octet-stream';
+        response.writeHead(200, { 'content-type': type, 'cache-control': caching }).end(bytes);
       },
       () => response.writeHead(404).end(),
     );
@@ -58,6 +58,7 @@ export class PageTab {
   readonly page: Page;
   /** Uncaught errors, and errors on the console, such as violations of the content security policy. */
   readonly errors: string[] = [];
+  readonly home: FrameLocator;
   readonly lesson: FrameLocator;
   readonly cluster: FrameLocator;
   readonly terminal: Locator;
@@ -66,6 +67,7 @@ export class PageTab {
 
   constructor(page: Page) {
     this.page = page;
+    this.home = page.frameLocator('iframe[data-view="kubelab.home"]');
     this.lesson = page.frameLocator('iframe[data-view="kubelab.lesson"]');
     this.cluster = page.frameLocator('iframe[data-view="kubelab.cluster"]');
     this.terminal = page.locator('.terminals .xterm:visible');

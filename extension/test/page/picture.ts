@@ -1,4 +1,4 @@
-// Takes the screenshot of the web app that media/ has: a call fails, because the Service of lesson 6 selects no pod.
+// Takes the screenshot of the web app that media/ has: a call fails, because the Service of the lesson selects no pod.
 import type { Browser } from 'playwright-core';
 import { newProfile, PageTab, serveSite } from './driver.ts';
 
@@ -6,7 +6,7 @@ export async function takePagePicture(browser: Browser, file: string): Promise<v
   const site = await serveSite();
   const profile = await newProfile(browser, { viewport: { width: 1400, height: 900 }, colorScheme: 'dark', reducedMotion: 'reduce' });
   try {
-    const tab = await PageTab.open(profile, `${site.url}#lesson=lessons/services`);
+    const tab = await PageTab.open(profile, `${site.url}#/lesson/services`);
     await tab.type('kubectl apply -f service.yaml');
     await tab.cluster.locator('[data-open]').first().waitFor();
     await tab.type('kubectl exec client -- curl -sS web');

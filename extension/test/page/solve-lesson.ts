@@ -17,6 +17,7 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
   const { tasks, files, kind } = lessonAt(folder);
   const { lesson, page } = tab;
   const counts: Counts = { answers: 0, run: 0, terminal: 0, editor: 0, apply: 0 };
+  const lastRequired = tasks.findLastIndex(({ isOptional }) => !isOptional);
   for (const [index, { question, solution }] of tasks.entries()) {
     await lesson
       .locator('main[aria-busy=false]')
@@ -32,7 +33,7 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
       counts.answers += 1;
     }
     const isLast = index === tasks.length - 1;
-    const passed = isLast ? lesson.locator('.banner.passed') : lesson.getByRole('button', { name: 'Next task' });
+    const passed = isLast || index === lastRequired ? lesson.locator('.banner.passed') : lesson.getByRole('button', { name: 'Next task' });
     const steps = solutionSteps(solution, Object.keys(files));
     const runButton = lesson.getByRole('button', { name: `Run ${solution.trim()}`, exact: true });
     if (steps.length === 1 && (await runButton.count()) === 1) {
@@ -50,7 +51,7 @@ export async function solveLesson(tab: PageTab, folder: string): Promise<Counts>
       }
     }
     await hurry(tab, passed.waitFor());
-    if (!isLast) await tab.press('Next task');
+    if (!isLast) await tab.press(index === lastRequired ? /^Optional task/ : 'Next task');
   }
   return counts;
 }

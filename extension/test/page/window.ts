@@ -1,4 +1,4 @@
-// Uses the frame of the page as a user does: the menu of the course and the keyboard. It also runs axe.
+// Uses the frame of the page as a user does: its header, its address and the keyboard. It also runs axe.
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { axeFindings } from '../drive/lesson.ts';
@@ -6,11 +6,15 @@ import type { PageTab } from './driver.ts';
 
 const MAX_KEYS = 40;
 
-/** Clicks a part of the course's menu, and then rows. */
-export async function chooseInCourse({ page }: PageTab, part: string, ...rows: readonly RegExp[]): Promise<void> {
-  await page.locator('.top .place').click();
-  await page.getByRole('dialog').getByRole('button', { name: part }).click();
-  for (const name of rows) await page.getByRole('dialog').getByRole('treeitem', { name }).click();
+export const LESSON_1 = '#/lesson/what-a-cluster-is';
+
+/** Clicks a link of the header. */
+export function goTo({ page }: PageTab, name: string): Promise<void> {
+  return page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true }).click();
+}
+
+export function untilAddress({ page }: PageTab, address: string): Promise<void> {
+  return page.waitForURL(({ hash }) => hash === address);
 }
 
 function hasFocus(target: Locator): Promise<boolean> {

@@ -1,12 +1,18 @@
 // The packs in which the page carries its files: their index, and their form as text inside the single HTML file.
 
 export const PACK_INDEX_ID = 'kubelab-packs';
+/** The ids of the packs in the single file. */
+export const INLINE_PACKS = { home: 'kubelab-home-pack', rest: 'kubelab-pack' } as const;
+export const SERVICE_WORKER = 'kubelab-offline.js';
+
+/** The hash of each pack by its name, in the form of Subresource Integrity. */
+export type OfflinePacks = Readonly<Record<string, string>>;
 
 /** A pack is the content of its files, one after the other, and compressed. */
 export type PackIndex = readonly {
   /** Its address relative to the page, and in the single file the id of its element. */
   readonly name: string;
-  /** Every start needs it, so it loads at once. */
+  /** Every start needs it, so it loads right after Home. */
   readonly isEarly: boolean;
   readonly files: readonly (readonly [path: string, size: number])[];
 }[];

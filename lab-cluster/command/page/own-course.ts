@@ -1,20 +1,22 @@
 // Reads a folder with a teacher's lessons and drills, as the files and the index that the page expects.
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
+import type { CourseLists } from '../../features/paths/course-index.ts';
 import { LESSON_FILE } from '../../index.ts';
 import { filesBelow, lessonAt, lessonFiles } from '../lesson-folder.ts';
+import { readOwnPaths } from './own-paths.ts';
 
 const MAX_LESSONS = 200;
 const MAX_COURSE_CHARACTERS = 20_000_000;
 
 interface OwnCourse {
   readonly files: Readonly<Record<string, string>>;
-  /** One for each lesson, for the teacher. */
+  /** One for each lesson and path, for the teacher. */
   readonly lines: readonly string[];
 }
 
 /** Throws an error with one line for each problem of each lesson. */
-export function readOwnCourse(folder: string): OwnCourse {
+export function readOwnCourse(folder: string, examTasks: CourseLists['tasks']): OwnCourse {
   const problems: string[] = [];
   const read = lessonFolders(folder).flatMap((name) => {
     try {
@@ -27,19 +29,25 @@ export function readOwnCourse(folder: string): OwnCourse {
   if (problems.length > 0) throw new Error(problems.join('\n'));
   const files: Record<string, string> = {};
   const counts = { lesson: 0, drill: 0 };
-  const index = read.map(({ name, lesson: { kind, title, chapter, summary, minutes, exams, tasks }, texts }) => {
+  const index = read.map(({ name, lesson: { kind, title, chapter, summary, minutes, exams, tasks, lesson }, texts }) => {
     const number = ++counts[kind];
     const place = `walkthroughs/${kind}s/${number}-own`;
     for (const [file, text] of Object.entries(texts)) files[`${place}/${file}`] = text;
     // The extension gives the lesson the same id when this folder is open, so that progress moves between them.
     const id = path.posix.join('workspace', path.basename(path.resolve(folder)), name);
-    return { id, folder: place, number, kind, title, chapter, summary, minutes, exams, taskTitles: tasks.map((task) => task.title) };
+    const optionalTasks = tasks.filter((task) => task.isOptional).length;
+    const taskTitles = tasks.map((task) => task.title);
+    return { id, folder: place, number, kind, title, chapter, summary, minutes, exams, taskTitles, optionalTasks, lesson };
   });
   if (Object.values(files).reduce((sum, text) => sum + text.length, 0) > MAX_COURSE_CHARACTERS)
     throw new Error(`"${folder}" is too large: its lessons may have at most ${MAX_COURSE_CHARACTERS / 1e6} MB together`);
+  const paths = readOwnPaths(folder, { entries: index, tasks: examTasks });
   return {
-    files: { ...files, 'dist/extension/course.json': JSON.stringify(index) },
-    lines: index.map(({ kind, number, title }) => `${kind} ${number}: ${title}`),
+    files: { ...files, 'dist/extension/course.json': JSON.stringify(index), 'dist/extension/paths.json': JSON.stringify(paths) },
+    lines: [
+      ...index.map(({ kind, number, title }) => `${kind} ${number}: ${title}`),
+      ...paths.map(({ name, title }) => `path ${name}: ${title}`),
+    ],
   };
 }
 

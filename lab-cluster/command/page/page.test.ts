@@ -5,17 +5,25 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import type { PackIndex } from '../../base/text/page-packs.ts';
+import { courseIndexOf, type CourseLists, stepsIn } from '../../features/paths/course-index.ts';
 import { parseArguments } from '../arguments.ts';
 import { buildPage } from './page.ts';
 import { tightlyPacked } from './site.ts';
 
 const BUILT_IN = 'walkthroughs/lessons/01-a/lesson.yaml';
-const KIT = { loaders: { served: '', singleFile: '' }, outline: '', files: { 'licences.txt': 'Apache' }, installed: [BUILT_IN] };
+const KIT = {
+  loaders: { served: '', singleFile: '', serviceWorker: '' },
+  outline: '',
+  files: { 'licences.txt': 'Apache' },
+  installed: [BUILT_IN],
+};
 
 const lesson = (title: string): string => `title: ${title}
 tasks:
   - { title: Create it, text: Use kubectl., goals: [{ title: It exists, object: configmap/a }], solution: kubectl create configmap a }
 `;
+
+const pathWith = (name: string): string => `{ title: Week 1, stages: [{ title: Start, rows: [{ lesson: ${name} }] }] }`;
 
 function folderWith(files: Readonly<Record<string, string>>) {
   const root = mkdtempSync(path.join(tmpdir(), 'kubelab-page-'));
@@ -59,9 +67,9 @@ test('the own lessons replace the course, in the order of their numbers, without
   });
   expect(build('class')).toEqual({
     code: 0,
-    lines: ['lesson 1: First', 'lesson 2: Größe', 'drill 1: Repair', expect.stringContaining('site/kubelab.html')],
+    lines: ['lesson 1: First', 'lesson 2: Größe', 'drill 1: Repair', 'path course: class', expect.stringContaining('site/kubelab.html')],
   });
-  const { 'dist/extension/course.json': course = '', ...others } = shipped();
+  const { 'dist/extension/course.json': course = '', 'dist/extension/paths.json': _paths, ...others } = shipped();
   expect(JSON.parse(course)).toMatchObject(['2-first', '10-last', 'tests/one'].map((name) => ({ id: `workspace/class/${name}` })));
   expect(others).toEqual({
     'licences.txt': 'Apache',
@@ -70,6 +78,17 @@ test('the own lessons replace the course, in the order of their numbers, without
     'walkthroughs/lessons/2-own/lesson.yaml': lesson('Größe'),
     'walkthroughs/drills/1-own/lesson.yaml': `kind: drill\n${lesson('Repair')}`,
   });
+});
+
+test.each([
+  ['all lessons, if the course has no path', {}, ['a/1-pods', 'b/1-pods']],
+  ['the lessons beside a teacher’s path', { 'class/b/week.path.yaml': pathWith('pods') }, ['b/1-pods']],
+])('Home leads through %s', (_, files, steps) => {
+  const { build, shipped } = folderWith({ 'class/a/1-pods/lesson.yaml': lesson('A'), 'class/b/1-pods/lesson.yaml': lesson('B'), ...files });
+  expect(build('class').code).toBe(0);
+  const [entries, paths] = ['course', 'paths'].map((name): unknown => JSON.parse(shipped()[`dist/extension/${name}.json`] ?? ''));
+  const index = courseIndexOf({ entries, paths, tasks: [] } as CourseLists);
+  expect(index.paths.map(({ stages }) => stepsIn(stages))).toEqual([steps.map((name) => `lesson/workspace/class/${name}`)]);
 });
 
 test('a second build removes the packs of the first one, and keeps other files', () => {
@@ -90,6 +109,16 @@ test.each(['index.html', 'kubelab.html', 'licences.txt'])('does not replace a %s
 test.each([
   ['missing', {}, [/takes a folder, and "class" is none/]],
   ['without lessons', { 'class/a.yaml': '' }, [/none of its folders contains a lesson.yaml/]],
+  [
+    'with bad paths',
+    {
+      'class/pods/lesson.yaml': lesson('A'),
+      'class/a.path.yaml': pathWith('pod'),
+      'class/b.path.yaml': pathWith('pods'),
+      'class/more/b.path.yaml': pathWith('pods'),
+    },
+    [/class\/a.path.yaml: stages\[0\].rows\[0\].lesson: there is no lesson "pod"/, /more\/b.path.yaml: another path has the same/],
+  ],
   [
     'too large',
     Object.fromEntries(Array.from({ length: 201 }, (_, index) => [`class/${index}/lesson.yaml`, ''])),

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import type { CourseLists } from '../../features/paths/course-index.ts';
 import type { Output } from '../../host/node/terminal-output.ts';
 import type { PageArguments } from '../course-arguments.ts';
 import { packageFolder } from '../lesson-folder.ts';
@@ -21,13 +22,15 @@ interface Kit extends PageParts {
 export function buildPage({ lessons, folder }: PageArguments, output: Output, root = packageFolder()): number {
   try {
     checkSiteFolder(folder);
-    const course = lessons === undefined ? undefined : readOwnCourse(lessons);
     if (!existsSync(path.join(root, KIT))) throw new Error(`this installation lacks ${KIT}. In a checkout, run "npm run build"`);
     const kit = JSON.parse(brotliDecompressSync(readFileSync(path.join(root, KIT))).toString()) as Kit;
     const installed = kit.installed
-      .filter((file) => course === undefined || !/^walkthroughs\/(?:lessons|drills)\//.test(file))
+      .filter((file) => lessons === undefined || !/^walkthroughs\/(?:lessons|drills)\//.test(file))
       .map((file) => [file, readFileSync(path.join(root, file), 'utf8')] as const);
-    const site = siteFiles({ ...kit, files: { ...kit.files, ...Object.fromEntries(installed), ...course?.files } });
+    const files = { ...kit.files, ...Object.fromEntries(installed) };
+    const tasks = JSON.parse(files['dist/extension/exam-tasks.json'] ?? '[]') as CourseLists['tasks'];
+    const course = lessons === undefined ? undefined : readOwnCourse(lessons, tasks);
+    const site = siteFiles({ ...kit, files: { ...files, ...course?.files } });
     writeSite(folder, site);
     for (const line of course?.lines ?? []) output.out(line);
     const megabytes = ((site.get(SINGLE_FILE)?.length ?? 0) / 1e6).toFixed(1);

@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
-import { PACK_INDEX_ID, type PackIndex, packTextOf } from '../../base/text/page-packs.ts';
+import { INLINE_PACKS, type OfflinePacks, PACK_INDEX_ID, type PackIndex, packTextOf, SERVICE_WORKER } from '../../base/text/page-packs.ts';
 import { refuseLinks } from '../refuse-links.ts';
 import { makeFolder } from '../../host/node/disk/make-folder.ts';
 import { replaceFile } from '../../host/node/disk/replace-file.ts';
 
 export interface PageParts {
-  /** The scripts that unpack all others. */
-  readonly loaders: Readonly<Record<'served' | 'singleFile', string>>;
+  /** The scripts that load all others. */
+  readonly loaders: Readonly<Record<'served' | 'singleFile' | 'serviceWorker', string>>;
   /** The markup that shows until the program runs. */
   readonly outline: string;
   /** Texts by their path below the extension's folder. */
@@ -18,12 +18,14 @@ export interface PageParts {
 }
 
 export const SINGLE_FILE = 'kubelab.html';
-const INLINE_PACK = 'kubelab-pack';
 const NOTICES = 'licences.txt';
 
+/** All that Home needs. Together with index.html, it must stay below 400 KB. */
+const HOME_FILES = /^(?:page\/early\.|dist\/webview\/home\.js$|dist\/extension\/.*\.json$)/;
 /** Files that share a pack. Each other file has its own, as the workers expect. */
 const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
-  start: /^(?:page\/main\.|dist\/web\/|dist\/extension\/.*\.json$|media\/|walkthroughs\/lessons\/0*1-)/,
+  home: HOME_FILES,
+  start: /^(?:page\/main\.|dist\/web\/|media\/|walkthroughs\/lessons\/0*1-)/,
   lessons: /^walkthroughs\/(?:lessons|drills)\//,
   exams: /^walkthroughs\/exam-tasks\//,
   samples: /^walkthroughs\//,
@@ -46,7 +48,6 @@ const POLICY = [
   "script-src-attr 'none'",
   "style-src 'unsafe-inline'",
   'img-src data: blob:',
-  'worker-src blob:',
   'frame-src blob:',
   "base-uri 'none'",
   "form-action 'none'",
@@ -56,14 +57,15 @@ const POLICY = [
 export function siteFiles(parts: PageParts, quality = 9): ReadonlyMap<string, Buffer> {
   const packs = packsOf(parts.files);
   const index: PackIndex = packs.map(({ name, isEarly, files }) => ({ name, isEarly, files }));
-  const files = packs.flatMap((pack) => pack.files);
-  const all = Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
-  // gzip only adds the checksum that Brotli lacks.
-  const text = Buffer.from(packTextOf(gzipSync(tightlyPacked(all, quality), { level: 0 }))).toString('latin1');
+  const hashes: OfflinePacks = Object.fromEntries(packs.map(({ name, bytes }) => [name, integrityOf(bytes)]));
+  const html = Buffer.from(pageHtml(parts, index, undefined));
+  // With the hash of the HTML, a browser also notices a release that changes no pack.
+  const worker = `// index.html: ${integrityOf(html)}\nconst kubelabPacks = ${JSON.stringify(hashes)};\n${parts.loaders.serviceWorker}`;
   return new Map([
     ...packs.map(({ name, bytes }) => [name, bytes] as const),
-    [SINGLE_FILE, Buffer.from(pageHtml(parts, [{ name: INLINE_PACK, isEarly: true, files }], text))],
-    ['index.html', Buffer.from(pageHtml(parts, index, undefined))],
+    [SINGLE_FILE, Buffer.from(singleFileHtml(parts, index, quality))],
+    ['index.html', html],
+    [SERVICE_WORKER, Buffer.from(worker)],
     // Last, because only index.html shows that this file is ours. So a write that has failed can be repeated.
     [NOTICES, Buffer.from(parts.files[NOTICES] ?? '')],
   ]);
@@ -120,13 +122,36 @@ function packsOf(texts: PageParts['files']): readonly (PackIndex[number] & { rea
   });
 }
 
+function integrityOf(bytes: Buffer): string {
+  return `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
+}
+
+/** Home has a pack of its own, which the browser unpacks before it has read the rest of the file. */
+function singleFileHtml(parts: PageParts, served: PackIndex, quality: number): string {
+  const all = served.flatMap((pack) => pack.files);
+  const [home, rest] = [all.filter(([file]) => HOME_FILES.test(file)), all.filter(([file]) => !HOME_FILES.test(file))];
+  const contentOf = (files: typeof all): Buffer => Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
+  const textOf = (content: Buffer, level: number): string => Buffer.from(packTextOf(gzipSync(content, { level }))).toString('latin1');
+  const index = [
+    { name: INLINE_PACKS.home, isEarly: false, files: home },
+    { name: INLINE_PACKS.rest, isEarly: true, files: rest },
+  ];
+  // Around Brotli, gzip only adds a checksum.
+  return pageHtml(parts, index, { home: textOf(contentOf(home), 9), rest: textOf(tightlyPacked(contentOf(rest), quality), 0) });
+}
+
 function dataElement(id: string, text: string): string {
   return `<script type="text/plain" id="${id}">${text}</script>`;
 }
 
-/** With `inlinePack`, the page may not even ask its own server. */
-function pageHtml({ loaders, outline, files }: PageParts, index: PackIndex, inlinePack: string | undefined): string {
-  const policy = [...POLICY, inlinePack === undefined ? "connect-src 'self' blob:" : 'connect-src blob:'];
+/** With `inline` packs, the page may not even ask its own server. */
+function pageHtml(
+  { loaders, outline, files }: PageParts,
+  index: PackIndex,
+  inline: Record<keyof typeof INLINE_PACKS, string> | undefined,
+): string {
+  const sources = inline === undefined ? "'self' blob:" : 'blob:';
+  const policy = [...POLICY, `connect-src ${sources}`, `worker-src ${sources}`];
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -144,8 +169,9 @@ function pageHtml({ loaders, outline, files }: PageParts, index: PackIndex, inli
 <noscript><p>This page needs JavaScript, because the cluster runs in your browser.</p></noscript>
 ${outline}
 ${dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c'))}
-<script>${inlinePack === undefined ? loaders.served : loaders.singleFile}</script>
-${inlinePack === undefined ? '' : dataElement(INLINE_PACK, inlinePack)}
+${inline === undefined ? '' : dataElement(INLINE_PACKS.home, inline.home)}
+<script>${inline === undefined ? loaders.served : loaders.singleFile}</script>
+${inline === undefined ? '' : dataElement(INLINE_PACKS.rest, inline.rest)}
 </body>
 </html>
 `;

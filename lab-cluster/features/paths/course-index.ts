@@ -64,7 +64,7 @@ export function stepsIn(stages: readonly Stage[]): readonly string[] {
 
 function stepNamed(steps: readonly Step[], kind: StepKind, name: string | undefined, beside: string | undefined): Step | undefined {
   if (name === undefined) return undefined;
-  const found = steps.filter((step) => step.kind === kind && step.id.endsWith(name) && nameOf(step.id) === name);
+  const found = steps.filter((step) => step.kind === kind && step.id.endsWith(name) && [step.id, nameOf(step.id)].includes(name));
   return found.find(({ recordId }) => recordId.startsWith(beside ?? '')) ?? found[0];
 }
 

@@ -1,0 +1,39 @@
+// Reads and writes the fragment of the page's address, and translates the forms of earlier releases.
+import { hashOf, isHomePage, readRoute } from '../../../webview/home/routes.ts';
+import { isEmbedded } from '../embed/embedded.ts';
+
+export const HOME = '#/';
+export const PLAYGROUND = '#/playground';
+/** The cluster of a link that this tab has opened. */
+export const OPENED_LINK = '#/link';
+
+/** `stepOf` gets the id under which a lesson's progress is saved. */
+export function readAddress(stepOf: (id: string) => string | undefined): string {
+  const route = readRoute(location.hash || HOME);
+  if (route !== undefined) return hashOf(route);
+  const wishes = new URLSearchParams(location.hash.slice(1));
+  const id = wishes.get('lesson');
+  if (id !== null) return hashOf({ page: 'step', step: stepOf(id) ?? `lesson/${id}` });
+  return wishes.has('playground') ? PLAYGROUND : location.hash;
+}
+
+/** An embedded page leaves the history of its article alone, and starts from the same address after a reload. */
+export function writeAddress(address: string, how: 'push' | 'replace'): void {
+  if (isEmbedded() || address === (location.hash || HOME) || hasLink()) return;
+  if (how === 'push') history.pushState(null, '', address);
+  else history.replaceState(history.state, '', address);
+}
+
+export function isOfHome(address: string): boolean {
+  const route = readRoute(address);
+  return route !== undefined && isHomePage(route);
+}
+
+export function hasLink(): boolean {
+  return /^#link(?:=|%3D)/.test(location.hash);
+}
+
+/** The page's own address. The path of a local file tells the user's name, and is of no use on another computer. */
+export function servedAddress(): string | undefined {
+  return location.protocol.startsWith('http') ? location.href.replace(/[?#].*/s, '') : undefined;
+}

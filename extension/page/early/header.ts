@@ -1,0 +1,106 @@
+// The bar at the top of the page: Home's pages, the user's current work, and the buttons for commands, colours and sharing.
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { hashOf, readRoute } from '../../../webview/home/routes.ts';
+import { icon } from '../../../webview/theme/icons.ts';
+import { LOGO, PRODUCT } from '../frame/outline.ts';
+import { namedIcon, splitIcon, toolButton } from '../theme/icons.ts';
+import type { Themes } from '../theme/themes.ts';
+import './header.css';
+
+interface HeaderParts {
+  readonly run: (command: string, ...args: unknown[]) => void;
+  readonly themes: Themes;
+  readonly isEmbedded: boolean;
+}
+
+/** What the workbench has: a step of the course, a mock exam, a shared link or the playground. */
+export interface Work {
+  readonly address: string;
+  readonly title: string;
+}
+
+interface HeaderState {
+  /** The address of Home's page, while it covers the workbench. */
+  readonly home?: string | undefined;
+  readonly work?: Work | undefined;
+  /** Says whose cluster runs. */
+  readonly owner?: { readonly text: string; readonly tooltip?: string; readonly command?: string } | undefined;
+  readonly canShare?: boolean;
+  /** Why the browser saves nothing. */
+  readonly problem?: string | undefined;
+  /** A click waits for the extension or for a cluster. */
+  readonly isBusy?: boolean;
+}
+
+const TABS = [
+  ['home', 'Home'],
+  ['paths', 'Paths'],
+  ['exams', 'Exams'],
+  ['playground', 'Playground'],
+  ['teach', 'Teach'],
+] as const;
+
+export class Header {
+  readonly element = document.createElement('header');
+  readonly #parts: HeaderParts;
+  #state: HeaderState = {};
+
+  constructor(parts: HeaderParts) {
+    this.#parts = parts;
+    this.element.className = parts.isEmbedded ? 'top is-slim' : 'top';
+    parts.themes.onChange(() => this.update({}));
+  }
+
+  update(changes: HeaderState): void {
+    const { home, work, problem, isBusy } = (this.#state = { ...this.#state, ...changes });
+    const page = readRoute(home ?? work?.address ?? '')?.page;
+    const tab = TABS.find(([name]) => name === (page === 'review' ? 'exams' : page));
+    const title = tab?.[1] ?? work?.title;
+    document.title = title === undefined || page === 'home' ? PRODUCT : `${title} · ${PRODUCT}`;
+    this.element.classList.toggle('is-at-home', home !== undefined);
+    render(
+      html`<div class="top-bar">
+          <span class="logo" aria-hidden="true">${LOGO.map(([letter, fill]) => html`<b style="--fill:${fill}">${letter}</b>`)}</span>
+          <h1>${PRODUCT}</h1>
+          ${this.#navigation(tab?.[0])}${this.#buttons()}
+        </div>
+        <div class="top-busy" role="status">${isBusy === true ? html`<span>${namedIcon('loading', 'spin')}Loading…</span>` : nothing}</div>
+        ${problem === undefined ? nothing : html`<p class="top-problem">${icon('warning', 'warn')}${problem}</p>`}`,
+      this.element,
+    );
+  }
+
+  #navigation(current: string | undefined): TemplateResult {
+    const { isEmbedded, run } = this.#parts;
+    const { home, work } = this.#state;
+    if (isEmbedded)
+      return html`<span class="grow"><button class="tool" ?hidden=${!home || !work} @click=${() => run('kubelab.page.showWork')}>Back</button></span>`;
+    const link = ({ address, title }: Work, isCurrent: boolean, kind: string): TemplateResult =>
+      html`<a class=${kind} href=${address} aria-current=${isCurrent ? 'page' : nothing}>${title}</a>`;
+    return html`<nav aria-label="Main">
+      ${TABS.map(([page, title]) => link({ address: hashOf({ page }), title }, page === current, `to-${page}`))}
+      ${work === undefined || readRoute(work.address)?.page === 'playground' ? nothing : link(work, home === undefined, 'place ellipsis')}
+    </nav>`;
+  }
+
+  #buttons(): TemplateResult {
+    const { run, themes, isEmbedded } = this.#parts;
+    const { home, owner, canShare = false } = this.#state;
+    const { text = '', tooltip = '', command = '' } = owner ?? {};
+    const [otherTheme, shape] = themes.isDark ? ['light', 'sun'] : ['dark', 'moon'];
+    const forWork = html`
+      <button class="tool wide owner" ?hidden=${isEmbedded || text === ''} aria-haspopup="dialog" title=${tooltip} @click=${() => run(command)}>
+        ${splitIcon(text).text}${icon('down')}
+      </button>
+      <button class="tool" aria-label="Commands F1" aria-haspopup="dialog" @click=${() => run('kubelab.page.showCommands')}>
+        ${icon('search')}<span class="wide"><span class="widest">Commands </span><kbd>F1</kbd></span>
+      </button>
+      <button class="tool" ?hidden=${!canShare} aria-label="Share" @click=${() => run('kubelab.page.share')}>
+        ${namedIcon('share')}<span class="wide">Share</span>
+      </button>`;
+    return html`${home === undefined ? forWork : nothing}
+      <button class="tool wide to-editor" @click=${() => run('kubelab.page.openInVsCode')}>Open in VS Code</button>
+      <span class="theme-switch wide">${toolButton(`Switch to ${otherTheme} colours`, namedIcon(shape), () => themes.toggle())}</span>
+      ${toolButton('Menu', icon('more'), (button) => run('kubelab.page.showMenu', button))}`;
+  }
+}

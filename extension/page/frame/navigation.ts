@@ -1,0 +1,164 @@
+// Keeps the address and the screen in step: it opens what an address names, and writes the address of what the extension shows.
+import { EXAM_NAMES } from '../../../lab-cluster/index.ts';
+import type { FromHome } from '../../../webview/home/protocol.ts';
+import { hashOf } from '../../../webview/home/routes.ts';
+import type { App } from '../../app.ts';
+import { sittingKindOf } from '../../exams/running-exam.ts';
+import { HOME, hasLink, isOfHome, OPENED_LINK, PLAYGROUND, writeAddress } from '../early/address.ts';
+import { isEmbedded } from '../embed/embedded.ts';
+import { homePanel } from '../panels/home-panel.ts';
+import type { Shell } from '../shell.ts';
+import { EventEmitter } from '../values/api-values.ts';
+import { examAddress } from './page-work.ts';
+import type { Places } from './places.ts';
+
+export class Navigation {
+  readonly #shell: Shell;
+  readonly #app: App;
+  readonly #places: Places;
+  readonly #toExtension = new EventEmitter<FromHome>();
+  /** Home's requests wait while something opens, because many of them need a cluster or a worker. */
+  readonly #held: FromHome[] = [];
+  /** One thing opens at a time. Of the wishes that come meanwhile, only the last one counts. */
+  #next: (() => Promise<unknown>) | undefined;
+  #isOpening = false;
+  /** What opens now stays behind Home. */
+  #isBehind = false;
+  /** The step that the user has clicked in Home. Any other address may come from a stranger. */
+  #clicked: string | undefined;
+  #hasStarted = false;
+  /** The fragment that this class has last read or written. */
+  #knownHash = location.hash;
+
+  constructor(shell: Shell, app: App, places: Places) {
+    const { home, frame } = shell;
+    const own = app.course.load().home;
+    this.#shell = shell;
+    this.#app = app;
+    this.#places = places;
+    let route = HOME;
+    own.onRoute((shown) => (route = hashOf(shown)));
+    own.panel.use(homePanel(home, this.#toExtension, () => this.#showHome(route)));
+    frame.setCovered(home.isShown);
+    home.onVisibility(() => frame.setCovered(home.isShown));
+    frame.onWanted(() => this.#isBehind || this.showWork());
+    places.onChange(() => this.#updateSoon());
+    places.onEmpty(() => this.#isOpening || this.#showHome(home.route));
+    home.connect((message) => this.#receive(message));
+  }
+
+  /** Restores what ran before the reload, and then opens the link, or else the address. */
+  start(openLink: (() => Promise<void>) | undefined): void {
+    const { address, course, home } = this.#shell;
+    // The clock of an exam keeps running, so a visit without an address returns to it.
+    const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
+    this.#hasStarted = true;
+    addEventListener('hashchange', () => hasLink() || this.#follow(address()));
+    this.#isBehind = home.isShown;
+    this.open(() => this.#places.restore());
+    if (openLink !== undefined) this.open(() => this.#places.showOwnCluster().then(openLink));
+    else if (isExam) this.open(async () => this.showWork());
+    else if (isEmbedded() && location.hash === '') this.#follow(hashOf({ page: 'step', step: course.steps[0]?.id ?? '' }));
+    else this.#follow(address());
+  }
+
+  /** Afterwards the address names what the user sees, also after a failure or after Cancel. */
+  open(work: () => Promise<unknown>): void {
+    this.#next = work;
+    this.#knownHash = location.hash;
+    this.#shell.header.update({ isBusy: this.#shell.home.isShown });
+    if (!this.#isOpening) void this.#openAll();
+  }
+
+  showWork(): void {
+    this.#shell.home.hide();
+    this.#shell.header.update({ isBusy: false });
+    this.#updateSoon();
+  }
+
+  async #openAll(): Promise<void> {
+    const { home, header, frame, report } = this.#shell;
+    const { lab } = this.#app;
+    // On a slow network the cluster view is there long before the worker, and would offer to start a second cluster.
+    const unveil = lab.state === null ? frame.veilPicture() : undefined;
+    const states = lab.onState((state) => state !== null && unveil?.());
+    this.#isOpening = true;
+    for (let work = this.#next; work !== undefined; work = this.#next) {
+      this.#next = undefined;
+      await work().catch(report);
+      this.#isBehind = false;
+    }
+    this.#isOpening = false;
+    states.dispose();
+    unveil?.();
+    if (this.#places.isEmpty) home.show();
+    header.update({ isBusy: false });
+    this.#update('replace');
+    for (const message of this.#held.splice(0)) this.#toExtension.fire(message);
+  }
+
+  #receive(message: FromHome): void {
+    const { progress } = this.#app.course.load();
+    if (message.type === 'exam' || message.type === 'continueExam') {
+      const address = examAddress('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
+      writeAddress(address, 'push');
+      return this.#receive({ type: 'open', route: address });
+    }
+    const mustWait = message.type !== 'ready' && (this.#isOpening || !this.#hasStarted);
+    if (message.type !== 'open') return mustWait ? void this.#held.push(message) : this.#toExtension.fire(message);
+    if (message.path !== undefined) progress.choosePath(message.path);
+    this.#clicked = message.route;
+    if (this.#hasStarted) this.#follow(message.route);
+  }
+
+  #follow(address: string): void {
+    const isClicked = address === this.#clicked;
+    this.#clicked = undefined;
+    if (!isOfHome(address)) return this.open(() => this.#openWork(address, { isClicked }));
+    this.#next = undefined;
+    this.#knownHash = location.hash;
+    this.#isBehind = this.#isOpening;
+    this.#shell.header.update({ isBusy: false });
+    this.#shell.home.show(address);
+    this.#toExtension.fire({ type: 'open', route: address });
+  }
+
+  /** Back returns to a finished step as the user has left it. After a click, the course decides whether it starts again. */
+  async #openWork(address: string, { isClicked }: { readonly isClicked: boolean }): Promise<unknown> {
+    const places = this.#places;
+    const { home, exams } = this.#app.course.load();
+    const exam = EXAM_NAMES.find((name) => examAddress(name) === address);
+    if (address === places.work?.address && !places.isEmpty && !isClicked) return this.showWork();
+    if (address === PLAYGROUND) return places.openPlayground();
+    if (address === OPENED_LINK) return places.showOpenedLink();
+    await places.untilOwnClusterRuns();
+    if (exam !== undefined) return (!isClicked && (await places.restoreScore())) || exams.open(exam);
+    if (!isClicked && !(await places.mayLeaveLink())) return undefined;
+    // The cluster's worker and view load while another worker reads the lesson.
+    this.#app.lab.expectStart();
+    if (places.isEmpty && /^#\/(?:lesson|drill)\//.test(address)) this.#app.clusterView.show(true);
+    return isClicked ? home.open(address) : home.openLink(address);
+  }
+
+  #showHome(route: string): void {
+    this.#shell.home.show(route);
+    this.#shell.home.focus();
+    this.#updateSoon();
+  }
+
+  /** A change has several parts, and only its result belongs into the history. */
+  #updateSoon(): void {
+    setTimeout(() => this.#update('push'));
+  }
+
+  #update(how: 'push' | 'replace'): void {
+    const { home, header } = this.#shell;
+    const { work, canShare } = this.#places;
+    const address = home.isShown ? home.route : work?.address;
+    header.update({ work, canShare });
+    // If the user has just changed the address, its event is still on the way.
+    if (this.#isOpening || address === undefined || location.hash !== this.#knownHash) return;
+    writeAddress(address, how);
+    this.#knownHash = location.hash;
+  }
+}
