@@ -15,7 +15,7 @@ export function courseIndex() {
       const place = { id: `${part}/${name.replace(/^\d+-/, '')}`, folder: `walkthroughs/${part}/${name}`, number: index + 1 };
       const optionalTasks = tasks.filter((task) => task.optional).length || undefined;
       const taskTitles = tasks.map((task) => task.title);
-      const keywords = kind === 'lesson' ? keywordsOf(tasks.map((task) => task.text).join('\n')) : undefined;
+      const keywords = kind === 'lesson' ? keywordsOf(tasks.flatMap((task) => [task.text, task.explanation]).join('\n')) : undefined;
       return { ...place, kind, title, chapter, summary, minutes, exams, taskTitles, keywords, optionalTasks, lesson: lesson.lesson };
     });
   });

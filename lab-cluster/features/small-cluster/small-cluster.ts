@@ -18,7 +18,7 @@ export interface SmallClusterFrame extends Overview {
 }
 
 const NAME = 'web';
-const EVENTS_IN_SLICE = 400;
+const EVENTS_IN_SLICE = 800;
 const MINUTE_US = 60_000_000;
 /** The clock stands this long after a deletion, and then runs slowly, so that the user can follow. */
 const HOLD_MS = 1400;
@@ -45,8 +45,8 @@ export class SmallCluster {
     if (this.#holdMs > 0) return this.#frame();
     const speed = this.#hasDeleted && !this.#isWhole ? SLOW_SPEED : 1;
     if (this.#command !== '') cluster.runUntil(cluster.nowUs + Math.round(elapsedMs * speed * 1000));
-    this.#waitMs -= elapsedMs;
-    if (this.#waitMs <= 0 && speed === 1) {
+    this.#waitMs = speed === 1 ? this.#waitMs - elapsedMs : HOLD_MS;
+    if (this.#waitMs <= 0) {
       const { done, value } = this.#opening.next();
       this.#isOpening = done !== true;
       this.#waitMs = value ?? 0;

@@ -88,6 +88,7 @@ addStyles(`
 .exam-cards{display:grid;grid-template-columns:1fr 1fr;gap:16px;margin:20px 0 26px}
 .exam-cards .box{padding:20px 24px 24px;display:grid;gap:16px;align-content:start;background:var(--tint)}
 .exam-cards .row{gap:8px 14px;white-space:normal;flex-wrap:wrap}
+.exam-cards span:empty{display:none}
 .exam-cards h2{font-size:19px;line-height:26px;letter-spacing:-.3px}
 .exams-page .section-head{min-height:34px;align-items:center}
 .domain-tasks+.domain-tasks{border-top:1px solid var(--line)}

@@ -165,7 +165,9 @@ addStyles(`
 .small-pod{position:absolute;display:grid;place-content:center;border-radius:27%;outline-offset:2px}
 .small-pod svg{scale:var(--scale);font-size:10px;pointer-events:none}
 .small-pod text{translate:0 -.6px}
+.small-pod :is(rect,path){stroke-width:.8}
 .small-pod[data-state=ready] rect{stroke-width:.5}
+.small-pod [fill*=glow]{opacity:.55}
 .small-pod:hover:not(:focus-visible,[aria-disabled=true]){outline:2px solid var(--hi)}
 .small-cluster .caption{min-height:46px;padding:12px 16px;border-top:1px solid var(--line)}
 @media(max-width:760px){.small-cluster .picture-area{height:174px}.small-cluster .caption{font-size:13px;padding:9px 12px;min-height:39px}}

@@ -3,7 +3,8 @@ import '../../theme/tokens.ts';
 import { addStyles } from '../../theme/styles.ts';
 
 addStyles(`
-html{overflow:auto}
+html{overflow:auto;text-rendering:geometricPrecision}
+html::after{display:none}
 html,body{height:auto}
 body{--hi:color-mix(in srgb,var(--fg) 45%,#fff);--edge:color-mix(in srgb,var(--fg) 58%,var(--bg));--raised:var(--tint2);
   --mute:color-mix(in srgb,var(--vscode-descriptionForeground) 92%,var(--hi));

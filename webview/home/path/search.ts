@@ -22,7 +22,9 @@ export function searchSteps({ steps }: CourseIndex, query: string): readonly Ste
 /** A word must begin a term, or "vi" would find every Service. A term has up to three words, so "NetworkPolicy" finds "Network policy". */
 function termsOf(text: string): readonly string[] {
   const parted = wordsOf(text.replaceAll(/(\p{Ll})(\p{Lu})/gu, '$1 $2'));
-  return [...wordsOf(text), ...parted.map((_, index) => parted.slice(index, index + 3).join(''))];
+  // HPA for HorizontalPodAutoscaler.
+  const initials = (text.match(/(?:[A-Z][a-z]+){2,}/g) ?? []).map((name) => name.replaceAll(/[a-z]/g, '').toLowerCase());
+  return [...initials, ...wordsOf(text), ...parted.map((_, index) => parted.slice(index, index + 3).join(''))];
 }
 
 function wordsOf(text: string): readonly string[] {

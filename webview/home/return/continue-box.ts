@@ -75,7 +75,7 @@ addStyles(`
 .task-titles{padding:26px 28px 20px;font-size:13px}
 .task-titles ol{display:grid;grid:repeat(4,auto)/auto-flow minmax(0,1fr);gap:10px 20px;margin:12px 0 0;padding:0}
 .task-titles li{gap:10px}
-@media(max-height:700px){.continue-box{margin:0 0 22px}}
+@media(max-height:740px){.continue-box{margin:0 0 22px}}
 @media(max-width:760px){
   .continue-box{grid-auto-flow:row;margin:0 0 24px}
   .continue-box .offer{padding:20px}

@@ -5,7 +5,7 @@ import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Diagram, Traffic } from '../../../lab-cluster/clients/drawing/diagram-types.ts';
 import { boundsOf, grown } from '../../../lab-cluster/clients/drawing/layout/boxes.ts';
 import { layOut } from '../../../lab-cluster/clients/drawing/layout/lay-out.ts';
-import type { Box } from '../../../lab-cluster/clients/drawing/layout-types.ts';
+import type { Box, Level } from '../../../lab-cluster/clients/drawing/layout-types.ts';
 import type { Overview } from '../../../lab-cluster/clients/drawing/overview/overview-types.ts';
 import { paintOverview } from '../../../lab-cluster/clients/drawing/overview/paint-overview.ts';
 import { boxAt } from '../../../lab-cluster/clients/drawing/paint/geometry.ts';
@@ -22,6 +22,9 @@ interface Painted {
 }
 
 const MAX_SCALE = 1.2;
+const READABLE_SCALE = 0.85;
+/** A layout leaves free space around its cards, which this picture cuts off. */
+const MARGINS = 20;
 
 @customElement('kl-left-cluster')
 export class LeftClusterElement extends PictureElement {
@@ -36,7 +39,7 @@ export class LeftClusterElement extends PictureElement {
     if (picture === undefined || size.width === 0) return nothing;
     if ('nodes' in picture && picture.nodes.length === 0) return html`<p class="muted">It has no nodes yet.</p>`;
     const { markup, box, label } = 'nodes' in picture ? this.#nodes(picture.nodes) : this.#application(picture.diagram, picture.traffic);
-    const scale = Math.min(MAX_SCALE, size.width / box.width, size.height / box.height);
+    const scale = this.#scaleOf({ box });
     // The painter escapes all texts.
     return html`<svg class="kl-picture" role="img" aria-label=${label} width=${box.width * scale} height=${box.height * scale}
       viewBox="${box.x} ${box.y} ${box.width} ${box.height}">${unsafeSVG(markup)}</svg>`;
@@ -48,12 +51,22 @@ export class LeftClusterElement extends PictureElement {
     return { markup: paintOverview({ nodes, pods: [] }, box, drawingMeasure()).markup, box, label };
   }
 
+  #scaleOf({ box }: Pick<Painted, 'box'>): number {
+    return Math.min(MAX_SCALE, this.size.width / box.width, this.size.height / box.height);
+  }
+
+  /** With pods if their cards stay readable, and else as large as possible. */
   #application(diagram: Diagram, traffic: Traffic): Painted {
+    const withPods = this.#atLevel(diagram, traffic, 'pods');
+    if (this.#scaleOf(withPods) >= READABLE_SCALE) return withPods;
+    const withNames = this.#atLevel(diagram, traffic, 'names');
+    return this.#scaleOf(withNames) > this.#scaleOf(withPods) ? withNames : withPods;
+  }
+
+  #atLevel(diagram: Diagram, traffic: Traffic, level: Level): Painted {
     const measure = drawingMeasure();
     const folded = diagram.namespaces.filter(({ isSystem }) => isSystem).map(({ name }) => name);
-    const wish = { width: this.size.width + 40, height: this.size.height + 70, folded, measure };
-    const fitted = layOut(diagram, { ...wish, level: 'fit' });
-    const layout = fitted.level === 'labels' ? layOut(diagram, { ...wish, level: 'pods' }) : fitted;
+    const layout = layOut(diagram, { width: this.size.width + MARGINS, height: this.size.height + MARGINS, level, folded, measure });
     const hidesCauses = this.picture?.step.startsWith('lesson/') !== true;
     const parts = paint({ diagram, layout, measure, traffic, hidesCauses, isSaved: true }).filter(
       ({ role }) => role !== 'note' && role !== 'caption',

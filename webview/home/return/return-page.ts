@@ -42,7 +42,7 @@ function practice(context: HomeContext): TemplateResult {
       ${stepTile(step.kind, 'open')}<div class="grow"><b>${step.title}</b><p>${reason}</p></div>
       <small><span class="no-phone">${KIND_TITLES[step.kind]} · </span>${step.minutes} min</small>${icon('right')}
     </a>`;
-  const none = html`<p class="empty-note">Nothing is due today. Practice for a lesson appears here a few days after you finish it.</p>`;
+  const none = html`<p class="empty-note">Nothing is due today. As you finish lessons, their drills appear here a few days later.</p>`;
   return html`<section>
     <div class="row section-head"><h2>Practise today</h2>${minutes === 0 ? nothing : html`<span class="muted smaller">${minutes} min</span>`}</div>
     <div class="box">${proposals.length === 0 ? none : proposals.map(entry)}</div>
@@ -85,14 +85,14 @@ function mockExams(context: HomeContext, exam: ExamName | undefined): TemplateRe
 addStyles(`
 .return-page{display:grid;row-gap:28px;grid-template-rows:1fr auto}
 .return-page section+section{margin-top:28px}
-.return-page .strength+section{margin-top:33px}
+.return-page .strength+section{margin-top:36px}
 .return-page .section-head .link{margin-left:auto}
 @media(min-width:1101px){.return-page .second-column{grid-area:1/2/3}}
 .trail{display:grid;grid-template-columns:repeat(auto-fit,minmax(64px,1fr));row-gap:14px;margin-top:22px}
 .trail a{min-height:24px;position:relative;display:flex;flex-direction:column;align-items:center;gap:8px}
 .trail small{max-width:100%}
 .trail a:not(:last-child)::after{content:"";position:absolute;left:calc(50% + 15px);width:calc(100% - 30px);top:10px;border-top:1.5px dashed var(--quiet)}
-.trail a.is-done::after{border-top:1.5px solid var(--acc1)}
+.trail a:is(.is-done,.is-tried)::after{border-top:1.5px solid var(--acc1)}
 .trail .is-current small{color:var(--hi);font-weight:600}
 .trail a:hover small{text-decoration:underline}
 @media(max-width:760px){.trail{grid-template-columns:repeat(auto-fit,minmax(28px,1fr));margin-top:14px}}

@@ -11,14 +11,17 @@ export interface StageState {
   /** From 1. */
   readonly number: number;
   readonly steps: readonly StepState[];
-  readonly status: 'done' | 'current' | 'open';
+  /** `tried`: no step is open, but at least one was missed. */
+  readonly status: 'done' | 'tried' | 'current' | 'open';
 }
 
 export function stageStates({ stages }: Path, progress: PathState): readonly StageState[] {
   return stages.map((stage, index) => {
     const ids = stepsIn([stage]);
     const steps = progress.steps.filter(({ step }) => ids.includes(step.id));
-    const status = steps.every((step) => step.status === 'done') ? 'done' : index === progress.stage ? 'current' : 'open';
+    const has = (wanted: StepState['status']): boolean => steps.some((step) => step.status === wanted);
+    const closed = has('missed') ? 'tried' : 'done';
+    const status = !has('open') ? closed : index === progress.stage ? 'current' : 'open';
     return { title: stage.title, number: index + 1, steps, status };
   });
 }
@@ -32,5 +35,5 @@ addStyles(`
   box-shadow:inset 0 0 0 1.5px var(--quiet)}
 .stage-mark .icon{width:13px;height:13px;stroke-width:2}
 .stage-mark.is-current{background:var(--acct);color:var(--bg);box-shadow:none}
-.stage-mark.is-done{color:var(--acct);background:var(--acc0);box-shadow:inset 0 0 0 1px var(--bd)}
+.stage-mark:is(.is-done,.is-tried){color:var(--acct);background:var(--acc0);box-shadow:inset 0 0 0 1px var(--bd)}
 `);

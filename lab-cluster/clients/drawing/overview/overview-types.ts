@@ -3,7 +3,6 @@ import type { Look, PodState } from '../diagram-types.ts';
 
 export interface Overview {
   readonly nodes: readonly { readonly name: string; readonly isReady: boolean }[];
-  /** Oldest first. */
   readonly pods: readonly OverviewPod[];
   readonly look?: Look | undefined;
   /** The name of the Service. */

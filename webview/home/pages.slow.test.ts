@@ -1,0 +1,106 @@
+// Tests Home's pages with the real course, in Chromium: what they offer, the keyboard, the small cluster, and axe.
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { SmallCluster } from '../../lab-cluster/features/small-cluster/small-cluster.ts';
+import { needs } from '../../lab-cluster/testing/skip.ts';
+import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
+import { axeFindings } from '../dev/audit.mjs';
+import { candidate, learnerBefore, newLearner, teachersCourse, wholeCourse as course } from '../testing/home-learners.ts';
+import { openHome } from '../testing/open-home.ts';
+import { searchSteps } from './path/search.ts';
+import type { FromHome, ToHome } from './protocol.ts';
+
+const BLUE = '.button:not(.second)';
+const installed = needs({ Chromium: await findChromium() });
+let browser: Browser;
+let page: Page;
+
+const texts = async (selector: string) => (await page.locator(selector).allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' ').trim());
+const opened = (sent: readonly FromHome[]) => expect.poll(() => sent.findLast(({ type }) => type !== 'smallCluster'));
+
+test.each([
+  ['vi', 'lesson/vi'],
+  ['NetworkPolicy', 'lesson/network-policy'],
+  [' network  POLICIES', 'lesson/network-policy'],
+  ['runAsUser', 'lesson/security-contexts'],
+  ['hpa', 'lesson/autoscaling'],
+  ['metallb', 'lesson/metallb'],
+  ['ingress drill', 'drill/shop-is-not-found'],
+  ['(.*', undefined],
+])('the search for "%s" finds %s first', (query, id) => {
+  expect(searchSteps(course, query)[0]?.id).toBe(id);
+});
+
+describe('in a browser', installed, () => {
+  beforeAll(async () => void (browser = await launchChromium()));
+  afterAll(() => browser.close());
+  beforeEach(async () => void (page = await browser.newPage({ reducedMotion: 'reduce' })));
+  afterEach(() => page.close());
+
+  test('the first button works before the small cluster has answered', async () => {
+    const { sent } = await openHome(page, { course, memory: newLearner, host: 'web', address: 'https://example.com/lab/' });
+    expect(await page.getAttribute(BLUE, 'href')).toBe('https://example.com/lab/#/lesson/what-a-cluster-is');
+    await page.click(BLUE);
+    await opened(sent).toEqual({ type: 'open', route: '#/lesson/what-a-cluster-is' });
+  });
+
+  test('Enter deletes a pod; with reduced motion, the cluster pauses when it has replaced it', async () => {
+    const cluster = new SmallCluster();
+    await openHome(page, { course, memory: newLearner }, (message) => {
+      if (message.type !== 'smallCluster') return undefined;
+      const { deletePod } = message.request;
+      return { smallCluster: deletePod === undefined ? cluster.advance(1000) : cluster.deletePod(deletePod) };
+    });
+    await page.getByLabel('Run the cluster').waitFor();
+    await page.locator('.small-pod').first().press('Enter');
+    await expect.poll(() => texts('.caption')).toEqual(['5 again. Kubernetes keeps what you asked for.']);
+    await page.getByLabel('Run the cluster').waitFor();
+    expect(await Promise.all(['[data-state=ready]', '.small-pod:focus', '.beads i'].map((each) => page.locator(each).count()))).toEqual([5, 1, 0]);
+    expect(await axeFindings(page)).toEqual([]);
+  });
+
+  test('a step on the map chooses its path, and a missed one opens its review', async () => {
+    const { sent } = await openHome(page, { course, memory: candidate, route: '#/paths/ckad/999' });
+    expect(await texts('h1')).toEqual(['CKAD / Network']);
+    await page.click(BLUE);
+    await opened(sent).toEqual({ type: 'open', route: '#/lesson/network-policy', path: 'ckad' });
+    await page.getByRole('link', { name: 'CKA', exact: true }).click();
+    await page.getByRole('button', { name: 'more for Ingress' }).click();
+    expect(await page.locator('.step-grid [href$=ingress-repair], .step-grid .is-missed').count()).toBeGreaterThan(0);
+    await page.getByText('3 of 6 points').click();
+    await opened(sent).toEqual({ type: 'open', route: '#/review/exam-1/1' });
+  });
+
+  test('the search works with the keyboard, and survives a new state', async () => {
+    const { sent, post } = await openHome(page, { course, memory: newLearner });
+    await page.getByRole('button', { name: 'Search' }).press('Enter');
+    await page.keyboard.type('metallb');
+    await post({ course, route: '#/paths' });
+    for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
+    await opened(sent).toEqual({ type: 'open', route: '#/lesson/metallb' });
+  });
+
+  test('a teacher’s lessons without a path are listed in order, and their titles stay text', async () => {
+    const { sent } = await openHome(page, { course: teachersCourse, memory: newLearner });
+    await page.getByText('This course').click();
+    expect(await texts('.step-card b')).toEqual(['Pods & <b>nodes</b>', 'Jobs']);
+    await page.click(BLUE);
+    await opened(sent).toEqual({ type: 'open', route: '#/lesson/workspace/my%20course/1-week' });
+  });
+
+  test.each<[string, string, number, ToHome]>([
+    ['Start lesson 1', 'dark', 360, { memory: newLearner }],
+    ['Continue', 'dark', 1280, { leftCluster: { step: 'lesson/network-policy', nodes: [{ name: 'node-1', isReady: false }] } }],
+    ['Start a mock exam', 'light', 360, { memory: learnerBefore('ckad') }],
+    ['Continue', 'light', 1280, { route: '#/paths' }],
+    ['Start', 'hc', 360, { route: '#/paths/gone', memory: newLearner }],
+    ['Continue your CKAD mock exam', 'hclight', 800, { route: '#/exams', memory: { ...candidate, runningExam: 'CKAD' } }],
+  ])('a page shows only the blue button "%s", fits and passes axe (%s, %i px)', async (label, theme, width, state) => {
+    await page.setViewportSize({ width, height: 640 });
+    await (await openHome(page, { course, memory: candidate, ...state })).paint(theme);
+    expect(await texts(BLUE)).toEqual([label]);
+    expect((await page.locator(BLUE).boundingBox())?.y).toBeLessThan(600);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    expect(await axeFindings(page)).toEqual([]);
+  });
+});
