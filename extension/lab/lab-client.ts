@@ -9,6 +9,7 @@ import type { WorkerChannel } from './worker-channel.ts';
 const rewindMethods: ReadonlySet<LabMethod> = new Set([
   'rewind',
   'undoInLesson',
+  'openWork',
   'restore',
   'fork',
   'goToBookmark',

@@ -9,5 +9,5 @@ export interface Running {
   /** What the course needs to continue its lesson. */
   readonly lesson?: unknown;
   /** During the visit of a link: the folder with its files, and what ran before it. */
-  readonly link?: { readonly folder: string; readonly before: Running | undefined; readonly isOpening?: true };
+  readonly link?: { readonly folder: string; readonly before: Running | undefined; readonly isCopy?: true; readonly isOpening?: true };
 }

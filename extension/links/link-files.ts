@@ -124,6 +124,13 @@ export function checkFileNames(files: Link['files']): void {
   }
 }
 
+/** Leaves out the files that a link could not have. */
+export function allowedFiles(files: Link['files']): Link['files'] {
+  const check = createNameCheck();
+  const listed = Object.entries(files).slice(0, LINK_LIMITS.files);
+  return Object.fromEntries(listed.filter(([path, text]) => isLinkPath(path) && check(path, text) === undefined));
+}
+
 function createNameCheck(): (path: string, text: string) => string | undefined {
   /** The paths of folders end with a slash. */
   const spellings = new Map<string, string>();

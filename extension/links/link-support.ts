@@ -1,5 +1,6 @@
 // What the extension offers for links, and what the page does differently.
 import type * as vscode from 'vscode';
+import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { UsedPaths } from '../terminal/terminals.ts';
 
 export interface LinkSupport {
@@ -9,6 +10,8 @@ export interface LinkSupport {
   make(): Promise<MadeLink | undefined>;
   /** Takes an address, or the URI of a file with one. Without either, it asks. Resolves to true if the link's cluster runs. */
   open(source?: unknown): Promise<boolean>;
+  /** Replays a learner's work, and runs its cluster like that of a link. Resolves to false if the user cancels. */
+  openCopy(fork: LabMethods['openWork']['params'], files: Readonly<Record<string, string>>): Promise<boolean>;
   /** Asks what happens to changed files of the visited link. After true, the caller must end the visit. */
   mayLeave(): Promise<boolean>;
   saveAsFile(address: string): Promise<void>;

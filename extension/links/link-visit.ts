@@ -1,7 +1,6 @@
 // Runs the cluster of a link in place of the user's, which stays saved in its own folder, and leads back to that one.
 import { host } from '#host';
 import type { Link } from '../../lab-cluster/features/links/link-format.ts';
-import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
 import { vscode } from '../vscode.ts';
@@ -12,6 +11,17 @@ import type { LinkScreen } from './link-support.ts';
 const LEAVE = 'kubelab.leaveLink';
 /** One event can take any time, so counts alone are no limit. */
 const LIMIT_MINUTES = 2;
+
+/** `isCopy`: the cluster is a replay of a learner's work. */
+interface Opening<Outcome> {
+  readonly isCopy?: true;
+  readonly open: () => Promise<Outcome>;
+}
+
+const WAYS_BACK = {
+  link: { text: '$(link) Leave the link’s cluster', tooltip: 'This cluster comes from a link. Click to stop it and return to your own.' },
+  copy: { text: '$(history) Leave the copy', tooltip: 'This cluster is a replayed copy. Click to stop it and return to your own.' },
+};
 
 export class LinkVisit implements vscode.Disposable {
   readonly #app: App;
@@ -28,8 +38,6 @@ export class LinkVisit implements vscode.Disposable {
     this.#screen = screen;
     const item = Object.assign(vscode.window.createStatusBarItem('kubelab.linkCluster', vscode.StatusBarAlignment.Left), {
       name: 'Kubelab Link',
-      text: '$(link) Leave the link’s cluster',
-      tooltip: 'This cluster comes from a link. Click to stop it and return to your own.',
       command: LEAVE,
     });
     let visited: string | undefined;
@@ -44,6 +52,7 @@ export class LinkVisit implements vscode.Disposable {
         this.#end(ended).catch((error: unknown) => app.log(`The files from the link stay in ${ended}: ${textOf(error)}`));
       if (linkFolder === shown) return;
       shown = linkFolder;
+      Object.assign(item, WAYS_BACK[app.keeper.running?.link?.isCopy === true ? 'copy' : 'link']);
       if (linkFolder === undefined || screen().isEmbedded) item.hide();
       else item.show();
     };
@@ -74,21 +83,22 @@ export class LinkVisit implements vscode.Disposable {
   }
 
   /** Undefined if the user cancels. After that, and after an error, the earlier cluster runs again. */
-  async enter(folder: string, address: string, writeFiles: () => Promise<unknown>): Promise<LinkOutcome | undefined> {
+  async enter<Outcome>(folder: string, opening: Opening<Outcome>, writeFiles: () => Promise<unknown>): Promise<Outcome | undefined> {
     const { keeper, starter, terminals } = this.#app;
     const { running } = keeper;
     // The cluster of a rehearsal is not kept, so the way back leads to what waits behind it.
     const own = running?.shelf === 'rehearsal-cluster' ? keeper.beforeRehearsal : running;
     const before = running?.link === undefined ? own : running.link.before;
+    const link = { folder, before, ...(opening.isCopy && { isCopy: opening.isCopy }) };
     // The cluster stops first, because a running exam task opens its terminal again, which starts a cluster.
-    const stopped = starter.stop({ shelf: 'link-cluster', link: { folder, before, isOpening: true } });
+    const stopped = starter.stop({ shelf: 'link-cluster', link: { ...link, isOpening: true } });
     // A terminal of the user's own folder must not work with a stranger's objects.
     terminals.close();
     await stopped;
     try {
-      const outcome = await this.#run(address);
+      const outcome = await this.#run(opening);
       await (outcome === undefined ? this.#leave() : writeFiles());
-      if (keeper.linkFolder === folder) keeper.running = { shelf: 'link-cluster', link: { folder, before } };
+      if (keeper.linkFolder === folder) keeper.running = { shelf: 'link-cluster', link };
       return outcome;
     } catch (error) {
       await this.#leave();
@@ -113,9 +123,13 @@ export class LinkVisit implements vscode.Disposable {
     return this.#app.keeper.waiting.find(({ link }) => link !== undefined)?.link?.folder;
   }
 
-  async #run(address: string): Promise<LinkOutcome | undefined> {
-    const { lab, starter } = this.#app;
-    const progress = { location: vscode.ProgressLocation.Notification, title: 'Opening the link', cancellable: true };
+  async #run<Outcome>({ isCopy, open }: Opening<Outcome>): Promise<Outcome | undefined> {
+    const { starter } = this.#app;
+    const progress = {
+      location: vscode.ProgressLocation.Notification,
+      title: isCopy ? 'Replaying the work' : 'Opening the link',
+      cancellable: true,
+    };
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<undefined>((resolve, reject) => {
       this.#cancel = () => resolve(undefined);
@@ -124,7 +138,7 @@ export class LinkVisit implements vscode.Disposable {
     try {
       return await vscode.window.withProgress(progress, async (_, token) => {
         token.onCancellationRequested(() => this.#cancel?.());
-        return (await starter.startAfresh('link-cluster')) ? Promise.race([stopped, lab.call('openLink', { address })]) : undefined;
+        return (await starter.startAfresh('link-cluster')) ? Promise.race([stopped, open()]) : undefined;
       });
     } finally {
       clearTimeout(timer);

@@ -1,15 +1,17 @@
 // Makes and opens links, for VS Code and for the page.
 import { host } from '#host';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
-import { LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
+import { type Link, LINK_LIMITS } from '../../lab-cluster/features/links/link-format.ts';
 import { MAX_LINK_CHARACTERS, readLink, TOO_LONG } from '../../lab-cluster/features/links/link-text.ts';
+import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
+import type { LearnerFiles } from '../lessons/learner-files.ts';
 import type { App } from '../app.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
 import { withReplay } from '../time/travel.ts';
 import { vscode } from '../vscode.ts';
 import { createEditorScreen } from './editor-screen.ts';
-import { checkFileNames, filesToShare } from './link-files.ts';
+import { allowedFiles, checkFileNames, filesToShare } from './link-files.ts';
 import { freeFolder } from './link-folder.ts';
 import { describeLink, openedText, printable } from './link-sentences.ts';
 import type { LinkScreen, LinkSupport, MadeLink, Work } from './link-support.ts';
@@ -66,6 +68,34 @@ export class Links implements LinkSupport {
     }
   }
 
+  async openCopy(fork: LabMethods['openWork']['params'], given: Link['files']): Promise<boolean> {
+    const { lab, keeper } = this.#app;
+    if (this.#isOpening) throw new Error('Another cluster is opening. Wait for it, or cancel it.');
+    const { link, lesson } = keeper.running ?? {};
+    const losesWork = link === undefined ? lab.state !== null && !keeper.isKept && lesson === undefined : link.isCopy !== true;
+    const question = {
+      message: 'Replace your cluster?',
+      detail: 'Its objects will be lost. Your files are kept.',
+      action: 'Replace Cluster',
+    };
+    if (losesWork && !(await this.#app.confirm(question))) return false;
+    this.#isOpening = true;
+    try {
+      const texts = allowedFiles(given);
+      const files = await freeFolder(this.#app, texts);
+      const outcome = await this.#visit.enter(files.folder, { isCopy: true, open: () => lab.call('openWork', fork) }, () =>
+        files.write(texts),
+      );
+      if (outcome === undefined) return false;
+      const text = `This cluster is a copy, so no mark changes.${outcome.isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
+      this.#app.log('', '# A replayed cluster', ...outcome.commands.map((line) => `$ ${printable(line)}`));
+      await this.#show(files, { files: texts, commands: outcome.commands }, { text, isWarning: false });
+      return true;
+    } finally {
+      this.#isOpening = false;
+    }
+  }
+
   mayLeave(): Promise<boolean> {
     return this.#visit.mayLeave();
   }
@@ -82,7 +112,9 @@ export class Links implements LinkSupport {
     checkFileNames(link.files);
     if (!(await this.#visit.confirm(link))) return false;
     const files = await freeFolder(app, link.files);
-    const outcome = await this.#visit.enter(files.folder, address, () => files.write(link.files));
+    const outcome = await this.#visit.enter(files.folder, { open: () => app.lab.call('openLink', { address }) }, () =>
+      files.write(link.files),
+    );
     if (outcome === undefined) return false;
     this.#work.commands = link.commands.map((line) => ({ line, timeUs: 0 }));
     const paths = Object.keys(link.files).map((path) => ({ path, folders: 'none' as const }));
@@ -90,6 +122,16 @@ export class Links implements LinkSupport {
     const { text, isWarning } = openedText(outcome, app.lab.state);
     const printed = outcome.type === 'script' ? [printable(outcome.output)] : [];
     app.log('', '# A shared link', ...link.commands.map((line) => `$ ${printable(line)}`), ...printed, text);
+    await this.#show(files, link, { text, isWarning });
+    return true;
+  }
+
+  async #show(
+    files: LearnerFiles,
+    link: Pick<Link, 'open' | 'files' | 'commands'>,
+    { text, isWarning }: ReturnType<typeof openedText>,
+  ): Promise<void> {
+    const app = this.#app;
     // Another extension may run what other types of files say.
     const first = [link.open ?? '', ...Object.keys(link.files)].find((name) => /\.ya?ml$/.test(name));
     await this.screen.show(host.uriOf(files.folder), first === undefined ? undefined : host.uriOf(files.pathOf(first)));
@@ -98,7 +140,6 @@ export class Links implements LinkSupport {
       if (choice === 'Resume') void vscode.commands.executeCommand('kubelab.resume');
       else if (choice !== undefined) app.showLog();
     });
-    return true;
   }
 }
 

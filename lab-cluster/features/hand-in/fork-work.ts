@@ -8,7 +8,7 @@ import type { ReplayOptions } from './player.ts';
 import { readWork } from './read-work.ts';
 import { replayLesson } from './replay-lesson.ts';
 import { replayTask } from './replay-task.ts';
-import type { WorkSource } from './work.ts';
+import { commandsOf, type WorkSource } from './work.ts';
 
 export interface Fork {
   readonly cluster: Cluster;
@@ -16,21 +16,25 @@ export interface Fork {
   /** Of an exam task. */
   readonly desk?: Desk;
   readonly isExact: boolean;
+  /** The learner's command lines up to this state. */
+  readonly commands: readonly string[];
 }
 
 /** The cluster shows the causes that a drill or an exam hides. */
 export function forkWork(text: string, source: WorkSource, until: ReplayOptions): Fork {
   const work = readWork(text);
+  const runs = work.runs.slice(0, (until.run ?? work.runs.length) + 1);
+  const commands = commandsOf({ ...work, runs }).flatMap(({ line }, index) => (index <= (until.command ?? index) ? [line] : []));
   if ('folder' in source) {
     const { progress, options, isExact } = replayLesson(work, lessonOf(source.folder), until);
     progress.stop();
-    return { cluster: progress.cluster, options, isExact };
+    return { cluster: progress.cluster, options, isExact, commands };
   }
   const { desk, isExact } = replayTask(work, taskOf(source, work.seed ?? 0), source.samples, until);
   const { cluster, options } = desk;
   cluster.faults.hidesCauses = false;
   cluster.faults.hiddenUpTo = 0;
-  return { cluster, options, desk, isExact };
+  return { cluster, options, desk, isExact, commands };
 }
 
 let last: { readonly key: string; readonly lesson: Lesson } | undefined;

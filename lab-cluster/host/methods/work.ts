@@ -4,7 +4,6 @@ import type { LessonWork } from '../../features/hand-in/record/lesson-recorder.t
 import type { WorkSource } from '../../features/hand-in/work.ts';
 import { ExamFeed } from '../exam-feed.ts';
 import { LessonFeed } from '../lesson-feed.ts';
-import { closeLeftClients } from '../time-travel.ts';
 import { check, isMap, isText, optional, text, whole } from './checks.ts';
 import { isolateLab } from './isolate.ts';
 import { files } from './lesson-checks.ts';
@@ -25,18 +24,21 @@ export const lessonWork = defineMethod({
   },
 });
 
-/** It needs no running cluster. The lab is isolated afterwards, because the work may be a stranger's. */
+/** Replaces the running cluster. The lab is isolated afterwards, because the work may be a stranger's. */
 export const openWork = defineMethod({
   name: 'openWork',
   params: { work: text, source, command: optional(whole), run: optional(whole) },
   async run(lab, { work, source: own, ...until }) {
-    const { cluster, options, desk, isExact } = loadReplays().forkWork(work, own, { ...until, nowMs: () => lab.platform.nowMs() });
+    const { cluster, options, desk, isExact, commands } = loadReplays().forkWork(work, own, {
+      ...until,
+      nowMs: () => lab.platform.nowMs(),
+    });
     await isolateLab(lab);
-    closeLeftClients(cluster);
-    lab.adopt(cluster, options);
+    lab.feature(LessonFeed).set(undefined);
+    lab.replaceCluster(cluster, options);
     if (desk !== undefined) lab.feature(ExamFeed).visit(desk);
     lab.afterChange();
-    return { ...lab.state(), isExact };
+    return { isExact, commands };
   },
 });
 
