@@ -55,7 +55,9 @@ describe('in a browser', installed, () => {
     await page.locator('.small-pod').first().press('Enter');
     await expect.poll(() => texts('.caption')).toEqual(['5 again. Kubernetes keeps what you asked for.']);
     await page.getByLabel('Run the cluster').waitFor();
-    expect(await Promise.all(['[data-state=ready]', '.small-pod:focus', '.beads i'].map((each) => page.locator(each).count()))).toEqual([5, 1, 0]);
+    expect(await Promise.all(['[data-state=ready]', '.small-pod:focus', '.beads i'].map((each) => page.locator(each).count()))).toEqual([
+      5, 1, 0,
+    ]);
     expect(await axeFindings(page)).toEqual([]);
   });
 

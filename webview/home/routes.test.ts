@@ -15,6 +15,9 @@ test.each<[string, Route]>([
   expect(hashOf(route)).toBe(hash);
 });
 
-test.each(['', '#lesson=lessons/dns', '#/lesson', '#/lesson/%', '#/exams/1', '#/paths/cka/1/2', '#/other'])('"%s" is not a route', (hash) => {
-  expect(readRoute(hash)).toBeUndefined();
-});
+test.each(['', '#lesson=lessons/dns', '#/lesson', '#/lesson/%', '#/exams/1', '#/paths/cka/1/2', '#/other'])(
+  '"%s" is not a route',
+  (hash) => {
+    expect(readRoute(hash)).toBeUndefined();
+  },
+);

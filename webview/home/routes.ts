@@ -5,25 +5,26 @@ export type Route =
   /** Without `path`: the learner's own path. Without `stage`: the stage of its next step. Stages count from 1. */
   | { readonly page: 'paths'; readonly path?: string | undefined; readonly stage?: number | undefined }
   | { readonly page: 'review'; readonly attempt: string; readonly task?: string | undefined }
-  /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. */
+  /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. The name of a teacher's lesson has slashes. */
   | { readonly page: 'step'; readonly step: string };
 
 /** Undefined for any other fragment, such as that of a shared link. */
 export function readRoute(hash: string): Route | undefined {
   const parts = partsOf(hash);
-  if (parts === undefined || parts.length > 3) return undefined;
+  if (parts === undefined) return undefined;
   const [page, first, second] = parts;
   if (page === undefined) return { page: 'home' };
+  if (['lesson', 'drill', 'task'].includes(page) && first !== undefined) return { page: 'step', step: parts.join('/') };
+  if (parts.length > 3) return undefined;
   if (page === 'paths') return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
   if (first === undefined) return page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
-  if (page === 'review') return { page, attempt: first, task: second };
-  return ['lesson', 'drill', 'task'].includes(page) && second === undefined ? { page: 'step', step: `${page}/${first}` } : undefined;
+  return page === 'review' ? { page, attempt: first, task: second } : undefined;
 }
 
 export function hashOf(route: Route): string {
   if (route.page === 'paths') return joined('paths', route.path, route.stage);
   if (route.page === 'review') return joined('review', route.attempt, route.task);
-  if (route.page === 'step') return joined(...route.step.split(/\/(.*)/s, 2));
+  if (route.page === 'step') return joined(...route.step.split('/'));
   return route.page === 'home' ? '#/' : joined(route.page);
 }
 

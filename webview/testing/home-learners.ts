@@ -42,7 +42,13 @@ function examOf(daysAgo: number, solved: number): Attempt {
   const others = pool.filter((_, index) => index % 6 === daysAgo % 6).slice(0, 15);
   const results = [resultOf(first, 1), ...others.map(({ id }, index) => resultOf(id, index < solved ? 2 : 0))];
   const percent = Math.floor((100 * (solved + 0.5)) / 16);
-  return { id: `exam-${daysAgo}`, atMs: Date.now() - daysAgo * 86_400_000, seed: 1, exam: { name: 'CKA', percent, isPassed: percent >= 66 }, results };
+  return {
+    id: `exam-${daysAgo}`,
+    atMs: Date.now() - daysAgo * 86_400_000,
+    seed: 1,
+    exam: { name: 'CKA', percent, isPassed: percent >= 66 },
+    results,
+  };
 }
 
 export const candidate: Learner = {
