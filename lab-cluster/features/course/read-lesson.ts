@@ -67,10 +67,10 @@ export function readLesson(given: LessonFolder): ReadLesson {
   return problems.length === 0 ? { lesson: misread.length === 0 ? lesson : { ...lesson, misread } } : { problems };
 }
 
-/** The lesson as it was before its goals changed: each file of `earlier/` is a former lesson.yaml. */
+/** The lesson before its goals changed. `earlier/NAME.yaml` is a former lesson.yaml, and `earlier/NAME/` has other former files. */
 export function earlierEditions(folder: LessonFolder): readonly Lesson[] {
-  return Object.values(below(folder, 'earlier'))
-    .map((text) => readLesson({ ...folder, [LESSON_FILE]: text }))
+  return Object.entries(below(folder, 'earlier'))
+    .map(([name, text]) => readLesson({ ...folder, ...below(folder, `earlier/${name.replace(/\.ya?ml$/, '')}`), [LESSON_FILE]: text }))
     .flatMap((read) => ('lesson' in read ? [read.lesson] : []));
 }
 

@@ -1,6 +1,10 @@
 title: What a cluster is
 chapter: First steps
 summary: Meet three machines, and run a web server on all of them with one command.
+problem: One machine can fail, or become too small. With many, you must decide what runs where, and keep checking on it. Kubernetes does that work for you.
+docs:
+  title: Kubernetes Components
+  url: https://kubernetes.io/docs/concepts/overview/components/
 minutes: 3
 cluster: { kubernetes: latest }
 picture: cluster
@@ -20,7 +24,7 @@ tasks:
       - title: You have listed the nodes
         all:
           - { requested: read, resource: nodes }
-          - printed: node-\d
+          - { printed: 'node-\d', wanted: the name of a node }
     hints:
       - when: { printed: "command not found" }
         say: The terminal does not know that word. The command is spelt `kubectl`, with a small L at the end.
@@ -33,11 +37,11 @@ tasks:
         mistake: kubectl get machines
       - say: Click **Run** at the command. You can also type it into the terminal and press Enter.
     solution: kubectl get nodes
-    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**, which manages the cluster. Later lessons explain the faint parts."
+    explanation: "All three nodes are `Ready` for work. The cluster view draws them as three boxes. Above them is the **control plane**, which manages the cluster. You can ignore the faint parts for now."
 
   - title: Run a web server
     text: |
-      Ask for three copies of the web server nginx. Each copy runs in a **pod**. A **Deployment** is your order for such copies.
+      Ask for three copies of the web server nginx. Each copy runs in a **pod**. A **Deployment** keeps those copies running.
 
       ```sh
       kubectl create deployment web --image=nginx --replicas=3
@@ -49,6 +53,7 @@ tasks:
       - title: Three pods of web are running
         object: deployment/web
         where: object.status.readyReplicas >= 3
+        wanted: at least 3 ready pods
     hints:
       - when:
           { object: pods, labels: app=web, where: "object.status.containerStatuses.exists(c, c.state.waiting.reason.contains('Image'))" }
@@ -58,11 +63,11 @@ tasks:
         say: You asked for fewer than three copies. Ask for more with `kubectl scale deployment web --replicas=3`.
         mistake: kubectl create deployment web --image=nginx
       - when: { object: deployments, where: "object.metadata.name != 'web'" }
-        say: Your Deployment has another name. That does no harm, but this lesson needs one named `web`. Run the command as it stands.
+        say: Your Deployment has another name. That does no harm, but this lesson needs one named `web`. Run the command exactly as shown.
         mistake: kubectl create deployment nginx --image=nginx --replicas=3
       - say: Click **Run**, and wait a few seconds. Each node first downloads nginx.
     solution: kubectl create deployment web --image=nginx --replicas=3
-    explanation: You never named a machine. kubectl sent your order to the **API server**, which takes every request. The control plane then chose a node for each pod, and that node's **kubelet** started it. Click **Replay** in the cluster view to see each step.
+    explanation: You never named a machine. kubectl sent your request to the **API server**, which receives all of them. The control plane then chose a node for each pod, and that node's **kubelet** started it. Click **Replay** in the cluster view to see each step.
     trace: { object: pods, labels: app=web }
 
   - title: Ask for more
@@ -76,7 +81,7 @@ tasks:
       ask: You have three nodes. What happens if you ask for six pods?
       choices:
         - text: The cluster rejects the request
-          why: The number of nodes is no limit for the number of pods.
+          why: A cluster can have many more pods than nodes.
         - text: All six run, and they share the nodes
           right: true
           why: A node runs many pods, as long as it has room for them.
@@ -86,6 +91,7 @@ tasks:
       - title: Six pods of web are running
         object: deployment/web
         where: object.status.readyReplicas >= 6
+        wanted: at least 6 ready pods
     hints:
       - when: { object: deployment/web, count: 0 }
         say: The Deployment is gone, so there is nothing to scale. Bring it back with `kubectl create deployment web --image=nginx --replicas=3`.
@@ -98,7 +104,7 @@ tasks:
         mistake: kubectl create deployment web --image=nginx --replicas=6
       - say: Answer the question, then click **Run**.
     solution: kubectl scale deployment web --replicas=6
-    explanation: "You changed one number, and the cluster started the three missing pods. All of Kubernetes works this way: you say what you want, and it does the steps."
+    explanation: "You changed one number, and the cluster started the three missing pods. All of Kubernetes works this way: you say what you want, and it works out the steps."
     trace: { object: pods, labels: app=web }
 review:
   - A cluster has nodes, which run your programs, and a control plane, which manages them.

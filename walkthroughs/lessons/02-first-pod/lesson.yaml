@@ -1,6 +1,10 @@
 title: Your first pod
 chapter: First steps
 summary: Create a pod from a file, and follow your request from the API server to a running container.
+problem: You want a program to run on the cluster, without logging in to any machine. And when it does not start, you need to know where to look.
+docs:
+  title: Pods
+  url: https://kubernetes.io/docs/concepts/workloads/pods/
 minutes: 7
 cluster: { kubernetes: latest }
 picture: cluster
@@ -28,7 +32,7 @@ tasks:
       - when: { printed: "must specify one of -f|Unexpected args" }
         say: Put `-f` before the name of the file.
         mistake: kubectl apply hello.yaml
-      - say: The word **Apply** stands in small letters above the first line of `hello.yaml`.
+      - say: The word **Apply** is in small print above the first line of `hello.yaml`.
     solution: kubectl apply -f hello.yaml
     explanation: The API server checked who you are, whether you may create pods, and whether the manifest is valid. Then it stored the pod in **etcd**, the cluster's database.
 
@@ -111,26 +115,41 @@ tasks:
   - title: Get a request rejected
     open: cache.yaml
     text: |
-      `cache.yaml` has a mistake. Apply it anyway, and read the answer of the API server:
+      `kubectl run` creates a pod without a file. Try it with an invalid name, and read the answer of the API server:
 
       ```sh
-      kubectl apply -f cache.yaml
+      kubectl run My_Cache --image=redis:7.4
       ```
 
-      Then change the pod's name to `cache`, and click **Apply**.
+      `cache.yaml` has the same mistake. Change the pod's name to `cache`, and click **Apply**.
     goals:
+      - title: The API server has rejected a pod
+        requested: any
+        resource: pods
+        code: 422
       - title: A pod with the image redis is running
         object: pods
         condition: Ready
         where: object.spec.containers.exists(c, c.image.contains('redis'))
+        wanted: a container with the image redis
     hints:
       - when: { requested: any, resource: pods, code: 422 }
-        say: That is the rejection. A pod's name may have only small letters, digits, `-` and `.`. Change `name` in line 4.
+        say: That is the rejection. A pod's name may have only lower-case letters, digits, `-` and `.`. Change `name` in line 4.
         mistake: kubectl apply -f cache.yaml
+      - when: { object: pod/cache }
+        say: Your file is right, but you have not seen a rejection yet. Click **Run**.
+        mistake: sed 's/My_Cache/cache/' cache.yaml | kubectl apply -f -
       - say: "Line 4 must be `name: cache`, with two spaces before it."
     solution: |
+      # The API server rejects this name.
+      kubectl run My_Cache --image=redis:7.4 || true
       # Names have no capital letters and no underscores.
-      sed -i 's/My_Cache/cache/' cache.yaml
+      vi cache.yaml <<'DIFF'
+       metadata:
+      -  name: My_Cache
+      +  name: cache
+       spec:
+      DIFF
       kubectl apply -f cache.yaml
     explanation: A rejected object never reaches etcd, so no other component sees it. The editor underlines such mistakes with the same rules, before you apply.
     trace: { object: pods }
@@ -162,7 +181,40 @@ tasks:
         mistake: kubectl delete hello
       - say: Run the command, or click **More…** above the manifest in `hello.yaml` and choose **Delete**.
     solution: kubectl delete pod hello
-    explanation: The kubelet stops the container, and the API server removes the record. Nothing replaces a pod that you created yourself. The next lesson changes that.
+    explanation: The kubelet stops the container, and the API server removes the record. Nothing replaces a pod that you created yourself. The lesson *Desired state* changes that.
+
+  - title: Work in a namespace
+    optional: true
+    open: hello.yaml
+    text: |
+      A **namespace** is like a folder for objects. So far, kubectl has used the one named `default`. Most exam tasks name another. Create one:
+
+      ```sh
+      kubectl create namespace practice
+      ```
+
+      Add `-n practice` to a command to work there. Apply `hello.yaml` in that namespace, from the terminal. Then list its pods with `kubectl get pods`.
+    goals:
+      - title: The pod hello is in the namespace practice
+        object: pod/hello
+        namespace: practice
+      - title: You have found it there
+        printed: 'hello\s+\d/1|[Nn]amespace"?:\s+"?practice|^pod/hello$'
+        wanted: the pod hello in the namespace practice
+    hints:
+      - when: { all: [{ object: pod/hello }, { object: pod/hello, namespace: practice, count: 0 }] }
+        say: That pod is in `default`. Run `kubectl apply -f hello.yaml -n practice`.
+        mistake: kubectl apply -f hello.yaml
+      - when: { object: pod/hello, namespace: practice }
+        say: The pod is there. `kubectl get pods` needs `-n practice`, too.
+        mistake: kubectl create namespace practice; kubectl apply -f hello.yaml -n practice; kubectl get pods
+      - say: Click **Run**. Then run `kubectl apply -f hello.yaml -n practice` and `kubectl get pods -n practice`.
+    solution: |
+      kubectl create namespace practice
+      kubectl apply -f hello.yaml -n practice
+      kubectl get pods -n practice
+    explanation: kubectl does not remember `-n`, so each command needs it. If an object seems to be missing, `kubectl get pods -A` looks in all namespaces.
+    trace: { object: pod/hello, namespace: practice }
 review:
   - The API server checks each request, and stores the object in etcd.
   - The scheduler chooses a node. The kubelet on that node starts the containers.

@@ -1,6 +1,10 @@
 title: Desired state
 chapter: First steps
 summary: Delete pods, and find out what replaces them.
+problem: A pod can disappear at three in the morning, and you do not want to get up to replace it. So you write down what should run, and the cluster keeps it that way.
+docs:
+  title: Controllers
+  url: https://kubernetes.io/docs/concepts/architecture/controller/
 minutes: 7
 cluster: { kubernetes: latest }
 picture: cluster
@@ -65,7 +69,7 @@ tasks:
       - when: { requested: any, resource: pods, code: 404 }
         say: "No pod has that name. A full name has three parts, and `kubectl get pods` shows it."
         mistake: kubectl delete pod web
-      - say: Type `kubectl delete pod web-` and press Tab to complete a name.
+      - say: Type `kubectl delete pod web-` and press Tab to complete a name. `kubectl get pods -o name` prints only the names.
     solution: |
       # Any of the pods will do. This takes the first.
       kubectl delete $(kubectl get pods -o name | head -1)
@@ -91,7 +95,12 @@ tasks:
         mistake: kubectl apply -f web.yaml
       - say: Change the number in line 6.
     solution: |
-      sed -i 's/replicas: 3/replicas: 5/' web.yaml
+      vi web.yaml <<'DIFF'
+       spec:
+      -  replicas: 3
+      +  replicas: 5
+         selector:
+      DIFF
       kubectl apply -f web.yaml
     explanation: You write the desired state into an object's `spec`. Controllers report the actual state in its `status`. The same loop that replaced a pod has now added two.
     trace: { object: pods, labels: app=web }
@@ -169,6 +178,7 @@ tasks:
         object: deployment/web
         where: object.spec.replicas > 0
         count: 0
+        wanted: no Deployment web that asks for pods
       - title: No pod of web is left
         object: pods
         labels: app=web
@@ -182,7 +192,7 @@ tasks:
       - when: { requested: delete, resource: pods }
         say: New pods have replaced them, because the Deployment still asks for them. Change or delete the Deployment.
         mistake: kubectl delete pods -l app=web
-      - say: Delete the Deployment, or set its `replicas` to 0.
+      - say: Run `kubectl delete deployment web`, or set its `replicas` to 0.
     solution: |
       # Setting replicas to 0 works, too.
       kubectl delete deployment web

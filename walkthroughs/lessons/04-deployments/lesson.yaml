@@ -1,6 +1,10 @@
 title: Deployments
 chapter: First steps
 summary: Update a running application, ship a broken version, and roll it back.
+problem: You want to release a new version while people are using the old one. If it turns out to be broken, you need a quick way back.
+docs:
+  title: Deployments
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -31,14 +35,16 @@ tasks:
       - title: Four pods with nginx:1.28 are ready
         object: pods
         labels: app=web
-        has: { spec: { containers: [{ image: "nginx:1.28" }] } }
+        where: object.spec.containers[0].image.endsWith('nginx:1.28')
+        wanted: the image nginx:1.28
         condition: Ready
         count: ">=4"
       - title: No old pod is left
         object: pods
         labels: app=web
-        where: object.spec.containers[0].image != 'nginx:1.28'
+        where: "!object.spec.containers[0].image.endsWith('nginx:1.28')"
         count: 0
+        wanted: no pod with an image other than nginx:1.28
     hints:
       - when: { object: deployment/web, where: "!(object.spec.template.spec.containers[0].image in ['nginx:1.27', 'nginx:1.28'])" }
         say: The Deployment has another image now. Write exactly `nginx:1.28`, and apply the file again.
@@ -48,9 +54,13 @@ tasks:
         mistake: kubectl apply -f web.yaml
       - say: "The last line must be `image: nginx:1.28`. The update then takes about ten seconds."
     solution: |
-      sed -i 's/nginx:1.27/nginx:1.28/' web.yaml
+      vi web.yaml <<'DIFF'
+       - name: nginx
+      -  image: nginx:1.27
+      +  image: nginx:1.28
+      DIFF
       kubectl apply -f web.yaml
-    explanation: "Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready."
+    explanation: "Each change of the `template` starts a **rollout**. `maxSurge: 1` allowed one extra pod, and `maxUnavailable: 1` one missing pod. So at least three pods were always ready. `kubectl rollout status deployment/web` waits until a rollout is done."
     trace: { object: pods, labels: app=web }
 
   - title: Find the old version
@@ -71,11 +81,11 @@ tasks:
         mistake: kubectl get pods
       - say: Click **Run**. The option `-o wide` adds columns.
     solution: kubectl get replicasets -o wide
-    explanation: The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** to which you can return.
+    explanation: The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** that you can return to.
 
   - title: Ship a broken version
     text: |
-      Let visitors call the application. They come through a Service, which a later lesson explains. The picture counts their requests:
+      Let visitors call the application. They come through a Service, which the lesson *Services* explains. The picture counts their requests:
 
       ```sh
       kubelab traffic start service/web
@@ -103,6 +113,7 @@ tasks:
         object: pods
         labels: app=web
         where: object.status.containerStatuses.exists(c, c.state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff'])
+        wanted: a pod with the status ErrImagePull or ImagePullBackOff
     hints:
       - when: { printed: "unable to find container" }
         say: The word before `=` is the name of the container, which is `nginx`.
@@ -124,11 +135,13 @@ tasks:
     goals:
       - title: The Deployment asks for nginx:1.28 again
         object: deployment/web
-        has: { spec: { template: { spec: { containers: [{ image: "nginx:1.28" }] } } } }
+        where: object.spec.template.spec.containers[0].image.endsWith('nginx:1.28')
+        wanted: the image nginx:1.28
       - title: All pods are ready
         object: pods
         labels: app=web
         together: "objects.size() >= 4 && objects.all(p, p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))"
+        wanted: at least 4 pods, all of them ready
     hints:
       - when: { object: deployment/web, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
         say: You went back too far, to 1.27. Set the image to `nginx:1.28` with `kubectl set image`.
@@ -152,11 +165,13 @@ tasks:
       - title: The strategy allows no unavailable pod
         object: deployment/web
         where: string(object.spec.strategy.rollingUpdate.maxUnavailable) in ['0', '0%']
+        wanted: a maxUnavailable of 0
       - title: All pods run nginx:1.29
         object: pods
         labels: app=web
         condition: Ready
-        together: "objects.size() >= 4 && objects.all(p, p.spec.containers[0].image == 'nginx:1.29')"
+        together: "objects.size() >= 4 && objects.all(p, p.spec.containers[0].image.endsWith('nginx:1.29'))"
+        wanted: at least 4 ready pods, all with nginx:1.29
     hints:
       - when: { object: deployment/web, has: { spec: { strategy: { rollingUpdate: { maxSurge: 0 } } } } }
         say: "`maxSurge` limits the extra pods, and must stay 1. The missing pods are limited by `maxUnavailable`."
@@ -183,8 +198,16 @@ tasks:
         mistake: "sed 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml | kubectl apply -f -"
       - say: "Set `maxUnavailable: 0` and the new image. The rollout takes about 20 seconds. **Skip ahead** (▸▸) in the cluster view shortens the wait."
     solution: |
-      sed -i 's/maxUnavailable: 1/maxUnavailable: 0/' web.yaml
-      sed -i 's/image: .*/image: nginx:1.29/' web.yaml
+      vi web.yaml <<'DIFF'
+           maxSurge: 1
+      -    maxUnavailable: 1
+      +    maxUnavailable: 0
+       selector:
+      @@
+       - name: nginx
+      -  image: nginx:1.28
+      +  image: nginx:1.29
+      DIFF
       kubectl apply -f web.yaml
     explanation: The controller added one pod, waited until it was available, and only then removed an old one. That is slower, but a version that cannot start now costs you no pod.
     trace: { object: pods, labels: app=web }

@@ -1,6 +1,10 @@
 title: Scheduling
 chapter: First steps
 summary: Predict the node of a pod, and find out why another pod gets none.
+problem: Each pod needs a machine with enough room for it. When a pod stays `Pending`, you need to know how that machine is chosen.
+docs:
+  title: Kubernetes Scheduler
+  url: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -84,7 +88,11 @@ tasks:
         mistake: sed 's/"1"/300m/' report.yaml | kubectl apply -f -
       - say: 'The last line must be `cpu: "3"`.'
     solution: |
-      sed -i 's/cpu: "1"/cpu: "3"/' report.yaml
+      vi report.yaml <<'DIFF'
+       requests:
+      -  cpu: "1"
+      +  cpu: "3"
+      DIFF
       kubectl apply -f report.yaml
     explanation: The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`. `3 Insufficient cpu` means that three nodes have too little free CPU.
     trace: { object: pods, labels: app=report }

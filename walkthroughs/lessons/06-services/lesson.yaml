@@ -1,6 +1,10 @@
 title: Services
 chapter: Network
 summary: Give changing pods one address, and see how a packet finds one of them.
+problem: Pods come and go, and each new one has a new address. Their clients need one address that keeps working.
+docs:
+  title: Service
+  url: https://kubernetes.io/docs/concepts/services-networking/service/
 minutes: 9
 cluster: { kubernetes: latest }
 picture: application
@@ -11,7 +15,7 @@ tasks:
   - title: Give the pods one address
     open: service.yaml
     text: |
-      Each pod has its own IP address, and its replacement gets another. See the labels of the pods:
+      Three pods of `web` are running, each with its own IP address. Look at their labels:
 
       ```sh
       kubectl get pods --show-labels
@@ -36,7 +40,12 @@ tasks:
         mistake: sed 's/change-me/web/; s/8080/80/' service.yaml | kubectl apply -f -
       - say: Replace `change-me` with `web`.
     solution: |
-      sed -i 's/change-me/web/' service.yaml
+      vi service.yaml <<'DIFF'
+       selector:
+      -  app: change-me
+      +  app: web
+       ports:
+      DIFF
       kubectl apply -f service.yaml
     explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. The picture draws a line from the Service to the pods that it selects. `kubectl get services` shows its address.
     trace: { object: service/web }
@@ -64,8 +73,9 @@ tasks:
           right: true
           why: Each pod is equally likely, so the same pod may answer twice in a row.
     goals:
-      - title: You have got several answers
+      - title: You have received several answers
         printed: "(?s)(Hostname: web-.*){3}"
+        wanted: three answers from pods of web
     hints:
       - when: { printed: "Could not resolve host" }
         say: The name `web` exists only inside the cluster. Run curl in the pod, with `kubectl exec client --` before it.
@@ -89,8 +99,10 @@ tasks:
         object: endpointslices
         labels: kubernetes.io/service-name=web
         where: object.endpoints.filter(e, e.conditions.ready).size() >= 5
+        wanted: at least 5 ready endpoints
       - title: You have seen the longer list
-        printed: '\+ \d+ more|(?s:Addresses: .*){5}|(10\.244\.[\d.]+:8080,?){5}'
+        printed: '\+ \d+ more|(?s:Addresses: .*){5}|(10\.244\.[\d.]+(:8080)?["\],\s\[]*){5}|(?s:(addresses|ip)"?:[\s\["-]+10\.244\..*){5}'
+        wanted: a list with five endpoints
     hints:
       - when: { requested: any, resource: services/scale, code: 404 }
         say: A Service has no replicas. Scale the Deployment, and the Service follows.
@@ -168,8 +180,13 @@ tasks:
         mistake: sed 's/5678/8080/' shop.yaml | kubectl apply -f -
       - say: The selector is right. Compare the Service's `targetPort` with the port of the container.
     solution: |
-      # The program listens on 5678.
-      sed -i 's/targetPort: 8080/targetPort: 5678/' shop.yaml
+      # The container's port in the file is 5678, but the Service sends requests to 8080.
+      vi shop.yaml <<'DIFF'
+           - port: 80
+      -      targetPort: 8080
+      +      targetPort: 5678
+       ---
+      DIFF
       kubectl apply -f shop.yaml
     explanation: The packet reached the pod, but nothing listened on port 8080. When a Service fails, check two things first. Does it have endpoints, and is `targetPort` right?
     trace: { object: service/shop }

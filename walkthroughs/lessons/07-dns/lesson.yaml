@@ -1,6 +1,10 @@
 title: DNS
 chapter: Network
 summary: See how a pod turns the name of a Service into an address, and what breaks without it.
+problem: A Service gets a different address in each cluster, so you cannot write that address into your program. A name works in all of them.
+docs:
+  title: DNS for Services and Pods
+  url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -24,7 +28,8 @@ tasks:
     analogy: coredns
     goals:
       - title: You have seen the address for the name
-        printed: 'web\.default\.svc\.cluster\.local\s+Address: 10\.96\.0\.80'
+        printed: 'web\.default\.svc\.cluster\.local\.?\s+Address: 10\.96\.0\.80|^10\.96\.0\.80\s+web'
+        wanted: the address for the name of web
     hints:
       - when: { all: [{ printed: "NXDOMAIN|not found" }, { not: { requested: any, resource: pods/exec } }] }
         say: Your computer does not use the cluster's DNS server. Run the lookup in the pod, with `kubectl exec client --` before it.
@@ -35,10 +40,11 @@ tasks:
 
   - title: See why short names work
     text: |
-      In the last lesson, `curl web` was enough. The reason is the file `/etc/resolv.conf`, which Kubernetes puts into each container. Print it with `cat` in the pod `client`.
+      In the lesson *Services*, `curl web` was enough. The reason is the file `/etc/resolv.conf`, which Kubernetes puts into each container. Print it with `cat` in the pod `client`.
     goals:
       - title: You have seen the pod's DNS settings
         printed: search default\.svc\.cluster\.local
+        wanted: the search line of the pod's /etc/resolv.conf
     hints:
       - say: "Run `kubectl exec client -- cat /etc/resolv.conf`, and read the line that begins with `search`."
     solution: kubectl exec client -- cat /etc/resolv.conf
@@ -89,7 +95,8 @@ tasks:
         object: service/web-pods
         has: { spec: { clusterIP: None } }
       - title: You have seen the addresses for its name
-        printed: 'web-pods\.default\.svc\.cluster\.local\s+Address: 10\.244\.'
+        printed: 'web-pods\.default\.svc\.cluster\.local\s+Address: 10\.244\.|^10\.244\.\S+\s+web-pods'
+        wanted: the addresses for the name of web-pods
     hints:
       - when: { all: [{ printed: "NXDOMAIN" }, { object: service/web-pods, count: 0 }] }
         say: "`NXDOMAIN` means that the name does not exist. Apply the file first. CoreDNS may remember the miss for up to 30 seconds."
@@ -117,7 +124,7 @@ tasks:
           why: The pod has no list of names. It asks CoreDNS each time.
         - text: Only calls by address
           right: true
-          why: DNS only finds the address. The packets take their own way.
+          why: DNS only finds the address. The packets do not pass through it.
     goals:
       - title: CoreDNS has no pods
         object: pods
@@ -125,7 +132,8 @@ tasks:
         labels: k8s-app=kube-dns
         count: 0
       - title: The call by name has failed
-        printed: "Could not resolve host|Resolving timed out"
+        printed: "Could not resolve host|Resolving timed out|bad address"
+        wanted: a call that cannot resolve the name
       - title: The call by address has worked
         printed: "Hostname: web-"
     hints:
@@ -158,6 +166,35 @@ tasks:
     solution: kubectl scale deployment coredns -n kube-system --replicas=2
     explanation: No name was lost. A new CoreDNS pod reads all Services from the API server. Clients reach it through a Service, `kube-dns`, so their settings are still right.
     trace: { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }
+
+  - title: Give a Service a second name
+    optional: true
+    text: |
+      An old program in `default` insists on calling `basket`, but the Service is `cart` in `shop`. A Service of type **ExternalName** is an alias for another DNS name.
+
+      Create one with `kubectl create service externalname NAME --external-name=TARGET`. The target must be a full name. Then try it:
+
+      ```sh
+      kubectl exec client -- curl -sS basket
+      ```
+    goals:
+      - title: basket is an alias for the full name of cart
+        object: service/basket
+        where: object.spec.externalName in ['cart.shop.svc.cluster.local', 'cart.shop.svc.cluster.local.']
+        wanted: the full name of cart as its externalName
+      - title: A pod of cart has answered
+        printed: "Hostname: cart-"
+    hints:
+      - when: { object: service/basket, where: "!object.spec.externalName.startsWith('cart.shop.svc.cluster.local')" }
+        say: The search list does not apply to the target. Delete the Service, and create it with `cart.shop.svc.cluster.local`.
+        mistake: kubectl create service externalname basket --external-name=cart.shop
+      - say: The name is `basket`, and the target has the form `SERVICE.NAMESPACE.svc.cluster.local`.
+    solution: |
+      kubectl create service externalname basket --external-name=cart.shop.svc.cluster.local
+      sleep 5
+      kubectl exec client -- curl -sS basket
+    explanation: CoreDNS answered with a CNAME record, which points to the other name. Such a Service has no address and no endpoints, so it cannot change ports. The target may also be outside the cluster, such as a hosted database.
+    trace: { object: service/basket }
 review:
   - Every Service has the name `SERVICE.NAMESPACE.svc.cluster.local`.
   - The short name works in the same namespace. From another one, use `SERVICE.NAMESPACE`.

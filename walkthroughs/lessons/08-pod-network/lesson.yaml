@@ -1,6 +1,10 @@
 title: The pod network
 chapter: Network
 summary: Nodes, pods and Services have addresses from three ranges. Find out what assigns each.
+problem: Pods on different machines must reach each other, and no two may get the same address. When a connection fails, it helps to know where each address comes from.
+docs:
+  title: Cluster Networking
+  url: https://kubernetes.io/docs/concepts/cluster-administration/networking/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -8,7 +12,7 @@ start: kubectl apply -f setup/
 tasks:
   - title: Find the ranges of the nodes
     text: |
-      Each node has an address, its `InternalIP`. It also has a range of addresses for its pods, its `PodCIDR`. A range such as `10.244.1.0/24` has all addresses that begin with `10.244.1`.
+      Each node has an address, its `InternalIP`. In this cluster, it also has a range of addresses for its pods, its `PodCIDR`. A range such as `10.244.1.0/24` has all addresses that begin with `10.244.1`.
 
       ```sh
       kubectl describe nodes | grep -E '^Name:|InternalIP|PodCIDR:'
@@ -17,13 +21,14 @@ tasks:
     goals:
       - title: You have seen the range of a node
         printed: '10\.244\.\d+\.0/24'
+        wanted: the PodCIDR of a node
     hints:
       - when: { printed: 'STATUS\s+ROLES' }
         say: The table of `get nodes` has no column for the range. `describe nodes` shows it.
         mistake: kubectl get nodes -o wide
       - say: Click **Run**. `grep` keeps only the lines that matter here.
     solution: kubectl describe nodes | grep -E '^Name:|InternalIP|PodCIDR:'
-    explanation: A node's address comes from the machines' network, here that of the cloud. The controller manager cuts the pod network, 10.244.0.0/16, into one range for each node.
+    explanation: A node's address comes from the machines' network, here the cloud's. The controller manager cuts the pod network, 10.244.0.0/16, into one range for each node. Flannel and this cluster's network plugin use these ranges. Others, such as Calico and the AWS VPC plugin, assign addresses in their own way by default.
 
   - title: Predict a pod's address
     open: server.yaml
@@ -34,9 +39,9 @@ tasks:
       kubectl get pods -o wide
       ```
     question:
-      ask: Which address will the pod get?
+      ask: Which address will the pod get in this cluster?
       choices:
-        - text: That of node-2, 10.0.1.2
+        - text: The address of node-2, 10.0.1.2
           why: Only pods with `hostNetwork` share their node's address. Others get their own.
         - text: One from the range of node-2
           right: true
@@ -48,7 +53,8 @@ tasks:
         object: pod/server
         condition: Ready
       - title: You have seen its address
-        printed: '^(pod/)?server .*10\.244\.|(?s:Name:\s+server\n.*IP:\s+10\.244\.)'
+        printed: '^(pod/)?server .*10\.244\.|(?s:Name:\s+server\n.*IP:\s+10\.244\.)|(?s:name"?: "?server\b.*podIP"?: "?10\.244\.)|^10\.244\.\d+\.\d+$'
+        wanted: the address of the pod server
     hints:
       - when: { all: [{ printed: 'READY\s+STATUS' }, { object: pod/server, count: 0 }] }
         say: The pod does not exist yet. Apply `server.yaml` first.
@@ -66,29 +72,29 @@ tasks:
 
   - title: Cross from node to node
     text: |
-      The pod `client` runs on node-1. Send a packet from it straight to `pod/server`, without a Service, and follow it in the cluster view. The command is again `kubelab packet`.
+      The pod `client` runs on node-1. Send a packet from it straight to `pod/server`, without a Service, and follow it in the cluster view. The command has the form `kubelab packet TARGET --from SENDER`.
 
       The list `Addresses` at the end says what assigned each address.
     question:
       ask: Which sender address does server see?
       choices:
-        - text: That of the pod client
+        - text: The address of the pod client
           right: true
           why: Pods reach each other on all nodes without any change of addresses.
-        - text: That of node-1
+        - text: The address of node-1
           why: A node puts in its own address when a packet leaves the cluster. Between pods it does not.
         - text: None, because the packet needs a Service
           why: A Service only adds a stable address. Pods can always call each other's addresses.
     goals:
       - title: The packet has been answered
-        any: [{ printed: "default/server on node-2 answered|Hostname: server" }, { sent: answered }]
+        any: [{ printed: "default/server on node-2 answered|Hostname: server", wanted: an answer from server }, { sent: answered }]
     hints:
       - when: { printed: "from the internet" }
         say: The world outside has no route to pods. Add `--from pod/client`.
         mistake: kubelab packet pod/server
       - say: "Run `kubelab packet pod/server --from pod/client`, and compare the addresses in the square brackets."
     solution: kubelab packet pod/server --from pod/client
-    explanation: node-1 saw that the destination is in the range of node-2. It wrapped the packet in a second packet from node to node, and node-2 unwrapped it. Such a network is an **overlay**.
+    explanation: node-1 saw that the destination is in the range of node-2. It wrapped the packet in a second packet from node to node, and node-2 unwrapped it. Such a network is an **overlay**. Some plugins route packets without wrapping them.
 
   - title: Give a Service its address
     picture: application
@@ -105,6 +111,7 @@ tasks:
       - title: The Service server has an address from the right range
         object: service/server
         where: object.spec.clusterIP.startsWith('10.96.')
+        wanted: a cluster IP from 10.96.0.0/16
       - title: It leads to the pod
         reach: service/server
         from: { object: pod/client }
@@ -120,7 +127,11 @@ tasks:
         mistake: kubectl apply -f service.yaml
       - say: Delete the line with `clusterIP`.
     solution: |
-      sed -i '/clusterIP/d' service.yaml
+      vi service.yaml <<'DIFF'
+       spec:
+      -  clusterIP: 10.244.1.99
+         selector:
+      DIFF
       kubectl apply -f service.yaml
     explanation: The API server assigns the addresses of Services, from 10.96.0.0/16, while it stores them. No pod or machine has such an address. It exists only in the rules of kube-proxy.
     trace: { object: service/server }
@@ -152,12 +163,17 @@ tasks:
         mistake: sed 's/change-me/server/' pair.yaml | kubectl apply -f -
       - say: Replace `change-me` with `localhost`.
     solution: |
-      sed -i 's/change-me/localhost/' pair.yaml
+      vi pair.yaml <<'DIFF'
+         - name: TARGET
+      -    value: change-me
+      +    value: localhost
+       command:
+      DIFF
       kubectl apply -f pair.yaml
     explanation: Now the log ends with the answer of `whoami`. The containers of a pod share one address and one set of ports, and reach each other at `localhost`. For the same reason, two of them cannot listen on the same port.
     trace: { object: pods, labels: app=pair }
 review:
-  - Nodes get their addresses from the machines' network, and a range for pods from the controller manager.
+  - Nodes get their addresses from the machines' network, and often a range for pods from the controller manager.
   - The network plugin gives each pod an address. Its containers share it.
   - The API server assigns the addresses of Services, from a third range.
   - Pods reach each other across nodes with their own addresses.

@@ -1,6 +1,10 @@
 title: Load balancers
 chapter: Network
 summary: Open a Service to the world, first on the nodes and then with a load balancer of the cloud.
+problem: Your Service works inside the cluster, but your users are outside. They need a public address that survives the loss of a node.
+docs:
+  title: Create an External Load Balancer
+  url: https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -31,7 +35,7 @@ tasks:
         has: { spec: { type: NodePort, ports: [{ port: 80, nodePort: 30080 }] } }
     hints:
       - when: { object: service/web, has: { spec: { type: NodePort } } }
-        say: "The node port is another one. Without `nodePort`, the API server picks one at random. Make the last line `nodePort: 30080`, aligned with `port`, and apply again."
+        say: "The Service has a different node port. Without `nodePort`, the API server picks one at random. Make the last line `nodePort: 30080`, aligned with `port`, and apply again."
         mistake: sed 's/ClusterIP/NodePort/' service.yaml | kubectl apply -f -
       - when: { printed: "may not be used when" }
         say: A Service of type `ClusterIP` cannot have a node port. Change `type`, too.
@@ -41,7 +45,16 @@ tasks:
         mistake: sed 's/ClusterIP/NodePort/; s/# //; s/30080/80/' service.yaml | kubectl apply -f -
       - say: Change line 6 and the last line. `nodePort` must begin in the same column as `port`.
     solution: |
-      sed -i 's/ClusterIP/NodePort/; s/# //' service.yaml
+      vi service.yaml <<'DIFF'
+       spec:
+      -  type: ClusterIP
+      +  type: NodePort
+         clusterIP: 10.96.0.80
+      @@
+       - port: 80
+      -  # nodePort: 30080
+      +  nodePort: 30080
+      DIFF
       kubectl apply -f service.yaml
     explanation: The Service keeps its cluster IP. In addition, kube-proxy has written rules for port 30080 of the nodes.
 
@@ -79,7 +92,7 @@ tasks:
     open: service.yaml
     reveal: "type:"
     text: |
-      A **load balancer** stands outside the cluster. It has one public address, and spreads connections over the healthy nodes. This cluster runs in a cloud, which rents them out.
+      A **load balancer** sits outside the cluster. It has one public address, and spreads connections over the healthy nodes. This cluster runs in a cloud, which rents them out.
 
       Set `type: LoadBalancer`, and click **Apply**. Watch the load balancer at the bottom of the cluster view. A dotted line leads to the component that orders it.
     analogy: cloud-controller-manager
@@ -87,13 +100,19 @@ tasks:
       - title: The Service has an external address
         object: service/web
         where: object.status.loadBalancer.ingress.size() > 0
+        wanted: an external address
     hints:
       - when: { requested: any, resource: services, code: 422 }
         say: Capital letters matter. Write `LoadBalancer`, with a capital L and B.
         mistake: sed 's/NodePort/Loadbalancer/' service.yaml | kubectl apply -f -
       - say: Change only line 6.
     solution: |
-      sed -i 's/type: .*/type: LoadBalancer/' service.yaml
+      vi service.yaml <<'DIFF'
+       spec:
+      -  type: NodePort
+      +  type: LoadBalancer
+         clusterIP: 10.96.0.80
+      DIFF
       kubectl apply -f service.yaml
     explanation: Kubernetes has no load balancer of its own. The **cloud controller manager** saw the Service, ordered one from the cloud, and wrote its address into the Service's status.
     trace: { object: service/web }
@@ -110,6 +129,7 @@ tasks:
     goals:
       - title: A pod has answered through the load balancer
         printed: '^Host: (198\.51\.100\.|127\.0\.0\.1|localhost)|(?s:Load balancer: picks.*answers on port)'
+        wanted: an answer from the external address
     hints:
       - when: { printed: '10\.96\.0\.80 port|timed out' }
         say: Only the address in the column `EXTERNAL-IP` works from outside, and only on port 80.
@@ -125,7 +145,7 @@ tasks:
     open: service.yaml
     reveal: "type:"
     text: |
-      Your computer has the address 203.0.113.7, but the pod saw that of a node. That is bad for logs.
+      Your computer has the address 203.0.113.7, but the pod saw a node's address. That is bad for logs.
 
       Add `externalTrafficPolicy: Local` below `type`, and click **Apply**. A node then uses only its own pods. Wait a few seconds, call the load balancer again, and read `RemoteAddr`.
     goals:
@@ -134,6 +154,7 @@ tasks:
         has: { spec: { externalTrafficPolicy: Local } }
       - title: A pod has seen your address
         printed: 'RemoteAddr: 203\.0\.113\.7'
+        wanted: an answer with the RemoteAddr 203.0.113.7
     hints:
       - when: { object: service/web, has: { spec: { internalTrafficPolicy: Local } } }
         say: "`internalTrafficPolicy` is about clients inside the cluster. You need `externalTrafficPolicy`."
@@ -142,7 +163,11 @@ tasks:
         say: The policy is set. Now call the external address with `curl` again. If it hangs, press Ctrl+C and try once more.
       - say: The new line begins in the same column as `type`.
     solution: |
-      sed -i 's/^  type: .*/&\n  externalTrafficPolicy: Local/' service.yaml
+      vi service.yaml <<'DIFF'
+       type: LoadBalancer
+      +externalTrafficPolicy: Local
+       clusterIP: 10.96.0.80
+      DIFF
       kubectl apply -f service.yaml
       sleep 15
       curl -sS "$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"

@@ -1,6 +1,10 @@
 title: MetalLB
 chapter: Network
 summary: Get an external address on your own machines, where no cloud provides one.
+problem: In a cloud, a load balancer takes one line of YAML. On your own machines, the same Service waits for its address forever, until you install something that provides one.
+docs:
+  title: Service
+  url: https://kubernetes.io/docs/concepts/services-networking/service/
 minutes: 9
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm }
@@ -32,7 +36,8 @@ tasks:
         object: service/web
         has: { spec: { type: LoadBalancer } }
       - title: You have looked at its external address
-        printed: '<pending>|Type:\s+LoadBalancer'
+        printed: '<pending>|[Tt]ype"?:\s+"?LoadBalancer'
+        wanted: the external address of the Service
     hints:
       - when: { all: [{ printed: "not found" }, { object: service/web, count: 0 }] }
         say: The Service does not exist yet. Apply `service.yaml` first.
@@ -46,9 +51,13 @@ tasks:
 
   - title: Install MetalLB
     text: |
-      **MetalLB** provides external addresses without a cloud. Like most extensions of Kubernetes, it is a set of manifests. Apply the file `metallb.yaml` with kubectl.
+      **MetalLB** provides external addresses without a cloud. Like most extensions of Kubernetes, it is a set of manifests:
 
-      It has one **controller**, and a **speaker** on each worker node. Find their pods in the namespace `metallb-system`.
+      ```sh
+      kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml
+      ```
+
+      It has one **controller**, and a **speaker** on each node. The simulation's shorter copy of this file leaves out the speaker on the control plane. Find the pods in the namespace `metallb-system`.
     analogy: metallb-controller
     goals:
       - title: The controller is running
@@ -62,11 +71,11 @@ tasks:
         condition: Ready
         count: ">=3"
     hints:
-      - when: { all: [{ printed: 'namespaces "metallb-system" not found' }, { object: namespace/metallb-system, count: 0 }] }
-        say: That file has settings for MetalLB. Install MetalLB first, with `metallb.yaml`.
+      - when: { all: [{ printed: "no matches for kind" }, { object: namespace/metallb-system, count: 0 }] }
+        say: The cluster learns these kinds from MetalLB's manifests. Click **Run** to install them first.
         mistake: kubectl apply -f pool.yaml
-      - say: "Run `kubectl apply -f metallb.yaml`, and wait a few seconds. `kubectl get pods -n metallb-system -o wide` lists the pods."
-    solution: kubectl apply -f metallb.yaml
+      - say: "Click **Run**, and wait a few seconds. `kubectl get pods -n metallb-system -o wide` lists the pods."
+    solution: kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml
     explanation: MetalLB watches Services through the API server, like a built-in controller. Yours is still pending, because MetalLB does not know which addresses it may use.
     trace: { object: pods, namespace: metallb-system, labels: component=speaker }
 
@@ -77,26 +86,36 @@ tasks:
     text: |
       Your network's administrator has set aside the addresses from 10.0.250.1 to 10.0.250.20. They are in the same network as the nodes.
 
-      Write this **pool** in place of `FIRST-LAST`, and click **Apply**.
+      An **IPAddressPool** lists the addresses that MetalLB may assign. An **L2Advertisement** tells the speakers to announce them. Write the range in place of `FIRST-LAST`, and apply both manifests.
     goals:
       - title: The Service has an address from the pool
         object: service/web
         where: object.status.loadBalancer.ingress[0].ip.startsWith('10.0.250.')
+        wanted: an external address that begins with 10.0.250
       - title: It answers from outside
         reach: service/web
     hints:
-      - when: { object: configmap/config, namespace: metallb-system, where: "object.data.config.contains('FIRST')" }
-        say: The API server does not check this text, but MetalLB cannot read it. Replace `FIRST-LAST` with the two addresses.
-        mistake: kubectl apply -f pool.yaml
-      - when: { object: configmap/config, namespace: metallb-system, where: "!object.data.config.contains('10.0.250.')" }
-        say: The router finds only addresses in the nodes' network. Use those that begin with 10.0.250.
+      - when:
+          {
+            object: ipaddresspools.metallb.io,
+            namespace: metallb-system,
+            where: "object.spec.addresses.exists(a, !a.startsWith('10.0.250.'))",
+          }
+        say: The router finds only addresses in the nodes' network. Write the first address, a hyphen, and the last. Both begin with 10.0.250.
         mistake: sed 's/FIRST-LAST/192.168.1.240-192.168.1.250/' pool.yaml | kubectl apply -f -
-      - when: { object: configmap/config, namespace: metallb-system, where: "!object.data.config.matches('[0-9] *- *10|/[0-9]')" }
-        say: A pool needs a range. Write the first address, a hyphen, and the last address.
-        mistake: sed 's/FIRST-LAST/10.0.250.1/' pool.yaml | kubectl apply -f -
-      - say: The last line must be `- 10.0.250.1-10.0.250.20`, with the spaces that it has now.
+      - when:
+          all:
+            - { object: ipaddresspools.metallb.io, namespace: metallb-system }
+            - { object: l2advertisements.metallb.io, namespace: metallb-system, count: 0 }
+        say: A pool gives the Service an address, but nothing announces it yet. Apply the L2Advertisement, too.
+        mistake: sed 's/FIRST-LAST/10.0.250.1-10.0.250.20/; /^---/,$d' pool.yaml | kubectl apply -f -
+      - say: Write `10.0.250.1-10.0.250.20`, and run `kubectl apply -f pool.yaml`.
     solution: |
-      sed -i 's/FIRST-LAST/10.0.250.1-10.0.250.20/' pool.yaml
+      vi pool.yaml <<'DIFF'
+       addresses:
+      -  - FIRST-LAST
+      +  - 10.0.250.1-10.0.250.20
+      DIFF
       kubectl apply -f pool.yaml
     explanation: MetalLB's controller took the first free address, and wrote it into the Service's status. In a cloud, the cloud controller manager fills in the same field.
     trace: { object: service/web }
@@ -127,7 +146,7 @@ tasks:
     hints:
       - say: Click **Run**, and read the first line.
     solution: kubelab packet service/web | grep Router
-    explanation: In this mode, named `layer2`, one node receives all requests for the address. From there, the rules of kube-proxy choose a pod as usual.
+    explanation: In this **layer 2** mode, one node receives all requests for the address. From there, the rules of kube-proxy choose a pod as usual.
 
   - title: Switch that node off
     text: |
@@ -173,35 +192,36 @@ tasks:
     text: |
       One node for all traffic can be too slow. With **BGP**, the protocol by which routers exchange routes, every speaker offers the router a route to the address.
 
-      `bgp.yaml` names the router as a peer. Click **Apply**, wait a moment, and compare the router's line:
+      `bgp.yaml` names the router as a **BGPPeer**, and has a **BGPAdvertisement** for your pool. Apply both, and delete the `l2advertisement` named `office` in `metallb-system`. Wait a moment, and compare the router's line:
 
       ```sh
       kubelab packet service/web | grep Router
       ```
     goals:
-      - title: The pool uses BGP
-        object: configmap/config
-        namespace: metallb-system
-        where: "object.data.config.contains('protocol: bgp')"
+      - title: The pool is announced only with BGP
+        all:
+          - { object: bgpadvertisements.metallb.io, namespace: metallb-system }
+          - { object: l2advertisements.metallb.io, namespace: metallb-system, count: 0 }
       - title: A packet has taken a route from BGP
-        printed: "Router: .*BGP"
+        all:
+          - { printed: "Router: .*BGP", wanted: a line of the router that names BGP }
+          - reach: service/web
     hints:
       - when:
-          {
-            object: configmap/config,
-            namespace: metallb-system,
-            where: "object.data.config.contains('protocol: bgp') && !object.data.config.contains('peers')",
-          }
-        say: BGP needs a peer, the router that gets the routes. Apply `bgp.yaml`, which names it.
-        mistake: sed 's/layer2/bgp/' pool.yaml | kubectl apply -f -
-      - say: Apply `bgp.yaml`, and click **Run**.
+          all:
+            - { object: bgpadvertisements.metallb.io, namespace: metallb-system }
+            - { object: bgppeers.metallb.io, namespace: metallb-system, count: 0 }
+        say: BGP needs a peer, the router that gets the routes. Apply the first manifest, too.
+        mistake: sed '1,/^---/d' bgp.yaml | kubectl apply -f -
+      - say: Run `kubectl apply -f bgp.yaml` and `kubectl delete l2advertisement office -n metallb-system`. Then click **Run**.
     solution: |
       kubectl apply -f bgp.yaml
+      kubectl delete l2advertisement office -n metallb-system
       sleep 5
       kubelab packet service/web
-    explanation: The router now has an equal route through each running worker, and spreads connections over them. The price is a router that speaks BGP, and that you may configure.
+    explanation: The router now has an equal route through each running worker, and spreads connections over them. For this, you need a router that speaks BGP, and permission to configure it.
 review:
   - Without a controller for it, a Service of type LoadBalancer stays `<pending>`.
-  - MetalLB's controller assigns an address from your pool. Its speakers announce it.
-  - With `layer2`, one node receives the traffic, and another takes over when it fails.
-  - With `bgp`, the router spreads the traffic over the nodes.
+  - MetalLB's controller assigns an address from your IPAddressPool. Its speakers announce it.
+  - With an L2Advertisement, one node receives the traffic, and another takes over when it fails.
+  - With a BGPPeer and a BGPAdvertisement, the router spreads the traffic over the nodes.

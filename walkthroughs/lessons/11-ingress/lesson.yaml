@@ -1,6 +1,10 @@
 title: Ingress
 chapter: Network
 summary: Serve three applications from one address, by host name and path.
+problem: Your users are outside the cluster, and you have several web applications for them. You want one public address that sends each request to the right one.
+docs:
+  title: Ingress
+  url: https://kubernetes.io/docs/concepts/services-networking/ingress/
 minutes: 9
 cluster: { kubernetes: latest }
 picture: application
@@ -13,7 +17,7 @@ tasks:
   - title: Write down a route
     open: ingress.yaml
     text: |
-      You run `shop`, `cart` and `blog`, each with a Service. Three load balancers would cost three times as much as one.
+      You run `shop`, `cart` and `blog`, each with a Service that works only inside the cluster. A cloud rents out **load balancers**, which have a public address, but each one costs money.
 
       An **Ingress** has rules for HTTP requests. This one sends requests for the host `shop.example` to the Service `shop`. Click **Apply**, and look at it:
 
@@ -34,7 +38,8 @@ tasks:
       - title: The Ingress site exists
         object: ingress/site
       - title: You have looked at it
-        printed: 'site\s+nginx|Ingress Class:'
+        printed: 'site\s+nginx|Ingress Class:|ingressClassName"?:'
+        wanted: the Ingress site
     hints:
       - when: { all: [{ printed: "No resources found" }, { object: ingress/site, count: 0 }] }
         say: There is no Ingress yet. Apply `ingress.yaml` first.
@@ -48,15 +53,20 @@ tasks:
 
   - title: Install a controller
     text: |
-      That program is an **ingress controller**: a web server in a pod, which forwards requests as the Ingresses say. Install one from the file `ingress-nginx.yaml`.
+      That program is an **ingress controller**: a web server in a pod, which forwards requests as the Ingresses say. Install one:
 
-      It brings one Service of type LoadBalancer. Wait a few seconds, until your Ingress has an address.
+      ```sh
+      kubectl apply -f ingress-nginx.yaml
+      ```
 
-      The project ingress-nginx was retired in March 2026, and gets no more fixes. Many clusters still run it. For a new one, choose another controller, or the Gateway API of a later lesson.
+      It comes with a Service of type `LoadBalancer`, for which the cloud creates one load balancer. Wait a few seconds, until your Ingress has an address.
+
+      The project ingress-nginx was retired in March 2026, and gets no more fixes. Many clusters still run it. For a new one, choose another controller, or see the lesson *Gateway API*.
     goals:
       - title: The Ingress has an address
         object: ingress/site
         where: object.status.loadBalancer.ingress.size() > 0
+        wanted: an address
     hints:
       - when: { object: ingress/site, where: "object.spec.ingressClassName != 'nginx'" }
         say: A controller serves only the Ingresses of its class. Set `ingressClassName` back to `nginx`.
@@ -91,11 +101,11 @@ tasks:
         printed: "Hostname: shop-"
     hints:
       - when: { printed: "Could not resolve host" }
-        say: That name is in no DNS server. Call the address, and put the name into the header.
+        say: No DNS server knows that name. Call the address, and put the name into the header.
         mistake: curl -sS shop.example
       - say: Click **Run**. `kubectl get ingress` shows the address.
     solution: "curl -sS -H 'Host: shop.example' 198.51.100.1"
-    explanation: Your own request, with the header, passed the load balancer and a node, and reached the controller's pod. The controller read the host, and opened a second connection to a pod of `shop`. The picture numbers the legs of this way.
+    explanation: Your own request, with the header, passed the load balancer and a node, and reached the controller's pod. The controller read the host, and opened a second connection to a pod of `shop`. The picture numbers each hop.
 
   - title: Route by path
     open: ingress.yaml
@@ -112,9 +122,13 @@ tasks:
       - title: The path / still leads to shop
         object: ingresses
         has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /, backend: { service: { name: shop } } }] } }] } }
+        wanted: the path / of shop.example, leading to the Service shop
       - title: The path /cart leads to cart
         object: ingresses
-        has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /cart, backend: { service: { name: cart } } }] } }] } }
+        where: >-
+          object.spec.rules.exists(r, r.host == 'shop.example' &&
+          r.http.paths.exists(p, p.path in ['/cart', '/cart/'] && p.backend.service.name == 'cart'))
+        wanted: a second path, /cart, that leads to the Service cart
       - title: A pod of cart has answered
         printed: "Hostname: cart-"
     hints:
@@ -129,17 +143,23 @@ tasks:
           { object: ingress/site, has: { spec: { rules: [{ http: { paths: [{ backend: { service: { port: { number: 8080 } } } }] } }] } } }
         say: An Ingress names the port of the Service, which is 80, and not that of the pod.
         mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/cart/; s/80/8080/') | kubectl apply -f -"
+      - when:
+          object: ingress/site
+          where: "object.spec.rules.exists(r, r.http.paths.exists(p, !(p.backend.service.name in ['shop', 'cart', 'blog'])))"
+        say: No Service has the name in your new path, so the controller answers 503. Write `cart`.
+        mistake: "(cat ingress.yaml; tail -7 ingress.yaml | sed 's|path: /|path: /cart|; s/shop/carts/') | kubectl apply -f -"
       - say: "The copy needs `path: /cart` and `name: cart`. Both `- path` lines must begin in the same column."
     solution: |
-      cat >> ingress.yaml <<END
-                - path: /cart
-                  pathType: Prefix
-                  backend:
-                    service:
-                      name: cart
-                      port:
-                        number: 80
-      END
+      vi ingress.yaml <<'DIFF'
+               number: 80
+      +- path: /cart
+      +  pathType: Prefix
+      +  backend:
+      +    service:
+      +      name: cart
+      +      port:
+      +        number: 80
+      DIFF
       kubectl apply -f ingress.yaml
       sleep 3
       curl -sS -H 'Host: shop.example' 198.51.100.1/cart
@@ -150,14 +170,16 @@ tasks:
     text: |
       The blog gets a name of its own. Send all requests for `blog.example` to the Service `blog`, and test it with `curl`.
 
-      Add a rule to `ingress.yaml`, or create a second Ingress. This command has the form for the shop: `kubectl create ingress NAME --rule='shop.example/*=shop:80'`.
+      Add a rule to `ingress.yaml`, or create a second Ingress. For the shop, the command would be `kubectl create ingress NAME --rule='shop.example/*=shop:80'`.
     goals:
       - title: The host blog.example leads to blog
         object: ingresses
         has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } }
+        wanted: a rule for blog.example that leads to the Service blog
       - title: The shop still has its rule
         object: ingresses
         has: { spec: { rules: [{ host: shop.example, http: { paths: [{ backend: { service: { name: shop } } }] } }] } }
+        wanted: a rule for shop.example that leads to the Service shop
       - title: A pod of blog has answered
         printed: "Hostname: blog-"
     hints:
@@ -180,7 +202,67 @@ tasks:
       kubectl create ingress blog --rule='blog.example/*=blog:80'
       sleep 3
       curl -sS -H 'Host: blog.example' 198.51.100.1
-    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address.
+    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address. An Ingress without a class gets the default one, and `--class=nginx` names it in the command.
+
+  - title: Serve it over HTTPS
+    optional: true
+    open: ingress.yaml
+    reveal: ingressClassName
+    text: |
+      HTTPS needs a **TLS certificate** and its key. Make one for testing, and store both in a Secret:
+
+      ```sh
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      ```
+
+      Add these lines in the column of `rules`, and click **Apply**:
+
+      ```yaml
+      tls:
+        - hosts: [shop.example]
+          secretName: shop-tls
+      ```
+
+      This call trusts your certificate, and `--resolve` stands in for DNS:
+
+      ```sh
+      curl -sS --cacert tls.crt https://shop.example \
+        --resolve shop.example:443:198.51.100.1
+      ```
+    goals:
+      - title: The Secret shop-tls has a certificate
+        object: secret/shop-tls
+        has: { type: kubernetes.io/tls }
+      - title: The Ingress uses it for shop.example
+        object: ingresses
+        has: { spec: { tls: [{ hosts: [shop.example], secretName: shop-tls }] } }
+      - title: A pod of shop has answered
+        printed: "Hostname: shop-"
+    hints:
+      - when: { all: [{ object: ingress/site, where: has(object.spec.tls) }, { object: secret/shop-tls, count: 0 }] }
+        say: The Secret is missing, so the controller uses a placeholder certificate. Run the first two commands.
+        mistake: "(cat ingress.yaml; echo '  tls: [{ hosts: [shop.example], secretName: shop-tls }]') | kubectl apply -f -"
+      - say: Put the three lines directly below `ingressClassName`, with `tls` in the same column.
+    solution: |
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      vi ingress.yaml <<'DIFF'
+       ingressClassName: nginx
+      +tls:
+      +  - hosts: [shop.example]
+      +    secretName: shop-tls
+      DIFF
+      kubectl apply -f ingress.yaml
+      sleep 3
+      curl -sS --cacert tls.crt https://shop.example \
+        --resolve shop.example:443:198.51.100.1
+    explanation: The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule.
+    trace: { object: ingress/site }
 review:
   - An Ingress routes HTTP requests to Services, by host and path.
   - It does nothing until you install an ingress controller.

@@ -1,6 +1,10 @@
 title: ConfigMaps and Secrets
 chapter: Configuration and health
 summary: Keep settings and passwords out of the image, and see when a change reaches a pod.
+problem: If settings are part of the image, each change needs a new build. And anyone who can download the image can read your passwords.
+docs:
+  title: ConfigMaps
+  url: https://kubernetes.io/docs/concepts/configuration/configmap/
 minutes: 9
 cluster: { kubernetes: latest }
 picture: application
@@ -10,7 +14,7 @@ tasks:
     text: |
       The same image should run in tests and in production, with different settings. A **ConfigMap** stores settings as keys and values.
 
-      This pod reads the ConfigMap `settings` twice: as environment variables, and as files in `/config`. That ConfigMap does not exist yet. Click **Apply** anyway, and watch the pod.
+      This pod reads the ConfigMap `settings` twice: as environment variables, and as files in a **volume**, a folder that appears at `/config`. That ConfigMap does not exist yet. Click **Apply** anyway, and watch the pod.
     analogy: ConfigMap
     question:
       ask: What happens to a pod whose ConfigMap is missing?
@@ -103,7 +107,11 @@ tasks:
         mistake: kubectl exec deployment/app -- sh -c 'echo green > /config/COLOR'
       - say: "The last line must be `COLOR: green`."
     solution: |
-      sed -i 's/blue/green/' settings.yaml
+      vi settings.yaml <<'DIFF'
+       data:
+      -  COLOR: blue
+      +  COLOR: green
+      DIFF
       kubectl apply -f settings.yaml
     explanation: The log now says `variable=blue file=green`. The kubelet replaced only the file. Even a file helps only if the program reads it again, and many programs do not.
     trace: { object: configmap/settings }
@@ -156,6 +164,7 @@ tasks:
         logs: pods
         labels: app=app
         matches: 'variable=\w+ .*password=set'
+        wanted: a line with a colour and password=set
     hints:
       - when:
           {
@@ -183,7 +192,12 @@ tasks:
       - say: "Add the line `- secretRef:` in the column of `- configMapRef:`. Below it, write `name: login` in the column of `name: settings`."
     solution: |
       kubectl create secret generic login --from-literal=PASSWORD=tulip42
-      sed -i 's/^          envFrom:/&\n            - secretRef:\n                name: login/' app.yaml
+      vi app.yaml <<'DIFF'
+       envFrom:
+      +  - secretRef:
+      +      name: login
+         - configMapRef:
+      DIFF
       kubectl apply -f app.yaml
     explanation: The manifest has only the Secret's name, so you can share the file. This time the template changed, and the rollout began by itself.
     trace: { object: pods, labels: app=app }
@@ -205,7 +219,7 @@ tasks:
         - text: Only the permission to get the Secret
           right: true
           why: base64 has no key. Anyone can decode it.
-        - text: Nothing helps, only pods can read it
+        - text: You cannot, because only pods can read it
           why: A Secret is an object like any other, and kubectl can read it.
     goals:
       - title: You have read the Secret
@@ -220,11 +234,11 @@ tasks:
       - when: { printed: "ZEhWc2FYQTBNZz09" }
         say: You encoded the value once more. Add `-d` to decode it.
         mistake: echo dHVsaXA0Mg== | base64
-      - say: Copy the text after `PASSWORD:` in place of `VALUE`.
+      - say: Put the text after `PASSWORD:` in place of `VALUE`.
     solution: kubectl get secret login -o jsonpath='{.data.PASSWORD}' | base64 -d
-    explanation: A Secret is protected by permissions, which you can set apart from those for ConfigMaps. So never commit the manifest of a Secret to Git.
+    explanation: A Secret is protected by permissions, which you can grant separately from those for ConfigMaps. A file has no such protection, so never commit the manifest of a Secret to Git.
 review:
   - ConfigMaps and Secrets reach a container as variables or as files.
   - A pod waits until the ones that it needs exist.
   - Files follow a change after a while. Variables need a new container.
-  - base64 is no encryption. Permissions protect a Secret.
+  - base64 is not encryption. Permissions protect a Secret.

@@ -1,6 +1,10 @@
 title: Volumes and claims
 chapter: Configuration and health
 summary: Lose some data, and then keep it on a disk that outlives the pod.
+problem: Every new container starts with the files of its image. A database would lose all its data at each restart, unless it keeps them somewhere else.
+docs:
+  title: Volumes
+  url: https://kubernetes.io/docs/concepts/storage/volumes/
 minutes: 9
 cluster: { kubernetes: latest }
 picture: application
@@ -25,6 +29,7 @@ tasks:
         logs: pods
         labels: app=counter
         matches: Start number ([2-9]|\d\d)
+        wanted: a start number of 2 or more
     hints:
       - when: { requested: delete, resource: pods }
         say: You replaced the whole pod, which comes next. Here, end only the program, with the first command.
@@ -52,6 +57,7 @@ tasks:
         resource: pods
       - title: You have read the new count
         printed: Start number 1$
+        wanted: the count in the new pod's log
     hints:
       - when: { object: deployment/counter, count: 0 }
         say: You deleted the Deployment, so no new pod comes. Apply `counter.yaml` again, and delete only the pod.
@@ -80,6 +86,7 @@ tasks:
         object: pvc/counter-data
       - title: You have seen its status
         printed: Pending|Bound
+        wanted: the status of the claim
     hints:
       - when: { all: [{ printed: "not found" }, { object: pvc/counter-data, count: 0 }] }
         say: The claim does not exist yet. Apply `claim.yaml` first.
@@ -89,7 +96,7 @@ tasks:
       kubectl apply -f claim.yaml
       sleep 1
       kubectl describe pvc counter-data
-    explanation: "`Pending` is no error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. The picture draws a claim when a pod uses it."
+    explanation: "`Pending` is not an error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. The picture draws a claim when a pod uses it."
     trace: { object: pvc/counter-data }
 
   - title: Use the claim
@@ -119,9 +126,11 @@ tasks:
         condition: Ready
         where: >-
           object.spec.volumes.exists(v, has(v.persistentVolumeClaim) &&
-          object.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath == '/data'))
+          object.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/']))
+        wanted: a claim that is mounted at /data
       - title: You have seen that the claim is bound
-        printed: '\sBound\s'
+        printed: '\bBound\b'
+        wanted: the status Bound
     hints:
       - when:
           {
@@ -135,7 +144,12 @@ tasks:
         mistake: "(cat counter.yaml; echo '          persistentVolumeClaim: {claimName: counter-data}') | kubectl apply -f -"
       - say: "`persistentVolumeClaim` begins in the column of `name`, and `claimName` two spaces further right. The disk takes some seconds."
     solution: |
-      sed -i 's/emptyDir: {}/persistentVolumeClaim:\n            claimName: counter-data/' counter.yaml
+      vi counter.yaml <<'DIFF'
+       - name: data
+      -  emptyDir: {}
+      +  persistentVolumeClaim:
+      +    claimName: counter-data
+      DIFF
       kubectl apply -f counter.yaml
       kubectl rollout status deployment/counter
       kubectl get pvc,pv
@@ -150,7 +164,7 @@ tasks:
     goals:
       - title: A new pod has continued the count
         all:
-          - { logs: pods, labels: app=counter, matches: 'Start number ([2-9]|\d\d)' }
+          - { logs: pods, labels: app=counter, matches: 'Start number ([2-9]|\d\d)', wanted: a start number of 2 or more }
           - { object: pods, labels: app=counter, has: { status: { containerStatuses: [{ restartCount: 0, ready: true }] } } }
     hints:
       - when: { object: pods, labels: app=counter, where: "object.status.containerStatuses[0].restartCount > 0" }
@@ -188,6 +202,7 @@ tasks:
         object: persistentvolumes
         where: has(object.metadata.deletionTimestamp) || has(object.spec)
         count: 0
+        wanted: no PersistentVolume
     hints:
       - when: { all: [{ object: pvc/counter-data, where: has(object.metadata.deletionTimestamp) }, { object: deployment/counter }] }
         say: The claim stays `Terminating` while a pod uses it. Delete the Deployment, too. Ctrl+C ends a command that waits.

@@ -1,6 +1,10 @@
 title: Probes and self-healing
 chapter: Configuration and health
 summary: Break a web server, and teach the cluster to notice and repair it.
+problem: A program can hang, or answer only with errors, while its process keeps running. Kubernetes goes on sending users to it, until you tell it what healthy means.
+docs:
+  title: Configure Liveness, Readiness and Startup Probes
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 minutes: 10
 cluster: { kubernetes: latest }
 picture: application
@@ -58,6 +62,7 @@ tasks:
         labels: app=web
         condition: Ready
         together: objects.size() >= 2 && objects.all(p, has(p.spec.containers[0].readinessProbe.httpGet))
+        wanted: 2 ready pods, each with an HTTP readiness probe
     hints:
       - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].readinessProbe.httpGet.port != 80" }
         say: nginx listens on port 80. A probe on another port fails, so the new pod never becomes ready.
@@ -67,7 +72,19 @@ tasks:
         mistake: "sed 's/# //; s|path: /|path: /healthz|' web.yaml | kubectl apply -f -"
       - say: "`readinessProbe` must begin in the same column as `image`."
     solution: |
-      sed -i 's/# //' web.yaml
+      vi web.yaml <<'DIFF'
+       image: nginx:1.27
+      -# readinessProbe:
+      -#   httpGet:
+      -#     path: /
+      -#     port: 80
+      -#   periodSeconds: 3
+      +readinessProbe:
+      +  httpGet:
+      +    path: /
+      +    port: 80
+      +  periodSeconds: 3
+      DIFF
       kubectl apply -f web.yaml
     explanation: The rollout replaced both pods, so the broken one is gone. It also waited for each new pod to pass the probe before it removed an old one.
     trace: { object: pods, labels: app=web }
@@ -92,6 +109,7 @@ tasks:
         object: endpointslices
         labels: kubernetes.io/service-name=web
         where: object.endpoints.exists(e, !e.conditions.ready && !e.conditions.terminating)
+        wanted: an endpoint that is not ready
       - title: That pod has failed its probe
         holds: { object: pods, labels: app=web, condition: Ready=False, has: { status: { phase: Running } } }
         for: 4s
@@ -127,6 +145,7 @@ tasks:
         labels: app=web
         condition: Ready
         where: has(object.spec.containers[0].livenessProbe) && object.status.containerStatuses[0].restartCount > 0
+        wanted: a container with a liveness probe and at least one restart
     hints:
       - when: { object: deployment/web, where: "!has(object.spec.template.spec.containers[0].readinessProbe)" }
         say: Keep the readiness probe, too. It keeps requests away from a container that is broken or still starting.
@@ -136,13 +155,14 @@ tasks:
         mistake: (cat web.yaml; tail -5 web.yaml | sed s/readiness/liveness/) | kubectl apply -f -
       - say: "`livenessProbe` begins in the same column as `readinessProbe`, and has the same four lines below it."
     solution: |
-      cat >> web.yaml <<END
-                livenessProbe:
-                  httpGet:
-                    path: /
-                    port: 80
-                  periodSeconds: 3
-      END
+      vi web.yaml <<'DIFF'
+         periodSeconds: 3
+      +livenessProbe:
+      +  httpGet:
+      +    path: /
+      +    port: 80
+      +  periodSeconds: 3
+      DIFF
       kubectl apply -f web.yaml
       kubectl rollout status deployment/web
       sleep 5
@@ -188,14 +208,15 @@ tasks:
         mistake: (cat search.yaml; tail -5 search.yaml | sed s/liveness/startup/) | kubectl apply -f -
       - say: Add the startup probe below the liveness probe, and apply the file. Then wait 15 seconds for the start.
     solution: |
-      cat >> search.yaml <<END
-                startupProbe:
-                  httpGet:
-                    path: /
-                    port: 8080
-                  periodSeconds: 2
-                  failureThreshold: 15
-      END
+      vi search.yaml <<'DIFF'
+         periodSeconds: 2
+      +startupProbe:
+      +  httpGet:
+      +    path: /
+      +    port: 8080
+      +  periodSeconds: 2
+      +  failureThreshold: 15
+      DIFF
       kubectl apply -f search.yaml
     explanation: The program now has 30 seconds to start. After that, the liveness probe still notices a hang within about six seconds.
     trace: { object: pods, labels: app=search }

@@ -1,6 +1,10 @@
 title: Jobs and CronJobs
 chapter: Kinds of workload
-summary: Run work that ends, retry it when it fails, and repeat it by the clock.
+summary: Run work that ends, retry it when it fails, and repeat it on a schedule.
+problem: A backup should run once each night, try again if it fails, and then stop. A Deployment would restart it forever.
+docs:
+  title: Jobs
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/job/
 minutes: 7
 cluster: { kubernetes: latest }
 picture: application
@@ -62,8 +66,14 @@ tasks:
           kubectl apply -f invoices.yaml
       - say: Both fields are directly below `spec`.
     solution: |
-      sed -i 's/completions: 1/completions: 4/' invoices.yaml
-      sed -i 's/parallelism: 1/parallelism: 2/' invoices.yaml
+      vi invoices.yaml <<'DIFF'
+       spec:
+      -  completions: 1
+      -  parallelism: 1
+      +  completions: 4
+      +  parallelism: 2
+         template:
+      DIFF
       kubectl apply -f invoices.yaml
     explanation: The Job controller started two pods, and another one whenever a pod had succeeded, until it had counted four.
     trace: { object: job/invoices }
@@ -82,7 +92,7 @@ tasks:
         - text: Three
           right: true
           why: One first try and two retries. Then the Job gives up.
-        - text: New ones for ever
+        - text: New ones forever
           why: A Deployment never gives up, but a Job does when it reaches `backoffLimit`.
       outcome: |
         kubectl apply -f import.yaml
@@ -91,7 +101,7 @@ tasks:
     explanation: The controller waited 10 s before the first retry and 20 s before the second. Then it marked the Job as `Failed`. The pods stay, because their logs tell you what went wrong.
     trace: { object: job/import }
 
-  - title: Repeat it by the clock
+  - title: Repeat it on a schedule
     open: backup.yaml
     reveal: "schedule:"
     analogy: CronJob
@@ -102,7 +112,8 @@ tasks:
     goals:
       - title: The CronJob backup runs every minute
         object: cronjob/backup
-        where: object.spec.schedule.matches('^ *(\\*|\\*/1|0-59)( +\\*){4} *$')
+        where: object.spec.schedule.matches('^ *(\\*|\\*/1|0/1|0-59)( +(\\*|\\*/1|\\?)){4} *$|^@every (1m|60s)$')
+        wanted: a schedule for every minute
     hints:
       - when: { object: cronjob/backup, has: { spec: { schedule: 1 * * * * } } }
         say: A `1` in the first place means "at minute 1 of each hour". For every minute, write `*`.
@@ -116,7 +127,12 @@ tasks:
           kubectl apply -f backup.yaml
       - say: The schedule has five places, and all five must say "every". Keep the quotes.
     solution: |
-      sed -i 's/"0 3 /"* * /' backup.yaml
+      vi backup.yaml <<'DIFF'
+       # minute, hour, day of month, month, day of week
+      -schedule: "0 3 * * *"
+      +schedule: "* * * * *"
+       jobTemplate:
+      DIFF
       kubectl apply -f backup.yaml
     explanation: The CronJob itself runs nothing. Its controller waits for the next full minute, and then creates a Job.
 

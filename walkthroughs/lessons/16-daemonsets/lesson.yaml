@@ -1,6 +1,10 @@
 title: DaemonSets
 chapter: Kinds of workload
 summary: Run one pod on every node, or on every node of a kind.
+problem: A log collector must run on every node, including the one that joins tomorrow. No number of replicas can promise that.
+docs:
+  title: DaemonSet
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
 minutes: 6
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
@@ -28,6 +32,7 @@ tasks:
       - title: The DaemonSet agent has 2 ready pods
         object: daemonset/agent
         where: object.status.numberReady >= 2
+        wanted: at least 2 ready pods
     hints:
       - say: The pods start by themselves. If you have changed the file, undo that and click **Apply**.
     explanation: The DaemonSet controller created a pod for each node that the pod may run on, and tied it to that node.
@@ -60,7 +65,16 @@ tasks:
           kubectl apply -f agent.yaml
       - say: Remove each `#` together with one space after it. `tolerations` must begin in the same column as `containers`.
     solution: |
-      sed -i 's/# //' agent.yaml
+      vi agent.yaml <<'DIFF'
+       spec:
+      -  # tolerations:
+      -  #   - key: node-role.kubernetes.io/control-plane
+      -  #     effect: NoSchedule
+      +  tolerations:
+      +    - key: node-role.kubernetes.io/control-plane
+      +      effect: NoSchedule
+         containers:
+      DIFF
       kubectl apply -f agent.yaml
     explanation: The pod may now run on three nodes, so the controller added a third. The template has changed, so it also replaces the other two, one node at a time.
     trace: { object: pods, labels: app=agent }
@@ -73,7 +87,7 @@ tasks:
       kubectl get daemonset gpu-driver
       ```
 
-      `node-2` has got a graphics card. Give it that label, with `kubectl label node NAME KEY=VALUE`.
+      `node-2` now has a graphics card. Give it that label, with `kubectl label node NAME KEY=VALUE`.
     goals:
       - title: gpu-driver runs on node-2, and only there
         all:
@@ -100,7 +114,7 @@ tasks:
       ask: What happens to the pod of gpu-driver?
       choices:
         - text: It keeps running
-          why: A pod of a Deployment would, because only the scheduler reads its selector. The DaemonSet controller checks again.
+          why: A pod of a Deployment would, because its selector counts only when it is placed. The DaemonSet controller checks again.
         - text: It is deleted
           right: true
           why: No node fits any more, so the DaemonSet wants no pod.
@@ -114,7 +128,7 @@ tasks:
         count: 0
     hints:
       - say: "`kubectl get nodes -l gpu` lists the nodes that still have the label."
-    explanation: The controller keeps exactly one pod on each fitting node, and none elsewhere. kube-proxy runs in this way, too, in the namespace `kube-system`.
+    explanation: The controller keeps exactly one pod on each node that fits, and none elsewhere. kube-proxy runs in this way, too, in the namespace `kube-system`.
     trace: { object: daemonset/gpu-driver }
 review:
   - A DaemonSet runs one pod on each node that fits.

@@ -1,6 +1,10 @@
 title: StatefulSets
 chapter: Kinds of workload
 summary: Give each pod of a database a name and a disk that outlive it.
+problem: The members of a database must find each other, and get their own data back after a restart. The pods of a Deployment have random names, and all name the same claim.
+docs:
+  title: StatefulSets
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -33,7 +37,7 @@ tasks:
 
   - title: Call one member
     text: |
-      The Service `db` has `clusterIP: None`, so it is **headless**. It spreads no requests. Instead, each pod gets the DNS name `POD.SERVICE`.
+      The Service `db` has `clusterIP: None`, so it is **headless**. It does not spread requests. Instead, each pod gets the DNS name `POD.SERVICE`.
 
       From `db-0`, store a value in `db-1`:
 
@@ -44,6 +48,7 @@ tasks:
     goals:
       - title: db-1 has answered OK
         printed: "^OK"
+        wanted: the answer OK
     hints:
       - when: { printed: "Could not connect" }
         say: The name of a pod alone does not resolve. Put the Service after it, as in `db-1.db`.
@@ -102,7 +107,7 @@ tasks:
 
   - title: Delete the unused disks
     text: |
-      Unused disks still cost money. Delete the claims of the two pods that are gone, and keep that of `db-0`.
+      Unused disks still cost money. Delete the claims of the two pods that are gone, and keep the claim of `db-0`.
 
       A claim is named `TEMPLATE-POD`.
     goals:

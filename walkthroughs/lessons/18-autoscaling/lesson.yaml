@@ -1,6 +1,10 @@
 title: Autoscaling
 chapter: Kinds of workload
 summary: Let the load decide how many pods run.
+problem: Your shop is busy at noon and empty at night. A fixed number of pods is either too slow or too expensive.
+docs:
+  title: Horizontal Pod Autoscaling
+  url: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -19,7 +23,8 @@ tasks:
       ```
     goals:
       - title: You have seen the usage of the shop
-        printed: '^shop-\S+\s+\d+m'
+        printed: '\bshop-\S+\s+(shop\s+)?\d+m'
+        wanted: the CPU usage of the shop's pod
     hints:
       - when: { printed: '^node-1\s+\d+m' }
         say: That is the usage of the nodes. Ask for `pods`.
@@ -72,7 +77,15 @@ tasks:
         mistake: kubectl set resources deployment shop --requests=cpu=200
       - say: "`resources` must begin in the same column as `ports`."
     solution: |
-      sed -i 's/# //' shop.yaml
+      vi shop.yaml <<'DIFF'
+         - containerPort: 80
+      -# resources:
+      -#   requests:
+      -#     cpu: 200m
+      +resources:
+      +  requests:
+      +    cpu: 200m
+      DIFF
       kubectl apply -f shop.yaml
     explanation: The target is now 100m for each pod, half of its request.
     trace: { object: pods, labels: app=shop }
@@ -90,9 +103,9 @@ tasks:
     goals:
       - title: The autoscaler has added pods
         all:
-          - { object: hpa, where: object.status.desiredReplicas >= 2 }
-          - { object: deployment/shop, where: object.status.readyReplicas >= 2 }
-          - { object: deployment/customers, where: object.spec.replicas >= 1 }
+          - { object: hpa, where: object.status.desiredReplicas >= 2, wanted: an autoscaler that asks for at least 2 pods }
+          - { object: deployment/shop, where: object.status.readyReplicas >= 2, wanted: at least 2 ready pods }
+          - { object: deployment/customers, where: object.spec.replicas >= 1, wanted: at least 1 replica }
     hints:
       - when:
           {

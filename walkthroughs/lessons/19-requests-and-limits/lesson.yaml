@@ -1,6 +1,10 @@
 title: Requests, limits and eviction
 chapter: Kinds of workload
 summary: Say what a pod needs and may use, and see what happens when memory runs out.
+problem: Pods share the CPU and memory of their node. Without rules, one program with a memory leak can take all the others down.
+docs:
+  title: Resource Management for Pods and Containers
+  url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 minutes: 8
 picture: application
 cluster: { kubernetes: latest, workers: 1 }
@@ -8,7 +12,7 @@ tasks:
   - title: Go over the limit
     open: cache.yaml
     text: |
-      A **request** is what the scheduler reserves for a container. A **limit** is the most that the kernel lets it use.
+      A **request** is what the scheduler reserves for a container. A **limit** is the most that its node lets it use. `100m` is a tenth of a CPU, and `Mi` means MiB.
 
       The cache needs 150 MiB of memory, and has a limit of 100. After your answer it is applied.
     question:
@@ -43,6 +47,7 @@ tasks:
           object: pods
           labels: app=cache
           where: quantity(object.spec.containers[0].resources.limits.memory).compareTo(quantity('160Mi')) >= 0
+          wanted: a memory limit of at least 160Mi
           condition: Ready
         for: 2s
     hints:
@@ -62,7 +67,11 @@ tasks:
         mistake: kubectl set resources deployment cache --limits=memory=150Mi
       - say: The limit is the last line of the file. Keep the unit `Mi`.
     solution: |
-      sed -i 's/100Mi/200Mi/' cache.yaml
+      vi cache.yaml <<'DIFF'
+       cpu: 500m
+      -memory: 100Mi
+      +memory: 200Mi
+      DIFF
       kubectl apply -f cache.yaml
     explanation: The cache runs. It uses three times its request, which is allowed as long as the node has memory to spare.
     trace: { object: pods, labels: app=cache }
@@ -77,7 +86,7 @@ tasks:
       - `Burstable`: some, like the cache now
       - `Guaranteed`: requests equal limits, for CPU and memory
 
-      Make the cache `Guaranteed`.
+      Make the cache `Guaranteed`, and click **Apply**.
     goals:
       - title: The cache runs with the class Guaranteed
         holds: { object: pods, labels: app=cache, has: { status: { qosClass: Guaranteed } }, condition: Ready }
@@ -103,7 +112,14 @@ tasks:
         mistake: kubectl set resources deployment cache --requests=cpu=500m
       - say: Set both values below `requests` to those below `limits`. `kubectl describe pod` shows the result as `QoS Class`.
     solution: |
-      sed -i 's/50Mi/200Mi/; s/100m/500m/' cache.yaml
+      vi cache.yaml <<'DIFF'
+       requests:
+      -  cpu: 100m
+      -  memory: 50Mi
+      +  cpu: 500m
+      +  memory: 200Mi
+       limits:
+      DIFF
       kubectl apply -f cache.yaml
     explanation: The API server computes the class when it creates a pod. A Guaranteed pod can never use more than the scheduler has reserved for it.
     trace: { object: pods, labels: app=cache }

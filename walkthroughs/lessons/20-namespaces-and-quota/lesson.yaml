@@ -1,6 +1,10 @@
 title: Namespaces and quota
 chapter: Access and rules
 summary: Divide a cluster between teams, and give each a budget.
+problem: Two teams share a cluster. Both want to call their application `web`, and neither should be able to use up all the machines.
+docs:
+  title: Resource Quotas
+  url: https://kubernetes.io/docs/concepts/policy/resource-quotas/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -10,7 +14,7 @@ tasks:
     picture: cluster
     analogy: Namespace
     text: |
-      A **namespace** groups the objects of one team or project. So far you have worked in the namespace `default`.
+      A **namespace** groups the objects of one team or project. Unless you name one, kubectl uses `default`.
 
       ```sh
       kubectl create namespace dev
@@ -71,7 +75,11 @@ tasks:
         mistake: kubectl create quota budget --hard=pods=3
       - say: The number is the last line of the file.
     solution: |
-      sed -i 's/"10"/"3"/' quota.yaml
+      vi quota.yaml <<'DIFF'
+       hard:
+      -  pods: "10"
+      +  pods: "3"
+      DIFF
       kubectl apply -f quota.yaml
     explanation: The quota controller counted what `dev` uses already, and wrote that into the quota's status.
     trace: { object: resourcequotas, namespace: dev }
@@ -102,7 +110,12 @@ tasks:
       - title: The namespace dev is gone
         all:
           - { object: namespace/dev, count: 0 }
-          - { object: namespace/dev, count: 0, where: has(object.metadata.deletionTimestamp) }
+          - {
+              object: namespace/dev,
+              count: 0,
+              where: has(object.metadata.deletionTimestamp),
+              wanted: no namespace dev that is still terminating,
+            }
       - title: web in default still runs
         object: deployment/web
         condition: Available
@@ -116,6 +129,68 @@ tasks:
       - say: The command is `kubectl delete namespace NAME`. It takes some seconds.
     solution: kubectl delete namespace dev
     explanation: The namespace stayed `Terminating` until its controller had deleted every object in it. Nothing asks for a confirmation.
+
+  - title: Give containers defaults
+    optional: true
+    analogy: LimitRange
+    text: |
+      A quota on memory rejects every pod that does not say how much it needs. Try it:
+
+      ```sh
+      kubectl create namespace test
+      kubectl create quota budget -n test --hard=requests.memory=1Gi
+      sleep 2; kubectl run web -n test --image=nginx:1.27
+      ```
+
+      A **LimitRange** fills in what is missing. Save this as `limits.yaml`, apply it in `test`, and create the pod again:
+
+      ```yaml
+      apiVersion: v1
+      kind: LimitRange
+      metadata:
+        name: defaults
+      spec:
+        limits:
+          - type: Container
+            defaultRequest: { memory: 64Mi }
+            default: { memory: 128Mi }
+            max: { memory: 512Mi }
+      ```
+    goals:
+      - title: test has a quota and a LimitRange
+        all:
+          - { object: resourcequotas, namespace: test, has: { spec: { hard: { requests.memory: 1Gi } } } }
+          - { object: limitranges, namespace: test, has: { spec: { limits: [{ max: { memory: 512Mi } }] } } }
+      - title: The pod web has the default request and limit
+        object: pod/web
+        namespace: test
+        has: { spec: { containers: [{ resources: { requests: { memory: 64Mi }, limits: { memory: 128Mi } } }] } }
+    hints:
+      - when: { all: [{ object: limitranges }, { object: limitranges, namespace: test, count: 0 }] }
+        say: The LimitRange is in `default`, and works only there. Apply it with `-n test`.
+      - when: { object: pod/web, namespace: test, has: { status: { qosClass: BestEffort } } }
+        say: Defaults apply only when a pod is created. Delete this one, and create it after the LimitRange.
+        mistake: kubectl create namespace test; sleep 1; kubectl run web -n test --image=nginx:1.27
+      - say: Create the file with `touch limits.yaml; code limits.yaml`. Then run `kubectl apply -n test -f limits.yaml`, and repeat `kubectl run`.
+    solution: |
+      kubectl create namespace test
+      kubectl create quota budget -n test --hard=requests.memory=1Gi
+      cat > limits.yaml <<'END'
+      apiVersion: v1
+      kind: LimitRange
+      metadata:
+        name: defaults
+      spec:
+        limits:
+          - type: Container
+            defaultRequest: { memory: 64Mi }
+            default: { memory: 128Mi }
+            max: { memory: 512Mi }
+      END
+      kubectl apply -n test -f limits.yaml
+      sleep 2; kubectl run web -n test --image=nginx:1.27
+    explanation: "`defaultRequest` became the request, and `default` the limit. A container above `max` would be rejected. So a LimitRange applies to each container, and a quota to their sum."
+    trace: { object: pod/web, namespace: test }
 review:
   - A name is unique within its namespace. `-n` chooses one, and `-A` means all.
   - A quota makes the API server reject objects that exceed the budget.

@@ -1,6 +1,10 @@
 title: RBAC
 chapter: Access and rules
 summary: Decide which user may do what, with roles and bindings.
+problem: A new colleague needs to look at pods, but should not be able to delete production. Each person and program should get only the rights that it needs.
+docs:
+  title: Using RBAC Authorization
+  url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -8,7 +12,7 @@ start: |
   kubectl create deployment web --image=nginx:1.27
   kubectl create serviceaccount monitor
 tasks:
-  - title: Be somebody else
+  - title: Act as another user
     text: |
       The API server first checks who sends a request, and then whether that user may do it. You are the administrator, and may do everything.
 
@@ -38,7 +42,7 @@ tasks:
       ask: May Jane list pods then?
       choices:
         - text: Yes, everybody may
-          why: A Role names no user, so it gives nothing to anybody.
+          why: A Role names no user, so on its own it grants nothing.
         - text: "No"
           right: true
           why: A Role names no user. A binding must give it to her.
@@ -117,11 +121,12 @@ tasks:
           kubectl apply -f role.yaml
       - say: Copy the three lines of the first rule. In the copy, change the group to `apps` and the resource to `deployments`.
     solution: |
-      cat >> role.yaml <<'END'
-        - apiGroups: [apps]
-          resources: [deployments]
-          verbs: [get, list]
-      END
+      vi role.yaml <<'DIFF'
+         verbs: [get, list]
+      +- apiGroups: [apps]
+      +  resources: [deployments]
+      +  verbs: [get, list]
+      DIFF
       kubectl apply -f role.yaml
     explanation: Rules only add permissions. RBAC has no rule that forbids something.
 

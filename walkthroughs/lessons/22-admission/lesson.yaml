@@ -1,8 +1,12 @@
 title: Admission and policy
 chapter: Access and rules
 summary: Let the API server change and reject objects before it stores them.
+problem: RBAC can let a user create pods, but it cannot say which kind. To keep dangerous or careless manifests out, the API server must look inside them.
+docs:
+  title: Admission Control in Kubernetes
+  url: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
 picture: cluster
 start: kubectl apply -f defaults.yaml
 tasks:
@@ -50,7 +54,7 @@ tasks:
         mistake: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
       - say: Click **Run** beside the command.
     solution: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
-    explanation: Admission sees only new writes. Pods that run already are never removed by it.
+    explanation: Admission sees only new writes. It never removes pods that are already running.
 
   - title: Get a pod past the rule
     open: debug.yaml
@@ -64,6 +68,7 @@ tasks:
         object: pod/debug
         condition: Ready
         where: "!object.spec.containers.exists(c, has(c.securityContext) && has(c.securityContext.privileged) && c.securityContext.privileged)"
+        wanted: a pod without a privileged container
       - title: default still enforces a level
         object: namespace/default
         labels: pod-security.kubernetes.io/enforce in (baseline,restricted)
@@ -76,7 +81,11 @@ tasks:
         mistake: kubectl apply -f debug.yaml
       - say: The last line of the file is the problem.
     solution: |
-      sed -i 's/privileged: true/privileged: false/' debug.yaml
+      vi debug.yaml <<'DIFF'
+       securityContext:
+      -  privileged: true
+      +  privileged: false
+      DIFF
       kubectl apply -f debug.yaml
     explanation: RBAC asks who sends a request. Admission asks what is in it. The rejected pod never reached etcd, so no controller saw it.
     trace: { object: pod/debug }
@@ -104,7 +113,11 @@ tasks:
         mistake: sed '/^---/,$d' policy.yaml | kubectl apply -f -
       - say: The action is in the last line of the file.
     solution: |
-      sed -i 's/\[Warn\]/[Deny]/' policy.yaml
+      vi policy.yaml <<'DIFF'
+       policyName: max-replicas
+      -validationActions: [Warn]
+      +validationActions: [Deny]
+      DIFF
       kubectl apply -f policy.yaml
     explanation: The API server runs the expression itself, for each write that the policy matches. Teams often begin with `Warn`, to see what a new rule would break.
 
@@ -118,9 +131,9 @@ tasks:
       ```
     goals:
       - title: Your policy has rejected a Deployment
-        requested: create
-        resource: deployments
-        code: 422
+        all:
+          - { requested: any, resource: deployments, code: 422 }
+          - { object: validatingadmissionpolicybindings, has: { spec: { policyName: max-replicas, validationActions: [Deny] } } }
     hints:
       - when: { object: deployment/big }
         say: This Deployment was admitted. Delete it, and ask for more than 5 replicas.
@@ -129,7 +142,50 @@ tasks:
     solution: |
       sleep 2
       kubectl create deployment big --image=nginx:1.27 --replicas=10 || true
-    explanation: Every write takes the same way through the API server. It is authenticated, authorised, changed by admission, validated, checked by admission, and only then stored. The cluster view draws both rounds of admission as one gate, **admit**.
+    explanation: Every write takes the same path through the API server. It is authenticated, authorised, changed by admission, validated, checked by admission, and only then stored. The cluster view draws both rounds of admission as one gate, **admit**.
+
+  - title: Switch a plugin on
+    optional: true
+    text: |
+      Some plugins are off by default. `AlwaysPullImages` makes each new pod ask the registry, even if its node has the image.
+
+      Here the API server is a pod, which the kubelet runs from a file on the node `control-plane`. Log in with `ssh control-plane`, and run `sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml`. Add the plugin to `--enable-admission-plugins`, after a comma. Save, and leave with `exit`.
+
+      The API server restarts, which can take a minute. When `kubectl get --raw /readyz` says `ok` again, create a pod:
+
+      ```sh
+      kubectl run fresh --image=nginx:1.27
+      ```
+    goals:
+      - title: The API server runs with NodeRestriction and AlwaysPullImages
+        object: pod/kube-apiserver-control-plane
+        namespace: kube-system
+        where: >-
+          ['NodeRestriction', 'AlwaysPullImages'].all(p,
+          object.spec.containers[0].command.exists(a, a.startsWith('--enable-admission-plugins') && a.contains(p)))
+        wanted: both plugins in --enable-admission-plugins
+      - title: The pod fresh always pulls its image
+        object: pod/fresh
+        has: { spec: { containers: [{ image: "nginx:1.27", imagePullPolicy: Always }] } }
+    hints:
+      - when: { not: { running: kube-apiserver } }
+        say: The API server is down. If it is not back within a minute, check the spelling of the plugin in the file. `ssh` still works.
+        mistake: ssh control-plane sudo sed -i s/=NodeRestriction/=NodeRestriction,AlwaysPull/ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 45
+      - when: { object: pod/fresh, has: { spec: { containers: [{ imagePullPolicy: IfNotPresent }] } } }
+        say: This pod was created before the plugin was on. Delete it, and create it again after the API server has restarted.
+        mistake: kubectl run fresh --image=nginx:1.27
+      - say: The line must end with `=NodeRestriction,AlwaysPullImages`, without spaces.
+    solution: |
+      ssh control-plane sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml <<'DIFF'
+      -- --enable-admission-plugins=NodeRestriction
+      +- --enable-admission-plugins=NodeRestriction,AlwaysPullImages
+      DIFF
+      # Wait until the API server is back.
+      sleep 45
+      until kubectl get --raw /readyz; do sleep 5; done
+      kubectl run fresh --image=nginx:1.27
+    explanation: The plugin set the pod's `imagePullPolicy` to `Always`. The flag adds to the default plugins, and `--disable-admission-plugins` switches one off. On a managed cluster, the provider sets these flags.
+    trace: { object: pod/fresh }
 review:
   - Admission runs in the API server, after RBAC and before etcd.
   - Some plugins add defaults, and others reject objects.

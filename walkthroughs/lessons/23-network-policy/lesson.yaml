@@ -1,6 +1,10 @@
 title: Network policy
 chapter: Access and rules
 summary: Let only the right pods reach a database.
+problem: An intruder in your least important pod can connect to your most important database. You want a firewall whose rules follow the pods as they come and go.
+docs:
+  title: Network Policies
+  url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -43,7 +47,7 @@ tasks:
         not: { reach: service/db, from: { object: pod/api } }
     hints:
       - say: If you have changed `deny.yaml`, undo that and click **Apply**.
-    explanation: The network agent of the node turned the policy into packet rules. They drop packets without an answer, so clients wait until they time out.
+    explanation: The network agent of the node turned the policy into packet rules. They drop packets without an answer, so clients wait until they time out. This needs a network plugin that enforces policies, such as Calico or Cilium.
 
   - title: Let the API in
     open: allow.yaml
@@ -84,7 +88,12 @@ tasks:
         mistake: kubectl apply -f allow.yaml
       - say: The pod has the label `app=api`.
     solution: |
-      sed -i 's/change-me/api/' allow.yaml
+      vi allow.yaml <<'DIFF'
+             matchLabels:
+      -        app: change-me
+      +        app: api
+       ports:
+      DIFF
       kubectl apply -f allow.yaml
     explanation: Two policies select `db` now, and their rules add up. A connection passes if any of them allows it, and its answers pass with it.
 
@@ -142,11 +151,19 @@ tasks:
           kubectl apply -f egress.yaml
       - say: "`- ports` must begin in the same column as `- to`, so that it is a second rule."
     solution: |
-      sed -i 's/# //' egress.yaml
+      vi egress.yaml <<'DIFF'
+                 app: db
+      -# - ports:
+      -#     - port: 53
+      -#       protocol: UDP
+      +- ports:
+      +    - port: 53
+      +      protocol: UDP
+      DIFF
       kubectl apply -f egress.yaml
       sleep 1
       kubectl exec api -- redis-cli -h db ping
-    explanation: A connection needs both ends to agree, the egress of the client and the ingress of the server.
+    explanation: A connection needs both ends to agree, the egress of the client and the ingress of the server. On a real cluster, also allow port 53 with `TCP`, which DNS uses for long answers.
 review:
   - A pod that no policy selects accepts every connection.
   - A selected pod allows only what its policies list together.

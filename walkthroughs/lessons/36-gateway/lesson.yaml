@@ -1,6 +1,10 @@
 title: Gateway API
 chapter: Extending Kubernetes
 summary: Route requests with a Gateway, send a share of them to a new version, and let another team in.
+problem: You want to try a new version on a few users, and let each team manage its own routes. An Ingress has no standard fields for either.
+docs:
+  title: Gateway API
+  url: https://kubernetes.io/docs/concepts/services-networking/gateway/
 minutes: 10
 picture: application
 cluster: { kubernetes: latest, workers: 2 }
@@ -16,7 +20,7 @@ tasks:
   - title: Install the Gateway API
     picture: cluster
     text: |
-      The **Gateway API** is the successor of Ingress. It is not built in: it consists of CRDs and a controller, like your Websites. The folder `gateway-api/` has both. Apply it as you would apply a file.
+      The **Gateway API** is the successor of Ingress. It is not built in: it consists of a controller and **CustomResourceDefinitions** (CRDs), which add new kinds to the API server. The folder `gateway-api/` has both. Apply it as you would apply a file.
 
       The controller announces itself with a **GatewayClass**. Wait a few seconds, and list the GatewayClasses.
     goals:
@@ -51,7 +55,7 @@ tasks:
           why: It writes rules for packets, and never reads an HTTP request.
         - text: A new pod that the controller creates
           right: true
-          why: Each Gateway gets a proxy of its own, with a Deployment and a Service.
+          why: With this controller, each Gateway gets a proxy of its own, with a Deployment and a Service.
     goals:
       - title: The Gateway public is programmed
         object: gateways.gateway.networking.k8s.io/public
@@ -107,8 +111,10 @@ tasks:
       - title: The weights of shop-v1 and shop-v2 are 4 to 1
         object: httproutes.gateway.networking.k8s.io
         where: "object.spec.rules.exists(r, r.backendRefs.exists(a, a.name == 'shop-v1' && r.backendRefs.exists(b, b.name == 'shop-v2' && b.weight > 0 && a.weight == 4 * b.weight)))"
+        wanted: one rule with shop-v1 and shop-v2, weighted 4 to 1
       - title: Version 2 has answered
         printed: 'Version: 2\.0'
+        wanted: an answer from version 2
     hints:
       - when:
           object: httproutes.gateway.networking.k8s.io
@@ -120,12 +126,13 @@ tasks:
         mistake: "(cat route.yaml; echo '    - backendRefs: [{ name: shop-v2, port: 80 }]') | kubectl apply -f -"
       - say: Each item needs `name`, `port` and `weight`. Both `- name` lines must begin in the same column.
     solution: |
-      cat >> route.yaml <<END
-                weight: 4
-              - name: shop-v2
-                port: 80
-                weight: 1
-      END
+      vi route.yaml <<'DIFF'
+         port: 80
+      +  weight: 4
+      +- name: shop-v2
+      +  port: 80
+      +  weight: 1
+      DIFF
       kubectl apply -f route.yaml
       sleep 1
       for i in $(seq 10); do curl -sS -H 'Host: shop.example' 198.51.100.1 | grep Version; done
@@ -151,7 +158,7 @@ tasks:
         -H 'tester: yes' 198.51.100.1
       ```
     question:
-      ask: The first rule matches every request, also that of a tester. Which rule wins?
+      ask: The first rule matches every request, including a tester's. Which rule wins?
       choices:
         - text: The one with the header
           right: true
@@ -163,7 +170,8 @@ tasks:
     goals:
       - title: Requests with the header go to shop-v2
         object: httproutes.gateway.networking.k8s.io
-        where: "object.spec.rules.exists(r, r.backendRefs.all(b, b.name == 'shop-v2') && r.matches.all(m, has(m.headers)))"
+        where: "object.spec.rules.exists(r, r.backendRefs.all(b, b.name == 'shop-v2') && r.matches.all(m, m.headers.exists(h, h.name.matches('(?i)^tester$') && h.value == 'yes')))"
+        wanted: a rule that sends requests with the header tester to shop-v2
       - title: Other requests still reach shop-v1
         object: httproutes.gateway.networking.k8s.io
         has: { spec: { rules: [{ backendRefs: [{ name: shop-v1 }] }] } }
@@ -175,13 +183,14 @@ tasks:
         mistake: "(cat route.yaml; echo '    - matches: [{ headers: [{ name: tester, value: yes }] }]') | kubectl apply -f -"
       - say: "`- matches` must begin in the same column as `- backendRefs`."
     solution: |
-      cat >> route.yaml <<END
-          - matches:
-              - headers:
-                  - { name: tester, value: "yes" }
-            backendRefs:
-              - { name: shop-v2, port: 80 }
-      END
+      vi route.yaml <<'DIFF'
+             weight: 1
+      +- matches:
+      +    - headers:
+      +        - { name: tester, value: "yes" }
+      +  backendRefs:
+      +    - { name: shop-v2, port: 80 }
+      DIFF
       kubectl apply -f route.yaml
       sleep 1
       curl -sS -H 'Host: shop.example' -H 'tester: yes' 198.51.100.1
@@ -221,12 +230,96 @@ tasks:
       - say: "Apply both files. Then run `curl -H 'Host: blog.example' 198.51.100.1`."
     solution: |
       kubectl apply -f blog-route.yaml
-      sed -i 's/from: Same/from: All/' gateway.yaml
+      vi gateway.yaml <<'DIFF'
+       namespaces:
+      -  from: Same
+      +  from: All
+      DIFF
       kubectl apply -f gateway.yaml
       sleep 1
       curl -sS -H 'Host: blog.example' 198.51.100.1
     explanation: Both sides must agree. The route names the Gateway, and the Gateway allows the route's namespace. So one team runs the entrance, and the others write their own routes.
     trace: { object: httproutes.gateway.networking.k8s.io/blog, namespace: blog }
+
+  - title: Serve a path over HTTPS
+    optional: true
+    open: gateway.yaml
+    reveal: "from:"
+    text: |
+      Serve version 2 at `https://shop.example/beta`, and at every path below it. First store a certificate in a Secret:
+
+      ```sh
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      ```
+
+      TLS belongs to the Gateway. Add a second listener, and click **Apply**:
+
+      ```yaml
+      - name: https
+        protocol: HTTPS
+        port: 443
+        hostname: shop.example
+        tls:
+          certificateRefs:
+            - name: shop-tls
+      ```
+
+      Paths belong to the route. In `route.yaml`, copy the testers' rule, and match `path: { type: PathPrefix, value: /beta }` in place of `headers`. Apply it, and test:
+
+      ```sh
+      curl -sS --cacert tls.crt https://shop.example/beta/cart \
+        --resolve shop.example:443:198.51.100.1
+      ```
+    goals:
+      - title: The Gateway listens for HTTPS with the certificate
+        all:
+          - object: secret/shop-tls
+          - object: gateways.gateway.networking.k8s.io/public
+            has: { spec: { listeners: [{ protocol: HTTPS, port: 443, tls: { certificateRefs: [{ name: shop-tls }] } }] } }
+      - title: Every path below /beta leads to shop-v2
+        object: httproutes.gateway.networking.k8s.io
+        where: >-
+          object.spec.rules.exists(r, r.backendRefs.all(b, b.name == 'shop-v2') &&
+          r.matches.exists(m, m.path.type == 'PathPrefix' && m.path.value in ['/beta', '/beta/'] && !has(m.headers)))
+        wanted: a rule that sends the PathPrefix /beta to shop-v2
+      - title: A pod of shop-v2 has answered
+        printed: "Hostname: shop-v2-"
+    hints:
+      - when: { object: httproutes.gateway.networking.k8s.io, has: { spec: { rules: [{ matches: [{ path: { type: Exact } }] }] } } }
+        say: "`Exact` matches only `/beta` itself. `PathPrefix` also matches `/beta/cart`."
+        mistake: "(cat route.yaml; echo '    - matches: [{ path: { type: Exact, value: /beta } }]') | kubectl apply -f -"
+      - say: "`code route.yaml` opens the route. After you apply both files, the load balancer needs a few seconds to open port 443."
+    solution: |
+      openssl req -x509 -newkey rsa:2048 -nodes \
+        -keyout tls.key -out tls.crt -subj /CN=shop.example \
+        -addext subjectAltName=DNS:shop.example
+      kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
+      vi gateway.yaml <<'DIFF'
+       listeners:
+      +  - name: https
+      +    protocol: HTTPS
+      +    port: 443
+      +    hostname: shop.example
+      +    tls:
+      +      certificateRefs:
+      +        - name: shop-tls
+      DIFF
+      vi route.yaml <<'DIFF'
+       rules:
+      +  - matches:
+      +      - path: { type: PathPrefix, value: /beta }
+      +    backendRefs:
+      +      - { name: shop-v2, port: 80 }
+      DIFF
+      kubectl apply -f gateway.yaml -f route.yaml
+      sleep 20
+      curl -sS --cacert tls.crt https://shop.example/beta/cart \
+        --resolve shop.example:443:198.51.100.1
+    explanation: "`PathPrefix` compares whole parts of a path, so `/beta` does not match `/betamax`. You move an Ingress to the Gateway API in the same way: its `tls` becomes a listener, and its rules become a route."
+    trace: { object: httproutes.gateway.networking.k8s.io/shop }
 review:
   - The Gateway API is a set of CRDs. A controller that you install does the work.
   - A GatewayClass selects the controller, a Gateway opens ports, and HTTPRoutes send requests to Services.

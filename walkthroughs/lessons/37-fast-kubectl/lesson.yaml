@@ -1,6 +1,10 @@
 title: Work fast with kubectl
 chapter: Working in the terminal
 summary: Let kubectl write your manifests, explain their fields, and print only what you need.
+problem: Typing manifests from memory is slow, and so is searching pages of output for one value. In an exam or an outage, you have no time for either.
+docs:
+  title: kubectl Quick Reference
+  url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
 minutes: 12
 cluster: { kubernetes: latest }
 picture: application
@@ -8,7 +12,7 @@ start: kubectl apply -f setup/
 tasks:
   - title: Let kubectl write the manifest
     text: |
-      The exams CKA and CKAD give you about seven minutes for a task. That is too little to type manifests.
+      The exams CKA and CKAD give you about seven minutes for a task. That is not enough time to type manifests.
 
       With `--dry-run=client`, kubectl builds an object and does not send it. `-o yaml` prints it. `k` is short for `kubectl`, and Tab completes names.
 
@@ -34,7 +38,11 @@ tasks:
       - say: The command only writes the file. After your change, run `k apply -f web.yaml`.
     solution: |
       kubectl create deployment web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml
-      sed -i 's/replicas: 1/replicas: 2/' web.yaml
+      vi web.yaml <<'DIFF'
+       spec:
+      -  replicas: 1
+      +  replicas: 2
+      DIFF
       kubectl apply -f web.yaml
     explanation: The same two flags work with `run`, `expose` and every `create`. You then type only the fields for which kubectl has no flag. `k create job -h` shows examples to copy.
     trace: { object: pods, labels: app=web }
@@ -51,7 +59,7 @@ tasks:
           why: kubectl reads no flags after `--`. They become arguments of the container.
         - text: It creates a pod
           right: true
-          why: Everything after `--` belongs to the container, so this is no dry run.
+          why: Everything after `--` belongs to the container, so this is not a dry run.
         - text: kubectl rejects it
           why: kubectl cannot know which arguments your program accepts.
       outcome: |
@@ -86,9 +94,12 @@ tasks:
           kubectl apply -f web.yaml
       - say: "Add `revisionHistoryLimit: 3` below `replicas`, with the same indent."
     solution: |
-      sed -i 's/^spec:/&\n  revisionHistoryLimit: 3/' web.yaml
+      vi web.yaml <<'DIFF'
+       spec:
+      +  revisionHistoryLimit: 3
+      DIFF
       kubectl apply -f web.yaml
-    explanation: The descriptions come from the API server, so they fit its version. So `explain` is also right in an exam that uses another Kubernetes than this course. With `--recursive`, it shows all names as a tree.
+    explanation: The descriptions come from the API server, so they fit its version. That makes `explain` reliable in an exam, too. With `--recursive`, it shows all names as a tree.
 
   - title: Print one field
     text: |
@@ -103,6 +114,7 @@ tasks:
     goals:
       - title: You have printed only the three images
         printed: '^httpd:2\.4\s+redis:7\s+nginx:1\.27'
+        wanted: the three images and nothing else
     hints:
       - when: { printed: '"image": ?"redis' }
         say: That path ends at the containers. Continue it with `[*].image`.
@@ -158,7 +170,8 @@ tasks:
       Switch to it with `k config use-context`, and list the contexts again.
     goals:
       - title: The list shows shop as the current context
-        printed: '^\* +shop +kubelab +kubelab-admin +shop\b'
+        printed: '^\* +shop +kubelab +kubelab-admin +shop\b|cluster: kubelab\s+namespace: shop\s+user: kubelab-admin\s+name: shop\s+current-context: shop$'
+        wanted: shop as the current context, with its cluster, user and namespace
     hints:
       - when: { printed: "^[ *] +shop +(?:(?:kubelab|kubelab-admin|shop) *){0,2}$" }
         say: A column of the context `shop` is empty. It needs `--cluster`, `--user` and `--namespace`. The column `AUTHINFO` shows the user.
@@ -176,6 +189,41 @@ tasks:
       kubectl config use-context shop
       kubectl config get-contexts
     explanation: Now `k get pods` lists the pods of `shop`. Only a file on your computer changed. The choice stays until you change it, so check it before each task. `k config set-context --current --namespace=NAME` changes only the namespace.
+
+  - title: Copy from the documentation
+    optional: true
+    text: |
+      In both exams you may open [kubernetes.io/docs](https://kubernetes.io/docs/). Its pages under **Tasks** have complete manifests to copy.
+
+      Search there for how to add entries to a pod's `/etc/hosts`. Then change the Deployment `web` in `default`, so that `db.example` means `192.0.2.7` in its pods.
+
+      If you are offline, search the output of `k explain pod.spec` for "hosts file".
+    goals:
+      - title: The pods of web know db.example
+        object: pods
+        labels: app=web
+        condition: Ready
+        has: { spec: { hostAliases: [{ ip: 192.0.2.7, hostnames: [db.example] }] } }
+        wanted: 2 ready pods with an entry for db.example in /etc/hosts
+        count: ">=2"
+    hints:
+      - when: { printed: 'unknown field "spec\.hostAliases' }
+        say: The example is a Pod. In a Deployment, the fields of a pod go below `spec.template.spec`.
+        mistake: 'sed ''s/^spec:/&\n  hostAliases: []/'' web.yaml | kubectl apply -n default -f -'
+      - when: { object: deployment/web, namespace: shop }
+        say: Your context still points to `shop`, so you created a second Deployment there. Apply the file with `-n default`.
+        mistake: kubectl apply -f web.yaml
+      - say: The page is [Adding entries to Pod /etc/hosts with HostAliases](https://kubernetes.io/docs/tasks/network/customize-hosts-file-for-pods/). Copy `hostAliases`, with one `ip` and its `hostnames`.
+    solution: |
+      vi web.yaml <<'DIFF'
+      +hostAliases:
+      +- ip: 192.0.2.7
+      +  hostnames: [db.example]
+       containers:
+      DIFF
+      kubectl apply -n default -f web.yaml
+    explanation: Search, copy the smallest part that you need, and fix its indentation. Do the same for kinds that `kubectl create` cannot write, such as a PersistentVolume or a NetworkPolicy.
+    trace: { object: pods, labels: app=web }
 review:
   - "`--dry-run=client -o yaml` writes a manifest for you. Both flags go before `--`."
   - "`kubectl explain` describes every field."

@@ -71,9 +71,9 @@ tasks:
       - say: Replace the dash before `image` with a space.
     solution: |
       vi cache.yaml <<'DIFF'
-           - name: redis
-      -    - image: redis:7.4
-      +      image: redis:7.4
+       - name: redis
+      -- image: redis:7.4
+      +  image: redis:7.4
       DIFF
       kubectl apply -f cache.yaml
     explanation: "One dash makes one item. Short lists and maps also fit on one line: `[a, b]` is a list, and `{ name: redis }` is a map."
@@ -109,12 +109,12 @@ tasks:
       - say: Write `"1.10"` and `"NO"`.
     solution: |
       vi shop.yaml <<'DIFF'
-               - name: VERSION
-      -          value: 1.10
-      +          value: "1.10"
-               - name: COUNTRY
-      -          value: NO # Norway
-      +          value: "NO" # Norway
+       - name: VERSION
+      -  value: 1.10
+      +  value: "1.10"
+       - name: COUNTRY
+      -  value: NO # Norway
+      +  value: "NO" # Norway
       DIFF
       kubectl apply -f shop.yaml
     explanation: "Quote a string whenever it looks like something else. Real numbers, as in `replicas: 3`, must stay without quotes."
@@ -130,19 +130,19 @@ tasks:
         object: pod/web
         labels: team=shop,public=true
     hints:
-      - when: { printed: "unmarshal array" }
+      - when: { printed: 'unmarshal array|labels:\[' }
         say: Labels are a map, so their lines have no dashes.
         mistake: 'sed ''s/^metadata:/&\n  labels:\n    - team: shop/'' web.yaml | kubectl apply -f -'
-      - when: { printed: "unmarshal bool" }
+      - when: { printed: "unmarshal bool|public:true" }
         say: The value of a label is a string. Write `"true"`, with quotes.
         mistake: 'sed ''s/^metadata:/&\n  labels:\n    public: true/'' web.yaml | kubectl apply -f -'
       - say: 'Add `labels:` below `name: web`, in the same column. Below that, with four spaces, write `team: shop` and `public: "true"`.'
     solution: |
       vi web.yaml <<'DIFF'
-         name: web
-      +  labels:
-      +    team: shop
-      +    public: "true"
+       name: web
+      +labels:
+      +  team: shop
+      +  public: "true"
       DIFF
       kubectl apply -f web.yaml
     explanation: You will meet two more signs. A line with `---` separates the manifests in one file. A `|` after a key begins a string of several lines.

@@ -38,10 +38,10 @@ tasks:
       - say: "`subPath` begins in the same column as `mountPath`. Leave the mount at `/config` as it is."
     solution: |
       vi app.yaml <<'DIFF'
-                   - name: settings
-      -              mountPath: /etc/app
-      +              mountPath: /etc/app/color
-      +              subPath: color
+       - name: settings
+      -  mountPath: /etc/app
+      +  mountPath: /etc/app/color
+      +  subPath: color
       DIFF
       kubectl apply -f app.yaml
     explanation: "The rest of `/etc/app` comes from the image again. The container now has the same key twice: as a single file, and in the folder `/config`."
@@ -111,9 +111,9 @@ tasks:
       - say: "Write `fieldPath: metadata.labels`. If the pod exists with another path, delete it first."
     solution: |
       vi about.yaml <<'DIFF'
-                   fieldRef:
-      -              fieldPath: change-me
-      +              fieldPath: metadata.labels
+       fieldRef:
+      -  fieldPath: change-me
+      +  fieldPath: metadata.labels
       DIFF
       kubectl apply -f about.yaml
       sleep 10
@@ -142,11 +142,11 @@ tasks:
       - say: Copy the three lines of `items` to the end of the file, and change `key` and `path`. If the pod exists already, delete it first.
     solution: |
       vi mailer.yaml <<'DIFF'
-                 - secret:
-                     name: logins
-      +              items:
-      +                - key: mail
-      +                  path: password.txt
+       - secret:
+           name: logins
+      +    items:
+      +      - key: mail
+      +        path: password.txt
       DIFF
       kubectl apply -f mailer.yaml
     explanation: "`items` and `defaultMode` also work in a plain `configMap` or `secret` volume. A `secret` volume names its Secret with `secretName`."

@@ -70,11 +70,11 @@ tasks:
       - say: Put the three lines directly below the first `securityContext`, each with eight spaces.
     solution: |
       vi notes.yaml <<'DIFF'
-             securityContext:
-      +        runAsUser: 1000
-      +        runAsGroup: 1000
-      +        runAsNonRoot: true
-               seccompProfile:
+       securityContext:
+      +  runAsUser: 1000
+      +  runAsGroup: 1000
+      +  runAsNonRoot: true
+         seccompProfile:
       DIFF
       kubectl apply -f notes.yaml
     explanation: The user is just a number, and need not exist in the image. `runAsNonRoot` makes the kubelet refuse a container that would run as root. If both security contexts set a field, the container's wins.
@@ -113,8 +113,8 @@ tasks:
       # The log says "Permission denied" for a file in /data.
       kubectl logs deployment/notes
       vi notes.yaml <<'DIFF'
-               runAsNonRoot: true
-      +        fsGroup: 2000
+       runAsNonRoot: true
+      +fsGroup: 2000
       DIFF
       kubectl apply -f notes.yaml
     explanation: Before the container started, the kubelet gave the disk's files to that group, and let the group write to them. Containers with different users can share files in the same way. `fsGroup` has no effect on a `hostPath` volume.
@@ -147,11 +147,11 @@ tasks:
       - say: "`capabilities` begins in the column of `allowPrivilegeEscalation`, and `drop` two spaces further right."
     solution: |
       vi notes.yaml <<'DIFF'
-                 securityContext:
-      -            allowPrivilegeEscalation: true
-      +            allowPrivilegeEscalation: false
-      +            capabilities:
-      +              drop: [ALL]
+       securityContext:
+      -  allowPrivilegeEscalation: true
+      +  allowPrivilegeEscalation: false
+      +  capabilities:
+      +    drop: [ALL]
       DIFF
       kubectl apply -f notes.yaml
     explanation: "Most programs need no capability. If yours does, drop all and name that one, as in `add: [NET_BIND_SERVICE]`. The pod's `seccompProfile` also blocks risky calls to the kernel."
@@ -190,15 +190,15 @@ tasks:
       - say: You need a new item in `volumes`, and one with the same `name` in `volumeMounts`.
     solution: |
       vi notes.yaml <<'DIFF'
-      +            readOnlyRootFilesystem: true
-                 volumeMounts:
-      +            - name: tmp
-      +              mountPath: /tmp
-                   - name: data
-                     mountPath: /data
-             volumes:
-      +        - name: tmp
-      +          emptyDir: {}
+      +      readOnlyRootFilesystem: true
+           volumeMounts:
+      +      - name: tmp
+      +        mountPath: /tmp
+             - name: data
+               mountPath: /data
+       volumes:
+      +  - name: tmp
+      +    emptyDir: {}
       DIFF
       kubectl apply -f notes.yaml
     explanation: "This is how you harden any application: take one right away, read the log, and give back only what it needs. The lesson *Admission and policy* shows how a namespace can demand such settings."

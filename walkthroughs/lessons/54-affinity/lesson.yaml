@@ -86,9 +86,9 @@ tasks:
       - say: Replace `change-me` with `cache`.
     solution: |
       vi cache.yaml <<'DIFF'
-                       matchLabels:
-      -                  app: change-me
-      +                  app: cache
+       matchLabels:
+      -  app: change-me
+      +  app: cache
       DIFF
       kubectl apply -f cache.yaml
     explanation: "A failed node now costs you only one replica, but you cannot run more replicas than nodes. `podAffinity` has the same fields and does the opposite: it puts pods together."
@@ -131,9 +131,9 @@ tasks:
       - say: Replace `change-me` with `rack`.
     solution: |
       vi web.yaml <<'DIFF'
-             topologySpreadConstraints:
-      -        - topologyKey: change-me
-      +        - topologyKey: rack
+       topologySpreadConstraints:
+      -  - topologyKey: change-me
+      +  - topologyKey: rack
       DIFF
       kubectl apply -f web.yaml
     explanation: Half of the pods now survive the loss of either rack. In a cloud, the usual key is `topology.kubernetes.io/zone`. With `ScheduleAnyway` in place of `DoNotSchedule`, the rule is only a preference.
@@ -204,13 +204,13 @@ tasks:
       - say: "Complete the toleration. Then add `nodeSelector: { disk: ssd }` in the column of `tolerations`."
     solution: |
       vi billing.yaml <<'DIFF'
-      +      nodeSelector:
-      +        disk: ssd
-             tolerations:
-      -        - key: change-me
-      -          value: change-me
-      +        - key: team
-      +          value: billing
+      +nodeSelector:
+      +  disk: ssd
+       tolerations:
+      -  - key: change-me
+      -    value: change-me
+      +  - key: team
+      +    value: billing
       DIFF
       kubectl apply -f billing.yaml
     explanation: A dedicated node takes all three. The taint keeps other pods out, the toleration lets yours in, and the selector sends them there.

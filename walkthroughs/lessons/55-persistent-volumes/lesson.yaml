@@ -33,9 +33,9 @@ tasks:
       - say: Replace `change-me` with `node-2`.
     solution: |
       vi volume.yaml <<'DIFF'
-                     operator: In
-      -              values: [change-me]
-      +              values: [node-2]
+       operator: In
+      -values: [change-me]
+      +values: [node-2]
       DIFF
       kubectl apply -f volume.yaml
     explanation: The volume is `Available`, and belongs to no namespace. Test clusters often use `hostPath` in place of `local`. That needs no node affinity, so a pod gets the folder of whichever node it runs on.
@@ -128,7 +128,7 @@ tasks:
       - when: { object: pv/archive, count: 0 }
         say: You deleted the volume's object, but `Retain` has kept its files. Apply `volume.yaml` again.
         mistake: kubectl delete pv archive
-      - say: In vi, move to the line `claimRef`, and type `7dd` to delete seven lines. Save with `:wq`. Binding takes up to 15 seconds.
+      - say: Delete the seven lines from `claimRef` to its `uid`. Save, and close the editor. Binding takes up to 15 seconds.
     solution: |
       # The volume is Released, and still names the old claim.
       kubectl get pv archive
@@ -204,9 +204,9 @@ tasks:
       DIFF
       kubectl apply -f class.yaml
       vi photos.yaml <<'DIFF'
-           requests:
-      -      storage: 1Gi
-      +      storage: 3Gi
+       requests:
+      -  storage: 1Gi
+      +  storage: 3Gi
       DIFF
       kubectl apply -f photos.yaml
     explanation: The driver enlarged the disk and its file system while the pod kept running. Always change the size in the claim, and leave the volume to the driver. A volume can never shrink.

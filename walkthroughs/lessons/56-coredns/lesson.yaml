@@ -56,11 +56,11 @@ tasks:
       - when: { printed: NXDOMAIN }
         say: CoreDNS does not know the name yet. Save the new line, and then click **Run**.
         mistake: kubectl exec client -- nslookup shop.example
-      - say: In vi, find the line with `/ready`, and press `o` to add one below it. Indent it like `ready`.
+      - say: Indent the new line like `ready`. Save, close the editor, and click **Run**.
     solution: |
       kubectl edit configmap coredns -n kube-system <<'DIFF'
-               ready
-      +        rewrite name shop.example web.default.svc.cluster.local
+       ready
+      +rewrite name shop.example web.default.svc.cluster.local
       DIFF
       kubectl rollout restart deployment/coredns -n kube-system
       sleep 15
@@ -107,10 +107,10 @@ tasks:
       - say: Use the commands of the last task, with `mail.corp.example` as the name.
     solution: |
       kubectl edit configmap coredns -n kube-system <<'DIFF'
-      +    corp.example:53 {
-      +        forward . 10.96.0.53
-      +    }
-           .:53 {
+      +corp.example:53 {
+      +    forward . 10.96.0.53
+      +}
+       .:53 {
       DIFF
       kubectl rollout restart deployment/coredns -n kube-system
       sleep 15
@@ -178,8 +178,8 @@ tasks:
       # The log names the unknown word.
       kubectl logs -n kube-system -l k8s-app=kube-dns
       kubectl edit configmap coredns -n kube-system <<'DIFF'
-      -        kubernets cluster.local in-addr.arpa ip6.arpa {
-      +        kubernetes cluster.local in-addr.arpa ip6.arpa {
+      -kubernets cluster.local in-addr.arpa ip6.arpa {
+      +kubernetes cluster.local in-addr.arpa ip6.arpa {
       DIFF
       kubectl rollout restart deployment/coredns -n kube-system
       sleep 15

@@ -30,7 +30,11 @@ async function start(name: string, edition = 'lesson.yaml') {
   const open = async (file = 'lesson.yaml'): Promise<Lab> => {
     const lab = new Lab({ post: ignore, platform: nodePlatform, callMethod: ignore, features, extras: { openSaved } });
     await lab.feature(Keeper).open({ dir, holder: 'test' });
-    await startLesson.run(lab, { folder: { ...folder, 'lesson.yaml': folder[file] ?? '' } });
+    const former = Object.entries(folder).flatMap(([name, text]) => {
+      const place = file.replace('.yaml', '/');
+      return name.startsWith(place) ? [[name.slice(place.length), text] as const] : [];
+    });
+    await startLesson.run(lab, { folder: { ...folder, ...Object.fromEntries(former), 'lesson.yaml': folder[file] ?? '' } });
     lab.pace.set({ paused: true });
     return lab;
   };
@@ -116,5 +120,18 @@ test('a lesson whose goals have changed continues in its earlier edition', async
   const { run } = window;
   expect(window.lab.cluster.parts.store.release.version).toBe('v1.34.9');
   for (const task of [1, 2, 3, 4]) expect([run.progress.current, run.solve()]).toEqual([task, undefined]);
+  await window.lab.feature(Keeper).close();
+});
+
+test.each([
+  ['lessons/10-metallb', 'earlier/config-map.yaml', 6],
+  ['lessons/22-admission', 'earlier/managed-cluster.yaml', 5],
+])('%s continues with the tasks and files of %s', async (name, edition, tasks) => {
+  const window = await start(name, edition);
+  await window.reload();
+  const { progress } = window.run;
+  const run = new LessonRun(progress, progress.lesson.files);
+  expect(progress.lesson.problem ?? '').toBe('');
+  expect(progress.lesson.tasks.map(() => run.solve())).toEqual(Array.from({ length: tasks }));
   await window.lab.feature(Keeper).close();
 });

@@ -1,16 +1,17 @@
-apiVersion: v1
-kind: ConfigMap
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
 metadata:
-  name: config
+  name: router
   namespace: metallb-system
-data:
-  config: |
-    address-pools:
-    - name: default
-      protocol: bgp
-      addresses:
-      - 10.0.250.1-10.0.250.20
-    peers:
-    - peer-address: 10.0.0.1
-      peer-asn: 64501
-      my-asn: 64500
+spec:
+  peerAddress: 10.0.0.1
+  peerASN: 64501
+  myASN: 64500
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata:
+  name: office
+  namespace: metallb-system
+spec:
+  ipAddressPools: [office]

@@ -1,14 +1,16 @@
-# MetalLB 0.12 reads a ConfigMap.
-# Newer versions use an IPAddressPool.
-apiVersion: v1
-kind: ConfigMap
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
 metadata:
-  name: config
+  name: office
   namespace: metallb-system
-data:
-  config: |
-    address-pools:
-    - name: default
-      protocol: layer2
-      addresses:
-      - FIRST-LAST
+spec:
+  addresses:
+    - FIRST-LAST
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata:
+  name: office
+  namespace: metallb-system
+spec:
+  ipAddressPools: [office]

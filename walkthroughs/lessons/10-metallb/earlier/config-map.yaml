@@ -1,0 +1,211 @@
+title: MetalLB
+chapter: Network
+summary: Get an external address on your own machines, where no cloud provides one.
+minutes: 9
+picture: cluster
+cluster: { kubernetes: latest, preset: kubeadm }
+start: kubectl apply -f setup/
+tasks:
+  - title: Ask without a cloud
+    picture: application
+    open: service.yaml
+    text: |
+      This cluster runs on your own machines, as in a company's server room. Its control plane is a node, too.
+
+      Click **Apply** to ask for a load balancer. Then look at `EXTERNAL-IP`:
+
+      ```sh
+      kubectl get service web
+      ```
+    question:
+      ask: There is no cloud. What happens to a Service of type LoadBalancer?
+      choices:
+        - text: The API server rejects it
+          why: The manifest is valid. The API server does not know whether a controller will act on it.
+        - text: It waits for an address forever
+          right: true
+          why: The type is only a request, and no controller here fulfils it.
+        - text: It gets the address of a node
+          why: It gets a node port. But Kubernetes itself never assigns an external address.
+    goals:
+      - title: The Service web has the type LoadBalancer
+        object: service/web
+        has: { spec: { type: LoadBalancer } }
+      - title: You have looked at its external address
+        printed: '<pending>|Type:\s+LoadBalancer'
+    hints:
+      - when: { all: [{ printed: "not found" }, { object: service/web, count: 0 }] }
+        say: The Service does not exist yet. Apply `service.yaml` first.
+        mistake: kubectl get service web
+      - say: Apply the file, and then click **Run**.
+    solution: |
+      kubectl apply -f service.yaml
+      kubectl get service web
+    explanation: "`<pending>` stays until a controller writes an address into the Service. On your own machines, you must install that controller."
+    trace: { object: service/web }
+
+  - title: Install MetalLB
+    text: |
+      **MetalLB** provides external addresses without a cloud. Like most extensions of Kubernetes, it is a set of manifests. Apply the file `metallb.yaml` with kubectl.
+
+      It has one **controller**, and a **speaker** on each worker node. Find their pods in the namespace `metallb-system`.
+    analogy: metallb-controller
+    goals:
+      - title: The controller is running
+        object: deployment/controller
+        namespace: metallb-system
+        has: { status: { readyReplicas: 1 } }
+      - title: Three speakers are running
+        object: pods
+        namespace: metallb-system
+        labels: component=speaker
+        condition: Ready
+        count: ">=3"
+    hints:
+      - when: { all: [{ printed: 'namespaces "metallb-system" not found' }, { object: namespace/metallb-system, count: 0 }] }
+        say: That file has settings for MetalLB. Install MetalLB first, with `metallb.yaml`.
+        mistake: kubectl apply -f pool.yaml
+      - say: "Run `kubectl apply -f metallb.yaml`, and wait a few seconds. `kubectl get pods -n metallb-system -o wide` lists the pods."
+    solution: kubectl apply -f metallb.yaml
+    explanation: MetalLB watches Services through the API server, like a built-in controller. Yours is still pending, because MetalLB does not know which addresses it may use.
+    trace: { object: pods, namespace: metallb-system, labels: component=speaker }
+
+  - title: Give it addresses
+    picture: application
+    open: pool.yaml
+    reveal: "addresses:"
+    text: |
+      Your network's administrator has set aside the addresses from 10.0.250.1 to 10.0.250.20. They are in the same network as the nodes.
+
+      Write this **pool** in place of `FIRST-LAST`, and click **Apply**.
+    goals:
+      - title: The Service has an address from the pool
+        object: service/web
+        where: object.status.loadBalancer.ingress[0].ip.startsWith('10.0.250.')
+      - title: It answers from outside
+        reach: service/web
+    hints:
+      - when: { object: configmap/config, namespace: metallb-system, where: "object.data.config.contains('FIRST')" }
+        say: The API server does not check this text, but MetalLB cannot read it. Replace `FIRST-LAST` with the two addresses.
+        mistake: kubectl apply -f pool.yaml
+      - when: { object: configmap/config, namespace: metallb-system, where: "!object.data.config.contains('10.0.250.')" }
+        say: The router finds only addresses in the nodes' network. Use those that begin with 10.0.250.
+        mistake: sed 's/FIRST-LAST/192.168.1.240-192.168.1.250/' pool.yaml | kubectl apply -f -
+      - when: { object: configmap/config, namespace: metallb-system, where: "!object.data.config.matches('[0-9] *- *10|/[0-9]')" }
+        say: A pool needs a range. Write the first address, a hyphen, and the last address.
+        mistake: sed 's/FIRST-LAST/10.0.250.1/' pool.yaml | kubectl apply -f -
+      - say: The last line must be `- 10.0.250.1-10.0.250.20`, with the spaces that it has now.
+    solution: |
+      vi pool.yaml <<'DIFF'
+       addresses:
+      -- FIRST-LAST
+      +- 10.0.250.1-10.0.250.20
+      DIFF
+      kubectl apply -f pool.yaml
+    explanation: MetalLB's controller took the first free address, and wrote it into the Service's status. In a cloud, the cloud controller manager fills in the same field.
+    trace: { object: service/web }
+
+  - title: See how a packet gets in
+    text: |
+      To deliver a packet, the router asks all machines in its network: "Who has 10.0.250.1?" That question is **ARP**.
+
+      Send a packet from outside. `grep` keeps only the lines of the router:
+
+      ```sh
+      kubelab packet service/web | grep Router
+      ```
+    analogy: metallb-speaker
+    question:
+      ask: No machine was set up with this address. What answers the router?
+      choices:
+        - text: The pod of web
+          why: The pod knows only its own address, in the pod network.
+        - text: The speakers on all nodes
+          why: The router keeps only one machine for an address, so the answers would compete.
+        - text: The speaker on one node
+          right: true
+          why: The speakers agree on one node for each address.
+    goals:
+      - title: You have followed a packet from outside
+        printed: who has
+    hints:
+      - say: Click **Run**, and read the first line.
+    solution: kubelab packet service/web | grep Router
+    explanation: In this mode, named `layer2`, one node receives all requests for the address. From there, the rules of kube-proxy choose a pod as usual.
+
+  - title: Switch that node off
+    text: |
+      All requests depend on the node that answered the router. Switch it off, with its name in place of `NODE`: `kubelab machine NODE off`.
+
+      Wait ten seconds, and send another packet:
+
+      ```sh
+      kubelab packet service/web | grep Router
+      ```
+    goals:
+      - title: The address was unreachable for a moment
+        once: { not: { reach: service/web } }
+      - title: Another node has taken over
+        all:
+          - reach: service/web
+          - any: [{ not: { running: kubelet/node-1 } }, { not: { running: kubelet/node-2 } }, { not: { running: kubelet/node-3 } }]
+      - title: You have sent a packet that was answered
+        sent: answered
+    hints:
+      - when: { not: { running: kubelet/control-plane } }
+        say: That machine runs the pod and the control plane. Bring it back with `kubelab machine control-plane on`, and choose the node that answered the router.
+        mistake: kubelab machine control-plane off
+      - when:
+          all:
+            - always: { reach: service/web }
+            - any: [{ not: { running: kubelet/node-1 } }, { not: { running: kubelet/node-2 } }, { not: { running: kubelet/node-3 } }]
+        say: That node did not have the address, so nothing changed. Switch it `on` again, and choose the node in the router's line.
+        mistake: |
+          node=$(kubelab packet service/web | grep 'who has' | grep -o 'node-[0-9]' | head -1)
+          kubelab machine "$(printf 'node-1\nnode-2\n' | grep -v "$node" | head -1)" off
+      - say: "`kubelab packet service/web` names the node in the line of the router."
+    solution: |
+      # The router's line names the node.
+      node=$(kubelab packet service/web | grep 'who has' | grep -o 'node-[0-9]' | head -1)
+      kubelab machine "$node" off
+      sleep 10
+      kubelab packet service/web
+    explanation: The speakers check each other. Within seconds they noticed the loss, and another one announced the address. Clients keep the address that they know.
+
+  - title: Use all nodes
+    open: bgp.yaml
+    text: |
+      One node for all traffic can be too slow. With **BGP**, the protocol by which routers exchange routes, every speaker offers the router a route to the address.
+
+      `bgp.yaml` names the router as a peer. Click **Apply**, wait a moment, and compare the router's line:
+
+      ```sh
+      kubelab packet service/web | grep Router
+      ```
+    goals:
+      - title: The pool uses BGP
+        object: configmap/config
+        namespace: metallb-system
+        where: "object.data.config.contains('protocol: bgp')"
+      - title: A packet has taken a route from BGP
+        printed: "Router: .*BGP"
+    hints:
+      - when:
+          {
+            object: configmap/config,
+            namespace: metallb-system,
+            where: "object.data.config.contains('protocol: bgp') && !object.data.config.contains('peers')",
+          }
+        say: BGP needs a peer, the router that gets the routes. Apply `bgp.yaml`, which names it.
+        mistake: sed 's/layer2/bgp/' pool.yaml | kubectl apply -f -
+      - say: Apply `bgp.yaml`, and click **Run**.
+    solution: |
+      kubectl apply -f bgp.yaml
+      sleep 5
+      kubelab packet service/web
+    explanation: The router now has an equal route through each running worker, and spreads connections over them. The price is a router that speaks BGP, and that you may configure.
+review:
+  - Without a controller for it, a Service of type LoadBalancer stays `<pending>`.
+  - MetalLB's controller assigns an address from your pool. Its speakers announce it.
+  - With `layer2`, one node receives the traffic, and another takes over when it fails.
+  - With `bgp`, the router spreads the traffic over the nodes.

@@ -1,0 +1,144 @@
+title: Admission and policy
+chapter: Access and rules
+summary: Let the API server change and reject objects before it stores them.
+minutes: 7
+cluster: { kubernetes: latest }
+picture: cluster
+start: kubectl apply -f defaults.yaml
+tasks:
+  - title: Get more than you sent
+    open: defaults.yaml
+    analogy: LimitRange
+    text: |
+      After RBAC, a write passes **admission**: plugins of the API server that look at the object, and may change or reject it.
+
+      This **LimitRange** is in the cluster. After your answer, a pod without any limits is created.
+    question:
+      ask: Which memory limit will the stored pod have?
+      choices:
+        - text: None
+          why: You sent none, but an admission plugin adds the default.
+        - text: 128Mi
+          right: true
+          why: The plugin LimitRanger adds it before the pod is stored.
+        - text: The pod is rejected
+          why: A LimitRange rejects values outside its `min` and `max`. For missing ones it has a default.
+      outcome: |
+        kubectl run web --image=nginx:1.27
+        kubectl get pod web -o jsonpath='{.spec.containers[0].resources}'
+    explanation: Plugins that change objects run first. Others gave this pod its ServiceAccount, its token and two tolerations.
+    trace: { object: pod/web }
+
+  - title: Forbid dangerous pods
+    text: |
+      A **privileged** container can take over its node. The plugin PodSecurity rejects such pods in namespaces with a certain label.
+
+      ```sh
+      kubectl label namespace default \
+        pod-security.kubernetes.io/enforce=baseline
+      ```
+    goals:
+      - title: default enforces the level baseline
+        object: namespace/default
+        labels: pod-security.kubernetes.io/enforce=baseline
+    hints:
+      - when: { object: namespace/default, labels: pod-security.kubernetes.io/warn }
+        say: With `warn`, the API server only prints a warning. The label must end in `enforce`.
+        mistake: kubectl label namespace default pod-security.kubernetes.io/warn=baseline
+      - when: { object: namespace/default, labels: pod-security.kubernetes.io/enforce }
+        say: The three levels are `privileged`, `baseline` and `restricted`. Set `baseline`, and add `--overwrite`.
+        mistake: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
+      - say: Click **Run** beside the command.
+    solution: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
+    explanation: Admission sees only new writes. Pods that run already are never removed by it.
+
+  - title: Get a pod past the rule
+    open: debug.yaml
+    reveal: privileged
+    text: |
+      Apply `debug.yaml`, and read why the API server rejects it, although you are the administrator.
+
+      Then change the pod so that it is admitted. The rule must stay.
+    goals:
+      - title: The pod debug runs without privileges
+        object: pod/debug
+        condition: Ready
+        where: "!object.spec.containers.exists(c, has(c.securityContext) && has(c.securityContext.privileged) && c.securityContext.privileged)"
+      - title: default still enforces a level
+        object: namespace/default
+        labels: pod-security.kubernetes.io/enforce in (baseline,restricted)
+    hints:
+      - when: { not: { object: namespace/default, labels: "pod-security.kubernetes.io/enforce in (baseline,restricted)" } }
+        say: You removed the rule, which now lets every pod in. Click **Undo**, and change the pod instead.
+        mistake: kubectl label namespace default pod-security.kubernetes.io/enforce-
+      - when: { requested: create, resource: pods, code: 403 }
+        say: The error names the field. Set `privileged` to `false`, or remove `securityContext`.
+        mistake: kubectl apply -f debug.yaml
+      - say: The last line of the file is the problem.
+    solution: |
+      vi debug.yaml <<'DIFF'
+       securityContext:
+      -  privileged: true
+      +  privileged: false
+      DIFF
+      kubectl apply -f debug.yaml
+    explanation: RBAC asks who sends a request. Admission asks what is in it. The rejected pod never reached etcd, so no controller saw it.
+    trace: { object: pod/debug }
+
+  - title: Write your own rule
+    open: policy.yaml
+    reveal: validationActions
+    analogy: ValidatingAdmissionPolicy
+    text: |
+      A **ValidatingAdmissionPolicy** holds a rule in the language CEL. Its **binding** switches it on, and says what happens to a violation.
+
+      Change the action from `Warn` to `Deny`, and apply both manifests.
+    goals:
+      - title: The policy max-replicas exists
+        object: validatingadmissionpolicy/max-replicas
+      - title: Its binding denies violations
+        object: validatingadmissionpolicybindings
+        has: { spec: { policyName: max-replicas, validationActions: [Deny] } }
+    hints:
+      - when: { object: validatingadmissionpolicybindings, has: { spec: { validationActions: [Warn] } } }
+        say: The binding still has `Warn`, so violations are stored. Change the last line to `[Deny]`.
+        mistake: kubectl apply -f policy.yaml
+      - when: { all: [{ object: validatingadmissionpolicy/max-replicas }, { object: validatingadmissionpolicybindings, count: 0 }] }
+        say: A policy without a binding does nothing. Apply the second manifest, too.
+        mistake: sed '/^---/,$d' policy.yaml | kubectl apply -f -
+      - say: The action is in the last line of the file.
+    solution: |
+      vi policy.yaml <<'DIFF'
+       policyName: max-replicas
+      -validationActions: [Warn]
+      +validationActions: [Deny]
+      DIFF
+      kubectl apply -f policy.yaml
+    explanation: The API server runs the expression itself, for each write that the policy matches. Teams often begin with `Warn`, to see what a new rule would break.
+
+  - title: Break your rule
+    text: |
+      Ask for ten replicas, and read your own message in the error.
+
+      ```sh
+      kubectl create deployment big \
+        --image=nginx:1.27 --replicas=10
+      ```
+    goals:
+      - title: Your policy has rejected a Deployment
+        requested: create
+        resource: deployments
+        code: 422
+    hints:
+      - when: { object: deployment/big }
+        say: This Deployment was admitted. Delete it, and ask for more than 5 replicas.
+        mistake: kubectl create deployment big --image=nginx:1.27 --replicas=5
+      - say: Click **Run** beside the command. The error is the expected result.
+    solution: |
+      sleep 2
+      kubectl create deployment big --image=nginx:1.27 --replicas=10 || true
+    explanation: Every write takes the same way through the API server. It is authenticated, authorised, changed by admission, validated, checked by admission, and only then stored. The cluster view draws both rounds of admission as one gate, **admit**.
+review:
+  - Admission runs in the API server, after RBAC and before etcd.
+  - Some plugins add defaults, and others reject objects.
+  - A label switches PodSecurity on. A policy with a binding adds a rule of your own.
