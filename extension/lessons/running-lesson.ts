@@ -260,10 +260,11 @@ export class RunningLesson implements vscode.Disposable {
   }
 
   async #undo(): Promise<void> {
-    const { current } = this.#state;
+    const { current, loss } = this.#state;
     if (!(await this.#parts.services.lab.call('undoInLesson', null))) return void (this.#notice = 'There is no change to undo.');
-    const reopened = this.#state.current < current ? ' That change solved this task, so it is open again.' : '';
-    this.#notice = `The cluster is back to where it was before your last change.${reopened} Your files stay as they are.`;
+    const reopened = this.#state.current < current ? ' This task is open again.' : '';
+    const change = loss?.canUndo === true ? 'the change that broke the task' : 'your last change';
+    this.#notice = `The cluster is back to where it was before ${change}.${reopened} Your files stay as they are.`;
   }
 
   #showCurrent(): void {

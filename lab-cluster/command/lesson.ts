@@ -1,7 +1,8 @@
-// `kubelab lesson check`: tries lessons for their author.
+// `kubelab lesson check`: tries lessons and paths for their author.
 import { chosenRelease, type ReleaseChoice, trialsOf } from '../index.ts';
 import type { LessonArguments } from './course-arguments.ts';
 import { lessonAt, withChoice } from './lesson-folder.ts';
+import { checkPath, isPathFile } from './path-check.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { expectedMessage } from '../base/text/internal-error.ts';
 
@@ -12,6 +13,10 @@ export function checkLessons({ lessons, ...flags }: LessonArguments, output: Out
 
 function isSound(named: string, flags: ReleaseChoice, output: Output): boolean {
   try {
+    if (isPathFile(named)) {
+      checkPath(named, output);
+      return true;
+    }
     const lesson = withChoice(lessonAt(named), flags, output);
     let failed = 0;
     output.out(`${lesson.title} (${named}), Kubernetes ${chosenRelease(lesson.cluster).minor}`);

@@ -241,7 +241,7 @@ const LESSON_USAGE = `kubelab lesson check FOLDER… ${RELEASE_SYNOPSIS}
 
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
 mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
-docs/teach/teachers.md describes the format.
+For a file NAME.path.yaml, it checks that each step of the path exists. docs/teach/teachers.md describes the format.
 
 ${releaseUsage(21, AS_IN_LESSON)}
 

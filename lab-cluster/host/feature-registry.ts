@@ -9,6 +9,7 @@ import { HttpsServing } from './https-serving.ts';
 import { Keeper } from './keeper.ts';
 import type { FeatureClass } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
+import { LossFeed } from './loss-feed.ts';
 import { LocalPorts } from './local-ports.ts';
 import { PacketFeed } from './packet-feed.ts';
 import { PictureFeed } from './picture-feed.ts';
@@ -24,6 +25,7 @@ export const features: readonly FeatureClass[] = [
   Backlog,
   HttpsServing,
   LessonFeed,
+  LossFeed,
   ExamFeed,
   Bookmarks,
   TimeTravel,

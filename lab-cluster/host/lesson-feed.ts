@@ -3,6 +3,7 @@ import { LessonRecorder, type LessonRecording } from '../features/hand-in/record
 import type { Begin } from '../features/hand-in/work.ts';
 import type { LabMessage } from './lab-messages.ts';
 import type { Cluster, ClusterOptions, Progress } from '../index.ts';
+import type { Loss } from '../features/course/losses/loss-watch.ts';
 import { shownState } from '../features/course/misses/shown-state.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
@@ -11,6 +12,7 @@ export class LessonFeed implements LabFeature {
   readonly #lab: Lab;
   #progress: Progress | undefined;
   #recorder: LessonRecorder | undefined;
+  #loss: Loss | undefined;
   #sent = '';
   /** The task for whose question the cluster has paused. The user may continue it without an answer. */
   #pausedFor: number | undefined;
@@ -36,6 +38,7 @@ export class LessonFeed implements LabFeature {
     this.#progress = progress;
     this.#recorder?.stop();
     this.#recorder = undefined;
+    this.#loss = undefined;
     this.#sent = '';
     this.#pausedFor = undefined;
   }
@@ -57,6 +60,16 @@ export class LessonFeed implements LabFeature {
 
   beforeReplace(cluster: Cluster, options: ClusterOptions): void {
     this.#recorder?.follow(cluster, options);
+  }
+
+  get loss(): Loss | undefined {
+    return this.#loss;
+  }
+
+  noteLoss(loss: Loss | undefined): void {
+    const isNews = loss?.text !== this.#loss?.text;
+    this.#loss = loss;
+    if (isNews) this.update();
   }
 
   beforeStart(): void {
@@ -89,7 +102,8 @@ export class LessonFeed implements LabFeature {
   }
 
   update(): void {
-    const state = this.#progress && shownState(this.#progress);
+    const loss = this.#loss && { loss: { text: this.#loss.text, canUndo: this.#loss.at !== undefined } };
+    const state = this.#progress && { ...shownState(this.#progress), ...loss };
     const text = JSON.stringify(state) ?? '';
     if (text !== this.#sent) this.#lab.post({ event: 'lesson', state });
     this.#sent = text;

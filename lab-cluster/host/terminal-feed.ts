@@ -35,6 +35,8 @@ export class TerminalFeed implements LabFeature {
   readonly #disks = new Map<string, SavedDisk>();
   /** Whether the next terminal says what a reload has ended. */
   #isRestarted = false;
+  /** What the solutions of skipped tasks left on their computer. It waits for the lesson's first terminal. */
+  #solvedDisk: SavedDisk | undefined;
   #only: OnlyComputer | undefined;
   #nextNumber = 1;
   #timer: { readonly cancel: () => void; readonly isSoon: boolean } | undefined;
@@ -55,7 +57,15 @@ export class TerminalFeed implements LabFeature {
     this.#isRestarted = true;
   }
 
+  /** A later task may need what an earlier solution has set up, such as a helm repository. */
+  giveToLesson(disk: SavedDisk): void {
+    const running = [...this.#computers].filter(([key]) => key !== OWN);
+    for (const [, { computer }] of running) computer.load(disk);
+    this.#solvedDisk = running.length === 0 ? disk : undefined;
+  }
+
   beforeStart(): void {
+    this.#solvedDisk = undefined;
     this.#disks.clear();
     this.#isRestarted = false;
     if (this.#only === undefined) this.use((computer) => computer.resetKubeconfig());
@@ -77,6 +87,7 @@ export class TerminalFeed implements LabFeature {
     const own = this.#computers.get(key) ?? this.createComputer();
     if (disk !== undefined) own.computer.load(disk);
     this.#computers.set(key, own);
+    if (key !== OWN && this.#solvedDisk !== undefined) this.giveToLesson(this.#solvedDisk);
     this.use((computer) => computer === own && computer.open(terminal, options, note));
   }
 

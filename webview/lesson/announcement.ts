@@ -9,6 +9,7 @@ export function announcement(before: Page | undefined, now: Page): string | unde
   const isOver = ({ state, drill, taskCount }: typeof now): boolean =>
     drill === undefined ? state.current >= taskCount : drill.end !== undefined;
   if (isOver(now) && !isOver(before)) return resultText(now);
+  if (now.state.loss !== undefined && before.state.loss === undefined) return now.state.loss.text;
   if (now.notice !== before.notice && now.notice !== '') return now.notice;
   const task = now.lesson.tasks[current];
   const earlier = before.state.tasks[current];

@@ -41,7 +41,7 @@ addEventListener('message', ({ data }: MessageEvent<Page>) => {
   }
   // The reply stands below the text of the task, and the focus may just have moved past it.
   if (now !== undefined && hasNewReply(before, now)) document.querySelector('.reply')?.scrollIntoView({ block: 'nearest' });
-  if (now?.unfoldedHint !== before?.unfoldedHint) document.querySelector('.hint')?.scrollIntoView({ block: 'nearest' });
+  showNewHelp(before, now);
   unfoldRequestedHint(isNewPage ? undefined : before, now);
   clearInterval(clockTimer);
   if (data.kind === 'running' && data.drill?.leftMs !== undefined) clockTimer = setInterval(draw, 250);
@@ -57,6 +57,11 @@ function draw(): void {
       <div class="screen-reader" role="status">${spoken}</div>`,
     document.body,
   );
+}
+
+function showNewHelp(before: RunningPage | undefined, now: RunningPage | undefined): void {
+  if (now?.unfoldedHint === before?.unfoldedHint && now?.state.loss?.text === before?.state.loss?.text) return;
+  document.querySelector('.loss, .hint')?.scrollIntoView({ block: 'nearest' });
 }
 
 function unfoldRequestedHint(before: RunningPage | undefined, now: RunningPage | undefined): void {

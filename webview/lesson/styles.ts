@@ -78,7 +78,7 @@ textarea::placeholder{color:var(--vscode-input-placeholderForeground)}
 .note{margin:0 0 10px;padding:6px 10px;border-left:3px solid var(--acc);background:var(--tint)}
 .note p{margin:0}
 .note p+.text{margin-top:4px;color:var(--mute)}
-.terminal-note .main{margin:8px 0 4px}
+.terminal-note .main,.loss .main{margin:8px 0 4px}
 .note.right{border-color:var(--ok)}
 .note.wrong{border-color:var(--warn)}
 .copies .link{display:block}

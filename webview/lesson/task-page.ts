@@ -61,9 +61,18 @@ export function versionMark({ kubernetes }: RunningPage): Part {
     : html`<span class="small version" title=${`The cluster runs Kubernetes ${kubernetes}`}>v${kubernetes}</span>`;
 }
 
-export function notices({ notice, replaced }: RunningPage, send: Send): TemplateResult {
+function lossNote({ entry, state: { loss, current }, shown, drill }: RunningPage, send: Send): Part {
+  if (loss === undefined || shown !== current || drill?.end !== undefined) return nothing;
+  const rescue = loss.canUndo
+    ? button('Undo back to before that', () => send({ type: 'undo' }))
+    : button('Start this task again', () => send({ type: 'start', id: entry.id, task: current }));
+  return html`<div class="note wrong loss"><p>${inline(loss.text)}</p>${rescue}</div>`;
+}
+
+export function notices(page: RunningPage, send: Send): TemplateResult {
+  const { notice, replaced } = page;
   const copies = compareLinks(replaced, send);
-  return html`${notice === '' ? nothing : html`<p class="note">${notice}</p>`}
+  return html`${lossNote(page, send)}${notice === '' ? nothing : html`<p class="note">${notice}</p>`}
     ${copies.length === 0 ? nothing : html`<p class="note copies">The lesson replaced your edits, and kept a copy.${copies}</p>`}`;
 }
 

@@ -39,7 +39,7 @@ export interface ScriptRunnerOptions {
   readonly canWait?: true;
 }
 
-const WORKSPACE = '/workspace';
+export const WORKSPACE = '/workspace';
 const TIMED_OUT = 124;
 const LIMIT_MS = 1_800_000;
 const MAX_OUTPUT_BYTES = 8_000_000;

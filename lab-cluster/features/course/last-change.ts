@@ -6,8 +6,17 @@ const ONE_COMMAND_US = 300_000;
 
 /** Returns the first input of the last command that changed something, from the event `since` on. */
 export function lastChange(inputs: readonly LoggedInput[], since: number): LoggedInput | undefined {
+  return commandsFrom(inputs, since).at(-1);
+}
+
+/** The same for the command that follows the one at the event `at`. */
+export function nextChange(inputs: readonly LoggedInput[], at: number): LoggedInput | undefined {
+  return commandsFrom(inputs, at)[1];
+}
+
+function commandsFrom(inputs: readonly LoggedInput[], since: number): readonly LoggedInput[] {
   const changes = inputs.filter(({ eventCount, input }) => eventCount >= since && isChange(input));
-  return changes.findLast(({ atUs }, index) => atUs - (changes[index - 1]?.atUs ?? Number.NEGATIVE_INFINITY) > ONE_COMMAND_US);
+  return changes.filter(({ atUs }, index) => atUs - (changes[index - 1]?.atUs ?? Number.NEGATIVE_INFINITY) > ONE_COMMAND_US);
 }
 
 function isChange(input: Input): boolean {

@@ -1,6 +1,7 @@
 // Does what a learner would do in a lesson, as fast as the cluster can run: makes the starting state, answers questions, runs solutions.
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { type ScriptResult, ScriptRunner } from '../computer/script-runner.ts';
+import type { SavedDisk } from '../computer/saved-disk.ts';
+import { type ScriptResult, ScriptRunner, WORKSPACE } from '../computer/script-runner.ts';
 import { historyLimits } from '../../cluster/time/history-limits.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
@@ -112,6 +113,15 @@ export class LessonRun {
   /** The learner's files that scripts have changed or created. */
   get changedFiles(): Files {
     return Object.fromEntries(Object.entries(this.#runner.files()).filter(([path, text]) => this.#files[path] !== text));
+  }
+
+  /** What scripts have changed on the computer outside the learner's folder, such as helm repositories. */
+  get disk(): SavedDisk {
+    return this.#runner.computer.save([WORKSPACE]);
+  }
+
+  loadDisk(disk: SavedDisk): void {
+    this.#runner.computer.load(disk);
   }
 
   /** Runs a script as if the learner typed it. `afterStep` is called after each event of the cluster meanwhile. */

@@ -8,6 +8,8 @@ export interface LessonState {
   readonly tasks: readonly TaskState[];
   /** The cluster is paused until the learner answers the question of the current task. */
   readonly waitsForAnswer: boolean;
+  /** The learner has destroyed what the current task needs. */
+  readonly loss?: { readonly text: string; readonly canUndo: boolean };
 }
 
 export interface TaskState {

@@ -1,6 +1,6 @@
 // Follows a learner through the tasks of a lesson: tests the goals of the current task whenever the cluster changes. It only reads the cluster.
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { readsObjects, type World } from './check.ts';
+import { checksIn, readsObjects, type World } from './check.ts';
 import { testCheck } from './checks/registry.ts';
 import { type Deed, lengthOf, recordDeeds, withDeed } from './deeds.ts';
 import type { Lesson, LessonTask } from './lesson.ts';
@@ -83,6 +83,18 @@ export class Progress {
 
   get waitsForAnswer(): boolean {
     return this.hasOpenQuestion && this.task?.question?.pauses === true;
+  }
+
+  /** The goal of the current task that was lost first, with that place in history. */
+  get lostGoal(): { readonly title: string; readonly at: number } | undefined {
+    const { goals, marks } = this.#attempt;
+    const lost = (this.task?.goals ?? []).filter((_, index) => goals[index]?.isLost === true && !goals[index].isMet);
+    const places = lost.flatMap(({ title, check }) =>
+      checksIn(check)
+        .flatMap(({ key, fields }) => (key === 'always' ? (marks.get(fields as object) ?? []) : []))
+        .map(({ eventCount }) => ({ title, at: eventCount })),
+    );
+    return places.sort((a, b) => a.at - b.at)[0];
   }
 
   get conduct(): Conduct {

@@ -9,6 +9,7 @@ import { hasSavedGoals, loadAttempts } from '../../features/course/saved-attempt
 import type { LessonRecording } from '../../features/hand-in/record/lesson-recorder.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
+import { TerminalFeed } from '../terminal-feed.ts';
 import { check, isMap, optional, wholeFrom } from './checks.ts';
 import { files, lessonIn } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
@@ -80,6 +81,7 @@ export async function startAtTask(
     changed = run.changedFiles;
     lab.feature(LessonFeed).set(run.progress);
     lab.feature(LessonFeed).record({ type: 'start', task }, earlier);
+    if (task > 0) lab.feature(TerminalFeed).giveToLesson(run.disk);
   });
   return { ...state, files: changed };
 }

@@ -1,0 +1,84 @@
+// Follows the objects that a learner has deleted in a lesson, and that no owner brings back. It only reads the cluster.
+import { findKind } from '../../../api/registry.ts';
+import type { KubeObject } from '../../../api/shared/object/object.ts';
+import type { Cluster } from '../../../cluster/cluster-types.ts';
+import { lastChange } from '../last-change.ts';
+import type { LessonTask } from '../lesson.ts';
+import type { Progress } from '../progress.ts';
+
+export interface Deletion {
+  /** `deployments/default/web` */
+  readonly object: string;
+  readonly kind: string;
+  readonly name: string;
+  /** The place in history of the command that deleted it. */
+  readonly at: number;
+  readonly timeUs: number;
+}
+
+/** The cluster deletes these by itself. */
+const SHORT_LIVED = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'volumeattachments']);
+const MAX_OBJECTS = 1_000;
+
+export class Deletions {
+  readonly #progress: Progress;
+  /** It also has those that came back, because an undo may remove them again. */
+  #all: Deletion[] = [];
+  /** The task in which the learner first created each object. */
+  readonly #created = new Map<string, number>();
+  #seen: { readonly cluster: Cluster; readonly revision: number; readonly task: number };
+
+  constructor(progress: Progress) {
+    const { cluster, current } = progress;
+    this.#progress = progress;
+    this.#seen = { cluster, revision: cluster.revision, task: current };
+  }
+
+  /** The objects that are still gone, oldest first. Those that the learner made in the current task cannot be needed for it. */
+  get lasting(): readonly Deletion[] {
+    const latest = [...new Map(this.#all.map((each) => [each.object, each])).values()].sort((a, b) => a.at - b.at);
+    return latest.filter((each) => this.isLasting(each));
+  }
+
+  isLasting({ object }: Deletion): boolean {
+    const { cluster, current } = this.#progress;
+    return this.#created.get(object) !== current && isGone(cluster.objectAt(object));
+  }
+
+  /** Call this after each event. */
+  observe(): void {
+    const { cluster, current, lesson, startedAt } = this.#progress;
+    const seen = this.#seen;
+    if (cluster === seen.cluster && cluster.revision === seen.revision && current === seen.task) return;
+    this.#seen = { cluster, revision: cluster.revision, task: current };
+    if (cluster !== seen.cluster) return void (this.#all = this.#all.filter(({ at }) => at < cluster.eventCount));
+    for (const { object, plural, revision, next } of cluster.changesSince(seen.revision)) {
+      if (SHORT_LIVED.has(plural) || isOwned(next) || this.#all.length + this.#created.size >= MAX_OBJECTS) continue;
+      const { before } = cluster.parts.store.versionsAround(object, revision);
+      if (before === undefined && !this.#all.some((each) => each.object === object)) this.#created.set(object, seen.task);
+      if (before === undefined || isGone(before) || !isGone(next) || isOwned(before)) continue;
+      const { kind, metadata } = before;
+      const at = lastChange(cluster.inputs, startedAt)?.eventCount;
+      if (at !== undefined && !isPlanned(lesson.tasks[seen.task], before))
+        this.#all.push({ object, kind, name: metadata.name ?? '', at, timeUs: cluster.nowUs });
+    }
+  }
+}
+
+function isGone(object: KubeObject | undefined): boolean {
+  return object === undefined || object.metadata.deletionTimestamp !== undefined;
+}
+
+function isOwned(object: KubeObject | undefined): boolean {
+  return (object?.metadata.ownerReferences?.length ?? 0) > 0;
+}
+
+/** Whether the task itself deletes this object by its name. */
+function isPlanned(task: LessonTask | undefined, { kind, metadata }: KubeObject): boolean {
+  const commands = `${task?.solution}\n${task?.question?.outcome}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];
+  return commands
+    .map((command) => command.split(/[\s/;,]+/))
+    .some(
+      (words) => words.includes(metadata.name ?? '') && words.some((word) => word === kind.toLowerCase() || findKind(word)?.kind === kind),
+    );
+}
