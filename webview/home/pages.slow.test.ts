@@ -68,7 +68,7 @@ describe('in a browser', installed, () => {
     await opened(sent).toEqual({ type: 'open', route: '#/lesson/network-policy', path: 'ckad' });
     await page.getByRole('link', { name: 'CKA', exact: true }).click();
     await page.getByRole('button', { name: 'more for Ingress' }).click();
-    expect(await page.locator('.step-grid [href$=ingress-repair], .step-grid .is-missed').count()).toBeGreaterThan(0);
+    expect(await texts('.step-grid b')).toContain('Serve an Ingress over HTTPS');
     await page.getByText('3 of 6 points').click();
     await opened(sent).toEqual({ type: 'open', route: '#/review/exam-1/1' });
   });

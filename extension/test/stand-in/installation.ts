@@ -29,7 +29,6 @@ export class Installation {
     const pages = {
       'webview/main.js': 'clusterView()',
       'webview/lesson.js': 'lessonPage()',
-      'webview/home.js': 'homePage()',
       'webview/exam.js': 'examPage()',
       'webview/home.js': 'homePage()',
       'webview/rehearsal.js': 'rehearsalPage()',

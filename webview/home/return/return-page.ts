@@ -52,8 +52,10 @@ function practice(context: HomeContext): TemplateResult {
 function trail({ state, href }: HomeContext, path: Path): TemplateResult {
   const progress = pathState(state.course, state.memory, path);
   const stop = (stage: StageState): TemplateResult =>
-    html`<a class="is-${stage.status}" href=${href({ page: 'paths', path: path.name, stage: stage.number })} title=${stage.title}
-      aria-label="${stage.title}, ${stage.status}">${stageMark(stage)}<small class="no-phone ellipsis">${stage.title.split(' and ')[0]}</small></a>`;
+    html`<a class="is-${stage.status}" href=${href({ page: 'paths', path: path.name, stage: stage.number })} title=${stage.title}>
+      ${stageMark(stage)}<small class="no-phone ellipsis" aria-hidden="true">${stage.title.split(' and ')[0]}</small>
+      <span class="screen-reader">${stage.title}, ${stage.status}</span>
+    </a>`;
   return html`<section>
     <div class="row section-head">
       <h2>${path.title === path.exam ? `Your ${path.exam} path` : path.title}</h2><span class="muted smaller">${pathProgress(progress)}</span>
