@@ -1,6 +1,7 @@
 // Home for a learner who has tried no task yet: one button, a running cluster, and the paths.
 import './small-cluster-element.ts';
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Path } from '../../../lab-cluster/features/paths/course-types.ts';
 import { pathState } from '../../../lab-cluster/features/paths/path-state.ts';
 import { addStyles } from '../../theme/styles.ts';
 import type { HomeContext } from '../frame/context.ts';
@@ -8,6 +9,7 @@ import { type HomeIcon, icon } from '../frame/icons.ts';
 import { openSearch } from '../path/path-page.ts';
 import { pathCard } from '../steps/path-cards.ts';
 import { ownPath, shownPaths } from '../steps/shown-paths.ts';
+import { stepCard } from '../steps/step-card.ts';
 import { courseSize, KIND_TITLES } from '../steps/words.ts';
 
 export function firstPage(context: HomeContext): TemplateResult {
@@ -24,16 +26,23 @@ export function firstPage(context: HomeContext): TemplateResult {
       <kl-small-cluster .answer=${state.smallCluster} .send=${send}></kl-small-cluster>
     </section>
     <div class="row section-head">
-      <h2 class="grow">${paths.length > 1 ? 'Or choose a path' : 'Or look around'}</h2>
+      <h2 class="grow">${paths.length > 1 ? 'Or choose a path' : 'Or choose a step'}</h2>
       <button class="link smaller" @click=${() => openSearch(context)}>Search <span class="no-phone">${courseSize(state.course)}</span></button>
     </div>
-    <div class="choices ${paths.length > 4 ? 'has-many' : ''}">${paths.map((path) => pathCard(context, path))}</div>
+    <div class="choices ${paths.length > 4 ? 'has-many' : ''}">${choices(context, paths)}</div>
     <div class="other-places">
       ${place(href({ page: 'playground' }), 'terminal', 'Playground', 'An empty cluster for your own files.')}
       ${place(href({ page: 'teach' }), 'board', 'Teach', 'Set homework, and grade the hand-ins.')}
     </div>
     <small>Have you started on another computer? <button class="link" @click=${() => send({ type: 'importProgress' })}>Load your progress</button></small>
   </div>`;
+}
+
+/** A teacher's course may have only one path. Its first steps then stand beside it. */
+function choices(context: HomeContext, paths: readonly Path[]): readonly TemplateResult[] {
+  const { course, memory } = context.state;
+  const steps = paths.length === 1 ? paths.flatMap((path) => pathState(course, memory, path).steps.slice(0, 3)) : [];
+  return [...steps.map((step) => stepCard(context, step, { showsKind: true })), ...paths.map((path) => pathCard(context, path))];
 }
 
 function startButton({ state, href }: HomeContext): TemplateResult | typeof nothing {

@@ -60,6 +60,7 @@ addStyles(`
 .stage-map ol{margin:0;padding:0;list-style:none}
 .map-row{position:relative;display:grid;grid-template-columns:minmax(0,1.08fr) 24px minmax(0,.94fr) 24px minmax(0,1.1fr) 58px;align-items:center;padding-bottom:18px}
 .is-short .map-row{grid-template-columns:minmax(0,1fr) 24px 250px}
+.is-short:not(:has(.is-drill)) .map-row{grid-template-columns:minmax(0,1fr)}
 .map-row>.is-drill{grid-column:3}
 .map-row>.is-task{grid-column:5}
 .map-row .wire{--k:var(--quiet)}

@@ -58,7 +58,7 @@ function trail({ state, href }: HomeContext, path: Path): TemplateResult {
     </a>`;
   return html`<section>
     <div class="row section-head">
-      <h2>${path.title === path.exam ? `Your ${path.exam} path` : path.title}</h2><span class="muted smaller">${pathProgress(progress)}</span>
+      <h2>${path.title === path.exam ? `Your ${path.exam} path` : path.title}</h2><span class="muted smaller path-progress">${pathProgress(progress)}</span>
       <a class="link smaller" href=${href({ page: 'paths', path: path.name })}>Open the map</a>
     </div>
     ${path.stages.length < 2 ? nothing : html`<div class="trail">${stageStates(path, progress).map(stop)}</div>`}
@@ -97,5 +97,5 @@ addStyles(`
 .trail a:is(.is-done,.is-tried)::after{border-top:1.5px solid var(--acc1)}
 .trail .is-current small{color:var(--hi);font-weight:600}
 .trail a:hover small{text-decoration:underline}
-@media(max-width:760px){.trail{grid-template-columns:repeat(auto-fit,minmax(28px,1fr));margin-top:14px}}
+@media(max-width:760px){.path-progress{order:1;width:100%}.trail{grid-template-columns:repeat(auto-fit,minmax(28px,1fr));margin-top:14px}}
 `);

@@ -11,8 +11,8 @@ export function strengthBars(context: HomeContext, exam: ExamName): TemplateResu
   const bar = ({ domain, weight, attempts, percent, isWeakest }: Strength): TemplateResult =>
     html`<button class=${isWeakest ? 'is-weakest' : ''} title="${domain}: ${weight} % of the exam" @click=${() => openDomain(context, exam, domain)}>
       <span class="row">
-        <span class="ellipsis">${shortDomain(domain)}</span>${isWeakest ? html`<span class="muted">· weakest</span>` : nothing}<span class="grow"></span>
-        ${percent === undefined ? html`<small>${attempts === 0 ? 'no attempts yet' : 'too few attempts'}</small>` : html`<b class="number">${percent} %</b>`}
+        <span class="name">${shortDomain(domain)}</span>${isWeakest ? html`<span class="muted">· weakest</span>` : nothing}<span class="grow"></span>
+        ${percent === undefined ? html`<small>${attempts === 0 ? 'not tried' : 'too few attempts'}</small>` : html`<b class="number">${percent} %</b>`}
       </span>
       <span class="track"><i .style=${`width:${percent ?? 0}%`}></i></span>
     </button>`;
@@ -24,7 +24,8 @@ export function strengthBars(context: HomeContext, exam: ExamName): TemplateResu
 
 addStyles(`
 .strength button{display:block;width:100%;margin-top:15px;font-size:13px;outline-offset:4px}
-.strength button:hover .ellipsis{text-decoration:underline}
+.strength .name{white-space:normal}
+.strength button:hover .name{text-decoration:underline}
 .strength .track{position:relative;background:var(--line);margin-top:4px}
 .strength :is(.track,i){display:block;height:6px;border-radius:3px}
 .strength i{background:var(--acc1)}
