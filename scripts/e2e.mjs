@@ -1,7 +1,7 @@
 // npm run e2e: tests the extension in a real VS Code, installed from the .vsix.
 // It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
-// and breakpoints (keep), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
+// and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
 // --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
@@ -69,6 +69,7 @@ const usualParts = {
   screens: drive('screens', 'screenSizes'),
   // A step checks that the files of lessons have no minimap, so this window keeps the default.
   lesson: drive('first-lesson', 'firstLesson', { settings: { 'editor.minimap.enabled': undefined } }),
+  home: drive('home', 'home'),
   keep: drive('keep-and-debug', 'keepAndDebug'),
   exam: drive('exam', 'sitExam', { wish }),
   web: runOnTheWeb,

@@ -112,7 +112,7 @@ export interface FaultWish {
 
 /** What the strip says about the running lesson. */
 export interface LessonStrip {
-  /** `Lesson 5, task 2 of 5`. */
+  /** `Lesson, task 2 of 5`. */
   readonly place: string;
   readonly title: string;
   readonly question?: { readonly ask: string; readonly choices: readonly string[] };

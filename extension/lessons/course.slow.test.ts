@@ -46,10 +46,11 @@ scenario(
     const panel = user.window.panels.find('kubelab.lesson');
     user.sees('panel', panel?.webview.options, Object.values(panel?.iconPath ?? {}).map(String));
     for (const command of ['reportLesson', 'resetLesson', 'skipTask', 'undoInLesson']) await user.runs(command);
+    await user.showsTree('lessons');
     user.seesTree('lessons');
-    const { tooltip, accessibilityInformation } = user.tree('lessons').row('1. Paint').item;
+    const { tooltip, accessibilityInformation } = user.tree('lessons').row('Paint').item;
     user.sees('row', tooltip, accessibilityInformation, user.tree('lessons').row('Tools').item.tooltip);
-    await user.clicksRow('lessons', '1. Paint');
+    await user.clicksRow('lessons', 'Paint');
     seesPage(user);
     await presses(user, { type: 'clock', isOn: true });
     await user.runs('reportLesson');
@@ -77,7 +78,7 @@ scenario(
       await user.does(`gives the window the focus: ${focused}`, () => user.window.focusChanges.fire({ focused }));
       seesPage(user);
     }
-    for (const type of ['chooseLesson', 'report', 'ownManifests'] as const) await presses(user, { type });
+    await presses(user, { type: 'go', route: '#/playground' });
     expect(user.app.lab.state).toBeNull();
   },
 );
@@ -96,7 +97,7 @@ scenario('lesson', 'a learner solves a lesson with the editor, the terminal and 
   await user.replaces('red', 'blue');
   await presses(user, { type: 'applyFile', file: 'paint.yaml' }, 2);
   expect(user.editor.document.isDirty).toBe(false);
-  user.seesTree('lessons', '1. Paint');
+  user.seesTree('lessons', 'Paint');
   seesStrip(user);
   await presses(user, { type: 'showStep', task: 0, step: 0 });
   await presses(user, { type: 'showStep', task: 1, step: 0 });
@@ -196,7 +197,6 @@ scenario(
     await user.runs('openLesson');
     seesPage(user);
     await user.runs('stop');
-    await user.runs('openLesson');
     await user.quietly(() => user.runs('start'));
     expect(await user.get('/api/v1/namespaces/default/configmaps/own')).toMatchObject({ kind: 'ConfigMap' });
     await presses(user, { type: 'start', id: 'lessons/paint', task: 2 }, 1);
@@ -234,7 +234,7 @@ scenario('drill', 'a drill counts points, hints and time, and hides the causes',
   await user.runs('resetLesson');
   await user.closesTab('Drill');
   await solves(user, `${patch('blue')}; kubectl create configmap brush`);
-  await user.clicks('Start Lesson 2');
+  await user.clicks('Start Next Step');
   await user.waits(1);
   seesPage(user);
   user.seesTabs();

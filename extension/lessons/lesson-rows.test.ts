@@ -1,7 +1,6 @@
-// Tests the rows of the Lessons view, and which lesson comes next.
+// Tests the rows of the Lessons view.
 import { expect, test } from 'vitest';
 import type { CourseEntry } from '../../webview/lesson/protocol.ts';
-import { firstOpen, nextAfter } from './course-order.ts';
 import { type LessonRow, lessonRows, progressText } from './lesson-rows.ts';
 
 function entry(id: string, number: number, chapter: string, kind: CourseEntry['kind'] = 'lesson'): CourseEntry {
@@ -30,16 +29,16 @@ test('lists chapters with their progress, and tasks only for the running lesson'
     tasks: [{ ...task, status: 'done' } as const, { ...task, status: 'current' } as const],
   };
   const records = finished('pods').set('nodes', { isFinished: false, task: 1, doneTasks: [0] });
-  const facts = { entries, records, running: { entry: nodes, state, shown: 1 } };
+  const facts = { entries, records, path: undefined, nextId: undefined, running: { entry: nodes, state, shown: 1, taskCount: 2 } };
   expect(progressText(facts)).toBe('1 of 3 lessons');
   expect(lines(lessonRows(facts))).toEqual([
     'First | 1/2',
-    '  1. pods | done',
-    '  2. nodes | 1/2 | current',
+    '  pods | done',
+    '  nodes | 1/2 | current',
     '    one | done',
     '    two | current',
     'Network | 0/1',
-    '  3. dns | open',
+    '  dns | open',
     'Drills | 0/1',
     '  Services | 0/1',
     '    port | open',
@@ -49,14 +48,15 @@ test('lists chapters with their progress, and tasks only for the running lesson'
   expect(lines(lessonRows({ ...facts, running: { ...facts.running, shown: 0 } }))).toContain('    two | open');
 });
 
-test('the last lesson leads to one that is still open, and then to the drills', () => {
-  expect(nextAfter(pods, entries, finished('pods'))).toBe(nodes);
-  expect(nextAfter(dns, entries, finished('pods', 'dns'))).toBe(nodes);
-  expect(nextAfter(dns, entries, finished('pods', 'nodes', 'dns'))).toBe(port);
-  expect(nextAfter(port, entries, finished('pods', 'nodes', 'dns', 'port'))).toBeUndefined();
-});
-
-test('the course continues with a lesson that the learner has begun', () => {
-  expect(firstOpen(entries, new Map())).toBe(pods);
-  expect(firstOpen(entries, new Map([['dns', { isFinished: false, task: 1, doneTasks: [0] }]]))).toBe(dns);
+test('lists the lessons in the order of the chosen path, and then the others', () => {
+  const stages = [{ title: 'Start', rows: [{ lesson: 'lesson/dns', drill: 'drill/port' }, { lesson: 'lesson/pods' }] }];
+  const path = { name: 'short', title: '', label: '', summary: '', note: '', stages };
+  const rows = lessonRows({ entries, records: finished('dns'), path, nextId: 'pods', running: undefined });
+  expect(lines(rows.slice(0, 2))).toEqual([
+    'Start | 1/2',
+    '  dns | done',
+    '  pods | 5 min | current',
+    'More lessons | 0/1',
+    '  nodes | open',
+  ]);
 });

@@ -1,13 +1,11 @@
-// Tests the texts around a lesson: its strip in the cluster view, the report of a broken one, and which lesson comes next.
+// Tests the texts around a lesson: its strip in the cluster view, and the report of a broken one.
 import { expect, test } from 'vitest';
-import type { CourseEntry, LessonRecord, RunningPage } from '../../webview/lesson/protocol.ts';
-import { firstOpen, nextAfter } from './course-order.ts';
+import type { CourseEntry, RunningPage } from '../../webview/lesson/protocol.ts';
 import { isInside } from './folder-paths.ts';
 import { stripOf } from './lesson-strip.ts';
 import { type Attempt, reportText } from './report-text.ts';
 
-const entryOf = (id: string, kind: string, number: number): CourseEntry => ({ id, kind, number, title: 'Paint' }) as CourseEntry;
-const entry = entryOf('paint', 'lesson', 1);
+const entry = { id: 'paint', kind: 'lesson', title: 'Paint' } as CourseEntry;
 const question = { ask: 'Who?', choices: [{ text: 'etcd' }] };
 const lesson = {
   files: {},
@@ -24,19 +22,19 @@ test.each<[string, number, number | undefined, boolean, object]>([
     1,
     undefined,
     true,
-    { place: 'Lesson 1, task 1 of 2', title: 'First', picture: 'cluster', taught: ['api'] },
+    { place: 'Lesson, task 1 of 2', title: 'First', picture: 'cluster', taught: ['api'] },
   ],
   [
     'the current question while the page is hidden',
     1,
     undefined,
     false,
-    { place: 'Lesson 1, task 2 of 2 (task 1 is done)', title: 'Second', ...asked },
+    { place: 'Lesson, task 2 of 2 (task 1 is done)', title: 'Second', ...asked },
   ],
-  ['no question that has an answer', 1, 0, false, { place: 'Lesson 1, task 2 of 2 (task 1 is done)', title: 'Second' }],
-  ['the result, also while the page shows a task', 2, 0, true, { place: 'Lesson 1 passed', title: 'Paint' }],
+  ['no question that has an answer', 1, 0, false, { place: 'Lesson, task 2 of 2 (task 1 is done)', title: 'Second' }],
+  ['the result, also while the page shows a task', 2, 0, true, { place: 'Lesson passed', title: 'Paint' }],
 ])('the strip has %s', (_, current, answer, isPageVisible, expected) => {
-  const page = { entry, lesson, shown: 0, skipped: 0, state: { current, tasks: [{}, { answer }] } } as unknown as RunningPage;
+  const page = { entry, lesson, shown: 0, taskCount: 2, skipped: 0, state: { current, tasks: [{}, { answer }] } } as unknown as RunningPage;
   expect(stripOf(page, { isPageVisible })).toEqual({ picture: 'application', ...expected, isPageVisible, hidesCauses: false });
 });
 
@@ -61,36 +59,6 @@ test('a report leaves out the tasks ahead, and fences a file so that its backtic
   expect(reportOf({})).toBe(head);
   expect(reportOf({ 'notes.md': '```sh\n`\n' })).toBe(`${head}\n## My files\n\n### notes.md\n\n\`\`\`\`text\n\`\`\`sh\n\`\n\`\`\`\`\n`);
 });
-
-const entries = [
-  entryOf('d1', 'drill', 1),
-  ...[1, 2, 3].map((number) => entryOf(`l${number}`, 'lesson', number)),
-  entryOf('w1', 'lesson', 0),
-  entryOf('w2', 'lesson', 0),
-];
-const recordsOf = (finished: string, begun = ''): Map<string, LessonRecord> =>
-  new Map(entries.map(({ id }) => [id, { isFinished: finished.includes(id), task: begun.includes(id) ? 1 : 0, doneTasks: [] }]));
-
-test.each([
-  ['', '', 'l1'],
-  ['l1', '', 'l2'],
-  ['', 'l1 l3', 'l3'],
-  ['l3', 'l3', 'l1'],
-  ['l1 l2 l3 w1 w2', '', 'd1'],
-])('with "%s" finished and "%s" begun, the course opens %s', (finished, begun, id) =>
-  expect(firstOpen(entries, recordsOf(finished, begun))?.id).toBe(id),
-);
-
-test.each([
-  ['l2', '', 'l3'],
-  ['l2', 'l3', 'l1'],
-  ['l2', 'l1 l3', 'd1'],
-  ['l2', 'l1 l3 d1', undefined],
-  ['w1', '', 'w2'],
-  ['w1', 'w2', undefined],
-])('after %s, with "%s" finished, comes %s', (done, finished, id) =>
-  expect(nextAfter(entries.find((each) => each.id === done) ?? entry, entries, recordsOf(finished))?.id).toBe(id),
-);
 
 test.each([
   ['/a/b', true],

@@ -1,6 +1,7 @@
 // Tests that the lesson page, files and the cluster view get columns of their own, and their widths.
 import { expect, test } from 'vitest';
 import { configMapText } from '../test/manifests.ts';
+import { smallCourse } from '../test/small-course.ts';
 import { finish } from '../test/stand-in/clock.ts';
 import { scenariosIn, withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -8,13 +9,14 @@ import { Uri } from '../test/stand-in/values.ts';
 
 const scenario = scenariosIn(import.meta.dirname);
 const options = {
+  course: smallCourse,
   hasCluster: false,
   hasSamples: true,
   files: { 'a.yaml': configMapText('a'), 'b.yml': configMapText('b'), 'notes.txt': 'Notes\n' },
 };
 
-async function runs(user: User, command: string): Promise<void> {
-  await user.runs(command);
+async function runs(user: User, command: string, ...args: readonly string[]): Promise<void> {
+  await user.runs(command, ...args);
   user.seesTabs();
 }
 
@@ -34,7 +36,7 @@ scenario('columns-view-first', 'files and the lesson page never cover the cluste
   await runs(user, 'openClusterView');
   await runs(user, 'openSample');
   await opens(user, 'notes.txt', 2);
-  await runs(user, 'openLesson');
+  await runs(user, 'openLesson', 'lessons/paint');
   await opens(user, 'notes.txt', 1);
   await opens(user, 'b.yml', 1);
   await runs(user, 'openSample');
@@ -45,21 +47,21 @@ scenario(
   'a file gets a column beside the lesson page, and the cluster view the last one',
   options,
   async (user) => {
-    await runs(user, 'openLesson');
+    await runs(user, 'openLesson', 'lessons/paint');
     await runs(user, 'openSample');
-    await runs(user, 'openLesson');
+    await runs(user, 'openLesson', 'lessons/paint');
     await runs(user, 'openClusterView');
     await user.closesTab('Untitled-1');
     await opens(user, 'a.yaml', 1);
     await user.closesTab('a.yaml');
-    await user.closesTab('Learn Kubernetes');
-    await runs(user, 'openLesson');
+    await user.closesTab('Lesson');
+    await runs(user, 'openLesson', 'lessons/paint');
   },
 );
 
 scenario('columns-file-first', 'the lesson page may cover a file that is no manifest', options, async (user) => {
   await user.opens('notes.txt');
-  await runs(user, 'openLesson');
+  await runs(user, 'openLesson', 'lessons/paint');
   await opens(user, 'a.yaml');
   await runs(user, 'openSample');
   await user.opens('b.yml', 2);
@@ -70,9 +72,9 @@ scenario('columns-narrow', 'in a narrow window, files are tabs beside the lesson
   await user.opens('a.yaml');
   await runs(user, 'openClusterView');
   await narrowsWindow(user, 1199);
-  await runs(user, 'openLesson');
+  await runs(user, 'openLesson', 'lessons/paint');
   await runs(user, 'openSample');
-  await user.runs('openLesson');
+  await user.runs('openLesson', 'lessons/paint');
   await runs(user, 'openSample');
   await narrowsWindow(user, 1200);
   await opens(user, 'b.yml', 1);
@@ -82,7 +84,7 @@ scenario('columns-narrow', 'in a narrow window, files are tabs beside the lesson
 });
 
 scenario('columns-rows', 'editors that the user has arranged in rows keep their sizes', options, async (user) => {
-  await user.runs('openLesson');
+  await user.runs('openLesson', 'lessons/paint');
   await user.does('arranges two rows', () =>
     user.window.commands.executeCommand('vscode.setEditorLayout', { orientation: 1, groups: [{}, {}] }),
   );

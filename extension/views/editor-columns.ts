@@ -3,7 +3,7 @@
 import { vscode } from '../vscode.ts';
 import { noteClosedPart } from './closed-parts.ts';
 import { type ColumnContent, minBesideStackPx, standardPx, widthsBesideStack, widthsWithNewColumn } from './column-widths.ts';
-import { clusterViewType, lessonPageType, rehearsalPageType } from './registry.ts';
+import { clusterViewType, homePageType, lessonPageType, rehearsalPageType } from './registry.ts';
 
 /** A narrower window has no room for a lesson page, a file and the cluster view side by side. */
 const threeColumnsPx = 1200;
@@ -126,7 +126,7 @@ export class EditorColumns implements vscode.Disposable {
 
   /** Moves a new tab that covers other content to a separate column. A move reopens the tab, so this may run a second time for it. */
   async #separate(tab: vscode.Tab, coversLesson: boolean): Promise<void> {
-    if (isBesideFiles(tab) || isLessonPage(tab)) return;
+    if (isBesideFiles(tab) || isLessonPage(tab) || isHome(tab)) return;
     if (tab.group.tabs.some(isBesideFiles)) {
       await addColumn('files', () => vscode.commands.executeCommand('workbench.action.moveEditorToLeftGroup'));
     } else if (this.#windowPx >= threeColumnsPx && coversLesson && isManifest(tab) && isClusterViewOpen()) {
@@ -227,6 +227,10 @@ export function isLessonPage({ input }: vscode.Tab): boolean {
 
 export function isTerminal({ input }: vscode.Tab): boolean {
   return input instanceof vscode.TabInputTerminal;
+}
+
+function isHome({ input }: vscode.Tab): boolean {
+  return input instanceof vscode.TabInputWebview && input.viewType.endsWith(homePageType);
 }
 
 function isRehearsalPage({ input }: vscode.Tab): boolean {

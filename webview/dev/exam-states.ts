@@ -41,7 +41,7 @@ function taskOf(points: number, index: number): GradedTask {
     problem: undefined,
     solution: 'kubectl scale deployment/billing -n harbor --replicas=4\nkubectl rollout status deployment/billing -n harbor',
     explanation: 'A new image replaces every pod, so the names are final only after the rollout.',
-    lesson: { id: 'lessons/deployments', title: 'Lesson 4: Deployments' },
+    lesson: { id: 'lessons/deployments', title: 'Lesson: Deployments' },
   };
 }
 

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { LessonTask, TaskState } from '../../lab-cluster/index.ts';
 import { button, click, enter, find, fire, focused, pass, texts, textOf } from '../testing/browser.ts';
-import { drillEntry, entry, goal, lessonOf, openLesson, progress, running, task } from '../testing/open-lesson.ts';
+import { drillEntry, entry, goal, lessonOf, openLesson, progress, running, stepOf, task } from '../testing/open-lesson.ts';
 import { Story } from '../testing/outline.ts';
 import { announcement } from './announcement.ts';
 import type { DrillState, Page, ReadingPage, RunningPage } from './protocol.ts';
@@ -10,7 +10,7 @@ import type { DrillState, Page, ReadingPage, RunningPage } from './protocol.ts';
 /** The golden file has what is new on each page, and what each new button sends. */
 async function tell(name: string, pages: Readonly<Record<string, Page>>, selector = 'main>*'): Promise<void> {
   const lesson = await openLesson();
-  const story = new Story('.example');
+  const story = new Story();
   let known: readonly string[] = [];
   for (const [title, page] of Object.entries(pages)) {
     await lesson.show(page);
@@ -65,25 +65,12 @@ test('the page tells the extension once that it is ready', async () => {
 });
 
 describe('without a cluster', () => {
-  test('the first page offers the next lesson', async () => {
-    const first = { kind: 'start', next: { ...entry, number: 1 }, task: 0, finished: 0, total: 20 } as const;
+  test('the page leads to Home, or says why the lesson does not run', async () => {
     await tell('start', {
-      'a new learner': first,
-      'in the middle of the first lesson': { ...first, task: 1 },
-      'another lesson comes first': { ...first, next: entry },
-      'one lesson is finished': { ...first, finished: 1 },
-      'a drill is next': { ...first, finished: 20, next: drillEntry },
-      'nothing is left': { ...first, finished: 20, next: undefined },
+      'no lesson': { kind: 'start' },
       starting: { kind: 'starting', entry: { ...drillEntry, exams: [] } },
       broken: { kind: 'broken', entry, problems: ['lesson.yaml: no tasks'] },
     });
-  });
-
-  test('its example shows the scheduler at work', async () => {
-    await (await openLesson()).show({ kind: 'start', next: undefined, task: 0, finished: 0, total: 0 });
-    const story = new Story();
-    story.show('the groups of the drawing', '.example g');
-    await story.matches(import.meta.dirname, 'example');
   });
 
   const record = { isFinished: false, task: 0, doneTasks: [] };
@@ -165,12 +152,28 @@ describe('a running lesson', () => {
       [task({ title: 'First' }), progress('done')],
       [full, progress('done', { trace })],
     ] as const;
-    const end = running(tasks, { shown: 2, next: drillEntry, ...role });
+    const end = running(tasks, { shown: 2, next: stepOf(drillEntry), ...role });
     await tell('end', {
       'the last task': { ...end, shown: 1, state: { ...end.state, current: 3, waitsForAnswer: true } },
       passed: { ...end, lesson: { ...end.lesson, review: ['Controllers act.'] } },
       'with a skipped task, as the last lesson': { ...end, skipped: 1, next: undefined },
       'a lesson without tasks': running([]),
+    });
+  });
+
+  test('opens with its problem, helps after a mistake, and ends with an optional task and the docs', async () => {
+    const plain = { ...full, question: undefined, open: undefined, text: '' };
+    const docs = { title: 'Pods', url: 'https://kubernetes.io/docs/pods/' };
+    const lesson = lessonOf([plain, task({ title: 'More', isOptional: true })], { problem: 'One pod is too few.', docs });
+    const goals = [state(false, { found: 'It has 3.', miss: { about: 'spec.replicas', wanted: '4', actual: '3' } })];
+    const begun = one(plain, progress('current', { goals, hints: [1, 0] }), { lesson });
+    const lost = (canUndo: boolean) => ({ ...begun, state: { ...begun.state, loss: { text: 'web was deleted.', canUndo } } });
+    await tell('help', {
+      begun,
+      'after a known mistake': { ...begun, unfoldedHint: 1 },
+      'after a deletion': lost(true),
+      'without a history': lost(false),
+      passed: one(plain, progress('done'), { lesson, shown: 2, next: stepOf(entry) }),
     });
   });
 
@@ -240,12 +243,12 @@ function drillPage(
 
 describe('a drill', () => {
   test('has points, hints that cost points, a clock, and a post-mortem', async () => {
-    const reviewed = drillPage({ end: 'time is up', hints: [0] }, { trace }, { next: entry });
+    const reviewed = drillPage({ end: 'time is up', hints: [0] }, { trace }, { next: stepOf(entry) });
     await tell('drill', {
       begun: drillPage({}),
       'with a hint, a clock and a question': drillPage({ hints: [1], leftMs: 65_000 }, {}, {}, { question, open: 'web.yaml' }),
       'with all hints and the answer': drillPage({ hints: [1, 0] }, { answer: 1 }, {}, { question }),
-      solved: drillPage({ end: 'solved' }, {}, { next: { ...drillEntry, id: 'drills/next', title: 'DNS' } }),
+      solved: drillPage({ end: 'solved' }, {}, { next: stepOf({ ...drillEntry, id: 'drills/next', title: 'DNS' }) }),
       'solved, as the last one': drillPage({ end: 'solved' }),
       'out of time': { ...reviewed, lesson: { ...reviewed.lesson, review: ['The port was 81.'] } },
       'given up, without an explanation': drillPage({ end: 'given up' }, {}, {}, { explanation: '' }),
@@ -320,14 +323,14 @@ describe('when the page changes', () => {
 
   test('it says whether it is busy, and keeps the last announcement until the next page', async () => {
     const page = await openLesson();
-    const start = { kind: 'start', next: undefined, task: 0, finished: 0, total: 0 } as const;
+    const start = { kind: 'start' } as const;
     const seen = [];
     for (const next of [start, { kind: 'starting', entry } as const, plain({ isBusy: true }), plain({ notice: 'Undone.' }), plain()]) {
       await page.show(next);
       seen.push([find('main').className, find('main').getAttribute('aria-busy'), ...texts('body>[role=status]')].join(' | '));
     }
     expect(seen).toEqual([
-      ' | false | ',
+      'page | false | ',
       'page | true | The cluster is starting.',
       'page | true | ',
       'page | false | Undone.',
@@ -360,7 +363,7 @@ describe('when the page changes', () => {
     ['Right. It counts pods.', at(open), at({ ...open, answer: 1 })],
     ['Not quite. It only asks.', at(open), at({ ...open, answer: 0 })],
     ['Task 1 skipped.', at(open), at(progress('skipped'))],
-    ['Lesson 5 passed', plain(), plain({}, 'done')],
+    ['Lesson passed', plain(), plain({}, 'done')],
     ['It is a typo.', drillPage({ hints: [0] }), drillPage({ hints: [0, 1] })],
     ['Time is up: 3 of 4 points', drillPage({}), drillPage({ end: 'time is up' })],
   ])('screen readers hear %s (case %#)', (expected, before, now) => {

@@ -1,5 +1,6 @@
 // Opens the lesson page in the simulated browser, and builds the pages that the extension sends to it.
 import { onTestFinished, vi } from 'vitest';
+import { courseIndexOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Lesson, LessonTask, TaskState } from '../../lab-cluster/index.ts';
 import type { CourseEntry, FromPage, Page, RunningPage } from '../lesson/protocol.ts';
 import { type Browser, openBrowser, pass } from './browser.ts';
@@ -57,6 +58,10 @@ export const drillEntry: CourseEntry = {
   exams: ['CKA', 'CKAD'],
 };
 
+export function stepOf(listed: CourseEntry): RunningPage['next'] {
+  return courseIndexOf({ entries: [listed], tasks: [], paths: [] }).steps[0];
+}
+
 export function goal(title: string, points = 1, key = 'ready'): LessonTask['goals'][number] {
   return { title, points, check: { key } as LessonTask['goals'][number]['check'] };
 }
@@ -85,6 +90,7 @@ export function running(tasks: readonly (readonly [LessonTask, TaskState])[], pa
     lesson: lessonOf(tasks.map(([each]) => each)),
     state: { current, tasks: states, waitsForAnswer: false },
     shown: 0,
+    taskCount: tasks.length,
     skipped: 0,
     drill: undefined,
     next: undefined,

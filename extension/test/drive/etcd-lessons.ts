@@ -46,7 +46,7 @@ const quorum: readonly Step[] = [
       await typeInTerminal(page, 'clear; until kubectl get configmaps 2>/dev/null; do sleep 1; done; echo "end of" list');
       const text = await untilPrinted(page, /^menu\s.*end of list/ms);
       if (/^(?:today|again)\s/m.test(text)) throw new Error(`the restore kept a later ConfigMap:\n${text}`);
-      await untilText(await lessonPage(page), 'Lesson 29 passed');
+      await untilText(await lessonPage(page), 'Lesson passed');
       await untilPods(page, 2);
       await inspect(context, '15-restored');
     },

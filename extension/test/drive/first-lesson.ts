@@ -2,6 +2,7 @@
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
 import { firstPages } from './first-pages.ts';
+import { startFirstLesson } from './home.ts';
 import {
   inspect,
   lessonPage,
@@ -24,19 +25,16 @@ const withFile = lessonText('lessons', 3);
 export const firstLesson: readonly Step[] = [
   ...firstPages,
   {
-    name: 'the entry in Get Started opens the start page of the course, and its button starts the first lesson',
+    name: 'the entry in Get Started opens Home, and its button starts the first lesson',
     async act(context) {
       const { page } = context;
       await page.setViewportSize({ width: 1366, height: 768 });
       await runCommand(page, 'Welcome: Open Walkthrough...', 'Learn Kubernetes');
       await page.locator('.getting-started-step .step-title').getByText('Start the course').click();
       await page.locator('.getting-started-step').getByText('Open the Course').click();
-      const frame = await lessonPage(page);
       await openSideBar(page, 'Lessons');
       await treeRow(page, first.title).waitFor();
-      await inspect(context, '1-start');
-      await press(frame, 'Start the first lesson');
-      await untilText(frame, 'Task 1 of');
+      await startFirstLesson(page);
       await untilTabs(page, ['Lesson', 'Cluster', 'Kubelab']);
       await (await clusterPage(page)).locator('kl-architecture [data-object="nodes/node-1"]').first().waitFor();
     },
@@ -46,7 +44,7 @@ export const firstLesson: readonly Step[] = [
     async act(context) {
       const frame = await lessonPage(context.page);
       await typeInTerminal(context.page, 'kubectl get machines');
-      await unfold(frame, 'Hint for');
+      await frame.locator('.hint').waitFor();
       await inspect(context, '2-hint');
       await press(frame, /^Run/);
       await press(frame, 'Next task');
@@ -77,8 +75,8 @@ export const firstLesson: readonly Step[] = [
       await page.keyboard.press('Enter');
       await untilReplyInSight(frame);
       await press(frame, /^Run/);
-      await untilText(frame, 'Lesson 1 passed');
-      await frame.getByRole('button', { name: 'Start lesson 2' }).waitFor();
+      await untilText(frame, 'Lesson passed');
+      await frame.getByRole('button', { name: 'Start next lesson' }).waitFor();
       await page
         .locator('.part.sidebar')
         .getByText(/^1 of \d+ lessons/)
@@ -196,8 +194,8 @@ export const firstLesson: readonly Step[] = [
       await frame.getByRole('timer').waitFor();
       await closeTab(page, 'Drill');
       await typeInTerminal(page, `{\n${runnable(drill.tasks[0]?.solution ?? '').trimEnd()}\n}`);
-      await page.locator('.notification-toast').filter({ hasText: 'Drill 1 passed' }).getByText('Show Result').click();
-      await untilText(await lessonPage(page), /Drill 1 passed: (\d+) of \1 points/);
+      await page.locator('.notification-toast').filter({ hasText: 'Drill passed' }).getByText('Show Result').click();
+      await untilText(await lessonPage(page), /Drill passed: (\d+) of \1 points/);
       await press(await lessonPage(page), 'Back to my files');
       await page.locator('.editor-group-container .xterm').waitFor({ state: 'detached' });
       await page.locator('.editor-group-container').nth(1).waitFor({ state: 'detached' });

@@ -1,7 +1,7 @@
 // Opens the two pages that a new user sees first: the extension's details in the Extensions view, and its walkthrough.
 import type { Locator } from 'playwright-core';
 import { walkthrough } from '../../views/walkthrough.ts';
-import { lessonPage } from './lesson.ts';
+import { homePage } from './home.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { runCommand, treeRow, until, webview } from './workbench-actions.ts';
 
@@ -22,7 +22,7 @@ export const firstPages: readonly Step[] = [
     },
   },
   {
-    name: 'each step of the walkthrough shows its picture, and its button opens the Lessons view',
+    name: 'each step of the walkthrough shows its picture, and its button opens Home',
     async act(context) {
       const { page } = context;
       await runCommand(page, 'Welcome: Open Walkthrough...', walkthrough.title);
@@ -36,8 +36,7 @@ export const firstPages: readonly Step[] = [
         else await context.shoot(`walkthrough-${id}-dark`);
       }
       await page.locator('.getting-started-step.expanded').getByText('Open the Course').click();
-      await treeRow(page, 'First steps').waitFor();
-      await lessonPage(page);
+      await homePage(page);
       await runCommand(page, 'View: Close All Editors');
     },
   },

@@ -4,9 +4,10 @@ import path from 'node:path';
 import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { parse } from 'yaml';
+import type { PathFile } from '../../../lab-cluster/features/paths/course-types.ts';
 import { untilDrawn } from './drawn.ts';
 import type { StepContext } from './step.ts';
-import { openSideBar, retry, treeRow, until, webview } from './workbench-actions.ts';
+import { openSideBar, retry, until, webview } from './workbench-actions.ts';
 
 interface LessonText {
   readonly title: string;
@@ -16,6 +17,7 @@ interface LessonText {
 
 export interface TaskText {
   readonly title: string;
+  readonly optional?: boolean;
   readonly solution?: string;
   readonly question?: { readonly choices: readonly { readonly right?: boolean }[] };
 }
@@ -28,8 +30,15 @@ export function lessonText(part: CoursePart, number: number): LessonText {
   return parse(readFileSync(path.join(folder, readdirSync(folder).sort()[number - 1] ?? '', 'lesson.yaml'), 'utf8')) as LessonText;
 }
 
+/** The group of a lesson in the Lessons view, while the learner has chosen no path. */
+function stageOf(number: number): string {
+  const name = readdirSync('walkthroughs/lessons').sort()[number - 1]?.replace(/^\d+-/, '');
+  const { stages } = parse(readFileSync('walkthroughs/paths/works.yaml', 'utf8')) as PathFile;
+  return stages.find(({ rows }) => rows.some(({ lesson }) => lesson === name))?.title ?? 'More lessons';
+}
+
 export function lessonPage(page: Page): Promise<Frame> {
-  return webview(page, 'main.page, .start > .hero');
+  return webview(page, 'main.page');
 }
 
 export async function startLesson(page: Page, part: CoursePart, number: number): Promise<void> {
@@ -41,12 +50,14 @@ export async function startLesson(page: Page, part: CoursePart, number: number):
     // The tree draws only the rows in sight, so all chapters are collapsed first.
     await page.locator('.part.sidebar .monaco-list-row').first().waitFor({ timeout });
     await page.locator('.part.sidebar .monaco-list').first().press('Control+ArrowLeft', { timeout });
-    for (const row of part === 'drills' ? ['Drills', chapter] : [chapter]) {
-      const rows = page.locator('.part.sidebar .monaco-list-row').filter({ hasText: row });
+    for (const group of part === 'drills' ? ['Drills', chapter] : [stageOf(number)]) {
+      const rows = page.locator('.part.sidebar .monaco-list-row').filter({ hasText: group });
       await rows.last().locator('.monaco-tl-twistie.collapsed').click({ timeout });
     }
-    for (let turns = 0; turns < 20 && (await treeRow(page, title).count()) === 0; turns++) await page.mouse.wheel(0, 200);
-    await treeRow(page, title).click({ timeout });
+    // A lesson may have the title of its stage.
+    const row = page.locator(`.part.sidebar .monaco-list-row:not([aria-level="1"])[aria-label^="${title},"]`);
+    for (let turns = 0; turns < 20 && (await row.count()) === 0; turns++) await page.mouse.wheel(0, 200);
+    await row.first().click({ timeout });
   });
   const frame = await lessonPage(page);
   await frame.getByRole('heading', { name: title }).waitFor();

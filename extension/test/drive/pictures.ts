@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { card, clusterPage, pastBar, pauseAtStep, readyPods, returnToLive, timelineButton } from './cluster-page.ts';
 import { Film, takePicture } from './film.ts';
 import { typeInTerminal as typeInPanel, untilTerminal } from './inside-containers.ts';
+import { startFirstLesson } from './home.ts';
 import { lessonPage, press, startLesson, typeInTerminal, untilText } from './lesson.ts';
 import { applyNew } from './screens.ts';
 import { SHOP } from './shop.ts';
@@ -18,8 +19,7 @@ export const pictures: readonly Step[] = [
       const { page } = context;
       await page.setViewportSize({ width: 1080, height: 760 });
       await runCommand(page, 'Open the Course');
-      await press(await lessonPage(page), 'Start the first lesson');
-      await untilText(await lessonPage(page), 'Task 1 of');
+      await startFirstLesson(page);
       await hideSideBar(page);
       await recordFirstLesson(page, new Film(context, 'first-lesson'));
     },
@@ -156,7 +156,7 @@ async function recordFirstLesson(page: Page, film: Film): Promise<void> {
   await lesson.getByRole('radio', { name: 'All six run' }).check();
   await film.click(button('Check answer'), 2.5);
   await film.click(button(/^Run/), 1.5);
-  await untilText(lesson, 'Lesson 1 passed');
+  await untilText(lesson, 'Lesson passed');
   await readyPods(cluster, 'web', 6);
   await film.frame(3.5);
 }

@@ -3,7 +3,8 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
-import { lessonPage, press, untilText } from './lesson.ts';
+import { startFirstLesson } from './home.ts';
+import { lessonPage, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
 import { clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
 
@@ -30,9 +31,7 @@ export const keptLesson: readonly Step[] = [
     name: 'a lesson continues after a reload, and the cluster of the workspace comes back after it',
     async act({ page }) {
       await runCommand(page, 'Open the Course');
-      const frame = await lessonPage(page);
-      await press(frame, 'Start the first lesson');
-      await untilText(frame, 'Task 1 of');
+      await startFirstLesson(page);
       await reload(page);
       await untilText(await lessonPage(page), 'Task 1 of');
       await runCommand(page, 'Stop Cluster');

@@ -7,7 +7,7 @@ import type { Frame, Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
 import { untilDrawn } from './drawn.ts';
 import { clusterPage, readyPods } from './cluster-page.ts';
-import { lessonPage, press, untilText } from './lesson.ts';
+import { startFirstLesson } from './home.ts';
 import { applyNew, untilAnswer } from './screens.ts';
 import { changeTheme, type Step, type StepContext } from './step.ts';
 import { codeLens, openSideBar, runCommand } from './workbench-actions.ts';
@@ -107,10 +107,8 @@ export const screenMatrix: readonly Step[] = [
       await runCommand(page, 'Stop Cluster');
       await runCommand(page, 'View: Close All Editors');
       await runCommand(page, 'Open the Course');
-      const frame = await lessonPage(page);
       await openSideBar(page, 'Lessons');
-      await press(frame, 'Start the first lesson');
-      await untilText(frame, 'Task 1 of');
+      await startFirstLesson(page);
       await takeMatrix(context, 'lesson');
     },
   },

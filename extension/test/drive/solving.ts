@@ -6,7 +6,8 @@ import { runnable } from '../../../lab-cluster/features/course/solution/runnable
 const themes = ['dark', 'light', 'contrast'] as const;
 
 export function solving(part: CoursePart, number: number): Step {
-  const { title, tasks } = lessonText(part, number);
+  const { title, tasks: all } = lessonText(part, number);
+  const tasks = all.filter(({ optional }) => optional !== true);
   return {
     name: `${part} ${number}, “${title}”, passes with its solutions`,
     async act(context) {
@@ -23,7 +24,7 @@ export function solving(part: CoursePart, number: number): Step {
         // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
         if (solution !== '') await typeInTerminal(page, `{\n${runnable(solution).trimEnd()}\n}`);
         const isLast = index === tasks.length - 1;
-        await (isLast ? frame.getByText(`${number} passed`) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
+        await (isLast ? frame.getByText(/^(?:Lesson|Drill) passed/) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
         await inspect(context, `${part}-${number}-${index + 1}`);
         if (!isLast) await press(frame, 'Next task');
       }

@@ -49,7 +49,7 @@ function afterReload(lessons: readonly number[]): Step {
       await typeInTerminal(page, 'echo file > note.txt; kubectl create configmap kept --from-literal=in=cluster');
       await untilTerminalShows(page, 'configmap/kept created');
       await reload(page);
-      await untilText(await lessonPage(page), `Lesson ${lessons.at(-1)} passed`);
+      await untilText(await lessonPage(page), 'Lesson passed');
       await untilTerminalShows(page, '$');
       await typeInTerminal(page, 'echo "$(cat note.txt) and $(kubectl get configmap kept -o jsonpath={.data.in})"');
       await untilTerminalShows(page, 'file and cluster');

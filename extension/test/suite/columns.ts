@@ -11,7 +11,7 @@ function columns(): readonly string[] {
     if (activeTab === undefined) return 'empty';
     const { input } = activeTab;
     if (input instanceof vscode.TabInputText) return input.uri.path.split('/').at(-1) ?? '';
-    if (input instanceof vscode.TabInputWebview) return input.viewType.endsWith('lesson') ? 'lesson' : 'cluster view';
+    if (input instanceof vscode.TabInputWebview) return /lesson$|home$/.exec(input.viewType)?.[0] ?? 'cluster view';
     return 'other';
   });
 }
@@ -38,7 +38,7 @@ export const separateColumns: readonly SuiteTest[] = [
     async run() {
       await closeAll();
       await openSample('deployment.yaml');
-      await vscode.commands.executeCommand('kubelab.openLesson');
+      await vscode.commands.executeCommand('kubelab.openLesson', 'lessons/dns');
       await untilColumns('lesson', 'deployment.yaml');
     },
   },
@@ -50,7 +50,7 @@ export const separateColumns: readonly SuiteTest[] = [
       exported().app.clusterView.show();
       await untilColumns('deployment.yaml', 'cluster view');
       await vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
-      await vscode.commands.executeCommand('kubelab.openLesson');
+      await vscode.commands.executeCommand('kubelab.openLesson', 'lessons/dns');
       await untilColumns('lesson', 'deployment.yaml', 'cluster view');
       await until(
         'one tab in each column',
@@ -63,7 +63,7 @@ export const separateColumns: readonly SuiteTest[] = [
     name: 'a manifest that opens over the lesson page moves between it and the cluster view',
     async run() {
       await closeAll();
-      await vscode.commands.executeCommand('kubelab.openLesson');
+      await vscode.commands.executeCommand('kubelab.openLesson', 'lessons/dns');
       await untilColumns('lesson');
       exported().app.clusterView.show();
       await untilColumns('lesson', 'cluster view');
@@ -78,13 +78,13 @@ export const separateColumns: readonly SuiteTest[] = [
     },
   },
   {
-    name: 'a link to the text of a lesson that no longer exists opens the course, left of the cluster view',
+    name: 'a link to the text of a lesson that no longer exists opens Home',
     async run() {
       await closeAll();
       exported().app.clusterView.show();
       await untilColumns('cluster view');
       await vscode.commands.executeCommand('kubelab.openLessonText', 'first-deployment/start');
-      await untilColumns('lesson', 'cluster view');
+      await untilColumns('home');
     },
   },
   {
