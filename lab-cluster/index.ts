@@ -139,6 +139,8 @@ export { earnedPoints } from './features/course/lesson.ts';
 export type * from './features/course/lesson-state.ts';
 export { curricula, domainOf, EXAM_NAMES, EXAM_TITLES, type ExamName } from './features/exam/curricula.ts';
 export type { GoalResult } from './features/exam/grading/grade-task.ts';
+export type { TimedCommand } from './features/hand-in/work.ts';
+export type { Findings, Repair, ReviewedGoal } from './features/review/review-types.ts';
 export { drawExam, type TaskEntry } from './features/exam/draw.ts';
 export { type ExamScore, PASS_PERCENT, pointsOf, scoreOf } from './features/exam/score.ts';
 export { EXAM_MINUTES, isFinished, isGraded, isSitting, leftMsOf, MAX_SEED, type SatTask, type Sitting } from './features/exam/sitting.ts';

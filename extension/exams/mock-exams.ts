@@ -19,6 +19,7 @@ import { examPageType } from '../views/registry.ts';
 import { endQuestion, introOf, pageOf } from './exam-pages.ts';
 import { examId, examRows, examTaskId } from './exam-rows.ts';
 import { runningOf, type SittingKind, sittingKindOf } from './running-exam.ts';
+import { attemptIdOf } from './sitting-attempt.ts';
 import { SittingNotes } from './sitting-notes.ts';
 import { type SittingChange, SittingStore } from './sitting-store.ts';
 
@@ -148,6 +149,12 @@ export class MockExams implements vscode.Disposable {
     if (!this.#isOpen || !(await services.confirm(endQuestion(sitting, Date.now()))) || !this.#isOpen) return;
     // The cluster stops with the last result, and the answer may not come any more.
     await services.lab.call('actInExam', { action: 'end' }).catch(() => undefined);
+  }
+
+  /** A review shows the solution, and the learner may go back to the task. */
+  noteReview(attempt: string): void {
+    const { sitting } = this.#stores.practice;
+    if (sitting !== undefined && attemptIdOf(sitting) === attempt) this.#notes.noteSolution(sitting);
   }
 
   /** Stops the task that the learner practises, and gives the window its layout back. */

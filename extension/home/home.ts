@@ -14,6 +14,7 @@ import type { CourseServices } from '../lessons/services.ts';
 import { homePageType } from '../views/registry.ts';
 import type { HomeRoom } from './home-room.ts';
 import { LeftClusterStore } from './left-cluster.ts';
+import { Reviews } from './review.ts';
 import { serveSmallCluster } from './small-cluster.ts';
 
 /** What Home uses of the course. */
@@ -35,6 +36,7 @@ export class Home implements vscode.Disposable {
   readonly panel: PagePanel<ToHome, FromHome>;
   readonly #parts: HomeParts;
   readonly #leftCluster: LeftClusterStore;
+  readonly #reviews: Reviews;
   readonly #routes = new Emitter<Route>();
   readonly #subscriptions: vscode.Disposable;
   /** All that was posted, for a page that loads later. */
@@ -47,7 +49,10 @@ export class Home implements vscode.Disposable {
     this.panel = new PagePanel(services.extension.extensionUri, { type: homePageType, name, script: 'home.js', titleOf: () => name });
     this.#leftCluster = new LeftClusterStore(services.lab, services.extension.workspaceState, parts.runningStep);
     serveSmallCluster(this.panel, services.lab, (line) => services.log(line));
+    this.#reviews = new Reviews({ ...parts, post: (review) => this.post({ review }), openRoute: (hash) => this.open(hash) });
     this.#subscriptions = vscode.Disposable.from(
+      this.#reviews,
+      this.onRoute((route) => void this.#reviews.show(route)),
       this.#leftCluster,
       this.#leftCluster.onChange(() => this.#update()),
       this.panel.onMessage((message) => void this.#receive(message).catch((error: unknown) => this.post({ notice: textOf(error) }))),
@@ -128,6 +133,8 @@ export class Home implements vscode.Disposable {
       case 'continueExam':
         await room?.giveBack();
         return exams.open('exam' in message ? message.exam : (progress.learner.runningExam ?? 'CKA'));
+      case 'review':
+        return this.#reviews.act(message);
       case 'exportProgress':
         return progress.exportFile();
       case 'importProgress':

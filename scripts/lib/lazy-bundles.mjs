@@ -136,6 +136,13 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(components\/network|unix\/servers)\/gateway\//,
   }),
   lazyBundle({
+    what: 'The code of reviews',
+    entry: 'lab-cluster/features/review/review.ts',
+    file: 'host/review.cjs',
+    loaders: [{ source: 'lab-cluster/features/review/load-review.ts', load: 'loadReview', exported: 'Review' }],
+    ownModules: /^lab-cluster\/(features\/(exam|hand-in|review)|clients\/kubectl)\/|^yaml$/,
+  }),
+  lazyBundle({
     what: 'The code of mock exams',
     entry: 'lab-cluster/features/exam/exams.ts',
     file: 'host/exams.cjs',

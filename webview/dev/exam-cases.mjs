@@ -33,7 +33,6 @@ export const examUses = [
 
 async function audit(page, name, widths) {
   await page.evaluate((state) => globalThis.showExam(state), name);
-  if (name === 'review') await page.locator('.graded > details > summary').nth(1).click();
   for (const [index, theme] of themes.slice(0, process.argv.includes('--slice') ? 2 : 4).entries()) {
     await page.setViewportSize({ width: widths[index % 2], height: 680 });
     await page.evaluate((chosen) => globalThis.applyTheme(chosen, 1, false), theme);

@@ -10,7 +10,8 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
   const { task, isBusy } = page;
   const { name, lesson, points, maxPoints } = task;
   const isSolved = points === maxPoints;
-  const result = html`<section class="checked" aria-label="Result"><h2>${points} of ${counted(maxPoints, 'point')}</h2>${goalsOf(task)}</section>`;
+  const result = html`<section class="checked" aria-label="Result"><h2>${points} of ${counted(maxPoints, 'point')}</h2>${goalsOf(task)}
+    ${isSolved || isBusy ? nothing : button('Review my attempt', () => send({ type: 'go', route: `#/review/${page.attempt}` }), 'second')}</section>`;
   return html`${isSolved ? banner('Solved', 'passed') : nothing}<p class="small">Exam task${task.kubernetes === undefined ? '' : ` on Kubernetes ${task.kubernetes}`}, planned for ${counted(task.minutes, 'minute')}</p>
     ${heading(isSolved ? task.title : 'Practice')}${notice(page.notice)}${terminalNote(page.missingTerminal, send)}
     ${copyableText(task.text, send)}

@@ -72,14 +72,6 @@ body[data-vscode-theme-kind^=vscode-high-contrast] .chips [aria-current=step]{co
 body[data-vscode-theme-kind^=vscode-high-contrast] .ring circle:first-child{stroke-width:1}
 .ring path{stroke:var(--fg);stroke-width:2}
 .ring b{font-size:2.3em}
-.graded{margin-bottom:14px;border-bottom:1px solid var(--line)}
-.graded>details>summary{display:grid;grid-template-columns:20px 18px 1fr auto 16px;gap:8px;padding:6px 4px}
-.graded>details>summary:hover{background:var(--tint)}
-.graded>details>summary>.icon:not(.turn){rotate:none;stroke-width:2}
-.graded>details>.folded{padding:0 4px 4px clamp(4px,6vw,58px)}
-.graded .folded>details{margin-top:0}
-.number{color:var(--mute);text-align:right}
-.icon.partly{color:var(--warn)}
 .at-review .footer{align-items:center;padding-bottom:24px}
 .at-review .footer .main{width:auto;margin:0}
 `);

@@ -5,8 +5,9 @@ import { button, heading } from '../lesson/parts.ts';
 import { counted } from '../lesson/protocol.ts';
 import { terminalNote } from '../lesson/terminal-note.ts';
 import { icon } from '../theme/icons.ts';
-import { bar, clockText, copyableText, isPointer, notice, type Send } from './parts.ts';
+import { bar, copyableText, isPointer, notice, type Send } from './parts.ts';
 import type { TaskPage } from './protocol.ts';
+import { clockText } from './times.ts';
 
 export const LATE_MS = 15 * 60_000;
 

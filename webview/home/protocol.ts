@@ -4,6 +4,7 @@ import type { Overview } from '../../lab-cluster/clients/drawing/overview/overvi
 import type { CourseIndex, Learner } from '../../lab-cluster/features/paths/course-types.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { ExamName } from '../../lab-cluster/index.ts';
+import type { ReviewMessage, ReviewState } from './review/review-protocol.ts';
 
 export interface HomeState {
   readonly host: 'web' | 'vscode';
@@ -13,6 +14,7 @@ export interface HomeState {
   readonly address?: string;
   readonly course: CourseIndex;
   readonly memory: Learner;
+  readonly review?: ReviewState;
   readonly smallCluster?: SmallClusterFrame | { readonly problem: string };
   readonly leftCluster?: LeftCluster;
   /** A problem, which stands above the page. */
@@ -35,4 +37,5 @@ export type FromHome =
   /** Shows the page with the rules and the seed of a new mock exam. */
   | { readonly type: 'exam'; readonly exam: ExamName }
   | { readonly type: 'continueExam' | 'exportProgress' | 'importProgress' }
+  | ReviewMessage
   | { readonly type: 'ready' };

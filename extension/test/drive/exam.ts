@@ -95,19 +95,7 @@ async function end(context: StepContext, { exam = 'CKA', tasks }: Sitting, solve
   await context.page.getByRole('button', { name: 'End Exam' }).click();
   await frame.locator('.ring').waitFor({ timeout: SOLUTION_LIMIT_MS });
   await inspect(context, 'score');
-  await frame
-    .locator('.graded > details > summary')
-    .nth(solved[0] ?? 0)
-    .click();
-  await frame.getByRole('button', { name: 'Practise this task' }).scrollIntoViewIfNeeded();
-  await inspect(context, 'review');
-  const missed = await frame
-    .locator('.graded > details')
-    .evaluateAll((rows) => rows.map((row) => row.querySelector('.goals li:not(.is-met)')?.textContent ?? ''));
-  assert.deepEqual(
-    solved.flatMap((index) => (missed[index] === '' ? [] : [`${tasks[index]?.name}: ${missed[index]?.replace(/\s+/g, ' ')}`])),
-    [],
-  );
+  await frame.getByRole('button', { name: 'Review my tasks' }).waitFor();
   const graded = tasks.map((task, index) => ({ ...task, results: task.goals.map(() => ({ isMet: solved.includes(index), found: '' })) }));
   assert.equal(await frame.locator('.ring b').innerText(), String(scoreOf(exam, graded).percent));
   await untilText(frame, `You solved ${solved.length} of ${tasks.length} tasks`);

@@ -22,7 +22,7 @@ export interface Work {
 /** The reader's own copy of what the work answers. `file` is the text of an exam task, and `samples` are the manifests that tasks install. */
 export type WorkSource =
   | { readonly folder: LessonFolder }
-  | { readonly name: string; readonly file: string; readonly samples: Readonly<Record<string, string>> };
+  | { readonly name: string; readonly file: string; readonly kubernetes?: string; readonly samples: Readonly<Record<string, string>> };
 
 /** The life of one cluster. */
 export interface Run {

@@ -65,6 +65,7 @@ import { replaceKeys } from './replace-keys.ts';
 import { requests } from './requests.ts';
 import { restart } from './restart.ts';
 import { resume } from './resume.ts';
+import { repairWork, reviewWork } from './review-work.ts';
 import { rewind } from './rewind.ts';
 import { runToIdle } from './run-to-idle.ts';
 import { serve } from './serve.ts';
@@ -213,6 +214,8 @@ export const methods = [
   why,
   lessonWork,
   openWork,
+  reviewWork,
+  repairWork,
   gradeHandIn,
   exampleWork,
   packet,

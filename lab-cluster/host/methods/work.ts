@@ -9,7 +9,7 @@ import { isolateLab } from './isolate.ts';
 import { files } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 
-const source = check<WorkSource>('the folder of a lesson, or an exam task with the samples', (value) => {
+export const source = check<WorkSource>('the folder of a lesson, or an exam task with the samples', (value) => {
   if (!isMap(value)) return false;
   return 'folder' in value ? files.holds(value['folder']) : isText(value['name']) && isText(value['file']) && files.holds(value['samples']);
 });

@@ -5,11 +5,12 @@ import { examsPage } from '../exams/exams-page.ts';
 import { firstPage } from '../first/first-page.ts';
 import { pathPage } from '../path/path-page.ts';
 import { returnPage } from '../return/return-page.ts';
+import { reviewPage } from '../review/review-page.ts';
 import type { Route } from '../routes.ts';
 import type { HomeContext } from './context.ts';
 
 export function pageOf(context: HomeContext, route: Route): TemplateResult {
-  if (route.page === 'review') return html`<h1>Review</h1>`;
+  if (route.page === 'review') return reviewPage(context, route);
   if (route.page === 'exams') return examsPage(context);
   if (route.page === 'teach') return html`<h1>Teach</h1>`;
   if (route.page === 'paths') return pathPage(context, route);

@@ -55,7 +55,8 @@ function settledResults({ goals, settleMs }: Pick<ExamTask, 'goals' | 'settleMs'
   }
 }
 
-function createLook(goals: ExamTask['goals'], { cluster, files, statuses }: TaskWork): () => readonly GoalResult[] {
+/** Tests single checks. Its shell starts with the first script. */
+export function examinerOf({ cluster, files }: Omit<TaskWork, 'statuses'>): ExamWorld {
   let shell: ScriptRunner | undefined;
   const run: ExamWorld['run'] = (script) => {
     if (shell === undefined) (shell = shellWith(cluster, files)).computer.writeText(OWN_KUBECONFIG, initialKubeconfig);
@@ -65,13 +66,18 @@ function createLook(goals: ExamTask['goals'], { cluster, files, statuses }: Task
     const content = files[toBytes(path)]?.content;
     return content === undefined ? undefined : toText(content);
   };
+  const test: ExamWorld['test'] = (check) => testCheck(check, world, examChecks);
+  const world: ExamWorld = { cluster, deeds: [], marks: new Map(), doubt: undefined, isEarned: undefined, run, read, test };
+  return world;
+}
+
+function createLook(goals: ExamTask['goals'], work: TaskWork): () => readonly GoalResult[] {
+  const examiner = examinerOf(work);
   return () => {
-    const doubt = statuses.update(cluster);
-    const test: ExamWorld['test'] = (check) => testCheck(check, world, examChecks);
-    const world: ExamWorld = { cluster, deeds: [], marks: new Map(), doubt, isEarned: undefined, run, read, test };
+    const doubt = work.statuses.update(work.cluster);
     return goals.map(({ check }) => {
       if (doubt !== undefined && readsObjects(check)) return { isMet: false, found: doubt };
-      const { holds, text, miss } = test(check);
+      const { holds, text, miss } = examiner.test(check);
       return { isMet: holds, found: holds ? '' : text, ...(!holds && miss && { miss }) };
     });
   };
