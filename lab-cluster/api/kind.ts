@@ -225,6 +225,7 @@ function emptyDefinition(): object {
     unconditionalUpdate: undefined,
     numericAnnotation: undefined,
     setDefaults: undefined,
+    withNewDefaults: undefined,
     defaultsOnlySpec: undefined,
     assignForCheck: undefined,
     beginWrite: undefined,

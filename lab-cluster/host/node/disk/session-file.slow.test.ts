@@ -114,7 +114,9 @@ describe('a session file', () => {
     full.type('kubectl create configmap one');
     const saved = await full.call('saveSessionFile', null);
     expect(saved.whyNoInputs).toBe('the log of inputs was full');
-    expect(await replay(gzipSync(saved.text))).toMatch(/^0 The stored state .* because the log of inputs was full/);
+    expect(await replay(gzipSync(saved.text))).toMatch(
+      /^0 The stored state .* because the log of inputs was full.* It runs Kubernetes 1\.34\.$/,
+    );
   });
 
   test.each<[string, () => Buffer]>([
