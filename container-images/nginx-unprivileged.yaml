@@ -8,6 +8,14 @@ startTime: 60ms
 memory: 4Mi
 stop: { after: 80ms }
 executables: [nginx]
+files:
+  /etc/nginx/conf.d/default.conf: |
+    server {
+      listen 8080;
+      location / {
+        root /usr/share/nginx/html;
+      }
+    }
 page: |
   <!DOCTYPE html>
   <html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>

@@ -3,6 +3,10 @@ title: The shop does not start
 chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A new Deployment has no ready pod.
+lesson: deployments
+docs:
+  title: Images
+  url: https://kubernetes.io/docs/concepts/containers/images/
 minutes: 4
 cluster: { kubernetes: latest }
 picture: application
@@ -17,7 +21,8 @@ tasks:
       - title: shop runs nginx 1.27
         points: 2
         object: deployment/shop
-        where: object.spec.template.spec.containers[0].image.matches('(^|/)nginx:1[.]27')
+        where: object.spec.template.spec.containers[0].image.matches('(^|/)nginx:1[.]27([^0-9]|$)')
+        wanted: the image nginx:1.27
       - title: shop has 2 ready pods
         points: 3
         object: deployment/shop
@@ -46,7 +51,11 @@ tasks:
       - say: "`kubectl describe pod NAME` ends with the events of the pod."
       - say: Compare the name of the image with `nginx`. `kubectl set image` changes it.
     solution: |
-      # The events say that the image cannot be pulled: its name is misspelt.
+      # The status says that the pods cannot get their image.
+      kubectl get pods
+      # The events at the end name the image: ngnix, with two letters swapped.
+      kubectl describe pods -l app=shop --show-events
+      # Correct the Deployment, because every new pod comes from its template.
       kubectl set image deployment/shop shop=nginx:1.27
     explanation: With the right name in the template, the Deployment rolled out new pods.
     trace: { object: pods, labels: app=shop }

@@ -3,6 +3,10 @@ title: The database restarts
 chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A container ends again and again.
+lesson: debugging
+docs:
+  title: Secrets
+  url: https://kubernetes.io/docs/concepts/configuration/secret/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -12,7 +16,7 @@ start: |
 tasks:
   - title: The database restarts
     text: |
-      The pod of the Deployment `db` restarts again and again. Make it run.
+      The pod of the Deployment `db` restarts again and again. Make it run, protected by its password.
 
       The company forbids passwords in manifests. Everything that you need is in the namespace `default`.
     goals:
@@ -25,8 +29,46 @@ tasks:
         for: 5s
       - title: Its password comes from the existing Secret
         points: 2
-        object: deployment/db
-        where: object.spec.template.spec.containers[0].env.exists(e, e.name == 'POSTGRES_PASSWORD' && e.valueFrom.secretKeyRef.name == 'db-login' && e.valueFrom.secretKeyRef.key == 'password')
+        wanted: POSTGRES_PASSWORD from the key password of the Secret db-login
+        any:
+          - object: deployment/db
+            where: >-
+              object.spec.template.spec.containers[0].env.exists(e, e.valueFrom.secretKeyRef.name == 'db-login' && e.valueFrom.secretKeyRef.key in ['password', 'POSTGRES_PASSWORD'] &&
+              object.spec.template.spec.containers[0].env.exists(p, p.name == 'POSTGRES_PASSWORD' && (p == e || p.value == '$(' + e.name + ')')))
+          - object: deployment/db
+            has:
+              {
+                spec:
+                  {
+                    template:
+                      {
+                        spec:
+                          { volumes: [{ secret: { secretName: db-login } }], containers: [{ env: [{ name: POSTGRES_PASSWORD_FILE }] }] },
+                      },
+                  },
+              }
+          - all:
+              - object: deployment/db
+                has: { spec: { template: { spec: { containers: [{ envFrom: [{ secretRef: { name: db-login } }] }] } } } }
+                where: object.spec.template.spec.containers[0].?env.orValue([]).all(e, e.name != 'POSTGRES_PASSWORD' || e.value == '$(password)')
+              - any:
+                  - { object: secret/db-login, has: { data: { POSTGRES_PASSWORD: Y29ycmVjdC1ob3JzZQ== } } }
+                  - {
+                      object: deployment/db,
+                      has: { spec: { template: { spec: { containers: [{ env: [{ name: POSTGRES_PASSWORD }] }] } } } },
+                    }
+      - title: It is still PostgreSQL, with the same password
+        points: 0
+        all:
+          - object: deployment/db
+            where: object.spec.template.spec.containers[0].image.contains('postgres') && !has(object.spec.template.spec.containers[0].command)
+            wanted: the image postgres with its own command
+          - object: deployment/db
+            where: object.spec.template.spec.containers[0].?env.orValue([]).all(e, e.name != 'POSTGRES_HOST_AUTH_METHOD' || e.value != 'trust')
+            wanted: a login with a password, without POSTGRES_HOST_AUTH_METHOD=trust
+          - object: secret/db-login
+            where: object.data.all(key, object.data[key] == 'Y29ycmVjdC1ob3JzZQ==')
+            wanted: the password that the Secret had at the start
     hints:
       - when:
           object: deployment/db
@@ -52,8 +94,19 @@ tasks:
       - say: "`kubectl logs deployment/db` shows the last words of the program."
       - say: "`kubectl get secrets` lists what you can use. The variable needs `valueFrom.secretKeyRef`."
     solution: |
-      # The log asks for POSTGRES_PASSWORD. The Secret db-login has the key "password".
-      kubectl set env deployment/db --from=secret/db-login --prefix=POSTGRES_
+      # The log asks for the variable POSTGRES_PASSWORD.
+      kubectl logs deployment/db
+      # The Secret db-login has a key named password.
+      kubectl describe secrets
+      kubectl edit deployment db <<'DIFF'
+       - image: postgres:17
+      +  env:
+      +  - name: POSTGRES_PASSWORD
+      +    valueFrom:
+      +      secretKeyRef:
+      +        name: db-login
+      +        key: password
+      DIFF
     explanation: The variable `POSTGRES_PASSWORD` now refers to the key of the Secret.
     trace: { object: pods, labels: app=db }
 review:

@@ -3,6 +3,10 @@ title: A node is not ready
 chapter: Troubleshooting
 exams: [CKA]
 summary: One worker has stopped reporting.
+lesson: kubelet
+docs:
+  title: Troubleshooting Clusters
+  url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
 minutes: 6
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm }
@@ -14,17 +18,18 @@ start: |
 tasks:
   - title: A node is not ready
     text: |
-      After some work on the machines last night, one node is not ready. Bring it back, without restarting its machine.
+      After some work on the machines last night, one node is not ready. Bring it back, without restarting its machine or its container runtime.
 
       `ssh NODE` opens a shell on a node.
     goals:
-      - title: All nodes are Ready
-        points: 3
+      - title: All nodes are Ready, and none is cordoned
+        points: 5
         object: nodes
         condition: Ready
         count: 4
+        has: { spec: { unschedulable: false } }
       - title: web has 3 ready pods
-        points: 2
+        points: 0
         object: deployment/web
         has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
         where: object.status.observedGeneration == object.metadata.generation
@@ -50,11 +55,15 @@ tasks:
       - say: "`kubectl describe node node-2` says which program has stopped reporting."
       - say: Run `ssh node-2 systemctl status kubelet`.
     solution: |
-      # systemctl status kubelet says that the service is inactive.
+      # node-2 is NotReady, and its conditions say that the kubelet stopped posting its status.
+      kubectl get nodes
+      kubectl describe node node-2
+      # The service is inactive. It was stopped, and did not crash.
+      ssh node-2 systemctl status kubelet || true
       ssh node-2 sudo systemctl start kubelet
-    explanation: The kubelet renewed its Lease and reported its pods. Their containers had kept running.
+    explanation: The kubelet renewed its Lease and reported its status, so the node is Ready again. Pods that were replaced on other nodes stay there.
     trace: { object: node/node-2 }
 review:
   - The kubelet of `node-2` was stopped.
-  - Its heartbeats stayed away for 50 s.
+  - It sent no heartbeat for 50 s.
   - The node lifecycle controller marked the node and its pods as not ready.

@@ -2,7 +2,11 @@ kind: drill
 title: A change on a node went wrong
 chapter: Troubleshooting
 exams: [CKA]
-summary: A worker is not ready since a colleague tuned it.
+summary: A worker has not been ready since a colleague tuned it.
+lesson: kubelet
+docs:
+  title: Set Kubelet Parameters Via A Configuration File
+  url: https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/
 minutes: 8
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm }
@@ -13,18 +17,25 @@ start: |
 tasks:
   - title: A change on a node went wrong
     text: |
-      A colleague wanted `node-2` to run at most 50 pods. Since then the node is not ready.
+      A colleague wanted `node-2` to run at most 50 pods. The node has not been ready since.
 
-      Bring it back, with that limit. `ssh NODE` opens a shell on a node.
+      Bring it back, with that limit, and leave the other nodes as they are. `ssh NODE` opens a shell on a node.
     goals:
       - title: node-2 is Ready
         points: 3
         object: node/node-2
         condition: Ready
+        has: { spec: { unschedulable: false } }
       - title: It has room for 50 pods
         points: 2
         object: node/node-2
         has: { status: { capacity: { pods: 50 } } }
+      - title: The other nodes keep their limit
+        points: 0
+        object: nodes
+        labels: kubernetes.io/hostname!=node-2
+        has: { status: { capacity: { pods: 110 } } }
+        count: 3
     hints:
       - when:
           all:
@@ -49,8 +60,13 @@ tasks:
       - say: "`ssh node-2 journalctl -u kubelet` shows why the kubelet ends."
       - say: Its settings are in `/var/lib/kubelet/config.yaml`. It reads them when it starts.
     solution: |
-      # The journal says that maxPods is not a number.
-      ssh node-2 sudo sed -i s/fifty/50/ /var/lib/kubelet/config.yaml
+      # The kubelet exits at each start, because maxPods in its file is not a number.
+      ssh node-2 sudo journalctl -u kubelet -n 10
+      ssh node-2 sudo vi /var/lib/kubelet/config.yaml <<'DIFF'
+      -maxPods: fifty
+      +maxPods: 50
+      DIFF
+      # The kubelet reads the file only when it starts.
       ssh node-2 sudo systemctl restart kubelet
     explanation: With a valid file the kubelet started, and reported the new capacity.
     trace: { object: node/node-2 }

@@ -3,6 +3,10 @@ title: New pods wait for ever
 chapter: Troubleshooting
 exams: [CKA]
 summary: Pods are Pending, and have no events.
+lesson: kubelet
+docs:
+  title: Create static Pods
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
 minutes: 8
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm }
@@ -23,7 +27,8 @@ tasks:
       - title: web has 2 ready pods
         points: 2
         object: deployment/web
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has:
+          { spec: { replicas: 2, template: { spec: { nodeName: null } } }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
     hints:
       - when: { object: deployment/web, where: has(object.spec.template.spec.nodeName) }
@@ -44,7 +49,12 @@ tasks:
       - say: Compare `kubectl get pods -n kube-system` with the parts of a control plane.
       - say: Static pods come from `/etc/kubernetes/manifests` on the node `control-plane`. Look in the folder above it.
     solution: |
-      # The pod of the scheduler is missing, because its file was moved.
+      # The pods have no events, so no scheduler has looked at them.
+      kubectl describe pods -l app=web --show-events
+      # The scheduler's pod is missing.
+      kubectl get pods -n kube-system
+      # Its manifest is one folder above the place where the kubelet looks.
+      ssh control-plane ls /etc/kubernetes /etc/kubernetes/manifests
       ssh control-plane sudo mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/
     explanation: The kubelet found the file and started the scheduler, which placed all waiting pods.
     trace: { object: pods, labels: app=web }

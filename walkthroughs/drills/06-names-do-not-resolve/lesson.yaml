@@ -3,6 +3,10 @@ title: No pod finds any Service
 chapter: Troubleshooting
 exams: [CKA]
 summary: Every call by name fails.
+lesson: dns
+docs:
+  title: Debugging DNS Resolution
+  url: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: cluster
@@ -19,7 +23,7 @@ tasks:
         wget -qO- -T 3 http://web
       ```
 
-      Repair it for the whole cluster.
+      Repair it for the whole cluster, so that it also survives the failure of one pod.
     goals:
       - title: Pods can look up names
         points: 3
@@ -32,6 +36,7 @@ tasks:
         object: deployment/coredns
         namespace: kube-system
         where: object.status.readyReplicas >= 2
+        wanted: at least 2 ready pods of CoreDNS
     hints:
       - when: { object: deployment/coredns, namespace: kube-system, has: { spec: { replicas: 1 } } }
         say: Names resolve again, but one pod is a single point of failure. Run two.
@@ -57,7 +62,11 @@ tasks:
       - say: The DNS server of the cluster runs in the namespace `kube-system`.
       - say: Run `kubectl get deployments -n kube-system`.
     solution: |
-      # CoreDNS has 0 replicas.
+      # The DNS server does not answer.
+      kubectl exec client -- nslookup web || true
+      # CoreDNS is scaled to 0.
+      kubectl get deployments -n kube-system
+      # With two pods, one may fail.
       kubectl scale deployment coredns -n kube-system --replicas=2
     explanation: CoreDNS runs again, and the Service `kube-dns` has endpoints.
     trace: { object: deployment/coredns, namespace: kube-system }

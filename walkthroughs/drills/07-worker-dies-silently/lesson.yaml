@@ -3,6 +3,10 @@ title: The worker dies without a word
 chapter: Troubleshooting
 exams: [CKA, CKAD]
 summary: A container ends, and its log has no error.
+lesson: requests-and-limits
+docs:
+  title: Resource Management for Pods and Containers
+  url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -19,18 +23,25 @@ tasks:
       - title: worker stays ready
         points: 3
         holds:
-          object: deployment/worker
-          has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-          where: object.status.observedGeneration == object.metadata.generation
+          all:
+            - object: deployment/worker
+              has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+              where: object.status.observedGeneration == object.metadata.generation
+            - object: deployment/worker
+              where: quantity(object.spec.template.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('250Mi'))
+              wanted: a memory limit in the pod template above the 250Mi that the program fills
         for: 5s
       - title: It cannot use more than 512Mi
         points: 0
         object: deployment/worker
-        where: quantity(object.spec.template.spec.containers[0].resources.limits.memory).compareTo(quantity('512Mi')) <= 0
+        where: object.spec.template.spec.containers.all(c, quantity(c.resources.limits.memory).compareTo(quantity('512Mi')) <= 0)
+        wanted: a memory limit of at most 512Mi
       - title: Its program is unchanged
         points: 0
         object: deployment/worker
-        has: { spec: { template: { spec: { containers: [{ command: [stress, 250M] }] } } } }
+        has: { spec: { template: { spec: { containers: [{ image: "polinux/stress" }] } } } }
+        where: (object.spec.template.spec.containers[0].command + object.spec.template.spec.containers[0].?args.orValue([])).join(' ') == 'stress --vm 1 --vm-bytes 250M --vm-hang 0'
+        wanted: the original image and command, stress --vm 1 --vm-bytes 250M --vm-hang 0
     hints:
       - when:
           object: deployment/worker
@@ -59,7 +70,9 @@ tasks:
       - say: "`kubectl describe pod NAME` shows the reason and exit code of the last end."
       - say: Exit code 137 with `OOMKilled` means that the container went over its memory limit.
     solution: |
-      # The container is OOMKilled: it fills 250 MiB, and may use 128.
+      # Last State says OOMKilled. The command fills 250 MiB, but the limit is 128Mi.
+      kubectl describe pods -l app=worker
+      # Leave some room above what the program needs.
       kubectl set resources deployment worker --requests=memory=300Mi --limits=memory=400Mi
     explanation: The limit is now above what the program needs. A request near its real use also tells the scheduler the truth.
     trace: { object: pods, labels: app=worker }

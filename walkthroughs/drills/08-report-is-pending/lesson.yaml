@@ -3,6 +3,10 @@ title: The report stays Pending
 chapter: Workloads and scheduling
 exams: [CKA, CKAD]
 summary: Pods find no node in an almost empty cluster.
+lesson: scheduling
+docs:
+  title: Resource Management for Pods and Containers
+  url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: cluster
@@ -11,6 +15,8 @@ tasks:
   - title: The report stays Pending
     text: |
       The Deployment `report` should run 2 pods, and each needs half a CPU reserved for it. Both are `Pending`, although the nodes are almost empty.
+
+      Get them running, with exactly that reservation.
     goals:
       - title: report has 2 ready pods
         points: 3
@@ -49,7 +55,9 @@ tasks:
       - say: The event `FailedScheduling` says what each node lacks.
       - say: Look at the unit of the CPU request.
     solution: |
-      # The pods request 500 CPUs: the m is missing.
+      # FailedScheduling says "Insufficient cpu". Under Requests, each pod asks for 500 whole CPUs.
+      kubectl describe pods -l app=report --show-events
+      # Half a CPU is 500m.
       kubectl set resources deployment report --requests=cpu=500m
     explanation: "`500m` and `0.5` both mean half a CPU."
     trace: { object: pods, labels: app=report }

@@ -3,6 +3,10 @@ title: The search finds no node
 chapter: Workloads and scheduling
 exams: [CKA, CKAD]
 summary: A pod that needs a fast disk stays Pending.
+lesson: scheduling
+docs:
+  title: Assigning Pods to Nodes
+  url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: cluster
@@ -15,7 +19,7 @@ tasks:
     text: |
       The Deployment `search` must run only on nodes with an SSD. `node-3` has one, and the others do not. Its 2 pods are `Pending`.
 
-      The labels of the nodes belong to another team, and must not change.
+      Get them running, and let them use any node with an SSD that joins later. The labels of the nodes belong to another team, and must not change.
     goals:
       - title: search has 2 ready pods
         points: 3
@@ -24,22 +28,23 @@ tasks:
         where: object.status.observedGeneration == object.metadata.generation
       - title: It asks for nodes with an SSD
         points: 2
+        wanted: a nodeSelector or a required node affinity that allows exactly the nodes with disk=ssd
         any:
-          - { object: deployment/search, has: { spec: { template: { spec: { nodeSelector: { disk: ssd } } } } } }
           - object: deployment/search
-            has:
-              spec:
-                template:
-                  spec:
-                    affinity:
-                      nodeAffinity:
-                        requiredDuringSchedulingIgnoredDuringExecution:
-                          { nodeSelectorTerms: [{ matchExpressions: [{ key: disk, operator: In, values: [ssd] }] }] }
+            has: { spec: { template: { spec: { nodeName: null, nodeSelector: { disk: ssd, kubernetes.io/hostname: null } } } } }
+          - object: deployment/search
+            has: { spec: { template: { spec: { nodeName: null, nodeSelector: { kubernetes.io/hostname: null } } } } }
+            where: >-
+              object.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
+              t.matchExpressions.exists(e, e.key in ['disk', 'disktype'] && e.operator == 'In' && 'ssd' in e.values && !('hdd' in e.values)))
       - title: The labels of the nodes are unchanged
         points: 0
-        all:
-          - { object: nodes, labels: disktype, count: 0 }
-          - { object: nodes, labels: disk=ssd, count: 1 }
+        object: nodes
+        where: >-
+          object.metadata.labels.all(key, key == 'disk' || key.contains('/')) &&
+          object.metadata.labels.disk == (object.metadata.name == 'node-3' ? 'ssd' : 'hdd')
+        count: 3
+        wanted: disk=ssd on node-3, disk=hdd on the other nodes, and no new label
     hints:
       - when: { object: nodes, labels: disktype }
         say: That works, but the labels of the nodes must not change. Click **Undo**, and change the Deployment.
@@ -64,8 +69,15 @@ tasks:
       - say: Compare the `nodeSelector` with `kubectl get nodes --show-labels`.
       - say: The key differs. `kubectl edit deployment search` lets you change it.
     solution: |
-      # The nodes have the label disk, and the pods ask for disktype.
-      kubectl patch deployment search -p '{"spec":{"template":{"spec":{"nodeSelector":{"disktype":null,"disk":"ssd"}}}}}'
+      # No node matches the selector, which is disktype=ssd.
+      kubectl describe pods -l app=search --show-events
+      # On the nodes, the label is named disk.
+      kubectl get nodes --show-labels
+      kubectl edit deployment search <<'DIFF'
+       nodeSelector:
+      -  disktype: ssd
+      +  disk: ssd
+      DIFF
     explanation: The selector now names a label that `node-3` has.
     trace: { object: pods, labels: app=search }
 review:

@@ -3,6 +3,10 @@ title: Billing is kept off its own node
 chapter: Workloads and scheduling
 exams: [CKA]
 summary: A node is reserved for a team, whose pods cannot use it.
+lesson: affinity
+docs:
+  title: Taints and Tolerations
+  url: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: cluster
@@ -13,7 +17,9 @@ start: |
 tasks:
   - title: Billing is kept off its own node
     text: |
-      `node-2` is reserved for the finance team, and must stay closed to all other pods. Their Deployment `billing` must run there, but its 2 pods are `Pending`.
+      `node-2` is reserved for the finance team, and must stay closed to all other pods. Their Deployment `billing` must run only there, but its 2 pods are `Pending`.
+
+      Get the scheduler to place them.
     goals:
       - title: billing has 2 ready pods
         points: 2
@@ -25,10 +31,20 @@ tasks:
         all:
           - { object: pods, labels: app=billing, has: { spec: { nodeName: node-2 } }, count: 2 }
           - { object: deployment/billing, has: { spec: { template: { spec: { nodeName: null } } } } }
+          - wanted: a nodeSelector or a required node affinity that allows only node-2
+            any:
+              - { object: deployment/billing, has: { spec: { template: { spec: { nodeSelector: { team: finance } } } } } }
+              - { object: deployment/billing, has: { spec: { template: { spec: { nodeSelector: { kubernetes.io/hostname: node-2 } } } } } }
+              - object: deployment/billing
+                where: >-
+                  object.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
+                  (t.?matchExpressions.orValue([]) + t.?matchFields.orValue([])).exists(e,
+                  e.operator == 'In' && e.values in [['finance'], ['node-2']] || e.operator == 'Exists' && e.key == 'team'))
       - title: node-2 stays closed to other pods
         points: 0
-        object: node/node-2
-        has: { spec: { taints: [{ key: team, value: finance, effect: NoSchedule }] } }
+        always:
+          object: node/node-2
+          has: { spec: { taints: [{ key: team, value: finance, effect: NoSchedule }] } }
     hints:
       - when:
           not:
@@ -63,8 +79,18 @@ tasks:
       - say: "`kubectl describe node node-2` shows its taints."
       - say: The pod template needs a toleration with the key, value and effect of the taint.
     solution: |
-      # The node has a taint, and the pods do not tolerate it.
-      kubectl patch deployment billing -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","value":"finance","effect":"NoSchedule"}]}}}}'
+      # Two nodes do not match the selector, and one has a taint that the pods do not tolerate.
+      kubectl events --types=Warning
+      # The taint is team=finance:NoSchedule.
+      kubectl describe node node-2 | grep Taints
+      kubectl edit deployment billing <<'DIFF'
+       nodeSelector:
+         team: finance
+      +tolerations:
+      +- key: team
+      +  value: finance
+      +  effect: NoSchedule
+      DIFF
     explanation: "A reserved node needs both: the taint keeps others away, and the selector keeps your own pods there."
     trace: { object: pods, labels: app=billing }
 review:

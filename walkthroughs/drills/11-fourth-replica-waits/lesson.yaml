@@ -3,6 +3,10 @@ title: Two of five replicas wait
 chapter: Workloads and scheduling
 exams: [CKA]
 summary: A Deployment cannot grow beyond three pods.
+lesson: affinity
+docs:
+  title: Assigning Pods to Nodes
+  url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -22,7 +26,13 @@ tasks:
       - title: It asks for its pods to be spread, as far as the nodes allow
         points: 2
         object: deployment/api
-        where: has(object.spec.template.spec.topologySpreadConstraints) || has(object.spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution)
+        where: >-
+          (object.spec.template.spec.?topologySpreadConstraints.orValue([]).filter(c, c.maxSkew <= 2 || c.whenUnsatisfiable == 'ScheduleAnyway') +
+          object.spec.template.spec.?affinity.?podAntiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(p, p.podAffinityTerm)
+          ).exists(rule, rule.topologyKey == 'kubernetes.io/hostname' && has(rule.labelSelector) &&
+          rule.labelSelector.?matchLabels.orValue({}).all(key, rule.labelSelector.matchLabels[key] == object.spec.template.metadata.labels[key]) &&
+          rule.labelSelector.?matchExpressions.orValue([]).all(e, e.key == 'app' && (e.operator == 'Exists' || e.operator == 'In' && 'api' in e.values)))
+        wanted: a preferred anti-affinity, or a spread constraint with a small maxSkew, for app=api and the topologyKey kubernetes.io/hostname
     hints:
       - when:
           all:
@@ -51,8 +61,23 @@ tasks:
       - say: The event of a waiting pod names the rule that excludes each node.
       - say: Replace the required anti-affinity with a preferred one, or with `topologySpreadConstraints`.
     solution: |
-      # The required anti-affinity allows one pod on each of the three nodes.
-      kubectl patch deployment api -p '{"spec":{"template":{"spec":{"affinity":null,"topologySpreadConstraints":[{"maxSkew":1,"whenUnsatisfiable":"ScheduleAnyway","labelSelector":{"matchLabels":{"app":"api"}},"topologyKey":"kubernetes.io/hostname"}]}}}}'
+      # The anti-affinity excludes all three nodes, because each already has a pod of api.
+      kubectl events --types=Warning
+      # Turn the requirement into a preference.
+      kubectl edit deployment api <<'DIFF'
+      -requiredDuringSchedulingIgnoredDuringExecution:
+      -- labelSelector:
+      -    matchLabels:
+      -      app: api
+      -  topologyKey: kubernetes.io/hostname
+      +preferredDuringSchedulingIgnoredDuringExecution:
+      +- weight: 100
+      +  podAffinityTerm:
+      +    labelSelector:
+      +      matchLabels:
+      +        app: api
+      +    topologyKey: kubernetes.io/hostname
+      DIFF
     explanation: A soft rule changes the scores of the nodes, and excludes none.
     trace: { object: pods, labels: app=api }
 review:

@@ -3,6 +3,10 @@ title: The drain does not end
 chapter: Workloads and scheduling
 exams: [CKA]
 summary: A node cannot be emptied for maintenance.
+lesson: node-failure
+docs:
+  title: Safely Drain a Node
+  url: https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -22,19 +26,25 @@ tasks:
         points: 1
         object: node/node-1
         has: { spec: { unschedulable: true } }
-      - title: No pod of pay is left on it
+      - title: It is drained
         points: 4
-        object: pods
-        labels: app=pay
-        has: { spec: { nodeName: node-1 } }
-        count: 0
+        all:
+          - { object: pods, labels: app=pay, has: { spec: { nodeName: node-1 } }, count: 0 }
+          - object: pods
+            namespace: "*"
+            has: { spec: { nodeName: node-1 }, metadata: { ownerReferences: [{ kind: ReplicaSet }] } }
+            count: 0
+        wanted: only pods of DaemonSets on node-1
       - title: pay has always had a ready pod
         points: 0
         always: { object: pods, labels: app=pay, condition: Ready }
       - title: Its rules are unchanged
         points: 0
-        object: pdb/pay
-        has: { spec: { minAvailable: 1 } }
+        always:
+          object: pdb/pay
+          has: { spec: { minAvailable: 1 } }
+          where: "object.spec.selector == {'matchLabels': {'app': 'pay'}}"
+          wanted: minAvailable 1 for the pods with app=pay
     hints:
       - when: { not: { object: pdb/pay } }
         say: The budget protects `pay`, and must stay. Click **Undo**, and give it room to allow an eviction.
@@ -57,8 +67,11 @@ tasks:
       - say: Run the drain, and read what it prints. Ctrl+C ends it.
       - say: The budget wants 1 ready pod, and there is only 1. What would allow an eviction?
     solution: |
-      # The budget needs 1 ready pod, so the only one cannot be evicted.
-      kubectl cordon node-1
+      # The drain cordons the node, but evicting the pod of pay would violate a disruption budget.
+      kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data --timeout=5s || true
+      # The budget needs 1 available pod. pay has only one, so it allows 0 disruptions.
+      kubectl get pdb
+      # A second pod starts on another node. As soon as it is ready, the first one may go.
       kubectl scale deployment pay --replicas=2
       kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data
     explanation: With a second ready pod, the budget allowed one eviction.

@@ -3,6 +3,10 @@ title: The Service refuses every call
 chapter: Services and networking
 exams: [CKA, CKAD]
 summary: The pods are ready, and no request reaches them.
+lesson: services
+docs:
+  title: Debug Services
+  url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -16,20 +20,27 @@ tasks:
       kubectl exec client -- \
         wget -qO- -T 3 http://web
       ```
+
+      Repair it, so that the Service uses all pods of `web`, including those of future releases.
     goals:
       - title: client reaches the Service web
         points: 2
         reach: service/web
         from: { object: pod/client }
-      - title: The Service uses all pods of web, also future ones
+        port: 80
+      - title: The Service uses all pods of web, including future ones
         points: 3
         all:
           - object: endpointslices
             labels: kubernetes.io/service-name=web
-            where: size(object.endpoints) == 3
-          - any:
-              - { object: service/web, has: { spec: { selector: { app: web, tier: null } } } }
-              - { object: deployment/web, has: { spec: { template: { metadata: { labels: { tier: frontend } } } } } }
+            where: size(object.endpoints) >= 3 && object.endpoints.all(e, e.targetRef.name.startsWith('web-'))
+            wanted: the 3 pods of web as endpoints
+          - wanted: a selector with only labels that the pod template of web has
+            any:
+              - { object: service/web, where: "object.spec.selector == {'app': 'web'}" }
+              - all:
+                  - { object: service/web, where: "object.spec.selector.all(key, key in ['app', 'tier'])" }
+                  - { object: deployment/web, where: has(object.spec.template.metadata.labels.tier) }
     hints:
       - when:
           all:
@@ -52,8 +63,15 @@ tasks:
       - say: "`kubectl describe service web` shows its selector and endpoints."
       - say: Compare the selector with `kubectl get pods --show-labels`. A pod must have all its labels.
     solution: |
-      # The selector asks for tier=frontend, which no pod has.
-      kubectl patch service web -p '{"spec":{"selector":{"tier":null}}}'
+      # The Service has no endpoints. It selects app=web and tier=frontend.
+      kubectl describe service web
+      # No pod has the label tier.
+      kubectl get pods --show-labels
+      kubectl edit service web <<'DIFF'
+       selector:
+         app: web
+      -  tier: frontend
+      DIFF
     explanation: The selector matches the pods now, so they are endpoints, and kube-proxy has written rules for them.
     trace: { object: service/web }
 review:

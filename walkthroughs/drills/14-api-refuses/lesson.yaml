@@ -3,6 +3,10 @@ title: The API has endpoints, and still refuses
 chapter: Services and networking
 exams: [CKA, CKAD]
 summary: Requests reach the pods, and get no answer.
+lesson: services
+docs:
+  title: Debug Services
+  url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -10,7 +14,7 @@ start: kubectl apply -f setup/
 tasks:
   - title: The API has endpoints, and still refuses
     text: |
-      The Service `api` has endpoints, but this call is refused. Clients must keep using port 80.
+      The Service `api` has endpoints, but this call is refused. Repair it. Clients must keep using port 80, and the pods must keep their image.
 
       ```sh
       kubectl exec client -- \
@@ -26,6 +30,12 @@ tasks:
         reach: service/api
         from: { object: pod/client }
         port: 80
+      - title: The same application answers
+        points: 0
+        all:
+          - { object: service/api, has: { spec: { selector: { app: api } } } }
+          - object: deployment/api
+            has: { spec: { template: { spec: { containers: [{ image: "nginxinc/nginx-unprivileged:1.27" }] } } } }
     hints:
       - when: { object: service/api, where: "object.spec.ports.all(p, p.port != 80)" }
         say: "`port` is what clients call, and must stay 80. `targetPort` is the port of the pods."
@@ -49,8 +59,16 @@ tasks:
       - say: "`kubelab packet service/api --from pod/client` shows where the request ends."
       - say: "`kubectl exec deployment/api -- cat /etc/nginx/conf.d/default.conf` shows the port of the program. Compare it with `targetPort`."
     solution: |
-      # This image listens on 8080.
-      kubectl patch service api --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'
+      # The Service sends requests to port 80 of the pods.
+      kubectl describe service api
+      # This nginx listens on 8080.
+      kubectl exec deployment/api -- grep listen /etc/nginx/conf.d/default.conf
+      kubectl edit service api <<'DIFF'
+       - port: 80
+         protocol: TCP
+      -  targetPort: 80
+      +  targetPort: 8080
+      DIFF
     explanation: The Service now passes port 80 on to port 8080 of the pods.
     trace: { object: service/api }
 review:

@@ -3,6 +3,10 @@ title: The database times out
 chapter: Services and networking
 exams: [CKA, CKAD]
 summary: Since an application moved, it cannot connect.
+lesson: network-policy
+docs:
+  title: Network Policies
+  url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -12,11 +16,18 @@ tasks:
     text: |
       The pod `api` has moved to the namespace `shop`. Since then, its connections to the Service `db` in `data` time out.
 
-      Let it in. No other pod may reach the database.
+      Let it in, whichever IP address it gets. No other pod may reach the database.
     goals:
       - title: api in shop reaches db
         points: 5
-        holds: { reach: service/db, namespace: data, from: { object: pod/api, namespace: shop } }
+        holds:
+          all:
+            - { reach: service/db, namespace: data, port: 6379, from: { object: pod/api, namespace: shop } }
+            - object: networkpolicies
+              namespace: data
+              has: { spec: { ingress: [{ from: [{ ipBlock: {} }] }] } }
+              count: 0
+              wanted: a rule with selectors instead of an ipBlock
         for: 1s
       - title: blog in shop does not
         points: 0
@@ -28,6 +39,11 @@ tasks:
         all:
           - { object: pod/api, namespace: test }
           - not: { reach: service/db, namespace: data, from: { object: pod/api, namespace: test } }
+      - title: Pods in the other namespaces do not
+        points: 0
+        all:
+          - not: { reach: service/db, namespace: data, from: { object: pod/report, namespace: data } }
+          - not: { reach: service/db, namespace: data, from: { object: pod/api } }
     hints:
       - when: { object: networkpolicies, namespace: data, count: 0 }
         say: Without the policy, every pod reaches the database. Click **Undo**, and change it.
@@ -59,8 +75,17 @@ tasks:
       - say: A timeout often means that packets are dropped. Run `kubectl describe networkpolicy -n data`.
       - say: A `podSelector` alone matches only pods in the namespace of the policy.
     solution: |
-      # One item with both selectors: these pods in that namespace.
-      kubectl patch networkpolicy db -n data -p '{"spec":{"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"shop"}},"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":6379}]}]}}'
+      # A timeout suggests dropped packets. The policy has only a podSelector, which means pods in its own namespace.
+      kubectl describe networkpolicy -n data
+      # Add the namespace to the same item, without a dash. A client must then match both selectors.
+      kubectl edit networkpolicy db -n data <<'DIFF'
+       - podSelector:
+           matchLabels:
+             app: api
+      +  namespaceSelector:
+      +    matchLabels:
+      +      kubernetes.io/metadata.name: shop
+      DIFF
     explanation: Both selectors are in one item, so a client must match both.
     trace: { object: networkpolicy/db, namespace: data }
 review:

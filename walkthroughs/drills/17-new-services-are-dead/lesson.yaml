@@ -3,6 +3,10 @@ title: New Services do not work
 chapter: Services and networking
 exams: [CKA]
 summary: Old Services answer, and new ones time out.
+lesson: pod-network
+docs:
+  title: Debug Services
+  url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -22,16 +26,24 @@ tasks:
       kubectl exec client -- \
         wget -qO- -T 3 http://web
       ```
+
+      Repair it on every node, and leave the Node objects as they are.
     goals:
       - title: client reaches the Service web
         points: 2
         reach: service/web
         from: { object: pod/client }
+        port: 80
       - title: New Services work on every node
         points: 3
         object: daemonset/kube-proxy
         namespace: kube-system
         has: { status: { numberReady: 3 } }
+      - title: The nodes are unchanged
+        points: 0
+        object: nodes
+        labels: kubernetes.io/os=linux
+        count: 3
     hints:
       - when: { object: nodes, labels: kubernetes.io/os=windows }
         say: That label describes the machine, and the kubelet owns it. Click **Undo**, and correct the selector that asks for it.
@@ -57,8 +69,15 @@ tasks:
       - say: kube-proxy writes the rules for Services on each node. Old rules stay when it is gone.
       - say: Run `kubectl get daemonsets -n kube-system`, and read the last columns.
     solution: |
-      # kube-proxy selects Windows nodes, so it runs nowhere.
-      kubectl patch daemonset kube-proxy -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/os":"linux"}}}}}'
+      # The Service has endpoints, so the fault lies between its address and the pods.
+      kubectl describe service web
+      # That is the job of kube-proxy. It has 0 pods, because it selects Windows nodes.
+      kubectl get daemonsets -n kube-system
+      kubectl edit daemonset kube-proxy -n kube-system <<'DIFF'
+       nodeSelector:
+      -  kubernetes.io/os: windows
+      +  kubernetes.io/os: linux
+      DIFF
     explanation: kube-proxy runs on each node again, and has written the rules for all Services.
     trace: { object: daemonset/kube-proxy, namespace: kube-system }
 review:

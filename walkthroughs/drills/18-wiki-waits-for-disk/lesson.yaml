@@ -3,6 +3,10 @@ title: The wiki does not start
 chapter: Storage
 exams: [CKA, CKAD]
 summary: A manifest from another cluster waits for ever.
+lesson: volumes
+docs:
+  title: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -15,11 +19,11 @@ tasks:
     text: |
       The Deployment `wiki` was copied from another cluster, together with `claim.yaml`. Here its pod stays `Pending`.
 
-      Make it run, with a disk that outlives the pod.
+      Make it run, with a disk at `/data` that outlives the pod.
     goals:
-      - title: The claim wiki has a disk
+      - title: A claim has a disk
         points: 2
-        object: pvc/wiki
+        object: pvc
         has: { status: { phase: Bound } }
       - title: wiki runs with it
         points: 3
@@ -28,7 +32,10 @@ tasks:
             has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/wiki
-            has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: wiki } }] } } } }
+            where: >-
+              object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) && !has(v.persistentVolumeClaim.readOnly) &&
+              object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/'] && !has(m.readOnly)))
+            wanted: a writable mount of the claim at /data
     hints:
       - when: { object: deployment/wiki, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }] } } } } }
         say: The pod runs now, but an `emptyDir` is deleted with its pod. Click **Undo**, and repair the claim.
@@ -54,13 +61,20 @@ tasks:
       - say: The event of the pod points to its claim. `kubectl describe pvc wiki` has the next event.
       - say: Compare its class with `kubectl get storageclass`.
     solution: |
-      # This cluster has no class fast-ssd, and the class of a claim cannot change.
+      # The pod waits for its claim, and the claim's class fast-ssd is not found.
+      kubectl events --types=Warning
+      # This cluster has the class standard.
+      kubectl get storageclasses
+      vi claim.yaml <<'DIFF'
+      -storageClassName: fast-ssd
+      +storageClassName: standard
+      DIFF
+      # The class of a claim cannot change. This claim has no data yet, so you can replace it.
       kubectl delete pvc wiki
-      sed -i s/fast-ssd/standard/ claim.yaml
       kubectl apply -f claim.yaml
     explanation: The new claim names a class that exists, so its driver created a disk.
     trace: { object: pods, labels: app=wiki }
 review:
   - The claim named the class `fast-ssd`, which this cluster does not have.
   - No driver created a disk, so the claim stayed Pending.
-  - The scheduler places no pod whose claim is unbound.
+  - The scheduler cannot place a pod whose claim has no way to get a volume.

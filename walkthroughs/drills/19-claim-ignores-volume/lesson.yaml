@@ -3,6 +3,10 @@ title: The claim ignores its volume
 chapter: Storage
 exams: [CKA]
 summary: A free volume and a waiting claim do not find each other.
+lesson: persistent-volumes
+docs:
+  title: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 minutes: 8
 picture: application
 cluster: { kubernetes: latest, preset: kubeadm }
@@ -14,6 +18,8 @@ tasks:
     open: claim.yaml
     text: |
       The administrator has prepared the PersistentVolume `archive`, and it must not change. The claim in `claim.yaml` does not get it, so the Deployment `archive` waits.
+
+      Get this claim bound to the volume, so that the Deployment runs with it.
     goals:
       - title: The claim is bound to the volume archive
         points: 3
@@ -26,12 +32,26 @@ tasks:
             has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/archive
-            has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: archive } }] } } } }
+            where: >-
+              object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'archive' && !has(v.persistentVolumeClaim.readOnly) &&
+              object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/'] && !has(m.readOnly)))
+            wanted: a writable mount of the claim at /data
       - title: The volume is unchanged
         points: 0
-        object: pv/archive
-        has: { spec: { capacity: { storage: 5Gi } } }
-        where: object.spec.accessModes == ['ReadWriteOnce']
+        always:
+          object: pv/archive
+          has:
+            {
+              spec:
+                {
+                  capacity: { storage: 5Gi },
+                  storageClassName: manual,
+                  persistentVolumeReclaimPolicy: Retain,
+                  hostPath: { path: /srv/archive },
+                },
+            }
+          where: object.spec.accessModes == ['ReadWriteOnce']
+          wanted: the volume as it was, with 5Gi, ReadWriteOnce, Retain and the class manual
     hints:
       - when:
           not:
@@ -74,9 +94,19 @@ tasks:
       - say: "Compare `kubectl get pv` with the claim: class, size and access modes."
       - say: Two things differ. Delete the claim, correct the file, and apply it.
     solution: |
-      # The claim asks for more space, and for another access mode.
+      # The volume has the right class, but offers only 5Gi and ReadWriteOnce (RWO).
+      kubectl get pv archive
+      vi claim.yaml <<'DIFF'
+       accessModes:
+      -  - ReadWriteMany
+      +  - ReadWriteOnce
+       resources:
+         requests:
+      -    storage: 10Gi
+      +    storage: 5Gi
+      DIFF
+      # These fields of a pending claim cannot change, so replace it.
       kubectl delete pvc archive
-      sed -i 's/10Gi/5Gi/; s/Many/Once/' claim.yaml
       kubectl apply -f claim.yaml
     explanation: A claim is bound to a volume of its class that is large enough and has its access modes.
     trace: { object: pvc/archive }

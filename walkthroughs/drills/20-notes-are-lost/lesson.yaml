@@ -3,6 +3,10 @@ title: The notes get lost
 chapter: Storage
 exams: [CKAD]
 summary: Data disappears with each new pod.
+lesson: volumes
+docs:
+  title: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -19,7 +23,12 @@ tasks:
         all:
           - object: deployment/notes
             where: object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim))
+            wanted: a volume with a persistentVolumeClaim
           - { object: pvc, has: { status: { phase: Bound } } }
+          - object: pv
+            has: { status: { phase: Bound } }
+            where: "!has(object.spec.hostPath) && !has(object.spec.local)"
+            wanted: a disk that is not tied to one node
       - title: It runs with that disk at /data
         points: 3
         all:
@@ -27,7 +36,10 @@ tasks:
             has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/notes
-            where: object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) && object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath == '/data'))
+            where: >-
+              object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) && !has(v.persistentVolumeClaim.readOnly) &&
+              object.spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/'] && !has(m.readOnly)))
+            wanted: a writable mount of the claim at /data
     hints:
       - when: { object: deployment/notes, has: { spec: { template: { spec: { volumes: [{ hostPath: {} }] } } } } }
         say: A `hostPath` stays on one node, and the next pod may run on another. Use a claim.
@@ -59,8 +71,17 @@ tasks:
       - say: Look at `volumes` in the Deployment, and run `kubectl get pvc`.
       - say: Replace `emptyDir` with `persistentVolumeClaim` and its `claimName`.
     solution: |
-      # The volume is an emptyDir, and the claim notes-data is unused.
-      kubectl patch deployment notes --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","persistentVolumeClaim":{"claimName":"notes-data"}}}]'
+      # /data is an EmptyDir, which is deleted with its pod.
+      kubectl describe deployment notes
+      # The claim notes-data exists. It is Pending only because no pod uses it yet.
+      kubectl describe pvc
+      kubectl edit deployment notes <<'DIFF'
+       volumes:
+      -- emptyDir: {}
+      +- persistentVolumeClaim:
+      +    claimName: notes-data
+         name: data
+      DIFF
     explanation: The claim got its disk when the first pod needed it. Each later pod mounts the same disk.
     trace: { object: pods, labels: app=notes }
 review:

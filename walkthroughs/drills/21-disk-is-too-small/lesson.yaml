@@ -3,6 +3,10 @@ title: The disk is too small
 chapter: Storage
 exams: [CKA]
 summary: A disk must grow, and keep its data.
+lesson: persistent-volumes
+docs:
+  title: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -53,9 +57,18 @@ tasks:
       - say: The size is `spec.resources.requests.storage` of the claim.
       - say: "Its StorageClass needs `allowVolumeExpansion: true`."
     solution: |
-      # The class must allow disks to grow.
-      kubectl patch storageclass archive -p '{"allowVolumeExpansion":true}'
-      kubectl patch pvc uploads -p '{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}'
+      # The claim has the class archive, and that class does not allow volume expansion.
+      kubectl get pvc,storageclasses
+      kubectl edit storageclass archive <<'DIFF'
+      +allowVolumeExpansion: true
+       apiVersion: storage.k8s.io/v1
+      DIFF
+      # Now the claim may ask for more.
+      kubectl edit pvc uploads <<'DIFF'
+       requests:
+      -  storage: 1Gi
+      +  storage: 5Gi
+      DIFF
     explanation: The driver enlarged the disk, and the kubelet its file system, while the pod ran.
     trace: { object: pvc/uploads }
 review:

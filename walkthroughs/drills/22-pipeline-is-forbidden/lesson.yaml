@@ -3,6 +3,10 @@ title: The pipeline is forbidden
 chapter: Cluster configuration and access
 exams: [CKA, CKAD]
 summary: A ServiceAccount has a role, and still gets 403.
+lesson: rbac
+docs:
+  title: Using RBAC Authorization
+  url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -10,7 +14,9 @@ start: kubectl apply -f setup/
 tasks:
   - title: The pipeline is forbidden
     text: |
-      The ServiceAccount `deployer` of the namespace `ci` must patch Deployments in `shop`, and nothing more. It has a Role and a binding, but gets `Forbidden`.
+      The ServiceAccount `deployer` of the namespace `ci` must patch Deployments in `shop`. It has a Role and a binding, but gets `Forbidden`.
+
+      Repair that. It may also read those Deployments, but nothing more, and no other account may gain rights.
 
       ```sh
       kubectl auth can-i patch deploy -n shop \
@@ -21,7 +27,8 @@ tasks:
         points: 2
         object: rolebindings
         namespace: shop
-        has: { subjects: [{ name: deployer, namespace: ci }] }
+        where: object.subjects.exists(s, s.name == 'deployer' && s['namespace'] == 'ci' || s.kind == 'User' && s.name == 'system:serviceaccount:ci:deployer')
+        wanted: a RoleBinding in shop for the ServiceAccount deployer of the namespace ci
       - title: It may patch Deployments there
         points: 3
         can: patch
@@ -41,6 +48,16 @@ tasks:
         resources: [deployments]
         as: system:serviceaccount:ci:deployer
         namespace: shop
+      - title: No other account or API group is included
+        points: 0
+        all:
+          - not: { can: patch, resource: deployments, as: system:serviceaccount:ci:default, namespace: shop }
+          - not: { can: patch, resource: deployments, as: system:serviceaccount:shop:default, namespace: shop }
+          - object: roles
+            namespace: shop
+            has: { rules: [{ apiGroups: ["*"] }] }
+            count: 0
+            wanted: a rule for the API group apps instead of *
     hints:
       - when: { can: patch, resource: deployments, as: system:serviceaccount:ci:deployer }
         say: Now the pipeline may change every namespace. Click **Undo**, and repair the Role and binding in `shop`.
@@ -72,9 +89,22 @@ tasks:
       - say: Run `kubectl get role,rolebinding -n shop -o yaml`. There are two faults.
       - say: Check the namespace of the subject, and the API group of the rule.
     solution: |
-      # The binding names an account of the wrong namespace, and the rule the wrong group.
-      kubectl patch rolebinding deployer -n shop --type=json -p '[{"op":"replace","path":"/subjects/0/namespace","value":"ci"}]'
-      kubectl patch role deployer -n shop --type=json -p '[{"op":"replace","path":"/rules/0/apiGroups","value":["apps"]}]'
+      # The binding names an account in shop, but the pipeline's account is in ci.
+      kubectl describe rolebinding deployer -n shop
+      kubectl edit rolebinding deployer -n shop <<'DIFF'
+       - kind: ServiceAccount
+         name: deployer
+      -  namespace: shop
+      +  namespace: ci
+      DIFF
+      # The Role names the core group, "", but Deployments belong to apps.
+      kubectl get role deployer -n shop -o yaml
+      kubectl api-resources | grep deployments
+      kubectl edit role deployer -n shop <<'DIFF'
+       - apiGroups:
+      -  - ""
+      +  - apps
+      DIFF
     explanation: The binding now names the real account, and the rule the group `apps`.
 review:
   - The binding named `deployer` in `shop`, and the account is in `ci`.

@@ -3,6 +3,10 @@ title: The Deployment has no pods at all
 chapter: Cluster configuration and access
 exams: [CKA, CKAD]
 summary: Not even a pending pod appears.
+lesson: namespaces-and-quota
+docs:
+  title: Resource Quotas
+  url: https://kubernetes.io/docs/concepts/policy/resource-quotas/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -16,7 +20,7 @@ tasks:
     text: |
       The Deployment `app` in the namespace `team` should have 3 pods. It has none, not even pending ones.
 
-      The rules of the namespace must stay.
+      Get them running. The existing rules of the namespace must stay in force the whole time.
     goals:
       - title: app has a pod
         points: 2
@@ -31,9 +35,10 @@ tasks:
         where: object.status.observedGeneration == object.metadata.generation
       - title: The rules are unchanged
         points: 0
-        object: resourcequota/team
-        namespace: team
-        has: { spec: { hard: { requests.cpu: "1", requests.memory: 1Gi } } }
+        always:
+          object: resourcequota/team
+          namespace: team
+          has: { spec: { hard: { requests.cpu: "1", requests.memory: 1Gi } } }
     hints:
       - when:
           not:
@@ -63,7 +68,10 @@ tasks:
       - say: "The ReplicaSet creates the pods, so it has the events: `kubectl describe rs -n team --show-events`."
       - say: A quota on requests rejects pods that have none. `kubectl set resources` adds them.
     solution: |
-      # The quota rejects pods without requests.
+      # The ReplicaSet cannot create pods, because the quota demands requests for CPU and memory.
+      kubectl events -n team --types=Warning
+      # All three pods must fit into 1 CPU and 1Gi.
+      kubectl describe quota -n team
       kubectl set resources deployment app -n team --requests=cpu=100m,memory=128Mi
     explanation: With requests, the quota can count the pods. A LimitRange with defaults would help the whole namespace.
     trace: { object: deployment/app, namespace: team }

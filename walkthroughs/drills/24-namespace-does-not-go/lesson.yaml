@@ -3,6 +3,10 @@ title: The namespace does not go
 chapter: Cluster configuration and access
 exams: [CKA]
 summary: A deleted namespace stays Terminating.
+lesson: custom-resources
+docs:
+  title: Finalizers
+  url: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: cluster
@@ -20,9 +24,11 @@ tasks:
       - title: Nothing is left in old
         points: 3
         not: { object: configmaps, namespace: old, where: has(object.metadata.deletionTimestamp) }
+        wanted: a namespace without any object that waits for a finalizer
       - title: The namespace is gone
         points: 2
         not: { object: namespace/old, where: has(object.metadata.deletionTimestamp) }
+        wanted: the deletion of the namespace to finish
     hints:
       - when:
           all:
@@ -46,8 +52,15 @@ tasks:
       - say: "`kubectl describe namespace old` says what is left."
       - say: An object stays until its `metadata.finalizers` are empty. The tool that would remove this one is gone.
     solution: |
-      # A ConfigMap waits for a finalizer that no program handles.
-      kubectl patch configmap settings -n old -p '{"metadata":{"finalizers":null}}'
+      # The conditions say that a ConfigMap with a finalizer is left.
+      kubectl describe namespace old
+      kubectl get configmaps -n old
+      # The tool that would remove this finalizer is gone, so remove it yourself.
+      kubectl edit configmap settings -n old <<'DIFF'
+      -finalizers:
+      -- backup.example.com/archive
+       name: settings
+      DIFF
     explanation: Without its finalizer the ConfigMap went, and the namespace after it. Remove a finalizer only if its work is not needed.
     trace: { object: namespace/old }
 review:

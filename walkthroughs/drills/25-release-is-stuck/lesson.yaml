@@ -3,6 +3,10 @@ title: The release is stuck
 chapter: Application design and deployment
 exams: [CKA, CKAD]
 summary: Go back to the last version that worked.
+lesson: deployments
+docs:
+  title: Deployments
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -29,6 +33,8 @@ tasks:
           spec:
             template:
               spec: { containers: [{ image: nginx:1.27, env: [{ name: THEME, value: winter }] }] }
+        where: size(object.spec.template.spec.containers) == 1 && size(object.spec.template.spec.containers[0].env) == 1
+        wanted: the template of revision 2, with nginx:1.27 and only THEME=winter
       - title: The rollout is complete
         points: 2
         object: deployment/web
@@ -57,7 +63,10 @@ tasks:
       - say: "`kubectl get rs -o wide` shows which version has ready pods."
       - say: "`kubectl rollout history deployment web --revision=N` shows a revision, and `rollout undo --to-revision=N` restores it."
     solution: |
-      # Revisions 3 and 4 have tags that do not exist.
+      # The ReplicaSet with the ready pods has nginx:1.27.
+      kubectl get replicasets -o wide
+      # That is revision 2. It also has its own value for THEME, so the image alone is not enough.
+      kubectl rollout history deployment web --revision=2
       kubectl rollout undo deployment web --to-revision=2
     explanation: The Deployment took the template of revision 2 from its old ReplicaSet.
     trace: { object: pods, labels: app=web }

@@ -3,6 +3,10 @@ title: The update does nothing
 chapter: Application design and deployment
 exams: [CKAD]
 summary: The Deployment has the new image, and its pods the old one.
+lesson: deployments
+docs:
+  title: Deployments
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 minutes: 4
 cluster: { kubernetes: latest }
 picture: application
@@ -16,7 +20,7 @@ tasks:
     text: |
       The Deployment `api` names nginx 1.28, but all 3 pods still run 1.27. Nothing reports an error.
 
-      Get the new version running.
+      Get the new version running in all 3 pods.
     goals:
       - title: A pod runs nginx 1.28
         points: 2
@@ -50,10 +54,11 @@ tasks:
       - say: Read `Conditions` in `kubectl describe deployment api`.
       - say: "`kubectl rollout --help` lists the opposite of `pause`."
     solution: |
-      # The rollout is paused.
+      # The condition Progressing has the reason DeploymentPaused.
+      kubectl describe deployment api
       kubectl rollout resume deployment api
     explanation: After the pause, the controller rolled out all changes that had been made meanwhile.
     trace: { object: deployment/api }
 review:
   - "The Deployment had `spec.paused: true`."
-  - Its controller stored the new template, but created no ReplicaSet for it.
+  - The API server stored the new template, but the controller created no ReplicaSet for it.

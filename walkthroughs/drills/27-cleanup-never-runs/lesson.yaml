@@ -3,6 +3,10 @@ title: The cleanup never runs
 chapter: Application design and deployment
 exams: [CKAD]
 summary: A CronJob has not worked for weeks.
+lesson: jobs
+docs:
+  title: CronJob
+  url: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -10,22 +14,31 @@ start: kubectl apply -f setup/
 tasks:
   - title: The cleanup never runs
     text: |
-      The CronJob `cleanup` should run every night at 2:00, and has not done so for weeks. Repair it.
+      The CronJob `cleanup` should run every night at 2:00, and has not done so for weeks. Repair it, and keep what its script does.
 
-      Then prove that it works, with one run now.
+      Then prove that it works, with one Job made from it now.
     goals:
       - title: It will run at 2:00
         points: 2
         object: cronjob/cleanup
-        has: { spec: { schedule: 0 2 * * *, suspend: false } }
+        has: { spec: { suspend: false } }
+        where: object.spec.schedule.matches('^0?0 +0?2 +[*?] +[*] +([*?]|0-6)$')
+        wanted: the schedule 0 2 * * *, and suspend false
       - title: A run of its program has succeeded
         points: 3
         all:
-          - { logs: pods, labels: app=cleanup, contains: cleaned up }
-          - { object: jobs, condition: Complete }
+          - object: jobs
+            has: { metadata: { ownerReferences: [{ kind: CronJob, name: cleanup }] } }
+            condition: Complete
+            wanted: a complete Job that was made from the CronJob cleanup
+          - { logs: pods, contains: cleaned up }
+          - object: cronjob/cleanup
+            where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ').contains('cleaned up'))
+            wanted: the original script, echo cleaned up
           - not: &broken
               object: cronjob/cleanup
-              where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.contains('busybox') && c.command[0].endsWith('bash'))
+              where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, c.image.matches('(^|/)(busybox|alpine)') && c.command[0].endsWith('bash'))
+            wanted: a jobTemplate whose image has the shell that its command names
     hints:
       - when: { all: [{ object: jobs, condition: Complete }, *broken] }
         say: Your Job has succeeded, but the Jobs of the CronJob would still fail. Repair its `jobTemplate`.
@@ -53,9 +66,22 @@ tasks:
       - say: Read each column of `kubectl get cronjob`.
       - say: The image busybox has `sh`, but no `bash`.
     solution: |
-      # It is suspended, and its image has no bash.
-      kubectl patch cronjob cleanup --type=json -p '[{"op":"replace","path":"/spec/suspend","value":false},{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/containers/0/command/0","value":"sh"}]'
-      kubectl create job test --from=cronjob/cleanup
+      # The column SUSPEND says True.
+      kubectl get cronjob cleanup
+      # A trial run shows a second fault: the image has no bash.
+      kubectl create job trial --from=cronjob/cleanup
+      sleep 10
+      kubectl describe pods -l job-name=trial
+      kubectl edit cronjob cleanup <<'DIFF'
+       - command:
+      -  - bash
+      +  - sh
+      @@
+      -suspend: true
+      +suspend: false
+      DIFF
+      # A Job keeps its template, so the proof needs a new one.
+      kubectl create job proof --from=cronjob/cleanup
     explanation: The CronJob is active again, and its command exists in the image.
     trace: { object: cronjob/cleanup }
 review:

@@ -3,6 +3,10 @@ title: The app never gets past Init
 chapter: Application design and deployment
 exams: [CKAD]
 summary: A pod waits before its first container.
+lesson: sidecars
+docs:
+  title: Debug Init Containers
+  url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-init-containers/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -12,22 +16,40 @@ tasks:
     text: |
       The pod of `app` shows `Init:0/1`, and stays there. Its database `db` runs.
 
-      Make it start. The Deployment `app` is correct, and must stay as it is.
+      Make it start with that database. The Deployment `app` is correct, and must stay as it is.
     goals:
       - title: The database has the name that app expects
         points: 2
-        reach: service/database
-        port: 6379
-        from: { object: node/node-1 }
+        any:
+          - all:
+              - { object: service/database }
+              - object: endpointslices
+                labels: kubernetes.io/service-name=database
+                where: object.endpoints.exists(e, !has(e.targetRef) || e.targetRef.name.startsWith('db-'))
+                wanted: the pod of db as the endpoint of the Service database
+              - any:
+                  - { reach: service/database, port: 6379, from: { object: node/node-1 } }
+                  - { object: service/database, has: { spec: { clusterIP: None } } }
+          - all:
+              - { object: service/database, has: { spec: { type: ExternalName } } }
+              - { object: pods, labels: app=app, condition: Initialized }
       - title: app is ready
         points: 3
         object: deployment/app
         has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
         where: object.status.observedGeneration == object.metadata.generation
-      - title: app still waits for its database
+      - title: app is unchanged
         points: 0
         object: deployment/app
-        has: { spec: { template: { spec: { initContainers: [{ name: wait }] } } } }
+        has:
+          spec:
+            template:
+              spec:
+                hostAliases: null
+                containers: [{ image: "nginx:1.27" }]
+                initContainers:
+                  - name: wait
+                    command: ['until nc -z -w 2 database 6379; do echo "waiting for database:6379"; sleep 3; done']
     hints:
       - when:
           not: { object: deployment/app, has: { spec: { template: { spec: { initContainers: [{ name: wait }] } } } } }
@@ -49,7 +71,10 @@ tasks:
       - say: "`kubectl logs deployment/app -c wait` shows what it waits for."
       - say: A Service gives pods a name. Run `kubectl get services`.
     solution: |
-      # The init container waits for the name "database", and no Service has it.
+      # The init container waits for database:6379.
+      kubectl logs deployment/app -c wait
+      # No Service has that name.
+      kubectl get services
       kubectl expose deployment db --name=database --port=6379
     explanation: The name resolves now. The init container ended, and the kubelet started the app.
     trace: { object: pods, labels: app=app }

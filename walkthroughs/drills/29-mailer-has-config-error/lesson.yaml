@@ -3,6 +3,10 @@ title: The mailer cannot be created
 chapter: Configuration and security
 exams: [CKAD]
 summary: A container fails before its program starts.
+lesson: configmaps-and-secrets
+docs:
+  title: ConfigMaps
+  url: https://kubernetes.io/docs/concepts/configuration/configmap/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -10,7 +14,7 @@ start: kubectl apply -f setup/
 tasks:
   - title: The mailer cannot be created
     text: |
-      The pod of `mailer` does not start, and has no log. Make it run with the mail server that its ConfigMap names.
+      The pod of `mailer` does not start, and has no log. Make it run. It must keep reading the name of its mail server from its ConfigMap.
     goals:
       - title: mailer is ready
         points: 2
@@ -20,12 +24,13 @@ tasks:
       - title: It has the mail server from the ConfigMap
         points: 3
         all:
-          - { logs: pods, labels: app=mailer, contains: through mail.example.com }
-          - any:
-              - object: deployment/mailer
-                where: object.spec.template.spec.containers[0].env.exists(e, e.valueFrom.configMapKeyRef.name == 'mailer')
-              - object: deployment/mailer
-                where: object.spec.template.spec.containers[0].envFrom.exists(e, e.configMapRef.name == 'mailer')
+          - { logs: pods, labels: app=mailer, matches: 'through mail\.example\.com$' }
+          - object: deployment/mailer
+            where: >-
+              object.spec.template.spec.containers.exists(c, !c.command.exists(word, word.contains('mail.example.com')) &&
+              c.?env.orValue([]).all(e, e.?value.orValue('') != 'mail.example.com') &&
+              (c.env.exists(e, e.valueFrom.configMapKeyRef.name == 'mailer') || c.envFrom.exists(e, e.configMapRef.name == 'mailer')))
+            wanted: a reference to the ConfigMap mailer, and no copy of its value
     hints:
       - when:
           all:
@@ -52,8 +57,15 @@ tasks:
       - say: The events of the pod name what is missing.
       - say: Compare the key with `kubectl describe configmap mailer`. Keys are case-sensitive.
     solution: |
+      # The kubelet cannot find the key SMTP_HOST in the ConfigMap.
+      kubectl events --types=Warning
       # The key is smtp_host, in lower case.
-      kubectl patch deployment mailer --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/env/0/valueFrom/configMapKeyRef/key","value":"smtp_host"}]'
+      kubectl describe configmap mailer
+      kubectl edit deployment mailer <<'DIFF'
+       configMapKeyRef:
+      -  key: SMTP_HOST
+      +  key: smtp_host
+      DIFF
     explanation: The variable refers to a key that exists, so the kubelet could build the environment.
     trace: { object: pods, labels: app=mailer }
 review:

@@ -3,6 +3,10 @@ title: It runs everywhere but here
 chapter: Configuration and security
 exams: [CKAD]
 summary: A Deployment gets no pods in one namespace.
+lesson: admission
+docs:
+  title: Pod Security Standards
+  url: https://kubernetes.io/docs/concepts/security/pod-security-standards/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -12,23 +16,28 @@ tasks:
     text: |
       The Deployment `audit` worked in `default`. In the namespace `secure` it gets no pods.
 
-      Make it run there. The rules of the namespace must stay.
+      Make it run there. The rules of the namespace must stay in force the whole time.
     goals:
       - title: A pod of audit is admitted
         points: 3
         object: pods
         labels: app=audit
         namespace: secure
-      - title: audit is ready
+      - title: audit stays ready
         points: 2
-        object: deployment/audit
-        namespace: secure
-        has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-        where: object.status.observedGeneration == object.metadata.generation
+        holds:
+          object: deployment/audit
+          has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+          where: object.status.observedGeneration == object.metadata.generation
+          namespace: secure
+        for: 5s
       - title: The rules are unchanged
         points: 0
-        object: namespace/secure
-        labels: pod-security.kubernetes.io/enforce=restricted
+        always:
+          object: namespace/secure
+          labels: pod-security.kubernetes.io/enforce=restricted
+          where: object.metadata.labels.all(key, !key.endsWith('/enforce-version') || object.metadata.labels[key] == 'latest')
+          wanted: the level restricted in its latest version
     hints:
       - when: { not: { object: namespace/secure, labels: pod-security.kubernetes.io/enforce=restricted } }
         say: You lowered the level for every pod of the namespace. Click **Undo**, and change the Deployment.
@@ -78,8 +87,20 @@ tasks:
       - say: "`kubectl describe rs -n secure --show-events` lists each violated rule."
       - say: The `securityContext` of the container needs `allowPrivilegeEscalation`, `capabilities`, `runAsNonRoot`, `runAsUser` and `seccompProfile`.
     solution: |
-      # The level "restricted" needs all of these settings.
-      kubectl patch deployment audit -n secure --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/securityContext","value":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}}}]'
+      # The pods violate the level "restricted". The event lists four settings that they lack.
+      kubectl events -n secure --types=Warning
+      # busybox runs as root by default, so runAsNonRoot also needs another user.
+      kubectl edit deployment audit -n secure <<'DIFF'
+       image: busybox:1.37
+      +securityContext:
+      +  allowPrivilegeEscalation: false
+      +  capabilities:
+      +    drop: [ALL]
+      +  runAsNonRoot: true
+      +  runAsUser: 1000
+      +  seccompProfile:
+      +    type: RuntimeDefault
+      DIFF
     explanation: The pod now gives up everything that the level `restricted` forbids.
     trace: { object: deployment/audit, namespace: secure }
 review:

@@ -3,6 +3,10 @@ title: The hardened app crashes
 chapter: Configuration and security
 exams: [CKAD]
 summary: Since a security review, a container ends at its start.
+lesson: security-contexts
+docs:
+  title: Configure a Security Context for a Pod or Container
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
 minutes: 6
 cluster: { kubernetes: latest }
 picture: application
@@ -14,12 +18,13 @@ tasks:
     text: |
       Since a security review, `thumbs` crashes at its start. Make it run.
 
-      Its security settings must stay, and it must not use files of the node.
+      Its command and its security settings must stay, and it must not use files of the node.
     goals:
       - title: thumbs has a place for its temporary files
         points: 2
         object: deployment/thumbs
         where: object.spec.template.spec.volumes.all(v, !has(v.hostPath)) && object.spec.template.spec.containers[0].volumeMounts.exists(m, m.mountPath in ['/tmp', '/tmp/'])
+        wanted: a volume at /tmp, and no hostPath
       - title: It stays ready
         points: 3
         holds:
@@ -27,13 +32,29 @@ tasks:
           has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
           where: object.status.observedGeneration == object.metadata.generation
         for: 5s
-      - title: Its security settings are unchanged
+      - title: Its command and its security settings are unchanged
         points: 0
         all:
           - object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [{ securityContext: { readOnlyRootFilesystem: true } }] } } } }
+            has:
+              {
+                spec:
+                  {
+                    template:
+                      {
+                        spec:
+                          {
+                            containers:
+                              [{ securityContext: { readOnlyRootFilesystem: true, privileged: false, capabilities: { add: null } } }],
+                          },
+                      },
+                  },
+              }
+            where: >-
+              object.spec.template.spec.containers.all(c, has(c.securityContext.runAsUser) ? c.securityContext.runAsUser == 1000 : object.spec.template.spec.securityContext.runAsUser == 1000)
+            wanted: a read-only root file system, the user 1000, and no added privileges
           - object: deployment/thumbs
-            has: { spec: { template: { spec: { containers: [{ securityContext: { runAsUser: 1000 } }] } } } }
+            has: { spec: { template: { spec: { containers: [{ command: ["echo started > /tmp/thumbs.pid && sleep infinity"] }] } } } }
     hints:
       - when:
           not:
@@ -67,8 +88,20 @@ tasks:
       - say: The log names the file that the program cannot create.
       - say: A volume is writable even if the root file system is not.
     solution: |
-      # The program writes to /tmp, which is read-only.
-      kubectl patch deployment thumbs -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"thumbs","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'
+      # The program cannot create /tmp/thumbs.pid, because the file system is read-only.
+      kubectl logs deployment/thumbs
+      # A volume makes that one folder writable.
+      kubectl edit deployment thumbs <<'DIFF'
+      +volumes:
+      +- name: tmp
+      +  emptyDir: {}
+       containers:
+      @@
+         image: busybox:1.37
+      +  volumeMounts:
+      +  - name: tmp
+      +    mountPath: /tmp
+      DIFF
     explanation: An `emptyDir` makes that one folder writable, and all other files stay protected.
     trace: { object: pods, labels: app=thumbs }
 review:

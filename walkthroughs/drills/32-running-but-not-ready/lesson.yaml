@@ -3,6 +3,10 @@ title: Running, but never ready
 chapter: Observability
 exams: [CKA, CKAD]
 summary: Healthy pods get no requests.
+lesson: probes
+docs:
+  title: Configure Liveness, Readiness and Startup Probes
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 minutes: 5
 cluster: { kubernetes: latest }
 picture: application
@@ -19,21 +23,33 @@ tasks:
         wget -qO- -T 3 http://site
       ```
 
-      The pods must keep an HTTP check.
+      Repair it, for future pods, too. The Service must still use only pods that pass an `httpGet` check of their page.
     goals:
       - title: site has 2 ready pods
         points: 3
-        object: deployment/site
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
-        where: object.status.observedGeneration == object.metadata.generation
+        all:
+          - object: deployment/site
+            has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+            where: object.status.observedGeneration == object.metadata.generation
+          - object: deployment/site
+            where: >-
+              object.spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path != '/healthz' ||
+              has(c.volumeMounts) || has(c.lifecycle.postStart) || has(c.command) || has(c.args))
+            wanted: a repair in the pod template, so that future pods become ready, too
       - title: client reaches the Service
         points: 2
         reach: service/site
         from: { object: pod/client }
-      - title: The pods have an HTTP check
+        port: 80
+      - title: Only pods that pass an HTTP check get requests
         points: 0
-        object: deployment/site
-        has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: {} } }] } } } }
+        all:
+          - object: deployment/site
+            has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: {} } }] } } } }
+          - object: deployment/site
+            where: object.spec.template.spec.containers[0].image.contains('nginx')
+            wanted: the same web server, nginx
+          - { object: service/site, has: { spec: { publishNotReadyAddresses: false } } }
     hints:
       - when:
           object: deployment/site
@@ -62,8 +78,16 @@ tasks:
       - say: The event `Unhealthy` has the answer that the probe gets.
       - say: 404 means that the server has no such path. It does serve `/`.
     solution: |
-      # nginx has no page /healthz.
-      kubectl patch deployment site --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/path","value":"/"}]'
+      # The pods run, but READY says 0/1.
+      kubectl get pods
+      # The readiness probe asks for /healthz, and the event Unhealthy shows a 404.
+      kubectl describe pods -l app=site --show-events
+      # Let it ask for a page that nginx has.
+      kubectl edit deployment site <<'DIFF'
+       httpGet:
+      -  path: /healthz
+      +  path: /
+      DIFF
     explanation: The probe gets 200 now, so the pods are ready and are endpoints of the Service.
     trace: { object: pods, labels: app=site }
 review:

@@ -3,6 +3,10 @@ title: The autoscaler does nothing
 chapter: Observability
 exams: [CKA, CKAD]
 summary: Its target shows <unknown>.
+lesson: autoscaling
+docs:
+  title: HorizontalPodAutoscaler Walkthrough
+  url: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: application
@@ -12,7 +16,7 @@ start: |
 tasks:
   - title: The autoscaler does nothing
     text: |
-      The autoscaler `shop` should keep the Deployment `shop` at 60 % CPU, but shows `<unknown>`. There are two faults.
+      The autoscaler `shop` should keep the Deployment `shop` at 60 % CPU with 2 to 6 pods, but shows `<unknown>`. Find and repair both faults.
 
       New metrics take up to a minute. **Skip ahead** (▸▸) in the cluster view shortens the wait.
     goals:
@@ -26,6 +30,11 @@ tasks:
         object: hpa/shop
         condition: ScalingActive
         where: has(object.status.currentMetrics[0].resource.current.averageUtilization)
+        wanted: a measured CPU utilization, which needs a CPU request in the pods
+      - title: It still aims at 60 % CPU, with 2 to 6 pods
+        points: 0
+        object: hpa/shop
+        has: { spec: { minReplicas: 2, maxReplicas: 6, metrics: [{ resource: { name: cpu, target: { averageUtilization: 60 } } }] } }
     hints:
       - when: { not: { object: hpa/shop } }
         say: The autoscaler is gone. Click **Undo**, or create it again with `kubectl autoscale`.
@@ -58,8 +67,16 @@ tasks:
       - say: "`kubectl describe hpa shop` shows its conditions and events."
       - say: Check `scaleTargetRef`. A percentage also needs a CPU request in the pods.
     solution: |
-      # It names a Deployment that does not exist, and the pods request no CPU.
-      kubectl patch hpa shop -p '{"spec":{"scaleTargetRef":{"name":"shop"}}}'
+      # The autoscaler looks for the Deployment webshop, which does not exist.
+      kubectl describe hpa shop
+      kubectl edit hpa shop <<'DIFF'
+       kind: Deployment
+      -name: webshop
+      +name: shop
+      DIFF
+      # A little later, it reports a missing request for cpu. The 60 % are a share of that request.
+      sleep 30
+      kubectl describe hpa shop
       kubectl set resources deployment shop --requests=cpu=100m
     explanation: The autoscaler finds the pods, and can divide their usage by their request.
     trace: { object: hpa/shop }

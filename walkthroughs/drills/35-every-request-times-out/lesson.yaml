@@ -3,6 +3,10 @@ title: Every request times out
 chapter: Troubleshooting
 exams: [CKA]
 summary: kubectl hangs and fails, while the shop still answers.
+lesson: quorum
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 6
 picture: cluster
 cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
@@ -30,8 +34,7 @@ tasks:
         etcd: { members: 3, available: 3 }
       - title: The orders are kept
         points: 0
-        object: configmap/orders
-        has: { data: { open: "17" } }
+        always: { object: configmap/orders, has: { data: { open: "17" } } }
     hints:
       - when: { not: { object: configmap/orders } }
         say: The backup is older than the orders. Click **Undo**. The data on the disks is intact, so you need no backup.
@@ -51,11 +54,14 @@ tasks:
       - say: Read the first word of the error. Then ask each member with `etcdctl --endpoints etcd-1:2379 endpoint status`.
       - say: "`kubelab why etcd` names the members that are down. One lacks its process, and one its machine."
     solution: |
-      # Two of the three members of etcd are down.
+      # Two of the three members of etcd are down, so it has no quorum.
+      kubelab why etcd
+      # etcd-2 only lacks its process. With it, two members are a majority again.
       kubelab component etcd-2 start
+      # The machine of etcd-1 is switched off.
       kubelab machine etcd-1 on
     explanation: With two members, etcd elected a leader and accepted writes. The third one then got the entries that it had missed.
 review:
   - The machine of `etcd-1` was switched off. The cluster kept working, so that stayed unnoticed.
-  - Then `etcd-2` was stopped, and one of three members is no quorum.
+  - Then `etcd-2` was stopped, and one of three members is not a quorum.
   - The API server could neither read nor write. Running pods did not need it.

@@ -3,6 +3,10 @@ title: One failure from an outage
 chapter: Cluster configuration and access
 exams: [CKA]
 summary: Everything works, but the monitoring of etcd is red.
+lesson: high-availability
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 7
 picture: cluster
 cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
@@ -46,8 +50,12 @@ tasks:
       - say: Find the unhealthy member, and read the last lines of its log. Would a restart help?
       - say: The other members have all data. Use `etcdctl member remove ID`, and then `member add`.
     solution: |
-      # The log of etcd-2 is corrupt. Its ID is the first column of the member list.
+      # etcd-2 is unhealthy. Its log reports a wrong checksum, so a restart cannot help.
+      etcdctl endpoint health --cluster || true
+      kubelab why etcd/etcd-2
+      # Remove it by its ID, which is the first column of the member list.
       etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
+      # The new member starts empty, and copies the data from the leader.
       etcdctl member add etcd-2 --peer-urls=https://etcd-2:2380
     explanation: The new member has a new ID, started without data, and got a copy from the leader. On a real machine, you delete its data folder yourself.
 review:

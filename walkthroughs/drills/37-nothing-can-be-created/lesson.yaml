@@ -3,6 +3,10 @@ title: Nothing can be created
 chapter: Troubleshooting
 exams: [CKA]
 summary: kubectl can read, but every write fails.
+lesson: etcd
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 7
 picture: cluster
 cluster: { kubernetes: latest, workers: 1, etcdQuotaBytes: 2000000 }
@@ -25,7 +29,7 @@ tasks:
         object: configmap/release
       - title: The orders are kept
         points: 0
-        object: configmap/orders
+        always: { object: configmap/orders, has: { data: { open: "17" } } }
     hints:
       - when: { not: { object: configmap/orders } }
         say: The objects of Kubernetes are small, and `orders` must stay. Click **Undo**. Old versions of one key take the room.
@@ -45,8 +49,11 @@ tasks:
       - say: Read `etcdctl alarm list` and `etcdctl endpoint status -w fields`.
       - say: Three commands are needed, in this order. They are `compact` with the newest revision, `defrag` and `alarm disarm`.
     solution: |
-      # The database has reached its quota.
+      # The alarm NOSPACE means that the database has reached its quota.
+      etcdctl alarm list
+      # Drop the old versions of all keys, up to the current revision.
       etcdctl compact $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+      # Shrink the file. Only then will the alarm stay off.
       etcdctl defrag
       etcdctl alarm disarm
       kubectl create configmap release

@@ -3,6 +3,10 @@ title: The shop is gone
 chapter: Cluster configuration and access
 exams: [CKA]
 summary: A namespace was deleted, and its manifests do not exist.
+lesson: backup-and-restore
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 10
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
@@ -29,7 +33,7 @@ tasks:
         points: 2
         object: deployment/shop
         namespace: shop
-        has: { status: { readyReplicas: 2 } }
+        has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } }, status: { readyReplicas: 2 } }
       - title: The Secret payment has its old content
         points: 3
         object: secret/payment
@@ -54,9 +58,15 @@ tasks:
       - say: Choose the newest snapshot from before the deletion. `etcdutl snapshot --help` has the command.
       - say: Restore it into a new folder, and change the `hostPath` of the etcd pod to that folder.
     solution: |
-      # Wednesday's snapshot is from after the deletion, and Monday's lacks the Secret.
-      ssh control-plane etcdutl snapshot restore /opt/backups/tuesday.db --data-dir /var/lib/restored
-      ssh control-plane "sed -i 's,path: /var/lib/etcd,path: /var/lib/restored,' /etc/kubernetes/manifests/etcd.yaml"
+      # Wednesday's snapshot was taken after the deletion, so Tuesday's is the newest that helps.
+      ssh control-plane ls /opt/backups
+      ssh control-plane sudo etcdutl snapshot restore /opt/backups/tuesday.db --data-dir /var/lib/restored
+      # Give etcd the new folder. The kubelet then replaces its pod.
+      ssh control-plane sudo vi /etc/kubernetes/manifests/etcd.yaml <<'DIFF'
+       - hostPath:
+      -    path: /var/lib/etcd
+      +    path: /var/lib/restored
+      DIFF
     explanation: The kubelet started etcd with Tuesday's keys. All other namespaces went back to Tuesday, too.
 review:
   - The deletion of a namespace deleted every object in it.

@@ -3,6 +3,10 @@ title: All logins fail
 chapter: Troubleshooting
 exams: [CKA]
 summary: kubectl is Unauthorized, with a kubeconfig that worked an hour ago.
+lesson: users-and-certificates
+docs:
+  title: Troubleshooting kubectl
+  url: https://kubernetes.io/docs/tasks/debug/debug-cluster/troubleshoot-kubectl/
 minutes: 6
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
@@ -50,12 +54,14 @@ tasks:
       - say: 401 means that the login failed, so RBAC is not the cause. When is a certificate not valid?
       - say: Compare `date` with `ssh control-plane date`.
     solution: |
-      # The clock of control-plane is 400 days ahead.
+      # The API server checks certificates against its own clock, and that clock is 400 days ahead.
+      date
+      ssh control-plane date
       kubelab fault repair shift-clock control-plane
       # A component that was restarted with the wrong date needs a moment to return.
       until kubectl get nodes; do sleep 5; done
     explanation: With the right date, the same certificates are valid again. On real machines, a time service such as chrony keeps the clocks right.
 review:
   - The clock of `control-plane` was 400 days ahead.
-  - Certificates last one year, so the API server took all of them for expired.
+  - Certificates last one year, so the API server treated all of them as expired.
   - It answered kubectl, the kubelets and the controllers with 401, which names no reason.

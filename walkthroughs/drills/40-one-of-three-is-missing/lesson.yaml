@@ -3,6 +3,10 @@ title: Only two of three
 chapter: Cluster configuration and access
 exams: [CKA]
 summary: The cluster works, but its load balancer has only two servers.
+lesson: high-availability
+docs:
+  title: Create static Pods
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
 minutes: 7
 picture: cluster
 cluster: { kubernetes: latest, preset: stacked, workers: 1 }
@@ -30,6 +34,7 @@ tasks:
         all:
           - running: kube-apiserver/control-plane-2
           - { object: endpointslice/kubernetes, where: size(object.endpoints) == 3 }
+        wanted: three running API servers, each with its own address
     hints:
       - when: { printed: "joins the control plane|leaves the control plane" }
         say: The node and its member of etcd are healthy, and need no replacement. Click **Undo**, and repair the one server.
@@ -49,8 +54,14 @@ tasks:
       - say: Find the node without a pod in `kubectl get pods -n kube-system -l component=kube-apiserver`. Run `journalctl -u kubelet` there.
       - say: Compare the first lines of `/etc/kubernetes/manifests/kube-apiserver.yaml` on two nodes.
     solution: |
-      # On control-plane-2, the manifest has the kind Pood.
-      ssh control-plane-2 "sed -i 's,kind: Pood,kind: Pod,' /etc/kubernetes/manifests/kube-apiserver.yaml"
+      # control-plane-2 has no API server.
+      kubectl get pods -n kube-system -l component=kube-apiserver
+      # Its kubelet cannot read a pod from the manifest. In the file, the kind is misspelt.
+      ssh control-plane-2 sudo journalctl -u kubelet | grep kube-apiserver.yaml
+      ssh control-plane-2 sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml <<'DIFF'
+      -kind: Pood
+      +kind: Pod
+      DIFF
     explanation: The kubelet started the server from the corrected file. When `/readyz` succeeded, the load balancer sent it connections again.
 review:
   - On `control-plane-2`, the manifest of the API server had a typing error in its `kind`.

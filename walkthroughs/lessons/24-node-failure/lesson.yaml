@@ -1,6 +1,10 @@
 title: A node fails
 chapter: Failures
 summary: Switch a node off, and follow the clock until its pods are replaced.
+problem: Sooner or later, a machine fails without warning. Kubernetes replaces its pods, but not at once. To plan for that, you need to know what your users see, and for how long.
+docs:
+  title: Nodes
+  url: https://kubernetes.io/docs/concepts/architecture/nodes/
 minutes: 7
 cluster: { kubernetes: latest }
 picture: cluster
@@ -102,6 +106,7 @@ tasks:
         labels: app=web
         where: has(object.metadata.deletionTimestamp)
         count: 0
+        wanted: no pod of web that is still Terminating
     hints:
       - when: { all: [{ requested: delete, resource: pods }, { not: { running: kubelet/node-1 } }] }
         say: Deleting the pod does not repair its node. Run `kubelab machine node-1 on`.
@@ -125,6 +130,7 @@ tasks:
         where: object.spec.nodeName != 'node-2'
         condition: Ready
         count: 3
+        wanted: 3 ready pods of web on other nodes than node-2
     hints:
       - when: { printed: cannot delete DaemonSet-managed Pods }
         say: The pod of kube-proxy belongs on every node, and can stay. Add `--ignore-daemonsets`.
@@ -141,7 +147,7 @@ tasks:
         mistake: kubectl cordon node-2
       - say: Run `kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data`.
     solution: kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data
-    explanation: This took seconds instead of six minutes, because the cluster did not have to guess. After the update, `kubectl uncordon` opens the node again.
+    explanation: This took seconds instead of six minutes, because the cluster did not have to guess. After the update, `kubectl uncordon` opens the node again. A **PodDisruptionBudget** (PDB) says how many pods of an application must stay ready, and a drain waits until it can respect that. `kubectl get pdb` lists the budgets.
     trace: { object: pods, labels: app=web }
 review:
   - 50 s after its last heartbeat a node is NotReady, and its pods get no more requests.

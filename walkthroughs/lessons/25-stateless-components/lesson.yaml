@@ -1,6 +1,10 @@
 title: Stop each component
 chapter: Failures
 summary: Stop the parts of the cluster one by one, and see that only etcd remembers.
+problem: The programs that run Kubernetes can crash, too. If you know what stops working without each of them, a symptom tells you where to look.
+docs:
+  title: Kubernetes Components
+  url: https://kubernetes.io/docs/concepts/overview/components/
 minutes: 8
 cluster: { kubernetes: latest }
 picture: cluster
@@ -11,7 +15,7 @@ tasks:
   - title: Stop the scheduler
     analogy: kube-scheduler
     text: |
-      Stop the component `kube-scheduler` with `kubelab component`. Then scale the Deployment `web` to four pods, and see how far the new one gets.
+      Stop the component `kube-scheduler` with `kubelab component NAME stop`. Then scale the Deployment `web` to four pods, and see how far the new one gets.
     goals:
       - title: The scheduler is stopped
         not: { running: kube-scheduler }
@@ -93,7 +97,7 @@ tasks:
           why: kubectl talks only to the API server.
         - text: The web page, but not kubectl
           right: true
-          why: Requests of customers never pass the control plane.
+          why: Requests from customers never go through the control plane.
       outcome: |
         address=$(kubectl get service web -o 'jsonpath={.status.loadBalancer.ingress[0].ip}')
         kubelab component kube-apiserver stop

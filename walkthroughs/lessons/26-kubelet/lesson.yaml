@@ -1,6 +1,10 @@
 title: Inside a node
 chapter: Failures
 summary: Look below the pods, at the runtime, the kernel, static pods and the kubelet's settings.
+problem: When a node misbehaves, kubectl shows you only the symptom. The cause is on the machine, where the kubelet and a container runtime turn pods into Linux processes.
+docs:
+  title: Create static Pods
+  url: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
 minutes: 10
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
@@ -19,6 +23,7 @@ tasks:
     goals:
       - title: You have seen the container app
         printed: 'Running\s+app\s'
+        wanted: the container app in the list of crictl ps
     hints:
       - when: { printed: "docker: (command )?not found" }
         say: This node has no Docker. Since 1.24 the kubelet talks to runtimes only through CRI. Use `crictl`.
@@ -44,6 +49,7 @@ tasks:
     goals:
       - title: You have seen its processes
         printed: '^\s+1 root .*sleep'
+        wanted: the processes of the pod app
       - title: You have seen its limit in bytes
         printed: "^67108864"
     hints:
@@ -126,7 +132,7 @@ tasks:
     solution: |
       echo 'maxPods: 20' | ssh node-1 sudo tee -a /var/lib/kubelet/config.yaml
       ssh node-1 sudo systemctl restart kubelet || true
-    explanation: The containers kept running while the kubelet restarted, because they belong to the runtime. Older texts describe changing these settings through the API. Kubernetes 1.24 removed that feature.
+    explanation: The containers kept running while the kubelet restarted, because they belong to the runtime. If a kubelet does not come back, `systemctl status kubelet` shows its state, and `journalctl -u kubelet` shows its log.
     trace: { object: node/node-1 }
 review:
   - The kubelet asks a runtime to run containers, and `crictl` shows them.

@@ -1,6 +1,10 @@
 title: The cluster's only memory
 chapter: etcd and high availability
 summary: Read the keys in etcd, and follow one of them through its revisions.
+problem: Any component can restart, and the cluster forgets nothing. That works because one database, etcd, holds every object and reports every change.
+docs:
+  title: Kubernetes API Concepts
+  url: https://kubernetes.io/docs/reference/using-api/api-concepts/
 minutes: 7
 picture: cluster
 cluster: { kubernetes: latest, workers: 2, compaction: false }
@@ -27,14 +31,14 @@ tasks:
         printed: "^/registry/pods/default/web-"
     hints:
       - when: { printed: "unknown flag: --(all-)?namespace|unknown shorthand flag" }
-        say: etcd knows no namespaces and no kinds. Both are only parts of a key, so use `--prefix`.
+        say: etcd does not know about namespaces or kinds. Both are only parts of a key, so use `--prefix`.
         mistake: etcdctl get pods --namespace default
       - when: { requested: list, resource: pods }
         say: kubectl asks the API server, which hides the keys. Use `etcdctl`.
         mistake: kubectl get pods
       - say: Without `--prefix`, etcd looks for exactly this key, and prints nothing.
     solution: etcdctl get /registry/pods/default --prefix --keys-only
-    explanation: "A key is `/registry/KIND/NAMESPACE/NAME`, and its value is the whole object. Select etcd in the cluster view to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Inspect and Debug… > Browse etcd Keys**."
+    explanation: "Most keys have the form `/registry/RESOURCE/NAMESPACE/NAME`, with a plural such as `pods`. A few differ: nodes have no namespace, and are under their old name, `minions`. The value is the whole object. Select etcd in the cluster view to see its keys. To read the values as YAML, press `F1` and run **Kubelab: Inspect and Debug… > Browse etcd Keys**."
 
   - title: Delete a key
     text: |
@@ -55,7 +59,7 @@ tasks:
         etcdctl del /registry/configmaps/default/menu
         sleep 1
         kubectl get configmap menu
-    explanation: The `1` is the number of deleted keys. RBAC and admission were not asked, so a real etcd accepts only clients with its certificates.
+    explanation: The `1` is the number of deleted keys. This bypassed all of the API server's permission checks. That is why a well-configured etcd accepts only clients with a certificate that it trusts.
 
   - title: Read an old value
     text: |
@@ -68,7 +72,8 @@ tasks:
       etcd still has its first value. Read it with `etcdctl get color --rev NUMBER`.
     goals:
       - title: You have seen the first value
-        printed: '^color\nred$'
+        printed: '^red$|"Value" : "red"|"value": ?"cmVk"'
+        wanted: the first value of the key color
     hints:
       - when: { printed: "future revision" }
         say: That revision has not been written yet. Use the number after `CreateRevision`.
@@ -95,6 +100,7 @@ tasks:
     goals:
       - title: You have seen both writes
         printed: '^PUT\ncolor\nred\nPUT\ncolor\nblue'
+        wanted: both PUT events of the key color
     hints:
       - when: { printed: "compacted" }
         say: The old revisions were compacted, which is the next task. Click **Undo**.

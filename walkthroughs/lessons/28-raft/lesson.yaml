@@ -1,6 +1,10 @@
 title: How three members agree
 chapter: etcd and high availability
 summary: Find the leader of etcd, cut it off, and see the others elect a new one.
+problem: With a single copy of etcd, one broken disk can cost you the cluster. Several copies help only if they always agree, even when the network between them fails.
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 8
 picture: cluster
 cluster: { kubernetes: latest, workers: 1, etcdMembers: 3 }
@@ -18,12 +22,13 @@ tasks:
     goals:
       - title: You have seen the role of each member
         printed: 'is a follower in term|IS LEADER|^https://etcd-2:2379, \w+, 3'
+        wanted: which member is the leader
     hints:
       - when: { printed: ", started, etcd-" }
         say: "`member list` names the members, but not the leader. `etcdctl endpoint status --cluster -w table` has a column for it."
         mistake: etcdctl member list
       - when: { requested: list, resource: pods }
-        say: These members are no pods. They run on machines outside the nodes, so kubectl does not list them.
+        say: These members are not pods. They run on machines outside the nodes, so kubectl does not list them.
         mistake: kubectl get pods -n kube-system
       - say: Click **Run** beside the command.
     solution: kubelab why etcd
@@ -42,6 +47,7 @@ tasks:
         etcd: { key: color, value: red }
       - title: You have read it
         printed: '^color\nred$'
+        wanted: the key color with the value red
     hints:
       - when: { all: [{ printed: "^Error: " }, { not: { etcd: { key: color } } }] }
         say: The write reached no member. Clients use the port 2379, and only the members use 2380.
@@ -89,6 +95,7 @@ tasks:
         etcd: { key: color, value: blue }
       - title: etcd-0 has shown its old value
         printed: '^color\nred$'
+        wanted: the old value, red, from etcd-0
     hints:
       - when: { all: [{ printed: "^Error: " }, { etcd: { key: color, value: red } }] }
         say: Without `--endpoints`, the write went to `etcd-0`, which cannot commit it. Send it to `etcd-1`.
@@ -120,6 +127,7 @@ tasks:
         etcd: { available: 3, leader: any }
       - title: You have seen blue, and the roles
         all: [{ printed: '^color\nblue$' }, { printed: "3 of 3 voting members" }]
+        wanted: the value blue, and the roles of all three members
     hints:
       - say: Click **Run** beside the commands.
     solution: |

@@ -1,6 +1,10 @@
 title: Lose the quorum
 chapter: etcd and high availability
 summary: Stop two of three members, see what still works, and get everything back.
+problem: etcd survives the loss of some members, but not of most. Before that happens to you, find out what stops, what keeps running, and whether any data is lost.
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 8
 picture: cluster
 cluster: { kubernetes: latest, workers: 2, etcdMembers: 3 }
@@ -56,7 +60,7 @@ tasks:
           why: A leader only orders the writes. It needs a quorum to commit them.
         - text: Yes, because it has all the data
           why: It cannot know that. The other two might be running behind a cut link, and accept writes of their own.
-        - text: No, one of three is no majority
+        - text: No, one of three is not a majority
           right: true
           why: Stopped members still count, so the quorum stays two.
       outcome: |
@@ -71,8 +75,10 @@ tasks:
     goals:
       - title: The write was refused
         printed: "etcdserver: |Timeout: request did not complete"
+        wanted: the error of a write without a quorum
       - title: The web page has answered
-        printed: "Welcome to nginx"
+        printed: "Welcome to nginx|Server: nginx"
+        wanted: the answer of nginx
     hints:
       - when: { etcd: { quorum: true } }
         say: etcd has its quorum again, so writes work. Click **Undo**, and try the write first.
@@ -90,7 +96,8 @@ tasks:
       - title: etcd has a quorum and a leader
         etcd: { quorum: true, leader: any }
       - title: You have seen the ConfigMap today
-        printed: '^today\s'
+        printed: '^(default +)?today\s|^configmap/today$|[Nn]ame"?: +"?today\b'
+        wanted: the ConfigMap today in an answer of kubectl
     hints:
       - when: { all: [{ etcd: { quorum: false } }, { printed: "Error: " }] }
         say: A change of the members is a write, too, so it needs a quorum. Start `etcd-1`.
@@ -99,7 +106,7 @@ tasks:
     solution: |
       kubelab component etcd-1 start; sleep 5
       kubectl get configmaps
-    explanation: No confirmed write is lost. Any two majorities share a member, and a member votes only for a candidate whose log is as new as its own. So `etcd-0` won, and sent `today` to `etcd-1`.
+    explanation: No confirmed write is lost. Any two majorities share a member, and a member votes only for a candidate whose log is at least as new as its own. So `etcd-0` won, and sent `today` to `etcd-1`.
 
   - title: Restore yesterday's backup
     text: |
@@ -114,7 +121,8 @@ tasks:
       - title: etcd has the content of yesterday
         all: [{ fault: restore-backup }, { object: configmap/menu }]
       - title: You have seen menu again
-        printed: '^menu\s'
+        printed: '^(default +)?menu\s|^configmap/menu$|[Nn]ame"?: +"?menu\b'
+        wanted: the ConfigMap menu in an answer of kubectl
     hints:
       - when: { requested: create, resource: configmaps }
         say: That is a new ConfigMap, without the old data. Restore the backup.
@@ -124,7 +132,7 @@ tasks:
       kubectl delete configmap menu
       kubelab fault apply restore-backup yesterday
       sleep 10; kubectl get configmaps
-    explanation: "`menu` is back, and `today` is gone. A restore loses every write since the backup, so it is the last resort. The next lesson does it with etcd's own tools."
+    explanation: "`menu` is back, and `today` is gone. A restore loses every write since the backup, so it is the last resort. The lesson *Back up and restore etcd* does it with etcd's own tools."
 review:
   - A write needs a quorum, which is more than half of all members.
   - Without a quorum, the API fails, and running pods go on.

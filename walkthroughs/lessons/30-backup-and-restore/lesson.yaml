@@ -1,6 +1,10 @@
 title: Back up and restore etcd
 chapter: etcd and high availability
 summary: Save a snapshot on a kubeadm node, and restore it.
+problem: One wrong command can delete a whole namespace, and Kubernetes has no undo. A snapshot of etcd brings the objects back, provided that you took one and know how to restore it.
+docs:
+  title: Operating etcd clusters for Kubernetes
+  url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 minutes: 9
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 1 }
@@ -55,7 +59,7 @@ tasks:
     solution: |
       pki=/etc/kubernetes/pki/etcd
       ssh control-plane etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key snapshot save /opt/backup.db
-    explanation: The file holds every object, also the Secrets. It has no certificates and no files of volumes. In real life, copy it off the node.
+    explanation: The file holds every object, including the Secrets. It does not hold the files in `/etc/kubernetes/pki`, or the data in volumes. In real life, copy it off the node.
 
   - title: Make a mistake
     text: |
@@ -84,6 +88,7 @@ tasks:
     goals:
       - title: The folder /var/lib/restored is ready
         printed: '"restored snapshot".*"data-dir":"/var/lib/restored/?"'
+        wanted: a snapshot restored into /var/lib/restored
     hints:
       - when: { printed: "no such file" }
         say: The snapshot is on the node, in `/opt/backup.db`. Begin the command with `ssh control-plane`.
@@ -97,29 +102,34 @@ tasks:
 
   - title: Start etcd with it
     text: |
-      Point the pod's `hostPath` at the new folder. The kubelet replaces etcd within 20 s. Click **Skip ahead** (▸▸) in the cluster view to shorten that.
+      Open etcd's manifest, and find the `hostPath` with `/var/lib/etcd` near its end. Change that path to `/var/lib/restored`.
 
       ```sh
-      new='s,path: /var/lib/etcd,path: /var/lib/restored,'
-      ssh control-plane "sed -i '$new' \
-        /etc/kubernetes/manifests/etcd.yaml"
+      ssh -t control-plane sudo vi \
+        /etc/kubernetes/manifests/etcd.yaml
       ```
+
+      In vi, `i` lets you type. Esc, `:wq` and Enter save the file and quit.
+
+      The kubelet notices the change within 20 s, and replaces etcd. Click **Skip ahead** (▸▸) in the cluster view to shorten the wait.
     goals:
       - title: web is back, with 2 ready pods
         all:
           - { object: deployment/web, has: { status: { readyReplicas: 2 } } }
-          - {
-              object: pod/etcd-control-plane,
-              namespace: kube-system,
-              has: { spec: { volumes: [{ hostPath: { path: /var/lib/restored } }] } },
-            }
+          - object: pod/etcd-control-plane
+            namespace: kube-system
+            where: object.spec.volumes.exists(v, v.hostPath.path in ['/var/lib/restored', '/var/lib/restored/'])
+            wanted: the hostPath /var/lib/restored
     hints:
       - when: { any: [{ requested: patch, resource: pods }, { requested: delete, resource: pods }] }
         say: The pod in the API is only a mirror. Change the manifest on the node.
       - say: Change only the `hostPath`. `--data-dir` and `mountPath` are paths inside the container.
     solution: |
-      new='s,path: /var/lib/etcd,path: /var/lib/restored,'
-      ssh control-plane "sed -i '$new' /etc/kubernetes/manifests/etcd.yaml"
+      ssh control-plane sudo vi /etc/kubernetes/manifests/etcd.yaml <<'DIFF'
+       - hostPath:
+      -    path: /var/lib/etcd
+      +    path: /var/lib/restored
+      DIFF
     explanation: The kubelet found the old pods in the API again, and started their containers. On a real cluster, also restart the other components, because their caches hold newer objects.
 
   - title: Count the cost

@@ -1,6 +1,10 @@
 title: Three control planes
 chapter: etcd and high availability
 summary: Lose a control-plane node without losing the cluster, and replace it.
+problem: While your only control-plane node is down, nothing can be deployed, scaled or healed. With three such nodes, the cluster keeps working while you replace one.
+docs:
+  title: Options for Highly Available Topology
+  url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
 minutes: 8
 picture: cluster
 cluster: { kubernetes: latest, preset: stacked, workers: 1 }
@@ -14,7 +18,13 @@ tasks:
       Each API server that runs adds its address to the Service `kubernetes`. Get the EndpointSlice of that name.
     goals:
       - title: You have seen three addresses
-        printed: '10\.0\.0\.10\S*,10\.0\.0\.11\S*,10\.0\.0\.12'
+        all:
+          - printed: '(?s)10\.0\.0\.10\b.*10\.0\.0\.11\b.*10\.0\.0\.12\b'
+            wanted: the three addresses in the EndpointSlice kubernetes
+          - any:
+              - { requested: read, resource: endpointslices }
+              - { requested: read, resource: endpoints }
+              - { printed: "ENDPOINTS|[Aa]ddress[Tt]ype", wanted: the EndpointSlice kubernetes }
     hints:
       - when: { requested: read, resource: services }
         say: The Service has only its one cluster IP. The addresses behind it are in its EndpointSlice.
@@ -34,13 +44,16 @@ tasks:
       Get the Lease `kube-scheduler` in the namespace `kube-system`.
     goals:
       - title: You have seen the holder
-        printed: 'control-plane(-\d)?_\w+-'
+        all:
+          - printed: 'control-plane(-\d)?_\w+-'
+            wanted: the holder of the Lease kube-scheduler
+          - any: [{ requested: read, resource: leases, name: kube-scheduler }, { printed: kube-scheduler }]
     hints:
       - when: { printed: "NotFound|No resources found" }
         say: The Leases of the control plane are in the namespace `kube-system`. Add `-n kube-system`.
         mistake: kubectl get lease kube-scheduler
       - when: { requested: list, resource: pods }
-        say: All three pods are `Running`, also those that stand by. Only the Lease names the leader.
+        say: All three pods are `Running`, including those that stand by. Only the Lease names the leader.
         mistake: kubectl get pods -n kube-system -l component=kube-scheduler
       - say: "Run `kubectl get lease kube-scheduler -n kube-system`."
     solution: kubectl get lease kube-scheduler -n kube-system
@@ -58,7 +71,7 @@ tasks:
           right: true
           why: The Lease ran out after 15 s, and a scheduler that stood by took it.
         - text: The same, until an administrator chooses a new leader
-          why: The other schedulers try to get the Lease all the time. They need no order.
+          why: The other schedulers try to get the Lease all the time. No administrator has to step in.
       outcome: |
         kubelab machine control-plane off >/dev/null
         sleep 25
@@ -99,6 +112,7 @@ tasks:
       - title: Three API servers answer
         object: endpointslice/kubernetes
         where: size(object.endpoints) == 3
+        wanted: three addresses
     hints:
       - say: Type the command in the terminal. `kubelab why etcd` shows how far the new member is.
     solution: kubelab control-plane add

@@ -1,6 +1,10 @@
 title: Break it on purpose
 chapter: Experiments
 summary: Read the forecast of a fault, cause it, and compare what really happened.
+problem: An outage is a bad time to learn how your cluster fails. With fault injection, you predict a failure, cause it on purpose, and check your prediction.
+docs:
+  title: Disruptions
+  url: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
 minutes: 7
 picture: cluster
 cluster: { kubernetes: latest, workers: 2 }
@@ -56,7 +60,7 @@ tasks:
 
   - title: Repair it, and read the report
     text: |
-      Every fault has a reverse. Repeat the command that caused it, with `repair` instead of `apply`. It also prints a **report** of what happened, beside the forecast times.
+      You can undo a fault. Repeat the command that caused it, with `repair` instead of `apply`. It also prints a **report** of what happened, beside the forecast times.
     goals:
       - title: The fault is repaired
         fault: switch-off
@@ -64,6 +68,7 @@ tasks:
         is: repaired
       - title: You have read the report
         printed: 'became NotReady|\d s  the fault ended'
+        wanted: the report of the fault
       - title: node-1 is Ready
         object: node/node-1
         condition: Ready

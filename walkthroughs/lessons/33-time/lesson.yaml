@@ -1,6 +1,10 @@
 title: Go back in time
 chapter: Experiments
 summary: Rewind, look, undo, restore and fork, and pause the cluster at a write.
+problem: In a cluster, the moment that explains a problem is often over before you look. This simulated cluster keeps its history, so you can go back and study that moment.
+docs:
+  title: Kubernetes API Concepts
+  url: https://kubernetes.io/docs/reference/using-api/api-concepts/
 minutes: 10
 picture: cluster
 cluster: { kubernetes: latest, workers: 2, compaction: false }
@@ -80,8 +84,11 @@ tasks:
         mistake: kubectl rollout undo configmap/menu
       - say: Press `F1`, and type `History`. Each version names its writer and its changed lines.
     solution: |
-      # In the editor: "Kubelab: Inspect and Debug… > Show Object History", menu, the oldest version, "Undo to This Version".
-      kubectl patch configmap menu -p '{"data":{"dish":"soup"}}'
+      # In the editor: "Kubelab: Inspect and Debug… > Show Object History", menu, the oldest version, "Undo to This Version". That makes the same change as this:
+      kubectl edit configmap menu <<'DIFF'
+      -dish: salt
+      +dish: soup
+      DIFF
     explanation: An undo is an ordinary write with the old content. Time goes on, and the history gets one more version.
 
   - title: Restore

@@ -1,6 +1,10 @@
 title: A kind of your own
 chapter: Extending Kubernetes
 summary: Teach the API server the kind Website, with a schema, a default, a rule and a column.
+problem: Kubernetes knows pods and Services, but not your websites, databases or certificates. With a kind of your own, you can manage those with the same API and the same tools.
+docs:
+  title: Extend the Kubernetes API with CustomResourceDefinitions
+  url: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/
 minutes: 9
 picture: cluster
 cluster: { kubernetes: latest, workers: 1 }
@@ -32,6 +36,7 @@ tasks:
         condition: Established
       - title: The API server lists the kind
         printed: 'websites\s.*lab\.example/v1'
+        wanted: websites in the list of API resources
     hints:
       - when: { printed: 'must be spec\.names\.plural' }
         say: The name of a CRD must be its plural, a dot, and its group. Use `websites.lab.example`.
@@ -59,7 +64,7 @@ tasks:
         - text: One pod with a web server
           why: The word Website means nothing to Kubernetes. No component knows what to start.
         - text: A Service for the domain
-          why: To Kubernetes, the domain is only a text.
+          why: To Kubernetes, the domain is only a string.
         - text: Nothing new
           right: true
           why: A CRD adds storage and checks. Only a controller adds behaviour.
@@ -67,7 +72,8 @@ tasks:
       - title: The Website shop exists
         object: websites.lab.example/shop
       - title: You have listed it
-        printed: 'shop\s+shop\.example'
+        printed: 'shop\s+shop\.example|[Dd]omain"?: +"?shop\.example|^website\.lab\.example/shop$'
+        wanted: the Website shop in an answer of kubectl
     hints:
       - when: { printed: "spec.domain: Required value" }
         say: The schema lists `domain` as required. Put it back below `spec`.
@@ -76,7 +82,7 @@ tasks:
     solution: |
       kubectl apply -f shop.yaml
       kubectl get websites
-    explanation: The request ended in etcd, because no controller acts on Websites. The mark `≈` on its card says that the simulation does not know what a Website does. Labels, watches, RBAC and `kubectl edit` work for them as for any kind.
+    explanation: The request ended in etcd, because no controller acts on Websites. The mark `≈` on its card says that the simulation does not know what a Website does. Labels, watches, permissions and `kubectl edit` work for them as for any kind.
     trace: { object: websites.lab.example/shop }
 
   - title: Add a field
@@ -103,7 +109,7 @@ tasks:
         object: websites.lab.example/shop
         has: { spec: { replicas: 1 } }
       - title: The API server has rejected 9
-        printed: "less than or equal to 5"
+        printed: 'less than or equal to 5\b'
     hints:
       - when: { object: websites.lab.example/shop, where: "object.spec.replicas != 1" }
         say: The shop has another number now. Check `maximum` and `default` in the CRD, and patch `replicas` back to 1.
@@ -116,13 +122,16 @@ tasks:
         mistake: kubectl patch website shop --type=merge -p '{"spec":{"replicas":9}}'
       - say: "`replicas:` must begin in the same column as `domain:`, at the end of the file."
     solution: |
-      cat >> crd.yaml <<END
-                      replicas:
-                        type: integer
-                        maximum: 5
-                        default: 1
-      END
+      vi crd.yaml <<'DIFF'
+       domain:
+         type: string
+      +replicas:
+      +  type: integer
+      +  maximum: 5
+      +  default: 1
+      DIFF
       kubectl apply -f crd.yaml
+      # The API server rejects this.
       kubectl patch website shop --type=merge -p '{"spec":{"replicas":9}}' || true
     explanation: The API server checks each write against the schema, and drops fields that the schema lacks. It also adds defaults when it reads, so the old object got its 1.
     trace: { object: crd/websites.lab.example }
@@ -149,6 +158,7 @@ tasks:
       - title: The field domain has a rule
         object: crd/websites.lab.example
         where: "object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.domain['x-kubernetes-validations'].exists(v, v.rule.contains('oldSelf'))"
+        wanted: a rule on domain that compares self with oldSelf
       - title: The API server has rejected another domain
         printed: 'spec\.domain: Invalid value'
     hints:
@@ -164,8 +174,15 @@ tasks:
         mistake: kubectl patch website shop --type=merge -p '{"spec":{"domain":"new.example"}}'
       - say: "`x-kubernetes-validations:` must begin in the same column as the `type: string` of `domain`."
     solution: |
-      sed -i 's/^\( \{18\}\)type: string/&\n\1x-kubernetes-validations:\n\1  - rule: self == oldSelf\n\1    message: cannot be changed/' crd.yaml
+      vi crd.yaml <<'DIFF'
+       domain:
+         type: string
+      +  x-kubernetes-validations:
+      +    - rule: self == oldSelf
+      +      message: cannot be changed
+      DIFF
       kubectl apply -f crd.yaml
+      # The API server rejects this, with your message.
       kubectl patch website shop --type=merge -p '{"spec":{"domain":"new.example"}}' || true
     explanation: Rules are written in CEL, a small language for conditions. The API server runs them itself, so you need no program of your own.
     trace: { object: crd/websites.lab.example }
@@ -177,7 +194,12 @@ tasks:
       `kubectl get websites` prints the columns in `additionalPrinterColumns`. Add one with the name `Replicas`, which shows the number. Click **Apply**, and list the websites again.
     goals:
       - title: The list shows the number of replicas
-        printed: 'REPLICAS.*\nshop\s.*\b[1-5]\b'
+        all:
+          - object: crd/websites.lab.example
+            where: object.spec.versions[0].additionalPrinterColumns.exists(c, c.name.lowerAscii() == 'replicas' && c.jsonPath == '.spec.replicas')
+            wanted: a column Replicas with the jsonPath .spec.replicas
+          - printed: 'REPLICAS.*\n(default +)?shop\s.*\b[1-5]\b'
+            wanted: the list of websites with a number under REPLICAS
     hints:
       - when:
           object: crd/websites.lab.example
@@ -188,7 +210,12 @@ tasks:
           kubectl apply -f crd.yaml
       - say: "Copy the three lines of `Domain`. The copy needs `type: integer` and `jsonPath: .spec.replicas`."
     solution: |
-      sed -i 's/^\( *\)  jsonPath: .spec.domain/&\n\1- name: Replicas\n\1  type: integer\n\1  jsonPath: .spec.replicas/' crd.yaml
+      vi crd.yaml <<'DIFF'
+         jsonPath: .spec.domain
+      +- name: Replicas
+      +  type: integer
+      +  jsonPath: .spec.replicas
+      DIFF
       kubectl apply -f crd.yaml
       kubectl get websites
     explanation: The API server builds the table, and kubectl only prints it. So every client shows your column.
@@ -213,13 +240,14 @@ tasks:
         object: crd/websites.lab.example
         where: "true || has(object.metadata.deletionTimestamp)"
         count: 0
+        wanted: the deletion of the CRD to finish
     hints:
       - when: { all: [{ object: websites.lab.example, count: 0 }, { object: crd/websites.lab.example }] }
         say: You deleted the Website, but its kind still exists. Delete the CRD, too.
         mistake: kubectl delete website shop
       - say: "Run `kubectl delete crd websites.lab.example`."
     solution: kubectl delete crd websites.lab.example
-    explanation: Deleting a CRD deletes all its objects. That is why Helm leaves the CRDs of a chart's `crds` folder in place when you uninstall it.
+    explanation: Deleting a CRD deletes all its objects. An object with an entry in `metadata.finalizers` would have held that up. Such a **finalizer** keeps a deleted object until a controller has cleaned up and removed the entry.
 review:
   - A CustomResourceDefinition adds a kind to the API server.
   - Its schema checks each write, drops unknown fields and adds defaults. CEL rules check the rest.

@@ -1,6 +1,10 @@
 title: Write a controller
 chapter: Extending Kubernetes
 summary: Bring the kind Website to life with a controller of thirty lines.
+problem: A custom resource only records what you want. To make it happen, and to keep it that way, you need a program that watches the object and acts on it.
+docs:
+  title: Controllers
+  url: https://kubernetes.io/docs/concepts/architecture/controller/
 minutes: 10
 picture: application
 cluster: { kubernetes: latest, workers: 2 }
@@ -38,13 +42,13 @@ tasks:
         printed: "shop unchanged"
     hints:
       - when: { printed: "resource name may not be empty" }
-        say: The script needs the name of a Website. Put `shop` behind it.
+        say: The script needs the name of a Website. Put `shop` after it.
         mistake: bash reconcile.sh
       - say: Click **Run**.
     solution: |
       bash reconcile.sh shop
       bash reconcile.sh shop
-    explanation: A pass gets only a name, and never what has changed. It reads the present state, so it is safe to repeat, also after a crash.
+    explanation: A pass gets only a name, and never what has changed. It reads the present state, so it is safe to repeat, even after a crash.
     trace: { object: deployment/shop }
 
   - title: Follow the spec
@@ -75,7 +79,11 @@ tasks:
         mistake: bash reconcile.sh blog
       - say: "Replace `replicas: 1` by `replicas: $replicas`."
     solution: |
-      sed -i 's/replicas: 1/replicas: $replicas/' reconcile.sh
+      vi reconcile.sh <<'DIFF'
+       spec:
+      -  replicas: 1
+      +  replicas: $replicas
+      DIFF
       bash reconcile.sh shop
       bash reconcile.sh blog
     explanation: Your controller turns Websites into Deployments, and the built-in controllers turn those into pods. They meet only in the API server.
@@ -104,10 +112,10 @@ tasks:
       ```
     goals:
       - title: The Website shop owns its Deployment
-        holds: { object: deployment/shop, has: { metadata: { ownerReferences: [{ kind: Website, name: shop }] } } }
+        holds: { object: deployment/shop, has: { metadata: { ownerReferences: [{ kind: Website, name: shop, controller: true }] } } }
         for: 2s
       - title: The Website blog owns its Deployment
-        holds: { object: deployment/blog, has: { metadata: { ownerReferences: [{ kind: Website, name: blog }] } } }
+        holds: { object: deployment/blog, has: { metadata: { ownerReferences: [{ kind: Website, name: blog, controller: true }] } } }
         for: 2s
     hints:
       - when: { object: deployments, count: "<2" }
@@ -122,15 +130,16 @@ tasks:
           bash reconcile.sh shop
       - say: "`ownerReferences:` must begin in the same column as `name: $name`."
     solution: |
-      cat > /tmp/owner <<'END'
-        ownerReferences:
-          - apiVersion: lab.example/v1
-            kind: Website
-            name: $name
-            uid: $uid
-            controller: true
-      END
-      sed -i '/^  name: $name/r /tmp/owner' reconcile.sh
+      vi reconcile.sh <<'DIFF'
+       metadata:
+         name: $name
+      +  ownerReferences:
+      +    - apiVersion: lab.example/v1
+      +      kind: Website
+      +      name: $name
+      +      uid: $uid
+      +      controller: true
+      DIFF
       bash reconcile.sh shop
       bash reconcile.sh blog
     explanation: The picture now joins each Website to its Deployment. A ReplicaSet owns its pods in the same way. The `uid` tells this Website from a later one with the same name.
@@ -195,10 +204,15 @@ tasks:
           bash reconcile.sh shop
       - say: Put the command below the line that begins with `report=`. Then click **Run**.
     solution: |
-      echo 'kubectl patch website "$name" --subresource=status --type=merge -p "$report"' >> reconcile.sh
+      vi reconcile.sh <<'DIFF'
+       report="{\"status\":{\"ready\":$ready}}"
+      +kubectl patch website "$name" \
+      +  --subresource=status \
+      +  --type=merge -p "$report"
+      DIFF
       bash reconcile.sh shop
       kubectl get websites
-    explanation: With the subresource, a controller cannot change the spec by mistake, and RBAC can allow the two writes separately.
+    explanation: With the subresource, a controller cannot change the spec by mistake, and you can grant permission for the two writes separately.
     trace: { object: websites.lab.example/shop }
 
   - title: Close the loop
@@ -223,8 +237,12 @@ tasks:
         mistake: "sed 's/replicas: 3/replicas: 5/' shop.yaml | kubectl apply -f -"
       - say: Click **Run**, and leave it running. Then change and apply `shop.yaml`.
     solution: |
+      # This lets the controller run in the background for 20 s.
       timeout 20 bash controller.sh &
-      sed -i 's/replicas: 3/replicas: 5/' shop.yaml
+      vi shop.yaml <<'DIFF'
+      -replicas: 3
+      +replicas: 5
+      DIFF
       kubectl apply -f shop.yaml
       wait
     explanation: The change of the Website started a pass, and each pod that became ready started another. A CRD with its controller is called an **operator**. Real ones run in a pod, and use a library instead of kubectl.

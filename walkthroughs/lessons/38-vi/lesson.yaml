@@ -1,6 +1,10 @@
 title: Edit with vi
 chapter: Working in the terminal
 summary: Change a manifest on a node, where no editor has a window or a mouse.
+problem: On a server, and in the exams, you edit YAML in a terminal. vi is almost always there, and a dozen keys are all that you need.
+docs:
+  title: kubectl edit
+  url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_edit/
 minutes: 12
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
@@ -11,7 +15,7 @@ start: |
 tasks:
   - title: Type, save and leave
     text: |
-      `node-1` runs the static pod `web` from a file. Make the terminal taller, and open the file there:
+      `node-1` runs the pod `web` straight from a file on its disk. This is called a **static pod**: when the file changes, the kubelet replaces the pod. Make the terminal taller, and open the file there:
 
       ```sh
       ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml
@@ -42,8 +46,11 @@ tasks:
           sleep 30
       - say: If the last line shows `-- INSERT --`, press Esc before `:wq`. Then click **Skip ahead** (▸▸) twice in the cluster view.
     solution: |
-      # -c gives vi a command, as if you typed it after a colon.
-      ssh node-1 "sudo vi -c '%s/1.27/1.28/' -c wq /etc/kubernetes/manifests/web.yaml"
+      # Move to the line of the image. Press A, Backspace, 8 and Esc. Then type :wq and Enter.
+      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      -image: nginx:1.27
+      +image: nginx:1.28
+      DIFF
     explanation: With `i`, Esc and `:wq` you can make every change. All other keys only save time. `A` begins to type at the end of the line, and `o` on a new line below.
     trace: { object: pod/web-node-1 }
 
@@ -63,7 +70,7 @@ tasks:
 
   - title: Search and delete
     text: |
-      The pod is not ready, because its probe asks the wrong port. Open the file again, and remove the four lines of the probe.
+      The pod is not ready, because its health check, the `readinessProbe`, asks the wrong port. Open the file again, and remove the four lines of the probe.
 
       - `/readi` and Enter jumps to that text. `n` finds the next match.
       - `dd` deletes a line.
@@ -75,13 +82,20 @@ tasks:
         condition: Ready
     hints:
       - when: { holds: { object: pod/web-node-1, count: 0 }, for: 5s }
-        say: The pod is gone, because the file is no valid pod. Probably a part of the probe is left. Delete all four lines, down to `port`.
+        say: The pod is gone, because the file is not a valid pod. Probably a part of the probe is left. Delete all four lines, down to `port`.
         mistake: |
           ssh node-1 "sudo sed -i '/readinessProbe/d' /etc/kubernetes/manifests/web.yaml"
           sleep 30
       - say: The Up key in the terminal brings the `ssh` command back.
       - say: Type `/readi`, Enter, `4dd`, `:wq` and Enter.
-    solution: ssh node-1 "sudo vi -c /readinessProbe -c 'normal 4dd' -c wq /etc/kubernetes/manifests/web.yaml"
+    solution: |
+      # Type /readi, Enter and 4dd. Then type :wq and Enter.
+      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      -readinessProbe:
+      -  httpGet:
+      -    path: /
+      -    port: 8080
+      DIFF
     explanation: "`gg` jumps to the first line, and `G` to the last. If an error names line 12, `:12` goes there, and `:set number` shows all numbers."
     trace: { object: pod/web-node-1 }
 
@@ -108,16 +122,23 @@ tasks:
           ssh node-1 "sudo sed -i 's/COLOR/SIZE/; s/blue/large/' /etc/kubernetes/manifests/web.yaml"
           sleep 30
       - when: { holds: { object: pod/web-node-1, count: 0 }, for: 5s }
-        say: The pod is gone, because the file is no valid pod. Below `env`, the lines with `name` and `value` must take turns.
+        say: The pod is gone, because the file is not a valid pod. Below `env`, the lines with `name` and `value` must alternate.
       - say: Type `/COLOR`, Enter, `2yy` and `P`. Then change one `COLOR` and the `blue` below it with `cw`.
     solution: |
-      ssh node-1 "sudo vi -c /COLOR -c 'normal 2yyP' -c s/COLOR/SIZE/ -c +1s/blue/large/ -c wq /etc/kubernetes/manifests/web.yaml"
+      # Type /COLOR, Enter, 2yy and P. Change each of the two words with cw and Esc, and save.
+      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+       env:
+      +  - name: SIZE
+      +    value: large
+         - name: COLOR
+           value: blue
+      DIFF
     explanation: "`dd` keeps its lines for `p`, too. So `dd` and `p` move lines."
     trace: { object: pod/web-node-1 }
 
   - title: Indent a block
     text: |
-      The last three lines limit the whole pod, but they are meant for its container. In YAML the indent decides that. Move them right, until `resources` stands below `env`.
+      The last three lines limit the memory of the whole pod, but they are meant for its container. In YAML the indent decides that. Move them right, until `resources` lines up with `env`.
 
       - `V` selects lines. Extend the selection with the arrow keys.
       - `>` indents the selection by one step, and `<` takes one back.
@@ -125,7 +146,7 @@ tasks:
     goals:
       - title: The container has the limit of 64Mi
         object: pod/web-node-1
-        has: { spec: { containers: [{ resources: { limits: { memory: 64Mi } } }] } }
+        has: { spec: { resources: null, containers: [{ resources: { limits: { memory: 64Mi } } }] } }
     hints:
       - when: { holds: { object: pod/web-node-1, count: 0 }, for: 5s }
         say: The pod is gone, because the indent fits nothing. `resources` needs six spaces, `limits` eight and `memory` ten. `:set list` shows tabs, which YAML rejects.
@@ -134,7 +155,15 @@ tasks:
           sleep 30
       - say: Type `G`, `V`, the Up key twice, `>` and `.`. Then save.
     solution: |
-      ssh node-1 "sudo vi -c '/resources/,\$>>' -c wq /etc/kubernetes/manifests/web.yaml"
+      # Press G, V, the Up key twice, and >. A full stop repeats the step. Then save.
+      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      -resources:
+      -  limits:
+      -    memory: 64Mi
+      +    resources:
+      +      limits:
+      +        memory: 64Mi
+      DIFF
     explanation: Here a step is two spaces, because vi knows YAML files. If it is a tab or eight spaces on another machine, type `:set expandtab shiftwidth=2`. The same line in `~/.vimrc` makes that last.
     trace: { object: pod/web-node-1 }
 
@@ -157,7 +186,15 @@ tasks:
         mistake: kubectl get configmap links -o yaml | sed 's/staging/prod/' | kubectl replace -f -
       - say: Type `:%s/staging/prod/g` and Enter. Then save and quit.
     solution: |
-      ssh control-plane "KUBE_EDITOR='vi -c %s/staging/prod/g -c wq' kubectl edit configmap links"
+      # Type :%s/staging/prod/g and Enter. Then type :wq and Enter.
+      ssh -t control-plane kubectl edit configmap links <<'DIFF'
+      -cart: cart.staging:80
+      +cart: cart.prod:80
+      -mirrors: a.staging:80 b.staging:80
+      +mirrors: a.prod:80 b.prod:80
+      -search: search.staging:80
+      +search: search.prod:80
+      DIFF
     explanation: If the API server rejects your change, vi opens again with the reason at the top. On your computer, `vi` and `kubectl edit` open a tab in the editor. To practise there, run `export KUBELAB_EDITOR=terminal`.
 review:
   - "`i` begins to type, and Esc ends it. `:wq` saves and quits, and `:q!` only quits."

@@ -1,6 +1,10 @@
 title: Debug a pod
 chapter: Working in the terminal
 summary: Four pods have a problem. Find each cause with events, logs, exec or a debug container.
+problem: Your pod does not work, and deleting it only destroys the evidence. Four kubectl commands find most causes, and the status of the pod tells you which one to try first.
+docs:
+  title: Debug Running Pods
+  url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
 minutes: 10
 cluster: { kubernetes: latest }
 picture: application
@@ -26,7 +30,7 @@ tasks:
       outcome: |
         kubectl get pods
         kubectl logs report || true
-    explanation: The status chooses the tool. For `Pending`, `ContainerCreating` and `ImagePullBackOff`, read the events. For restarts, read the log. If a pod runs and does the wrong thing, look inside.
+    explanation: The status tells you which tool to use. For `Pending`, `ContainerCreating` and `ImagePullBackOff`, read the events. For restarts, read the log. If a pod runs and does the wrong thing, look inside.
 
   - title: Read the events
     text: |
@@ -36,7 +40,7 @@ tasks:
       kubectl events --types=Warning
       ```
 
-      Create what `report` waits for. It may be empty.
+      Find out what `report` waits for, and make it with `kubectl create`. It needs no content.
     goals:
       - title: The pod report is ready
         object: pod/report
@@ -49,10 +53,13 @@ tasks:
         say: No controller replaces this pod, and its events were the evidence. Click **Undo**.
         mistake: kubectl delete pod report --now
       - when: { object: configmap/report-layout }
-        say: That was the cause. The kubelet tries again within two minutes, so let time pass in the cluster view.
+        say: That was the cause. The kubelet tries again within two minutes, so click **Skip ahead** (▸▸) in the cluster view.
       - say: Run `kubectl create configmap report-layout`.
-    solution: kubectl create configmap report-layout
-    explanation: The kubelet kept trying, so the pod needed no restart. The API server deletes events after an hour, so read them early.
+    solution: |
+      # FailedMount says that the ConfigMap report-layout is not found.
+      kubectl events --types=Warning
+      kubectl create configmap report-layout
+    explanation: The kubelet kept trying, so the pod needed no restart. By default, events are deleted after an hour, so read them early.
     trace: { object: pod/report }
 
   - title: Read the log of a dead container
@@ -82,7 +89,9 @@ tasks:
     text: |
       The pod `shop` is ready and has no warnings, but its Service refuses every connection.
 
-      Run `netstat -ltn` in the pod, with `kubectl exec`. It lists the ports on which programs listen. Then correct the Service with `kubectl edit`.
+      Run `netstat -ltn` in the pod, with `kubectl exec POD -- COMMAND`. It lists the ports on which programs listen.
+
+      Then correct the Service, whose clients must keep using port 80. `kubectl edit service shop` opens it in an editor. Save the file and close it to send your change.
     goals:
       - title: The Service shop answers on port 80
         reach: service/shop
@@ -98,8 +107,14 @@ tasks:
         mistake: kubectl exec shop netstat -ltn
       - say: Run `kubectl exec shop -- netstat -ltn`. Then run `kubectl edit service shop`, and set `targetPort` to that port.
     solution: |
+      # The program listens on 8081.
       kubectl exec shop -- netstat -ltn
-      kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":8081}]}}'
+      kubectl edit service shop <<'DIFF'
+       - port: 80
+         protocol: TCP
+      -  targetPort: 80
+      +  targetPort: 8081
+      DIFF
     explanation: Kubernetes does not know on which port a program listens. A readiness probe on port 80 would have shown the fault. `kubectl exec -it shop -- sh` opens a shell for a longer search.
     trace: { object: service/shop }
 
@@ -114,11 +129,12 @@ tasks:
         --image=busybox:1.37 --target=status -- ps
       ```
 
-      The program serves a page that only its own pod can reach. Print it with `wget -qO- ADDRESS:PORT`.
+      The program serves a page that only its own pod can reach. Its arguments show the address. Run the command again with `wget -qO- ADDRESS:PORT` in place of `ps`.
     goals:
       - title: The pod status has an ephemeral container
         object: pod/status
         where: object.spec.ephemeralContainers.size() > 0
+        wanted: an ephemeral container from kubectl debug
       - title: You have seen the page
         printed: "^17 orders are open"
     hints:
@@ -129,7 +145,10 @@ tasks:
         say: Nothing listens there. The arguments of the program show its address and port.
         mistake: kubectl debug status -i --image=busybox:1.37 -- wget -qO- 127.0.0.1
       - say: Run the same command with `wget -qO- 127.0.0.1:5678` in place of `ps`.
-    solution: kubectl debug status -i --profile=general --image=busybox:1.37 -- wget -qO- 127.0.0.1:5678
+    solution: |
+      # The program's arguments say that it listens on 127.0.0.1:5678.
+      kubectl debug status -i --profile=general --image=busybox:1.37 --target=status -- ps
+      kubectl debug status -i --profile=general --image=busybox:1.37 -- wget -qO- 127.0.0.1:5678
     explanation: All containers of a pod share its network, so `127.0.0.1` reached the program. The pod was not restarted. An ephemeral container cannot be removed, and stays in the pod's `spec` after it has ended.
     trace: { object: pod/status }
 review:

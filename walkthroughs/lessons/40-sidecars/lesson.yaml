@@ -1,6 +1,10 @@
 title: Init containers and sidecars
 chapter: More about pods
 summary: Prepare a pod before its program starts, and run a helper beside it.
+problem: Your program may need a file prepared before it starts, or a proxy beside it while it runs. You can add such helpers to its pod, and leave its image as it is.
+docs:
+  title: Sidecar Containers
+  url: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
 minutes: 10
 cluster: { kubernetes: latest }
 picture: application
@@ -26,7 +30,7 @@ tasks:
         kubectl apply -f web.yaml
         sleep 15
         kubectl get pods -l app=web
-    explanation: "`Init:0/2` says that none of two init containers has finished. An init container that fails is started again, and the others keep waiting."
+    explanation: "`Init:0/2` says that neither of the two init containers has finished. An init container that fails is started again, and the others keep waiting."
     trace: { object: pods, labels: app=web }
 
   - title: End the wait
@@ -51,7 +55,10 @@ tasks:
         say: That container has not started, so it has no log. Ask for the init container with `-c wait`.
         mistake: kubectl logs deployment/web
       - say: Run `kubectl expose pod db --port=6379`.
-    solution: kubectl expose pod db --port=6379
+    solution: |
+      # The log says that db does not answer.
+      kubectl logs deployment/web -c wait
+      kubectl expose pod db --port=6379
     explanation: "`wait` ended, `render` ran, and then the kubelet started nginx. The image of nginx needed no script and no tool for this."
     trace: { object: pods, labels: app=web }
 
@@ -59,7 +66,7 @@ tasks:
     open: web.yaml
     reveal: "name: render"
     text: |
-      nginx runs, but it is not ready, because it has no page. Each container has its own files, so the page ended with `render`.
+      nginx runs, but it is not ready, because it has no page. Each container has its own files, so nginx cannot see the page that `render` wrote.
 
       Containers share files through a volume. Mount the volume `pages` in `render`, at the folder into which it writes. Then apply the file.
     goals:
@@ -83,18 +90,20 @@ tasks:
           kubectl apply -f web.yaml
       - say: Copy the three lines of `volumeMounts` from `web` to the end of the file, and change the path to `/pages`.
     solution: |
-      cat >> web.yaml <<'END'
-                volumeMounts:
-                  - name: pages
-                    mountPath: /pages
-      END
+      vi web.yaml <<'DIFF'
+       - name: render
+         image: busybox:1.37
+      +  volumeMounts:
+      +    - name: pages
+      +      mountPath: /pages
+      DIFF
       kubectl apply -f web.yaml
     explanation: An `emptyDir` lives as long as its pod. In the same way, a helper can read the log file of a program and print it for `kubectl logs`.
     trace: { object: pods, labels: app=web }
 
   - title: A helper that never ends
     open: job.yaml
-    text: This Job has two containers. `export` fetches its data through `proxy` on `localhost`, and ends. `proxy` is a server. After your answer, the file is applied.
+    text: A **Job** runs a pod until its work is done. This one has two containers. `export` fetches its data through `proxy` on `localhost`, and ends. `proxy` is a server. After your answer, the file is applied.
     question:
       ask: When is the Job complete?
       choices:
@@ -142,9 +151,13 @@ tasks:
           kubectl apply -f job.yaml
       - say: "Put the line `initContainers:` above `proxy`, indented like `containers:`. Give `proxy` its own `restartPolicy: Always`, and leave that of the pod."
     solution: |
-      sed -i 's/^        - name: proxy/      initContainers:\n&\n          restartPolicy: Always/' job.yaml
+      vi job.yaml <<'DIFF'
+      +initContainers:
+         - name: proxy
+      +    restartPolicy: Always
+      DIFF
       kubectl replace --force -f job.yaml
-    explanation: The proxy started first and was stopped last. If a sidecar crashes, the kubelet restarts it, whatever the pod's own policy says. Older texts call every second entry of `containers` a sidecar, and that form still works in a Deployment.
+    explanation: The proxy started first and was stopped last. If a sidecar crashes, the kubelet restarts it, whatever the pod's own policy says. Older texts call any helper in `containers` a sidecar, and that form still works in a Deployment.
     trace: { object: job/export }
 review:
   - Init containers run one after the other, and each must succeed before the program starts.

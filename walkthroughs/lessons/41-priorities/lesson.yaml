@@ -1,6 +1,10 @@
 title: Priorities and preemption
 chapter: More about pods
 summary: Decide which pods run when the cluster is too small for all of them.
+problem: When the cluster is full, your shop waits in line behind batch work that could run tomorrow. Priorities tell the scheduler which pods matter most.
+docs:
+  title: Pod Priority and Preemption
+  url: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
 minutes: 9
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
@@ -44,6 +48,7 @@ tasks:
         object: priorityclass/urgent
         has: { value: 1000 }
         where: "!has(object.globalDefault) || !object.globalDefault"
+        wanted: the value 1000, in a class that is not the global default
     hints:
       - when: { object: priorityclass/urgent, has: { globalDefault: true } }
         say: As the global default, this class would make every new pod urgent. Delete it, and create it without that flag.
@@ -85,7 +90,11 @@ tasks:
           kubectl apply -f shop.yaml
       - say: "Add `priorityClassName: urgent` above `containers`, with the same indent."
     solution: |
-      sed -i 's/^    spec:/&\n      priorityClassName: urgent/' shop.yaml
+      vi shop.yaml <<'DIFF'
+       spec:
+      +  priorityClassName: urgent
+         containers:
+      DIFF
       kubectl apply -f shop.yaml
     explanation: This is **preemption**. The scheduler found no room, so it deleted as few pods of lower priority as it had to. The ReplicaSet of `batch` created a replacement, which now waits.
     trace: { object: pods, labels: app=shop }
@@ -122,7 +131,7 @@ tasks:
       ask: Which pod gets it?
       choices:
         - text: The pod of `batch`, which has waited longer
-          why: The time of waiting decides only among pods of the same priority.
+          why: Waiting time counts only among pods of the same priority.
         - text: The report
           right: true
           why: The scheduler takes the waiting pod with the highest priority first.
@@ -130,7 +139,7 @@ tasks:
         kubectl scale deployment shop --replicas=0
         sleep 20
         kubectl get pods -o custom-columns=POD:.metadata.name,STATUS:.status.phase,PRIORITY:.spec.priority
-    explanation: A priority orders the scheduler's queue, also without preemption. `Never` does not protect the report itself, so a pod of `urgent` could still take its place.
+    explanation: A priority orders the scheduler's queue, even without preemption. `Never` does not protect the report itself, so a pod of `urgent` could still take its place.
     trace: { object: pods, labels: app=report }
 review:
   - A pod gets its priority from the PriorityClass that it names.

@@ -1,6 +1,10 @@
 title: Users and certificates
 chapter: Running a cluster
 summary: Give a new colleague a key, a certificate and a context, and let her log in.
+problem: A new colleague needs access to the cluster. With a copy of your kubeconfig, she could do everything that you can, under your name. She needs an identity of her own.
+docs:
+  title: Certificates and Certificate Signing Requests
+  url: https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/
 minutes: 12
 picture: cluster
 cluster: { kubernetes: latest, preset: kubeadm, workers: 2 }
@@ -10,7 +14,7 @@ tasks:
     open: csr.yaml
     reveal: "request:"
     text: |
-      Kubernetes stores no users. It believes a **certificate** that the cluster's authority has signed. In its subject, `CN` is the user and each `O` is a group.
+      Kubernetes does not store users. It trusts a **certificate** that the cluster's authority has signed. In its subject, `CN` is the user and each `O` is a group.
 
       Make a private key for Ann, and a request to sign it:
 
@@ -38,7 +42,11 @@ tasks:
     solution: |
       openssl genrsa -out ann.key 2048
       openssl req -new -key ann.key -subj /CN=ann/O=testers -out ann.csr
-      sed -i "s|REQUEST|$(base64 -w0 ann.csr)|" csr.yaml
+      # Paste the line that base64 prints in place of REQUEST.
+      vi csr.yaml <<DIFF
+      -request: REQUEST
+      +request: $(base64 -w0 ann.csr)
+      DIFF
       kubectl apply -f csr.yaml
     explanation: A **CertificateSigningRequest** holds the public key and the wanted subject. `kubectl get csr` shows it as `Pending`, because nothing signs it without an approval.
 
@@ -55,6 +63,7 @@ tasks:
       - title: The request has a certificate
         object: csr/ann
         where: has(object.status.certificate)
+        wanted: an approved request with a certificate
     hints:
       - when: { object: csr/ann, condition: Denied }
         say: A denial is final. Delete the request, apply `csr.yaml` again, and approve it.
@@ -77,6 +86,7 @@ tasks:
     goals:
       - title: You have seen that the cluster's authority signed it
         printed: "[Ii]ssuer[=:] ?CN ?= ?kubernetes"
+        wanted: the issuer of the certificate
     hints:
       - when: { printed: "Could not (read|open|find)|Unable to load" }
         say: "`ann.crt` has no certificate. It must begin with `-----BEGIN CERTIFICATE-----`. Check the path, and decode the field with `base64 -d`."
@@ -101,7 +111,8 @@ tasks:
       Add a context `ann` for this user and the cluster `kubelab`. Do not switch to it. Run `kubectl auth whoami` with `--context=ann`.
     goals:
       - title: The API server knows you as ann, in the group testers
-        printed: 'Username\s+ann\s+Groups\s+\[testers '
+        printed: 'Username\s+ann\s+Groups\s+\[testers |(?s:\btesters\b.{1,80}username"?: "?ann\b)|(?s:"username": ?"ann".{1,80}"testers")'
+        wanted: the user ann with the group testers
     hints:
       - when: { printed: 'context "?ann"? does not exist|context was not found' }
         say: The kubeconfig has no such context yet. Create it with `kubectl config set-context`.
@@ -126,10 +137,12 @@ tasks:
       Give the **group** `testers` the ClusterRole `view`, only in the namespace `default`.
     goals:
       - title: Every tester may list pods
-        can: list
-        resource: pods
-        as: another-tester
-        groups: [testers]
+        all:
+          - can: list
+            resource: pods
+            as: another-tester
+            groups: [testers]
+          - { object: rolebindings, has: { roleRef: { kind: ClusterRole, name: view }, subjects: [{ kind: Group, name: testers }] } }
       - title: Testers may only read, and only here
         points: 0
         mayOnly: [get, list, watch]

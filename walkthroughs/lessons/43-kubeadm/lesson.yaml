@@ -1,6 +1,10 @@
 title: Build a cluster with kubeadm
 chapter: Running a cluster
 summary: Begin with two machines, and watch a cluster come into being, part by part.
+problem: On your own machines, no cloud provider hands you a finished cluster. kubeadm sets up the certificates and the control plane. You prepare the machines, and choose the network.
+docs:
+  title: Creating a cluster with kubeadm
+  url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
 minutes: 15
 picture: cluster
 cluster: { kubernetes: latest, preset: bare, workers: 1 }
@@ -26,6 +30,7 @@ tasks:
     goals:
       - title: sysctl has read the setting from a file
         printed: '^\* Applying .*\n(?:.*\n)*?net\.ipv4\.ip_forward = 1'
+        wanted: net.ipv4.ip_forward = 1 in the output of sysctl --system
     hints:
       - when: { printed: '^net\.ipv4\.ip_forward = 1' }
         say: That lasts only until the next boot. Write the setting into `/etc/sysctl.d/k8s.conf`, and run `sysctl --system`.
@@ -61,8 +66,13 @@ tasks:
           why: It runs each manifest in `/etc/kubernetes/manifests` as a static pod, and needs no API for that.
     goals:
       - title: The node control-plane has addresses for its pods
-        object: node/control-plane
-        where: object.spec.podCIDR.startsWith('10.244.')
+        all:
+          - object: node/control-plane
+            where: object.spec.podCIDR.startsWith('10.244.')
+            wanted: a podCIDR from 10.244.0.0/16
+          - object: pod/kube-controller-manager-control-plane
+            namespace: kube-system
+            has: { spec: { containers: [{ command: [--cluster-cidr=10.244.0.0/16] }] } }
       - title: kubeadm has added CoreDNS and kube-proxy
         all:
           - { object: deployment/coredns, namespace: kube-system }
@@ -88,6 +98,7 @@ tasks:
     goals:
       - title: You have seen the state of the node
         printed: "^control-plane +(?:Not)?Ready"
+        wanted: the node control-plane with its status
     hints:
       - when: { printed: "localhost:8080" }
         say: Without a kubeconfig, kubectl tries `localhost:8080`. Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`.
@@ -143,6 +154,7 @@ tasks:
         namespace: kube-flannel
         has: { status: { numberReady: 2 } }
         where: object.status.numberReady == object.status.desiredNumberScheduled
+        wanted: a ready pod of Flannel on each node
     hints:
       - when: { logs: pods, namespace: kube-flannel, contains: br_netfilter }
         say: The node has joined, but Flannel crashes there. Run `modprobe br_netfilter` on `node-1`, and wait for the restart.

@@ -1,6 +1,10 @@
 title: Upgrade a cluster
 chapter: Running a cluster
 summary: Take the control plane and a worker to the next minor release, while the application keeps running.
+problem: A minor release of Kubernetes gets fixes for only about a year, so every cluster needs regular upgrades. If you do the steps in the right order, your application stays up.
+docs:
+  title: Upgrading kubeadm clusters
+  url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
 minutes: 15
 picture: cluster
 cluster: { kubernetes: "1.36", preset: kubeadm, workers: 2 }
@@ -29,6 +33,7 @@ tasks:
     goals:
       - title: The new kubeadm has shown its plan
         printed: 'kubeadm version: v1\.37\.3\n(?:.*\n)*?\s*kubeadm upgrade apply v1\.37\.3'
+        wanted: the plan of kubeadm v1.37.3
     hints:
       - when: { printed: "was not found|Unable to locate" }
         say: apt does not know this version. Put `v1.37` into `/etc/apt/sources.list.d/kubernetes.list`, run `apt-get update`, and copy the whole version from `apt-cache madison kubeadm`.
@@ -41,8 +46,12 @@ tasks:
         mistake: ssh control-plane kubeadm upgrade plan
       - say: Run all commands on `control-plane`, and `kubeadm upgrade plan` last.
     solution: |
+      # Switch to the package repository of 1.37.
+      ssh control-plane sudo vi /etc/apt/sources.list.d/kubernetes.list <<'DIFF'
+      -deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /
+      +deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.37/deb/ /
+      DIFF
       ssh control-plane <<'END'
-      sed -i 's/v1.36/v1.37/' /etc/apt/sources.list.d/kubernetes.list
       apt-get update
       apt-mark unhold kubeadm
       apt-get install -y kubeadm=1.37.3-1.1
@@ -69,10 +78,12 @@ tasks:
         labels: tier=control-plane
         where: object.spec.containers[0].image.endsWith(':v1.37.3')
         count: 3
+        wanted: three control-plane pods with images of v1.37.3
       - title: kube-proxy gets v1.37.3
         object: daemonset/kube-proxy
         namespace: kube-system
         where: object.spec.template.spec.containers[0].image.endsWith(':v1.37.3')
+        wanted: the image of kube-proxy v1.37.3
     hints:
       - when: { printed: "minor release higher|only 1 minor version" }
         say: This kubeadm cannot install a later minor release. Name `v1.37.3`.
@@ -162,8 +173,12 @@ tasks:
       - say: Each machine has its own packages. On `node-1`, change `kubernetes.list`. Then run `apt-get update` and `apt-mark unhold kubeadm kubelet kubectl`.
       - say: Install `kubeadm=1.37.3-1.1`, run `kubeadm upgrade node`, and drain the node. Then install the other two, restart the kubelet, and uncordon.
     solution: |
+      # Switch to the package repository of 1.37.
+      ssh node-1 sudo vi /etc/apt/sources.list.d/kubernetes.list <<'DIFF'
+      -deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /
+      +deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.37/deb/ /
+      DIFF
       ssh node-1 <<'END'
-      sed -i 's/v1.36/v1.37/' /etc/apt/sources.list.d/kubernetes.list
       apt-get update
       apt-mark unhold kubeadm kubelet kubectl
       apt-get install -y kubeadm=1.37.3-1.1

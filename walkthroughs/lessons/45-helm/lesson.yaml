@@ -1,6 +1,10 @@
 title: Install with Helm
 chapter: Packaging applications
 summary: Install a chart, change its values, and return to an earlier revision.
+problem: An application from another team can have dozens of manifests, and you want to change only two settings. Helm installs, upgrades and removes all of them as one package.
+docs:
+  title: Managing Workloads
+  url: https://kubernetes.io/docs/concepts/workloads/management/
 minutes: 10
 cluster: { kubernetes: latest }
 picture: application
@@ -18,8 +22,10 @@ tasks:
       Install `lab/web` as `site`, in the version 1.1.0. `helm install -h` names the flag.
     goals:
       - title: The release site runs version 1.1.0 of the chart
-        object: deployment/site-web
-        has: { metadata: { labels: { helm.sh/chart: web-1.1.0 } }, status: { readyReplicas: 1 } }
+        all:
+          - object: deployment/site-web
+            has: { metadata: { labels: { helm.sh/chart: web-1.1.0 } }, status: { readyReplicas: 1 } }
+          - { object: secrets, labels: "owner=helm,name=site,status=deployed", wanted: a release named site }
     hints:
       - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
         say: Without `--version`, Helm takes the newest one. Click **Undo**, and install it again.
@@ -48,6 +54,7 @@ tasks:
         all:
           - object: configmap/site-web
             where: "object.data['index.html'].startsWith('Hello from my values')"
+            wanted: the message "Hello from my values"
           - object: deployment/site-web
             has:
               {
@@ -55,6 +62,10 @@ tasks:
                 spec: { replicas: 2 },
                 status: { updatedReplicas: 2, readyReplicas: 2 },
               }
+          - object: secrets
+            labels: owner=helm,name=site,status=deployed
+            where: int(object.metadata.labels.version) >= 2
+            wanted: a new revision of the release, from helm upgrade
     hints:
       - when: { object: deployment/site-web, has: { metadata: { labels: { helm.sh/chart: web-2.0.0 } } } }
         say: An upgrade takes the newest chart, too. Run it again with `--version 1.1.0`.
@@ -105,16 +116,26 @@ tasks:
           - object: secrets
             labels: owner=helm,name=site,status=deployed
             where: "int(object.metadata.labels.version) >= 4"
+            wanted: a new revision of the release, from helm rollback
           - object: configmap/site-web
             where: "object.data['index.html'].startsWith('Hello from my values')"
+            wanted: the message "Hello from my values"
           - object: deployment/site-web
-            has: { spec: { replicas: 2 }, status: { updatedReplicas: 2, readyReplicas: 2 } }
+            has:
+              {
+                spec: { replicas: 2, template: { spec: { containers: [{ image: "nginx:1.27" }] } } },
+                status: { updatedReplicas: 2, readyReplicas: 2 },
+              }
     hints:
       - when: { object: deployment/site-web, has: { spec: { replicas: 1, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
         say: That revision had only the defaults, or you have rolled back only the Deployment. Find the right one with `helm get values site --revision 2`.
         mistake: helm rollback site 1
       - say: Run `helm rollback site 2`.
-    solution: helm rollback site 2
+    solution: |
+      # Revision 2 has your values.
+      helm history site
+      helm get values site --revision 2
+      helm rollback site 2
     explanation: A rollback is a new revision with the content of an old one. It restores all objects of the release, and `kubectl rollout undo` only the pods of one Deployment.
     trace: { object: pods, labels: app.kubernetes.io/instance=site }
 

@@ -1,6 +1,10 @@
 title: Write a chart
 chapter: Packaging applications
 summary: Turn manifests into templates, and find the mistakes that values can cause.
+problem: Other teams want to run your application, each with slightly different settings. Copies of your manifests would drift apart. A chart gives everyone the same templates, and lets them choose the values.
+docs:
+  title: Managing Workloads
+  url: https://kubernetes.io/docs/concepts/workloads/management/
 minutes: 10
 cluster: { kubernetes: latest }
 picture: application
@@ -47,15 +51,24 @@ tasks:
       ```
     goals:
       - title: Three pods of the release are ready
-        object: deployment/greeter
-        has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
+        all:
+          - object: deployment/greeter
+            has: { spec: { replicas: 3 }, status: { readyReplicas: 3 } }
+          - object: secrets
+            labels: owner=helm,name=greeter,status=deployed
+            where: int(object.metadata.labels.version) >= 2
+            wanted: a new revision of the release, from helm upgrade
     hints:
       - when: { all: [{ object: secrets, labels: "owner=helm,version=2" }, { object: deployment/greeter, has: { spec: { replicas: 1 } } }] }
         say: The upgrade worked, but the template did not get the value. Write `{{ .Values.replicas }}` after `replicas:`, and check the spelling. A value that does not exist is empty.
         mistake: helm upgrade greeter ./greeter --set replicas=3
       - say: "Write `replicas: {{ .Values.replicas }}`, as the line with `image` does."
     solution: |
-      sed -i 's/replicas: 1/replicas: {{ .Values.replicas }}/' greeter/templates/deployment.yaml
+      vi greeter/templates/deployment.yaml <<'DIFF'
+       spec:
+      -  replicas: 1
+      +  replicas: {{ .Values.replicas }}
+      DIFF
       helm upgrade greeter ./greeter --set replicas=3
     explanation: A value counts only where a template reads it. Helm reports no value that is misspelt or unused, unless the chart has a `values.schema.json` that forbids it.
     trace: { object: pods, labels: app=greeter }
@@ -88,17 +101,26 @@ tasks:
       Repair the template, and upgrade the release with the greeting 2030.
     goals:
       - title: A ready pod has the greeting 2030
-        object: pods
-        labels: app=greeter
-        has: { spec: { containers: [{ env: [{ name: GREETING, value: "2030" }] }] } }
-        condition: Ready
+        all:
+          - object: pods
+            labels: app=greeter
+            has: { spec: { containers: [{ env: [{ name: GREETING, value: "2030" }] }] } }
+            condition: Ready
+          - object: secrets
+            labels: owner=helm,name=greeter,status=deployed
+            where: int(object.metadata.labels.version) >= 4
+            wanted: a new revision of the release, from helm upgrade
     hints:
       - when: { object: secrets, labels: "owner=helm,status=failed", count: ">=2" }
         say: The template still writes a number. Add `| quote` inside the braces, and save the file.
         mistake: helm upgrade greeter ./greeter --set greeting=2030
       - say: "Write `value: {{ .Values.greeting | quote }}`. Then run `helm upgrade greeter ./greeter --set greeting=2030`."
     solution: |
-      sed -i 's/.Values.greeting/& | quote/' greeter/templates/deployment.yaml
+      vi greeter/templates/deployment.yaml <<'DIFF'
+       - name: GREETING
+      -  value: {{ .Values.greeting }}
+      +  value: {{ .Values.greeting | quote }}
+      DIFF
       helm upgrade greeter ./greeter --set greeting=2030
     explanation: Quote every value that must be a string. Then no user of your chart can break it with a number, a colon or a `#`.
     trace: { object: pods, labels: app=greeter }
@@ -116,6 +138,7 @@ tasks:
           - object: secrets
             labels: owner=helm,name=greeter,status=deployed
             where: "int(object.metadata.labels.version) >= 5"
+            wanted: a new revision of the release, from helm upgrade
           - object: deployment/greeter
     hints:
       - when: { all: [{ object: service/greeter }, { object: secrets, labels: "owner=helm,version=5" }] }
@@ -123,8 +146,14 @@ tasks:
         mistake: helm upgrade greeter ./greeter --set service.enabled=false
       - say: The first line of the file is `{{ if .Values.service.enabled }}`, and the last one `{{ end }}`.
     solution: |
-      sed -i '1i {{ if .Values.service.enabled }}' greeter/templates/service.yaml
-      echo '{{ end }}' >> greeter/templates/service.yaml
+      vi greeter/templates/service.yaml <<'DIFF'
+      +{{ if .Values.service.enabled }}
+       apiVersion: v1
+      @@
+         ports:
+           - port: 80
+      +{{ end }}
+      DIFF
       helm upgrade greeter ./greeter --set service.enabled=false
     explanation: Helm compares the new revision with the last one, and deletes what is missing. `kubectl apply` would have left the Service. `helm create NAME` writes a larger chart to start from.
 review:

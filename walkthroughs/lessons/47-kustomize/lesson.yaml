@@ -1,6 +1,10 @@
 title: Overlays with Kustomize
 chapter: Packaging applications
 summary: Keep one set of manifests, and write down only what differs in each environment.
+problem: Staging and production need almost the same manifests. With two copies, sooner or later you fix one and forget the other. Kustomize keeps one copy, and a short list of differences.
+docs:
+  title: Declarative Management of Kubernetes Objects Using Kustomize
+  url: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
 minutes: 14
 cluster: { kubernetes: latest }
 picture: application
@@ -62,7 +66,7 @@ tasks:
           status: { updatedReplicas: 3, readyReplicas: 3 }
     hints:
       - when: { printed: "cannot unmarshal number" }
-        say: YAML reads `1.28` as a number, and a tag is a text. Put it in quotes.
+        say: YAML reads `1.28` as a number, and a tag must be a string. Put it in quotes.
         mistake: |
           echo 'images: [{ name: nginx, newTag: 1.28 }]' >> production/kustomization.yaml
           kubectl apply -k production
@@ -76,15 +80,17 @@ tasks:
           kubectl apply -k production
       - say: The Deployment is `web`, and the image is `nginx`. Check the result with `kubectl kustomize production`, and then apply it.
     solution: |
-      cat >> production/kustomization.yaml <<'END'
-      namespace: production
-      replicas:
-        - name: web
-          count: 3
-      images:
-        - name: nginx
-          newTag: "1.28"
-      END
+      vi production/kustomization.yaml <<'DIFF'
+       resources:
+         - ../base
+      +namespace: production
+      +replicas:
+      +  - name: web
+      +    count: 3
+      +images:
+      +  - name: nginx
+      +    newTag: "1.28"
+      DIFF
       kubectl apply -k production
     explanation: Both environments come from the same files. A correction in the base reaches each of them at its next apply.
     trace: { object: deployment/web, namespace: production }
@@ -114,7 +120,10 @@ tasks:
           kubectl apply -k production
       - say: "Add the lines `patches:` and `- path: memory.yaml` to `production/kustomization.yaml`."
     solution: |
-      printf 'patches:\n  - path: memory.yaml\n' >> production/kustomization.yaml
+      vi production/kustomization.yaml <<'DIFF'
+      +patches:
+      +  - path: memory.yaml
+      DIFF
       kubectl apply -k production
     explanation: The patch was merged into the container, which kept its image and its port. A JSON patch with a `target` can also remove a field, or change many objects at once.
 
@@ -141,12 +150,14 @@ tasks:
         namespace: staging
         has: { data: { GREETING: Welcome } }
         where: object.metadata.name.startsWith('settings-')
+        wanted: a ConfigMap settings-HASH with GREETING=Welcome
       - title: web has rolled out a new pod
         object: deployment/web
         namespace: staging
         where: >-
           int(object.metadata.annotations['deployment.kubernetes.io/revision']) > 1 &&
           object.status.replicas == 1 && object.status.updatedReplicas == 1 && object.status.readyReplicas == 1
+        wanted: a finished rollout of a new revision
     hints:
       - when: { printed: "behavior must be merge or replace" }
         say: "The base already generates `settings`. Add `behavior: merge` beside `name`."
@@ -155,13 +166,14 @@ tasks:
           kubectl apply -k staging
       - say: "The item needs `name: settings`, `behavior: merge`, and a list `literals` with `GREETING=Welcome`."
     solution: |
-      cat >> staging/kustomization.yaml <<'END'
-      configMapGenerator:
-        - name: settings
-          behavior: merge
-          literals:
-            - GREETING=Welcome
-      END
+      vi staging/kustomization.yaml <<'DIFF'
+       namespace: staging
+      +configMapGenerator:
+      +  - name: settings
+      +    behavior: merge
+      +    literals:
+      +      - GREETING=Welcome
+      DIFF
       kubectl apply -k staging
     explanation: The old ConfigMap is still there, so `kubectl rollout undo` would bring back the old value. `kubectl apply` deletes nothing that has left the files.
     trace: { object: pods, labels: app=web, namespace: staging }
@@ -172,7 +184,7 @@ tasks:
     text: |
       `cache` is a **component**. It adds Redis, and it also changes the settings of whatever overlay includes it.
 
-      Only production shall have the cache. Name the folder in the list `components` of that overlay, and apply it.
+      Only production should have the cache. Name the folder in the list `components` of that overlay, and apply it.
     goals:
       - title: The Deployment cache is available in production
         object: deployment/cache
@@ -182,6 +194,11 @@ tasks:
         object: configmaps
         namespace: production
         has: { data: { GREETING: Hello, CACHE_HOST: cache } }
+      - title: Staging has no cache
+        points: 0
+        object: deployment/cache
+        namespace: staging
+        count: 0
     hints:
       - when: { printed: "expected kind != 'Component'" }
         say: A component changes objects of the overlay, so it cannot be a resource. Move it to `components`.
@@ -193,7 +210,10 @@ tasks:
         mistake: kubectl apply -k cache
       - say: A path starts at the folder of its kustomization, so the item is `../cache`.
     solution: |
-      printf 'components:\n  - ../cache\n' >> production/kustomization.yaml
+      vi production/kustomization.yaml <<'DIFF'
+      +components:
+      +  - ../cache
+      DIFF
       kubectl apply -k production
     explanation: A base sees only its own objects. A component also sees those of the overlay, so several overlays can share one feature.
     trace: { object: deployment/cache, namespace: production }

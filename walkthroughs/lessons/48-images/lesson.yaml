@@ -1,6 +1,10 @@
 title: From a Dockerfile to a pod
 chapter: Packaging applications
 summary: Build an image, find out why the cluster does not have it, and deliver it through a registry.
+problem: Your program runs on your computer, but the nodes cannot see your files. To run it in a cluster, you pack it into an image, and put that where every node can fetch it.
+docs:
+  title: Images
+  url: https://kubernetes.io/docs/concepts/containers/images/
 minutes: 14
 cluster: { kubernetes: latest }
 picture: application
@@ -27,7 +31,7 @@ tasks:
       ask: You will build the image `shop:1`, and it will run on your computer. What happens to a pod with this image?
       choices:
         - text: It runs, because kubectl sends the image along
-          why: kubectl sends only the name of the image, as a text in the pod.
+          why: kubectl sends only the name of the image, as a field of the pod.
         - text: It waits, because its node cannot get the image
           right: true
           why: A node is another machine. It gets images from registries, and knows nothing of your computer.
@@ -38,6 +42,7 @@ tasks:
         object: pods
         labels: app=shop
         where: object.spec.containers[0].image == 'shop:1' && object.status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
+        wanted: a pod of shop that fails to pull shop:1
     hints:
       - when: { printed: "'docker build' requires 1 argument" }
         say: The dot at the end is the **context**, the folder whose files `COPY` can read.
@@ -118,7 +123,10 @@ tasks:
         mistake: kubectl set image deployment/shop shop=registry.lab.example/public/shop:2
       - say: Repeat the three commands of the last task, with `shop:2` in place of `shop:1`.
     solution: |
-      echo '<h1>The shop is open</h1>' > index.html
+      vi index.html <<'DIFF'
+      -<h1>The shop opens soon</h1>
+      +<h1>The shop is open</h1>
+      DIFF
       docker build -t registry.lab.example/public/shop:2 .
       docker push registry.lab.example/public/shop:2
       kubectl set image deployment/shop shop=registry.lab.example/public/shop:2
@@ -141,6 +149,7 @@ tasks:
         object: pods
         labels: app=shop
         where: object.spec.containers[0].image == 'registry.lab.example/dana/shop:3' && object.status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
+        wanted: a pod of shop that fails to pull registry.lab.example/dana/shop:3
     hints:
       - when: { printed: "only the user dana may push" }
         say: Log in as `dana` before you push.
@@ -159,10 +168,11 @@ tasks:
       A **pull secret** is a Secret with a login. The kubelet uses those that the pod names in `spec.imagePullSecrets`.
 
       1. Create the Secret `dana` with `kubectl create secret docker-registry`. It needs `--docker-server`, `--docker-username` and `--docker-password`.
-      2. Name it in the pod template:
+      2. Run `kubectl edit deployment shop`, and add these lines above `containers`, with the same indent:
 
-      ```sh
-      kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"dana"}]}}}}'
+      ```yaml
+      imagePullSecrets:
+        - name: dana
       ```
     goals:
       - title: The Deployment runs the private image
@@ -183,12 +193,16 @@ tasks:
           all:
             - { object: secret/dana }
             - { object: deployment/shop, has: { spec: { template: { spec: { imagePullSecrets: null } } } } }
-        say: The Secret exists, but the pod does not name it. Patch the Deployment.
+        say: The Secret exists, but the pod does not name it. Edit the Deployment.
         mistake: kubectl create secret docker-registry dana --docker-server=registry.lab.example --docker-username=dana --docker-password=blue-tulip
       - say: Run `kubectl create secret docker-registry dana --docker-server=registry.lab.example --docker-username=dana --docker-password=blue-tulip`. If the pod then reports "not found", push the image again.
     solution: |
       kubectl create secret docker-registry dana --docker-server=registry.lab.example --docker-username=dana --docker-password=blue-tulip
-      kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"dana"}]}}}}'
+      kubectl edit deployment shop <<'DIFF'
+      +imagePullSecrets:
+      +  - name: dana
+       containers:
+      DIFF
     explanation: A pull secret works only in its own namespace. A ServiceAccount can name it, too, and then each new pod with that ServiceAccount gets it.
     trace: { object: pods, labels: app=shop }
 review:

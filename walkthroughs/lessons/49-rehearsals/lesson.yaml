@@ -1,6 +1,10 @@
 title: Rehearse a release
 chapter: Packaging applications
 summary: Find out before a release whether a rollout, a drain or a dead node will lose requests.
+problem: An application can look healthy for weeks, and still drop requests during every release. A rehearsal finds such weaknesses in your manifests before your users do.
+docs:
+  title: Disruptions
+  url: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
 minutes: 12
 cluster: { kubernetes: latest }
 picture: application
@@ -47,6 +51,7 @@ tasks:
         where: >-
           object.spec.template.spec.containers.all(c, c.lifecycle.preStop.sleep.seconds >= 5 &&
           c.lifecycle.preStop.sleep.seconds < object.spec.template.spec.terminationGracePeriodSeconds)
+        wanted: a preStop sleep of at least 5 seconds, shorter than the grace period
     hints:
       - when: { object: deployment/web, where: "object.spec.template.spec.containers[0].lifecycle.preStop.sleep.seconds < 5" }
         say: The sleep must outlast the delay of the slowest node. Use 5 seconds.
@@ -65,7 +70,12 @@ tasks:
           kubectl apply -f web.yaml
       - say: Indent `lifecycle` like `image`. A rehearsal applies nothing, so run `kubectl apply -f web.yaml` afterwards.
     solution: |
-      sed -i 's/image: .*/&\n          lifecycle: { preStop: { sleep: { seconds: 5 } } }/' web.yaml
+      vi web.yaml <<'DIFF'
+       image: nginx:1.27
+      +lifecycle:
+      +  preStop:
+      +    sleep: { seconds: 5 }
+      DIFF
       kubectl apply -f web.yaml
     explanation: An ending pod now answers until all nodes have dropped its address. The pods that this rollout replaced had no hook yet, so the repair protects the next one.
     trace: { object: deployment/web }
@@ -84,8 +94,8 @@ tasks:
     goals:
       - title: A budget lets a drain evict one pod of web at a time
         object: poddisruptionbudgets
-        has: { spec: { selector: { matchLabels: { app: web } } } }
         where: object.status.desiredHealthy >= 1 && object.status.expectedPods - object.status.desiredHealthy == 1
+        wanted: a PodDisruptionBudget that selects the pods of web, and allows exactly one to be unavailable
     hints:
       - when:
           object: poddisruptionbudgets
@@ -97,8 +107,18 @@ tasks:
         mistake: kubectl create pdb web --selector app=server --max-unavailable 1
       - say: The flags are `--selector app=web` and `--max-unavailable 1`.
     solution: |
-      echo --- >> web.yaml
-      kubectl create pdb web --selector app=web --max-unavailable 1 --dry-run=client -o yaml >> web.yaml
+      # Add the budget at the end of the file.
+      vi web.yaml <<'DIFF'
+      +---
+      +apiVersion: policy/v1
+      +kind: PodDisruptionBudget
+      +metadata:
+      +  name: web
+      +spec:
+      +  maxUnavailable: 1
+      +  selector:
+      +    matchLabels: { app: web }
+      DIFF
       kubectl apply -f web.yaml
     explanation: The API server now refuses the second eviction until the first pod has a ready replacement.
     trace: { object: poddisruptionbudgets }
@@ -123,6 +143,7 @@ tasks:
                     whenUnsatisfiable: DoNotSchedule
                     labelSelector: { matchLabels: { app: web } }
         where: object.status.observedGeneration == object.metadata.generation && object.status.updatedReplicas >= 2 && object.status.readyReplicas == object.status.replicas
+        wanted: a finished rollout with a DoNotSchedule spread constraint over the zones, for app=web and with maxSkew 1
     hints:
       - when:
           object: deployment/web
@@ -134,15 +155,15 @@ tasks:
       - say: The repair changes only the file. Click **Apply file** in its first line to send it to the cluster.
     solution: |
       # "Apply repair" writes the same lines.
-      cat > /tmp/spread <<'END'
-            topologySpreadConstraints:
-              - maxSkew: 1
-                topologyKey: topology.kubernetes.io/zone
-                whenUnsatisfiable: DoNotSchedule
-                labelSelector: { matchLabels: { app: web } }
-                matchLabelKeys: [pod-template-hash]
-      END
-      sed -i '/^    spec:/r /tmp/spread' web.yaml
+      vi web.yaml <<'DIFF'
+      +topologySpreadConstraints:
+      +  - maxSkew: 1
+      +    topologyKey: topology.kubernetes.io/zone
+      +    whenUnsatisfiable: DoNotSchedule
+      +    labelSelector: { matchLabels: { app: web } }
+      +    matchLabelKeys: [pod-template-hash]
+       containers:
+      DIFF
       kubectl apply -f web.yaml
     explanation: A budget cannot stop a power failure. With one pod in each of two zones, the other pod still answers.
     trace: { object: deployment/web }

@@ -68,3 +68,7 @@ test('a here-document of another command is no edit, and its lines are no commen
     { type: 'edit', command: 'vi a', hunks: [[{ change: 'removed', text: 'a' }], [{ change: 'added', text: 'b' }]] },
   ]);
 });
+
+test('a command that may fail is shown as a person types it', () => {
+  expect(solutionParts('curl web || true\n')).toEqual([{ type: 'commands', text: 'curl web' }]);
+});

@@ -35,7 +35,9 @@ export function solutionParts(solution: string): readonly SolutionPart[] {
     } else if (documentEnd === undefined && line.startsWith('#')) {
       append(parts, 'comment', line.replace(/^# ?/, ''));
     } else {
-      if (documentEnd !== undefined || line.trim() !== '') append(parts, 'commands', line);
+      if (documentEnd !== undefined) append(parts, 'commands', line);
+      // Only a script needs `|| true` to continue after an error.
+      else if (line.trim() !== '') append(parts, 'commands', line.replace(/ \|\| true$/, ''));
       documentEnd = line.trim() === documentEnd ? undefined : (documentEnd ?? HERE_DOCUMENT.exec(line)?.[1]);
     }
   }

@@ -108,3 +108,35 @@ spec:
               app: api
       ports:
         - port: 6379
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: report
+  namespace: data
+  labels:
+    app: report
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: report
+      image: busybox:1.37
+      command:
+        - sleep
+        - infinity
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: api
+  namespace: default
+  labels:
+    app: api
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: api
+      image: busybox:1.37
+      command:
+        - sleep
+        - infinity

@@ -1,0 +1,16 @@
+right:
+  - |
+    kubectl label namespace shop team=shop
+    kubectl apply -f - <<'END'
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: { name: from-shop, namespace: data }
+    spec:
+      podSelector: { matchLabels: { app: db } }
+      ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: shop } }, podSelector: { matchLabels: { app: api } } }] }]
+    END
+wrong:
+  - replace: "name: shop\n"
+    with: "name: shop\n+- podSelector: {}\n"
+  - replace: "matchLabels:\n+      kubernetes.io/metadata.name: shop"
+    with: "matchExpressions: [{ key: kubernetes.io/metadata.name, operator: NotIn, values: [test] }]"

@@ -1,0 +1,2 @@
+right:
+  - kubectl get deploy coredns -n kube-system -o json | jq '.spec.replicas = 3' | kubectl replace -f -

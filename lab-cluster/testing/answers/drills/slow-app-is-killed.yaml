@@ -1,0 +1,12 @@
+right:
+  - |
+    kubectl patch deploy legacy -p 'spec: {template: {spec: {containers: [{name: legacy, livenessProbe: {initialDelaySeconds: 30}}]}}}'
+wrong:
+  - |
+    kubectl patch deploy legacy -p 'spec: {template: {spec: {containers: [{name: legacy, livenessProbe: {initialDelaySeconds: 3600}}]}}}'
+  - |
+    kubectl patch deploy legacy -p 'spec: {template: {spec: {containers: [{name: legacy, readinessProbe: null}]}}}'
+  - |
+    kubectl patch deploy legacy -p 'spec: {template: {spec: {containers: [{name: legacy, livenessProbe: {initialDelaySeconds: 30, timeoutSeconds: 60}}]}}}'
+  - |
+    kubectl patch deploy legacy -p 'spec: {template: {spec: {containers: [{name: legacy, livenessProbe: {initialDelaySeconds: 50, httpGet: {port: 80}}}]}}}'

@@ -1,0 +1,7 @@
+right:
+  - |
+    kubectl patch deploy worker -p 'spec: {template: {spec: {containers: [{name: worker, resources: {requests: null, limits: {memory: 0.5Gi}}}]}}}'
+wrong:
+  - kubectl set resources deploy worker --limits=memory=513Mi
+  - |
+    kubectl patch deploy worker -p 'spec: {template: {spec: {containers: [{name: worker, args: [--vm-bytes, 10M], resources: {limits: {memory: 300Mi}}}]}}}'

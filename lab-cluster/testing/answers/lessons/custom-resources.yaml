@@ -1,0 +1,3 @@
+5:
+  wrong:
+    - kubectl get websites -o custom-columns=NAME:.metadata.name,REPLICAS:.spec.replicas

@@ -1,0 +1,3 @@
+3:
+  right:
+    - kubectl create pdb web --selector 'app in (web)' --min-available 50%
