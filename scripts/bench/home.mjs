@@ -44,7 +44,7 @@ export async function measureHome({ quick, olderSite }) {
 }
 
 function rowsOf(bytes, rounds) {
-  const row = (what, [own, older], format) => ({
+  const row = (what, format, own, older) => ({
     what: `web app, ${what}`,
     measured: format(own),
     ...(older && { against: `--site: ${format(older)}`, ratio: `${(own / older).toFixed(2)}×` }),
@@ -54,17 +54,17 @@ function rowsOf(bytes, rounds) {
   // A release without Home has its first pod in the playground.
   const pod = (what, key, share) => {
     const [own, older] = medians(key, 'sample');
-    return { ...row(what, [own, older], seconds), ...(older && { aim: `≤ ${share}×`, met: own <= older * share }) };
+    return { ...row(what, seconds, own, older), ...(older && { aim: `≤ ${share}×`, met: own <= older * share }) };
   };
   return [
     {
-      ...row('bytes until it is usable', bytes, (count) => `${Math.round(count / 1000)} KB`),
+      ...row('bytes until it is usable', (count) => `${Math.round(count / 1000)} KB`, ...bytes),
       aim: '≤ 400 KB',
       met: bytes[0] <= MAX_HOME_BYTES,
     },
-    row('from opening until it is usable', medians('usable', 'usable'), seconds),
+    row('from opening until it is usable', seconds, ...medians('usable', 'usable')),
     pod('from opening to a running pod on Home (--site: in the playground)', 'home', 0.5),
-    row('the same from kubelab.html', medians('file'), seconds),
+    row('the same from kubelab.html', seconds, ...medians('file')),
     pod('from opening the playground to a ready pod of its sample', 'sample', 1),
   ];
 }

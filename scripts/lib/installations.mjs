@@ -89,7 +89,7 @@ async function installAndRun(folder, source, env) {
     cwd: folder,
     env,
   });
-  expectFiles(path.join(folder, 'kubelab-page'), ['index.html', 'kubelab.html', 'licences.txt']);
+  expectFiles(path.join(folder, 'kubelab-page'), ['index.html', 'kubelab.html', 'kubelab-offline.js', 'licences.txt']);
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
   await useLibrary(folder, env);
   await useEnvtest(folder, env);

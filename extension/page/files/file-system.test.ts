@@ -11,7 +11,12 @@ const typed = (newText: string) => [{ range: new Range(0, 0, 0, 0), newText }];
 async function workspaceWith(texts: Readonly<Record<string, string>>) {
   const warnings: string[] = [];
   const warn = (text: string): void => void warnings.push(text);
-  const shipped = { sizes: new Map([['media/a.txt', 2]]), read: async () => new TextEncoder().encode('hi'), gzipUrlOf: () => undefined };
+  const shipped = {
+    sizes: new Map([['media/a.txt', 2]]),
+    read: async () => new TextEncoder().encode('hi'),
+    preload: () => undefined,
+    gzipUrlOf: () => undefined,
+  };
   const files = new FileSystem(new Store(), shipped, warn);
   const write = (name: string, text: string) => files.fs.writeFile(at(name), new TextEncoder().encode(text));
   const read = async (name: string) => new TextDecoder().decode(await files.fs.readFile(at(name)));

@@ -54,7 +54,8 @@ export class Places {
   get work(): Work | undefined {
     const { panels } = this.#shell;
     if (panels.hasPage) return panels.work;
-    if (this.#place === 'link') return { address: OPENED_LINK, title: 'Shared link' };
+    const isCopy = this.#app().keeper.running?.link?.isCopy === true;
+    if (this.#place === 'link') return { address: OPENED_LINK, title: isCopy ? 'Replayed copy' : 'Shared link' };
     return this.#place === 'playground' || this.#place === undefined ? { address: PLAYGROUND, title: 'Playground' } : undefined;
   }
 

@@ -8,6 +8,8 @@ import type { Shell } from '../shell.ts';
 import { Uri } from '../values/api-values.ts';
 import { offerForEditor, offerLink, offerRoute } from './share-dialog.ts';
 
+/** The other pages of Home need what this browser has saved. */
+const PUBLIC_ROUTE = /^#\/(?:paths|exams|teach)/;
 const AGAIN = {
   message: 'Open the link again?',
   detail: 'The page was reloaded before the link had opened. If the tab has crashed, the link may need too much memory.',
@@ -29,7 +31,7 @@ export function addLinks({ commands, home }: Shell, app: App, places: Places, na
   };
   commands.register('kubelab.page.share', () => commands.execute('kubelab.shareLink'));
   commands.offer('kubelab.page.openInVsCode', 'Open in VS Code', async () => {
-    if (home.isShown) return offerRoute(home.route.startsWith('#/review/') ? HOME : home.route);
+    if (home.isShown) return offerRoute(PUBLIC_ROUTE.test(home.route) ? home.route : HOME);
     if (!places.canShare) return offerRoute('#/exams');
     offer = offerForEditor;
     await commands.execute('kubelab.shareLink');

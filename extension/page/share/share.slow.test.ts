@@ -43,7 +43,8 @@ test('Share warns of a Secret, and its file opens the cluster', needsPage, async
   await message(tab, 'exactly as it was shared').waitFor();
   await expectObject(tab, 'secret/db');
   await shoot(tab, 'opened');
-  await button(tab, 'Open in VS Code').click();
+  await button(tab, 'Menu').click();
+  await tab.page.getByRole('menuitem', { name: 'Open in VS Code' }).click();
   expect(await tab.page.getByRole('link', { name: 'Open VS Code' }).getAttribute('href')).toMatch(/^vscode:\/\/kubelab\.kubelab\/open/);
   expect(await axeFindings(tab.page.mainFrame())).toEqual([]);
   await tab.page.keyboard.press('Escape');
