@@ -20,6 +20,8 @@ import { pathSuffix, readWorkspacePaths } from './workspace-paths.ts';
 
 export interface CatalogEntry extends CourseEntry {
   readonly folder: string;
+  /** For a drill: the name of the lesson that teaches it. */
+  readonly lesson?: string | undefined;
   /** How many problems a lesson of the workspace has. */
   readonly problems?: number;
 }

@@ -213,6 +213,8 @@ export class Course implements vscode.Disposable {
 
   async #openStep({ kind, id, recordId }: Step): Promise<void> {
     const { keeper, starter } = this.#services;
+    if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
+    if (this.teacher.isRecording) throw new Error(IS_RECORDING);
     if (kind === 'task') return this.exams.openTask(id.replace('task/', ''));
     const isUnfinished = (noted: NotedLesson | undefined): boolean => noted?.id === recordId && noted.isOver !== true;
     if (isUnfinished(this.#waitingLesson())) return this.resume(this.#waitingLesson());

@@ -14,6 +14,7 @@ import type { Layout } from './lesson-layout.ts';
 import type { AttemptNotes, NotedLesson } from './noted-lesson.ts';
 import { reloadFiles, revealText, saveFiles } from './open-files.ts';
 import type { CourseServices } from './services.ts';
+import { UnfoldedHint } from './unfolded-hint.ts';
 
 /** A report of a broken lesson has at most this many of the learner's commands. */
 const maxCommands = 100;
@@ -49,11 +50,11 @@ export class RunningLesson implements vscode.Disposable {
   attempt: AttemptNotes;
   readonly #parts: SessionParts;
   readonly #subscriptions: vscode.Disposable;
+  /** The hints of a drill cost points. */
+  readonly #hint: UnfoldedHint | undefined;
   #state: LessonState;
   #shown: number;
   #includesOptional: boolean;
-  /** The hints that already fitted when the current task began. They answer no mistake of the learner. */
-  #firstHints: readonly number[];
   #notice = '';
   /** A file that the page names and the folder lacks. */
   #missingFile: string | undefined;
@@ -74,7 +75,8 @@ export class RunningLesson implements vscode.Disposable {
     this.attempt = continued?.attempt ?? { id: attemptIdOf({ startedMs: Date.now(), seed: 1 }), hints: [], usedSolution: false };
     this.#includesOptional = lesson.tasks[parts.task]?.isOptional === true;
     this.#followPath();
-    this.#firstHints = state.tasks[state.current]?.hints ?? [];
+    this.#hint = lesson.kind === 'drill' ? undefined : new UnfoldedHint(parts.onChange);
+    this.#hint?.take(state);
     this.#shown = state.current < this.taskCount ? state.current : lesson.tasks.length;
     this.#replaced = parts.replaced;
     const onTimeUp = (): void => {
@@ -148,8 +150,7 @@ export class RunningLesson implements vscode.Disposable {
       state,
       shown,
       taskCount: this.taskCount,
-      // The hints of a drill cost points.
-      unfoldedHint: state.tasks[state.current]?.hints.find((hint) => this.drill === undefined && !this.#firstHints.includes(hint)),
+      unfoldedHint: this.#hint?.index,
       kubernetes: this.#parts.services.lab.state?.kubernetes?.minor,
       drill: this.drill?.state,
       role: analogy === undefined ? undefined : roleOf(analogy),
@@ -169,7 +170,7 @@ export class RunningLesson implements vscode.Disposable {
     this.#followPath();
     this.#state = state;
     this.drill?.take(state);
-    if (current !== before) this.#firstHints = state.tasks[current]?.hints ?? [];
+    this.#hint?.take(state);
     // The page stays at a finished task if it has something to explain. The pass is announced at once.
     const { explanation = '', question } = this.lesson.tasks[before] ?? {};
     const hasOutcome = explanation !== '' || question !== undefined || (state.tasks[before]?.trace.length ?? 0) > 0;
@@ -197,6 +198,7 @@ export class RunningLesson implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.#hint?.stop();
     this.drill?.stopClock();
     this.#subscriptions.dispose();
   }

@@ -29,8 +29,6 @@ export interface CourseEntry {
   readonly exams: readonly string[];
   readonly taskTitles: readonly string[];
   readonly optionalTasks?: number | undefined;
-  /** For a drill: the name of the lesson that teaches it. */
-  readonly lesson?: string | undefined;
 }
 
 export interface DrillState {

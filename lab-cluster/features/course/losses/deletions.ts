@@ -13,9 +13,16 @@ export interface Deletion {
   readonly name: string;
   /** The place in history of the command that deleted it. */
   readonly at: number;
-  readonly timeUs: number;
+  /** Until then, the object may well come back. */
+  readonly dueUs: number;
+  /** The index of the task, if its solution deletes the object too. No later task misses it. */
+  readonly plannedIn?: number;
 }
 
+/** `kubectl replace --force`, a controller, or the next command of a line brings an object back within this time. */
+export const SETTLING_US = 3_000_000;
+/** For a learner who seems to delete an object in order to create it again. */
+const REPLACING_US = 90_000_000;
 /** The cluster deletes these by itself. */
 const SHORT_LIVED = new Set(['events', 'leases', 'endpoints', 'ipaddresses', 'volumeattachments']);
 const MAX_OBJECTS = 1_000;
@@ -40,14 +47,14 @@ export class Deletions {
     return latest.filter((each) => this.isLasting(each));
   }
 
-  isLasting({ object }: Deletion): boolean {
+  isLasting({ object, plannedIn }: Deletion): boolean {
     const { cluster, current } = this.#progress;
-    return this.#created.get(object) !== current && isGone(cluster.objectAt(object));
+    return (plannedIn ?? current) === current && this.#created.get(object) !== current && isGone(cluster.objectAt(object));
   }
 
   /** Call this after each event. */
   observe(): void {
-    const { cluster, current, lesson, startedAt } = this.#progress;
+    const { cluster, current } = this.#progress;
     const seen = this.#seen;
     if (cluster === seen.cluster && cluster.revision === seen.revision && current === seen.task) return;
     this.#seen = { cluster, revision: cluster.revision, task: current };
@@ -56,12 +63,21 @@ export class Deletions {
       if (SHORT_LIVED.has(plural) || isOwned(next) || this.#all.length + this.#created.size >= MAX_OBJECTS) continue;
       const { before } = cluster.parts.store.versionsAround(object, revision);
       if (before === undefined && !this.#all.some((each) => each.object === object)) this.#created.set(object, seen.task);
-      if (before === undefined || isGone(before) || !isGone(next) || isOwned(before)) continue;
-      const { kind, metadata } = before;
-      const at = lastChange(cluster.inputs, startedAt)?.eventCount;
-      if (at !== undefined && !isPlanned(lesson.tasks[seen.task], before))
-        this.#all.push({ object, kind, name: metadata.name ?? '', at, timeUs: cluster.nowUs });
+      if (before !== undefined && !isGone(before) && isGone(next) && !isOwned(before)) this.#add(object, before, seen.task);
     }
+  }
+
+  #add(object: string, deleted: KubeObject, task: number): void {
+    const { cluster, lesson, startedAt, conduct } = this.#progress;
+    const at = lastChange(cluster.inputs, startedAt)?.eventCount;
+    if (at === undefined) return;
+    const { solution = '', question } = lesson.tasks[task] ?? {};
+    const planned = `${solution}\n${question?.outcome ?? ''}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];
+    const isPlanned = planned.some((command) => names(command, deleted));
+    const typed = (conduct.deeds[task] ?? []).flatMap((deed) => (deed.type === 'answer' ? [deed.command] : []));
+    const hasCopy = typed.some((command) => /\bedit\b|(?:-o|--output)[=\s]?(?:yaml|json)\b/.test(command) && names(command, deleted));
+    const dueUs = cluster.nowUs + (isPlanned || hasCopy ? REPLACING_US : SETTLING_US);
+    this.#all.push({ object, kind: deleted.kind, name: deleted.metadata.name ?? '', at, dueUs, ...(isPlanned && { plannedIn: task }) });
   }
 }
 
@@ -73,12 +89,7 @@ function isOwned(object: KubeObject | undefined): boolean {
   return (object?.metadata.ownerReferences?.length ?? 0) > 0;
 }
 
-/** Whether the task itself deletes this object by its name. */
-function isPlanned(task: LessonTask | undefined, { kind, metadata }: KubeObject): boolean {
-  const commands = `${task?.solution}\n${task?.question?.outcome}`.match(/^[^#\n]*\bdelete\b.*/gm) ?? [];
-  return commands
-    .map((command) => command.split(/[\s/;,]+/))
-    .some(
-      (words) => words.includes(metadata.name ?? '') && words.some((word) => word === kind.toLowerCase() || findKind(word)?.kind === kind),
-    );
+function names(command: string, { kind, metadata }: KubeObject): boolean {
+  const words = command.split(/[\s/;,]+/);
+  return words.includes(metadata.name ?? '') && words.some((word) => word === kind.toLowerCase() || findKind(word)?.kind === kind);
 }

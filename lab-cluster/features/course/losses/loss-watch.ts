@@ -5,7 +5,7 @@ import { testCheck } from '../checks/registry.ts';
 import { lastChange } from '../last-change.ts';
 import type { Progress } from '../progress.ts';
 import type { Selection } from '../selection.ts';
-import { type Deletion, Deletions } from './deletions.ts';
+import { type Deletion, Deletions, SETTLING_US } from './deletions.ts';
 import { type ClusterFor, findLoss, type Search } from './find-loss.ts';
 
 export interface Loss {
@@ -13,9 +13,6 @@ export interface Loss {
   /** The place in history before the harm. Undefined if the history does not reach that far. */
   readonly at: number | undefined;
 }
-
-/** `kubectl replace --force`, a controller, or the next command of a line brings an object back within this time. */
-const SETTLING_US = 3_000_000;
 
 export class LossWatch {
   readonly progress: Progress;
@@ -54,7 +51,7 @@ export class LossWatch {
   get isInDoubt(): boolean {
     const { cluster, task } = this.progress;
     const { lasting } = this.#deletions;
-    const isSettled = lasting.length > 0 && lasting.every(({ timeUs }) => cluster.nowUs - timeUs >= SETTLING_US);
+    const isSettled = lasting.length > 0 && lasting.every(({ dueUs }) => cluster.nowUs >= dueUs);
     return isSettled && task !== undefined && cluster.inputsEndUs === undefined && this.#found?.key !== this.#key;
   }
 
