@@ -71,7 +71,15 @@ export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
 export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';
 export { clockOf, type Reach, reachOf } from './cluster/time/reach.ts';
-export { historyOptionsOf, hostOptionsOf, inputEntry, inputIn, oneLine, type WrittenSession } from './cluster/time/session-format.ts';
+export {
+  historyOptionsOf,
+  hostOptionsOf,
+  inputEntry,
+  inputIn,
+  oneLine,
+  type WrittenSession,
+  writeSession,
+} from './cluster/time/session-format.ts';
 export { parseTaggedJson, taggedJson } from './cluster/time/session-json.ts';
 export { RELEASE } from './base/release.ts';
 export { MAX_IMPORT_BYTES, MAX_SESSION_BYTES } from './cluster/time/session-limits.ts';

@@ -11,6 +11,8 @@ import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
 import { Home } from '../home/home.ts';
 import { HomeRoom } from '../home/home-room.ts';
+import { ClassPage } from '../hand-in/class-page.ts';
+import { HandIns } from '../hand-in/hand-ins.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
 import { textOf } from '../lab/errors.ts';
 import { showInformation } from '../notifications.ts';
@@ -53,6 +55,7 @@ export class Course implements vscode.Disposable {
   readonly home: Home;
   readonly #services: CourseServices;
   readonly #catalog: Catalog;
+  readonly #handIns: HandIns;
   readonly #panel: PagePanel<Page, FromPage>;
   readonly #layout: Layout;
   readonly #subscriptions: vscode.Disposable;
@@ -97,7 +100,11 @@ export class Course implements vscode.Disposable {
       openPlayground: () => this.#openPlayground(),
       runningStep: () => (this.#running === undefined || this.#isStarting ? undefined : stepIdOf(this.#running.entry)),
     });
+    const homework = { services, catalog: this.#catalog, progress: this.progress, home: this.home };
+    this.#handIns = new HandIns({ ...homework, running: () => this.#running, showRunning: () => this.open() });
     this.#subscriptions = vscode.Disposable.from(
+      this.#handIns,
+      new ClassPage(homework),
       this.exams,
       this.home,
       ...this.#listen(),
@@ -392,6 +399,7 @@ export class Course implements vscode.Disposable {
     const hasEnded = running.isOver && !this.#wasOver;
     this.#wasOver = running.isOver;
     noteProgress(running, this.progress);
+    this.#handIns.note(running);
     noteForReload(running, this.#services);
     if (hasEnded) void noteAttempt(running, this.progress, this.#services);
     const page = this.#runningPage();

@@ -2,7 +2,16 @@
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { WorkerChannel } from '../lab/worker-channel.ts';
 
-type LessonMethod = 'readLesson' | 'readPath' | 'checkLesson' | 'draftLesson' | 'completeLesson' | 'reviewWork' | 'repairWork';
+type LessonMethod =
+  | 'readLesson'
+  | 'readPath'
+  | 'checkLesson'
+  | 'draftLesson'
+  | 'completeLesson'
+  | 'reviewWork'
+  | 'repairWork'
+  | 'gradeHandIn'
+  | 'exampleWork';
 
 /** An unused worker ends after this time, to free its memory. */
 const idleMs = 20_000;

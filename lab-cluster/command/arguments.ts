@@ -168,7 +168,7 @@ const VALUE_FLAGS = {
   shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS]),
   draw: DRAW_FLAGS,
   test: REHEARSAL_FLAGS,
-  grade: new Set(['--submission', '--junit', ...RELEASE_FLAGS]),
+  grade: new Set(['--submission', '--junit', '--lessons', '--csv', '--cluster', '--task', ...RELEASE_FLAGS]),
   lesson: new Set(RELEASE_FLAGS),
   page: new Set(['--lessons', '--output']),
   replay: new Set<string>(),

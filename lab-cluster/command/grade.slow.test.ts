@@ -46,6 +46,7 @@ test('prints each goal with its points, writes JUnit, and fails if a goal is ope
     code: 1,
     lines: [
       'Maps',
+      'Kubernetes 1.34',
       '  Create <two>',
       '    ok    2/2  a exists',
       '    FAIL  0/1  b & "c" exist',

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type JunitCase, junitXml } from '../base/text/junit.ts';
-import { failAll, type GradedTask, grade as gradeFiles, type Lesson } from '../index.ts';
+import { chosenRelease, failAll, type GradedTask, grade as gradeFiles, type Lesson, releaseTitle } from '../index.ts';
 import type { GradeArguments } from './course-arguments.ts';
 import { type FolderContent, folderOf, lessonAt, readFolder, withChoice } from './lesson-folder.ts';
 import { refuseLinks } from './refuse-links.ts';
@@ -14,8 +14,9 @@ const SHOWN_LINES = 10;
 const SHOWN_FILES = 5;
 
 /** Returns the exit code. */
-export function grade({ lesson: named, submission, junit, ...flags }: GradeArguments, output: Output): 0 | 1 {
+export function grade({ lesson: named = '', submission, junit, csv, cluster, ...flags }: GradeArguments, output: Output): 0 | 1 {
   try {
+    if ((csv ?? cluster) !== undefined) throw new Error(`--csv and --cluster are for hand-ins, and "${submission}" has none`);
     const lesson = withChoice(lessonAt(named), flags, output);
     if (junit !== undefined) for (const folder of [folderOf(named), submission]) refuseLinks(folder, junit);
     const file = junit === undefined ? undefined : checkOutput(junit, 'junit');
@@ -23,7 +24,8 @@ export function grade({ lesson: named, submission, junit, ...flags }: GradeArgum
     const { files, ignored } = contentOf(submission, lesson, report);
     const tasks = gradeFiles(lesson, files, () => process.cpuUsage().user / 1000);
     const notes = ignored.length === 0 ? [] : [`Ignored, beyond the limits of a submission: ${listed(ignored)}`];
-    for (const line of [lesson.title, ...tasks.flatMap(taskLines), ...notes, summary(tasks)]) output.out(printable(line));
+    const version = releaseTitle(chosenRelease(lesson.cluster));
+    for (const line of [lesson.title, version, ...tasks.flatMap(taskLines), ...notes, summary(tasks)]) output.out(printable(line));
     report(tasks);
     return gradedGoals(tasks).every(({ isMet }) => isMet) ? 0 : 1;
   } catch (error) {

@@ -6,6 +6,9 @@ import { checkBesideCluster } from './check-cluster.ts';
 import { draw } from './draw.ts';
 import { envtest } from './envtest/envtest.ts';
 import { runSnapshotCommand } from './etcd-snapshot.ts';
+import { hasHandIns } from './class/class-files.ts';
+import { gradeClass } from './class/grade-class.ts';
+import { answerOrders } from './class/grader-thread.ts';
 import { grade } from './grade.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
@@ -23,7 +26,7 @@ import type { Output } from '../host/node/terminal-output.ts';
 
 type OtherArguments = Exclude<Arguments, { readonly command: 'help' | 'version' | 'wrong' | 'run' }>;
 
-export const commands = { run: runOtherCommand, helpRehearsal, startCluster, sequenceOfRun };
+export const commands = { run: runOtherCommand, helpRehearsal, answerOrders, startCluster, sequenceOfRun };
 
 /** Returns the exit code. */
 async function runOtherCommand(args: OtherArguments, output: Output): Promise<number> {
@@ -59,7 +62,7 @@ async function runOtherCommand(args: OtherArguments, output: Output): Promise<nu
     case 'lesson':
       return checkLessons(args, output);
     case 'grade':
-      return grade(args, output);
+      return hasHandIns(args) ? gradeClass(args, output) : grade(args, output);
     case 'serve': {
       const mismatch = args.kubeconfig === undefined ? undefined : kubectlMismatch(args.kubeconfig);
       if (mismatch !== undefined) output.err(`${mismatch.severity}: ${mismatch.message}`);

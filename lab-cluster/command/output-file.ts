@@ -77,7 +77,7 @@ function identityOf(file: string | number): string | undefined {
   }
 }
 
-function startOf(file: string): Buffer {
+export function startOf(file: string): Buffer {
   const handle = openSync(file, 'r');
   try {
     const bytes = Buffer.alloc(START_BYTES);

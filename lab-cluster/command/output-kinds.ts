@@ -19,6 +19,7 @@ const textLike =
 export const OUTPUT_KINDS = {
   trace: { name: 'an earlier trace', matches: textLike(/^\s*\{\s*"traceHash":/) },
   junit: { name: 'a JUnit report', matches: (start) => isJunitXml(start.toString()), createsFolders: true },
+  csv: { name: 'the table of a class', matches: textLike(/^\uFEFF"Name","File",/), createsFolders: true },
   svg: { name: 'an SVG image', matches: textLike(/^\s*(?:<[?!][^]*)?<svg\b/) },
   session: { name: 'a session file', matches: isSession, mode: 0o600 },
   auditLog: { name: 'an audit log', matches: textLike(/^(?:\{.*"auditID":|\S+ AUDIT: )/) },

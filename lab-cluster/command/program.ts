@@ -12,9 +12,9 @@ export function loadLibrary(): typeof Library.startCluster {
   return loadOtherCommands().startCluster;
 }
 
-/** The work of a further thread of `kubelab test`. */
-export function helpRehearsal(): Promise<void> {
-  return loadOtherCommands().helpRehearsal();
+/** The work of a further thread of `kubelab test` or `kubelab grade`. */
+export async function runThread(workerData: unknown): Promise<void> {
+  return workerData === 'grader' ? loadOtherCommands().answerOrders() : loadOtherCommands().helpRehearsal();
 }
 
 /** `words` follow `kubelab` on the command line. */

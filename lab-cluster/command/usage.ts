@@ -35,7 +35,7 @@ Work with the cluster of "kubelab serve":
   save FILE            save the cluster and its history as a session file
 Teach:
   lesson check FOLDER  try a lesson that you have written
-  grade LESSON         grade a learner's files for a lesson or drill
+  grade HAND-INS       grade the hand-ins of a class, or a learner's scripts and manifests
   page                 write the course, or your own lessons, as a web app
 
 kubelab COMMAND --help has the details. kubelab --version prints the version.`;
@@ -225,12 +225,22 @@ also if the picture shows problems.`;
 
 const AS_IN_LESSON = `as in the lesson, or ${BASE_RELEASE.minor}`;
 
-const GRADE_USAGE = `kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
+const GRADE_USAGE = `kubelab grade HAND-INS [--lessons DIR] [--csv FILE] [--junit FILE] [--cluster FILE [--task N]]
+kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 
-Starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
+The first form replays the files that learners saved with Hand in, and prints their marks and the most missed goal
+(docs/teach/homework.md). It exits with 1 if a file cannot be graded.
+
+  HAND-INS           a folder with hand-ins, or one of them
+  --lessons DIR      the folder with your own lessons and drills
+  --csv FILE         also write the table as CSV, with a column for each goal
+  --cluster FILE     save the cluster of one hand-in as a session file, as it was in the first task with a missed goal
+  --task N           with --cluster: as it was in this task
+
+The second form starts the lesson in a new simulated cluster, does what the submission says, and prints each goal with its points.
 
   LESSON             the folder of a lesson or drill, or the name of one of the course, for example desired-state
-  --submission DIR   the learner's files. task-1.sh, task-2.sh … have the commands for each task, or solution.sh those for
+  --submission DIR   hand-ins, or one learner's files. task-1.sh, task-2.sh … have the commands for each task, or solution.sh those for
                      all. Without scripts, its manifests are applied. Scripts run in the simulation, never on this computer
   --junit FILE       also write the result as JUnit XML, with one test case for each goal
 ${releaseUsage(21, AS_IN_LESSON)}

@@ -149,7 +149,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   ),
   'lab-cluster/features/course': feature('features/computer'),
   'lab-cluster/features/exam': feature('features/computer', 'features/course', 'features/hand-in/record'),
-  'lab-cluster/features/hand-in': feature('features/computer', 'features/course', 'features/exam'),
+  'lab-cluster/features/hand-in': feature('features/paths', 'features/computer', 'features/course', 'features/exam'),
   'lab-cluster/features/review': feature('features/computer', 'features/course', 'features/exam', 'features/hand-in'),
   'lab-cluster/features/paths': feature('features/course', 'features/exam'),
   'lab-cluster/features/rehearsal': feature('features/try/supply.ts'),
@@ -172,6 +172,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   // It reads the paths of a teacher.
   'lab-cluster/command/page': { ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/paths'), packages: ['node:*'] },
+  'lab-cluster/command/class': {
+    ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/hand-in', 'features/paths'),
+    packages: ['node:*', 'yaml'],
+  },
   // Its threads play the single runs of a rehearsal.
   'lab-cluster/command/rehearsal': {
     ours: lab('base', 'index.ts', 'host', 'clients', 'command', 'features/rehearsal'),
@@ -187,7 +191,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: [
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
       ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
-      ...lab('features/paths'),
+      ...lab('features/paths', 'features/hand-in'),
+      'webview/home/teach/protocol.ts',
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',
       'webview/exam/protocol.ts',
@@ -231,6 +236,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: lab(
       'clients/drawing',
       'features/paths',
+      'features/hand-in/class',
+      'base/text/file-text.ts',
       'features/exam/curricula.ts',
       'features/exam/score.ts',
       'features/exam/sitting.ts',

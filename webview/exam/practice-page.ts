@@ -1,6 +1,6 @@
 // The page of one exam task that the learner practises: no clock, and the result whenever the learner asks for it.
 import { html, nothing, type TemplateResult } from 'lit';
-import { banner, button, fold, footer, heading, nextCard } from '../lesson/parts.ts';
+import { banner, button, fold, footer, handInLink, heading, nextCard } from '../lesson/parts.ts';
 import { counted } from '../lesson/protocol.ts';
 import { terminalNote } from '../lesson/terminal-note.ts';
 import { copyableText, goalsOf, notice, type Send, solutionOf } from './parts.ts';
@@ -23,6 +23,7 @@ export function practicePage(page: PracticePage, send: Send): TemplateResult {
     ${footer(
       button('Start over', () => send({ type: 'practise', name, seed: page.seed }), 'link'),
       page.hasReview ? button('Review my last exam', () => send({ type: 'review' }), 'link') : nothing,
+      handInLink(task.results && page.attempt, send),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

@@ -1,6 +1,6 @@
 // The page after a mock exam: its score, and that of each domain. Home has the review of its tasks.
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { button, footer, heading } from '../lesson/parts.ts';
+import { button, footer, handInLink, heading } from '../lesson/parts.ts';
 import { bar, type Send } from './parts.ts';
 import type { ReviewPage } from './protocol.ts';
 import { spentText } from './times.ts';
@@ -21,6 +21,7 @@ export function reviewPage(page: ReviewPage, send: Send): TemplateResult {
     ${footer(
       button('Review my tasks', () => send({ type: 'go', route: `#/review/${page.attempt}${missed < 0 ? '' : `/${missed + 1}`}` })),
       button('Take another exam', () => send({ type: 'intro', exam }), 'link'),
+      handInLink(page.attempt, send),
       button('Back to my files', () => send({ type: 'leave' }), 'link'),
     )}`;
 }

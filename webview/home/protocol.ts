@@ -5,6 +5,7 @@ import type { CourseIndex, Learner } from '../../lab-cluster/features/paths/cour
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import type { ExamName } from '../../lab-cluster/index.ts';
 import type { ReviewMessage, ReviewState } from './review/review-protocol.ts';
+import type { ClassState, FromHomework, HandInState } from './teach/protocol.ts';
 
 export interface HomeState {
   readonly host: 'web' | 'vscode';
@@ -17,6 +18,8 @@ export interface HomeState {
   readonly review?: ReviewState;
   readonly smallCluster?: SmallClusterFrame | { readonly problem: string };
   readonly leftCluster?: LeftCluster;
+  readonly handIn?: HandInState;
+  readonly teach?: ClassState;
   /** A problem, which stands above the page. */
   readonly notice?: string;
 }
@@ -31,6 +34,7 @@ export type LeftCluster = { readonly step: string } & ({ readonly diagram: Diagr
 export type ToHome = { readonly [Name in keyof HomeState]?: HomeState[Name] | null };
 
 export type FromHome =
+  | FromHomework
   /** The user followed a link. Home has already changed to a page of its own. `path`: the path in which the user chose this step. */
   | { readonly type: 'open'; readonly route: string; readonly path?: string | undefined }
   | { readonly type: 'smallCluster'; readonly request: FrameRequest }

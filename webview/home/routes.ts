@@ -5,6 +5,8 @@ export type Route =
   /** Without `path`: the learner's own path. Without `stage`: the stage of its next step. Stages count from 1. */
   | { readonly page: 'paths'; readonly path?: string | undefined; readonly stage?: number | undefined }
   | { readonly page: 'review'; readonly attempt: string; readonly task?: string | undefined }
+  /** `subject`: a lesson or drill, or the id of an attempt at an exam task or a mock exam. */
+  | { readonly page: 'hand-in'; readonly subject: string }
   /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. The name of a teacher's lesson has slashes. */
   | { readonly page: 'step'; readonly step: string };
 
@@ -15,6 +17,7 @@ export function readRoute(hash: string): Route | undefined {
   const [page, first, second] = parts;
   if (page === undefined) return { page: 'home' };
   if (['lesson', 'drill', 'task'].includes(page) && first !== undefined) return { page: 'step', step: parts.join('/') };
+  if (page === 'hand-in') return { page, subject: parts.slice(1).join('/') };
   if (parts.length > 3) return undefined;
   if (page === 'paths') return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
   if (first === undefined) return page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
@@ -24,6 +27,7 @@ export function readRoute(hash: string): Route | undefined {
 export function hashOf(route: Route): string {
   if (route.page === 'paths') return joined('paths', route.path, route.stage);
   if (route.page === 'review') return joined('review', route.attempt, route.task);
+  if (route.page === 'hand-in') return joined('hand-in', ...route.subject.split('/'));
   if (route.page === 'step') return joined(...route.step.split('/'));
   return route.page === 'home' ? '#/' : joined(route.page);
 }

@@ -9,6 +9,7 @@ import {
   footer,
   goalList,
   goTo,
+  handInLink,
   heading,
   inline,
   leaveLink,
@@ -44,6 +45,7 @@ export function drillPage(page: RunningPage, drill: DrillState, ageMs: number, s
       button('Reset drill', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       button('Undo', () => send({ type: 'undo' }), 'link'),
       button('End and see why', () => send({ type: 'giveUp' }), 'link'),
+      handInLink(entry, send),
       versionMark(page),
     )}`;
 }
@@ -80,6 +82,7 @@ function postMortem(page: RunningPage, drill: DrillState, task: LessonTask, prog
     ${progress.trace.length === 0 ? nothing : html`<h2>The steps that led to the fault</h2>${traceSteps(progress.trace, 0, send)}`}
     ${fold('Your points', html`${goalList(task, progress.goals, { showsFound: true, showsPoints: true })}${cost}`)}${docsLink(lesson)}
     ${earlierFiles(page, send)}${footer(
+      handInLink(entry, send),
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),
     )}`;

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import type { Goal, GoalState, Lesson, TraceStep } from '../../lab-cluster/index.ts';
+import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import { hashOf } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
 import { blockHtml, codeHtml, inlineHtml } from './markdown.ts';
@@ -146,6 +147,13 @@ export function nextCard(next: Step | undefined, send: (message: Go) => void): T
   return html`<section class="card" aria-label="Next"><p class="small">Next, ${counted(next.minutes, 'minute')}</p>
     <h2>${inline(next.title)}</h2><p class="muted">${inline(next.summary)}</p>
     ${button(`Start next ${entryName(next).toLowerCase()}`, () => send(goTo(next)))}</section>`;
+}
+
+/** `subject`: a lesson or drill, or the id of a graded attempt. */
+export function handInLink(subject: CourseEntry | string | undefined, send: (message: Go) => void): Part {
+  if (subject === undefined) return nothing;
+  const route = hashOf({ page: 'hand-in', subject: typeof subject === 'string' ? subject : stepIdOf(subject) });
+  return button('Hand in', () => send({ type: 'go', route }), 'link');
 }
 
 export function leaveLink(send: Send): TemplateResult {

@@ -1,7 +1,21 @@
 // A lesson without a cluster: an overview before the learner has finished it, and the whole text as a reference afterwards.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LessonTask } from '../../lab-cluster/index.ts';
-import { button, docsLink, fold, footer, heading, inline, numbered, type Part, placeOf, review, type Send, text } from './parts.ts';
+import {
+  button,
+  docsLink,
+  fold,
+  footer,
+  handInLink,
+  heading,
+  inline,
+  numbered,
+  type Part,
+  placeOf,
+  review,
+  type Send,
+  text,
+} from './parts.ts';
 import { counted, entryName, type ReadingPage } from './protocol.ts';
 import { solutionView } from '../solution/solution.ts';
 
@@ -17,7 +31,7 @@ export function readingPage(page: ReadingPage, send: Send): TemplateResult {
     ${heading(entry.title)}${text(lesson.problem ?? '')}<p>${inline(entry.summary)}</p>
     ${best === undefined ? nothing : html`<p class="muted">${best}</p>`}
     ${isDrill ? clockChoice(page, send) : nothing}${startButtons(page, send)}${record.isFinished || page.isPreview ? [reference(page), docsLink(lesson)] : overview}
-    ${footer(running === undefined ? nothing : button(`Back to ${running}`, () => send({ type: 'open' }), 'link'))}`;
+    ${footer(record.doneTasks.length > 0 || record.score !== undefined ? handInLink(entry, send) : nothing, running === undefined ? nothing : button(`Back to ${running}`, () => send({ type: 'open' }), 'link'))}`;
 }
 
 function startButtons({ entry, lesson, record }: ReadingPage, send: Send): TemplateResult {

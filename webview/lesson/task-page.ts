@@ -11,6 +11,7 @@ import {
   fold,
   footer,
   goalList,
+  handInLink,
   heading,
   inline,
   leaveLink,
@@ -43,6 +44,7 @@ export function taskPage(page: RunningPage, send: Send): TemplateResult {
       button('Reset lesson', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
       isCurrent ? button('Undo', () => send({ type: 'undo' }), 'link') : nothing,
       isCurrent ? button('Skip task', () => send({ type: 'skip' }), 'link') : nothing,
+      handInLink(entry, send),
       versionMark(page),
     )}`;
 }
@@ -198,6 +200,7 @@ function passPage(page: RunningPage, send: Send): TemplateResult {
     )}
     ${earlierFiles(page, send)}${footer(
       button('Do it again', () => send({ type: 'start', id: entry.id, task: 0 }), 'link'),
+      handInLink(entry, send),
       leaveLink(send),
       button('Report a problem', () => send({ type: 'report' }), 'link'),
     )}`;

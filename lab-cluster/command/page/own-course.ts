@@ -52,7 +52,7 @@ export function readOwnCourse(folder: string, examTasks: CourseLists['tasks']): 
 }
 
 /** Relative to `folder`, in the order of their names, with 2 before 10. A lesson's own files are not searched. */
-function lessonFolders(folder: string): readonly string[] {
+export function lessonFolders(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new Error(`--lessons takes a folder, and "${folder}" is none`);
   if (existsSync(path.join(folder, LESSON_FILE))) return ['.'];

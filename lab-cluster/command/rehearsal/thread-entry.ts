@@ -1,9 +1,10 @@
-// The script of a further thread of `kubelab test`: runs the program beside it.
+// The script of a further thread of `kubelab test` or `kubelab grade`: runs the program beside it.
+import { workerData } from 'node:worker_threads';
 import { loadProgram } from '../load-program.ts';
 
 // Thrown outside the promise, an error ends the thread however Node treats rejections.
 loadProgram(__dirname)
-  .helpRehearsal()
+  .runThread(workerData)
   .catch((error: unknown) =>
     queueMicrotask(() => {
       throw error;

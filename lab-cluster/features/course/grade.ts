@@ -33,7 +33,7 @@ const NOTHING_TO_RUN = 'The submission has no solution.sh, no task-N.sh and no m
 const UNCHANGED = "The submission has only the lesson's own manifests. Change them, or hand in the commands as solution.sh.";
 const TOO_MUCH_WORK = 'This goal was not reached, because the submission exceeded its simulation limit.';
 
-/** Tasks without goals are left out: a submission does not answer questions. `cpuMs` reads the real CPU time. */
+/** Questions, and optional tasks that are not done, are left out. `cpuMs` reads the real CPU time. */
 export function grade(lesson: Lesson, files: Readonly<Record<string, string>>, cpuMs?: () => number): readonly GradedTask[] {
   const submission = readSubmission(lesson, files);
   if (submission.scripts.every((script) => script === '')) return failAll(lesson, NOTHING_TO_RUN);
@@ -84,7 +84,7 @@ function gradedTasks(
         }),
       };
     })
-    .filter(({ goals }) => goals.length > 0);
+    .filter(({ goals }, index) => goals.length > 0 && (lesson.tasks[index]?.isOptional !== true || goals.every(({ isMet }) => isMet)));
 }
 
 function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submission, cpuMs?: () => number): readonly TaskResult[] {

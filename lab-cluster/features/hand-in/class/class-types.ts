@@ -46,3 +46,5 @@ export interface ClassRow {
   readonly grade?: Grade | undefined;
   readonly problem?: string;
 }
+
+export type GivenFile = { readonly file: string } & ({ readonly text: string } | { readonly problem: string });

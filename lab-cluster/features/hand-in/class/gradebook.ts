@@ -8,7 +8,7 @@ import { nameOf } from '../../paths/course-index.ts';
 import { type HandIn, readHandIn } from '../hand-in-file.ts';
 import { REPLAY_LIMITS } from '../replay-budget.ts';
 import type { WorkSource } from '../work.ts';
-import type { ClassRow, Grade } from './class-types.ts';
+import type { ClassRow, GivenFile, Grade } from './class-types.ts';
 import { HAND_IN_LIMITS, plainLine } from './file-limits.ts';
 
 /** The teacher's own lessons, drills and exam tasks. */
@@ -23,8 +23,6 @@ export interface Material {
 
 /** Grades in another thread. After `limitMs`, it ends that thread and fails. */
 export type Grader = (order: { readonly text: string; readonly sources: readonly WorkSource[] }, limitMs: number) => Promise<Grade>;
-
-export type GivenFile = { readonly file: string } & ({ readonly text: string } | { readonly problem: string });
 
 export interface LearnerCluster {
   readonly fork: { readonly work: string; readonly source: WorkSource; readonly run?: number };
@@ -50,7 +48,7 @@ export class Gradebook {
   readonly #onChange: () => void;
   #characters = 0;
 
-  constructor(material: () => Material, graders: readonly Grader[], onChange: () => void) {
+  constructor(material: () => Material, graders: readonly Grader[], onChange = (): void => {}) {
     this.#material = material;
     this.#free = [...graders];
     this.#onChange = onChange;

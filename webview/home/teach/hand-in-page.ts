@@ -1,0 +1,27 @@
+// Shows a learner what they are about to hand in, and asks for their name.
+import './styles.ts';
+import { html, nothing, type TemplateResult } from 'lit';
+import { HAND_IN_LIMITS } from '../../../lab-cluster/features/hand-in/class/file-limits.ts';
+import type { HomeContext } from '../frame/context.ts';
+import { icon } from '../frame/icons.ts';
+import { goalMark } from './goal-mark.ts';
+
+export function handInPage({ state: { handIn }, send }: HomeContext, subject: string): TemplateResult {
+  const { summary, name = '', back, savedAs, problem } = handIn?.subject === subject ? handIn : {};
+  const heading = html`<div><small>Homework</small><h1>Hand in${summary && `: ${summary.title}`}</h1></div>`;
+  const way = back && html`<button type="button" class="link" @click=${() => send({ type: 'leaveHandIn' })}>${back}</button>`;
+  const alert = problem && html`<p class="bad" role="alert">${problem}</p>`;
+  if (summary === undefined)
+    return html`<div class="box hand-in">${heading}${alert ?? html`<p class="muted">Collecting your work…</p>`}${way}</div>`;
+  const save = (event: SubmitEvent): void => {
+    event.preventDefault();
+    send({ type: 'saveHandIn', name: (event.target as HTMLFormElement).querySelector('input')?.value ?? '' });
+  };
+  return html`<form class="box hand-in" @submit=${save}>${heading}
+    <div><div class="row">${summary.goals.map(goalMark)}</div><p><b>${summary.score}</b> ${way}</p>
+      ${summary.warning ? html`<p class="bad smaller">${summary.warning}</p>` : nothing}</div>
+    <label class="smaller">Your name<span class="field row"><input autocomplete="name" maxlength=${HAND_IN_LIMITS.nameCharacters} .value=${name}></span></label>
+    ${alert}<button class="button large">${icon('save')}Save my hand-in</button>
+    <small role="status">${savedAs && html`<b>Saved as ${savedAs}.</b> `}Send the file to your teacher. It holds your name, and the commands, edits and hints of this homework.</small>
+  </form>`;
+}
