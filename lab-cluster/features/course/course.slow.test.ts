@@ -112,7 +112,11 @@ describe('a check', () => {
     const run = runOf({ always: { object: 'cm/forbidden', count: 0 } });
     expect(goalOf(run)).toMatchObject({ isMet: true });
     run.type('kubectl create cm forbidden; kubectl delete cm forbidden');
-    expect(goalOf(run)).toMatchObject({ isMet: false, isLost: true, found: 'It did not hold the whole time. ConfigMap forbidden exists.' });
+    expect(goalOf(run)).toMatchObject({
+      isMet: false,
+      isLost: true,
+      found: 'It did not hold the whole time. ConfigMap forbidden exists, which the goal does not allow.',
+    });
   });
 });
 

@@ -1,6 +1,7 @@
 // Grades a submission: does what its files say in the lesson's cluster, and reports each goal.
 import { earnedPoints, type Lesson, type LessonTask } from './lesson.ts';
 import { LessonRun, solvedRun, startHeadless } from './lesson-run.ts';
+import { withCause } from './misses/cause.ts';
 import type { Progress } from './progress.ts';
 import { givenCommands, needsTerminal, readSubmission, type Submission } from './submission.ts';
 import { WorkBudget } from './work-budget.ts';
@@ -125,7 +126,7 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
 /** A drill ends when its goals are met, but the script goes on. Its rules, the goals without points, must still hold after that. */
 export function goalsAfterScript(progress: Progress, index: number): readonly GoalResult[] {
   const { kind, tasks } = progress.lesson;
-  const states = (): readonly GoalResult[] => progress.state().tasks[index]?.goals ?? [];
+  const states = (): readonly GoalResult[] => (progress.state().tasks[index]?.goals ?? []).map((goal) => withCause(goal, progress.cluster));
   const reached = states();
   if (kind !== 'drill' || progress.current !== index + 1 || index !== tasks.length - 1) return reached;
   progress.reopen();

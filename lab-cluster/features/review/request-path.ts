@@ -84,7 +84,7 @@ function pathOf({ request, last, service, server }: Sent, route: Stop | undefine
     stops,
     server,
     reached: isServed ? stops.length + 1 : passed,
-    result: upperFirst(result?.status || result?.failure || outcome),
+    result: upperFirst(result?.status || result?.failure || (outcome === 'answered' ? 'an answer' : outcome)),
     source: isServed ? 'from the pod' : result?.status ? `from ${proxy}` : '',
     verdict: (last ?? request).verdict,
   };

@@ -29,6 +29,8 @@ interface Shown {
 }
 
 const KINDS = { lesson: 'Lesson', drill: 'Drill', task: 'Exam task' };
+/** The comparison below the heading has the whole path. */
+const POD_TEMPLATE = 'spec.template.spec.';
 const LONG_SENTENCE = 70;
 let chosen = { task: '', goal: -1 };
 
@@ -114,9 +116,9 @@ function finding({ result, review, goal }: Shown): TemplateResult {
     : goal < 0
       ? 'This task does not count.'
       : `Not met: ${result.goals[goal]?.title}`;
-  const reason = [...more, cause || (more.length === 0 ? missed?.request?.yours.verdict : '')].filter(Boolean).join(' ');
+  const reason = cause || more.join(' ') || missed?.request?.yours.verdict;
   const advice = missed && (task?.repair?.sentence ?? task?.hint);
-  return html`<div aria-live="polite"><h1 class=${first.length > LONG_SENTENCE ? 'long' : ''}>${first === '' ? phrase(general) : withCode(first)}</h1>
+  return html`<div aria-live="polite"><h1 class=${first.length > LONG_SENTENCE ? 'long' : ''}>${first === '' ? phrase(general) : withCode(first.replaceAll(POD_TEMPLATE, ''))}</h1>
     ${reason && html`<p class="muted">${withCode(reason)}</p>`}${advice && html`<p class="muted">${phrase(advice)}</p>`}
     ${review?.note && html`<p class="muted">${review.note}</p>`}</div>${missed && comparison(missed)}`;
 }

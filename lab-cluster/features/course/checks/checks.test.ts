@@ -63,7 +63,7 @@ test.each([
   ['object: pods, namespace: shop, labels: a=b', '- There is no Pod with the labels a=b in the namespace shop.'],
   ['object: node/node-1, namespace: shop', '+ Node node-1 exists.'],
   ['object: boats.sea.example', '- The cluster does not serve boats.sea.example.'],
-  ['object: cm/new, count: 0', '- ConfigMap new exists.'],
+  ['object: cm/new, count: 0', '- ConfigMap new exists, which the goal does not allow.'],
   ['object: secret/leaving, count: 0', '+ There is no Secret leaving.'],
   ['object: secret/leaving, labels: a=b', '- There is no Secret leaving with the labels a=b.'],
   [

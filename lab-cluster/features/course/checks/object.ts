@@ -84,7 +84,11 @@ function presenceOf(found: KubeObject, { selection, has, condition, where, most 
   ]
     .filter(Boolean)
     .join(' and ');
-  if (actual === '') return { text: `${about} exists.`, miss: { about, wanted: 'it is gone', actual: 'it exists' } };
+  if (actual === '')
+    return {
+      text: `${about} exists${most === 0 ? ', which the goal does not allow' : ''}.`,
+      miss: { about, wanted: 'it does not exist', actual: 'it exists' },
+    };
   const miss = { about, wanted: (most === 0 ? words.wanted : undefined) ?? 'something else', actual };
   return { text: most === 0 ? contrast(`${about} has ${actual}`, miss) : `${about} has ${actual}.`, miss };
 }

@@ -8,5 +8,7 @@ export function withCause<Goal extends { readonly found: string; readonly miss?:
   const why = miss?.suspect === undefined || miss.cause !== undefined ? undefined : cluster.why(miss.suspect);
   // Without advice, the cluster goes on by itself.
   if (why?.isProblem !== true || why.next === '' || found.includes(why.because)) return goal;
-  return { ...goal, found: `${found} ${why.text}`, miss: { ...miss, cause: why.text } };
+  // The starting state may have stopped the process, and not the learner.
+  const cause = why.text.replace(/\byou killed ([^.,;]+)/, '$1 is stopped');
+  return { ...goal, found: `${found} ${cause}`, miss: { ...miss, cause } };
 }

@@ -10,7 +10,7 @@ import { type Expected, linesOf, readExpected, textMiss } from './expected-text.
 import { request } from './request-check.ts';
 import { errorOf, subjectOf, targetOf } from './script-words.ts';
 import { unchanged } from './unchanged-check.ts';
-import { failedServiceSince } from './sent-request.ts';
+import { failureSince } from './sent-request.ts';
 
 export interface FileCheck {
   readonly path: string;
@@ -65,7 +65,7 @@ const run = defineCheck({
       return { holds: difference === undefined, text: difference ? contrast(found(miss.actual), miss) : `${found(printed)}.`, miss };
     }
     const actual = errorOf(stderr) ?? (stdout.trim() === '' && difference === undefined ? 'something else' : printed);
-    const suspect = failedServiceSince(world.cluster, startUs) ?? targetOf(script);
+    const suspect = failureSince(world.cluster, startUs).suspect ?? targetOf(script);
     const miss = { about, wanted: words.wanted ?? difference?.wanted ?? 'what the task describes', actual, suspect };
     return { holds: false, text: words.failed ?? contrast(found(actual), miss), miss };
   },

@@ -9,7 +9,7 @@ import { quoted } from '../../course/submission.ts';
 import type { ExamWorld } from './exam-world.ts';
 import { type Expected, readExpected, textMiss } from './expected-text.ts';
 import { errorOf } from './script-words.ts';
-import { failedServiceSince } from './sent-request.ts';
+import { failureSince } from './sent-request.ts';
 
 export interface RequestCheck {
   readonly url: string;
@@ -67,14 +67,18 @@ export const request = defineCheck<RequestCheck>({
     const response = send(check, world as ExamWorld);
     const end = from ?? check.via;
     const own = end && `${end.definition ?? end.plural}/${end.namespace === '' ? '' : `${end.namespace}/`}${end.name}`;
-    const suspect = failedServiceSince(world.cluster, startUs) ?? own;
+    const { end: place = '', suspect = own } = failureSince(world.cluster, startUs);
     if (typeof response === 'string')
       return { holds: false, text: response, miss: { about, wanted, actual: 'it cannot be sent', suspect } };
     const { code, actual, body } = response;
     const isRight = status === undefined ? code !== 'none' && code >= 200 && code < 300 : code === status;
     const miss = isRight ? textMiss(body, check.expected, world as ExamWorld, words) : { wanted, actual };
     if (miss !== undefined)
-      return { holds: false, text: contrast(`A ${name} gets ${miss.actual}`, miss), miss: { about, ...miss, suspect } };
+      return {
+        holds: false,
+        text: `${contrast(`A ${name} gets ${miss.actual}`, miss)} ${place}`.trimEnd(),
+        miss: { about, ...miss, suspect },
+      };
     return { holds: true, text: `A ${name} gets ${actual}.`, miss: { about, wanted: 'a different result', actual } };
   },
 });

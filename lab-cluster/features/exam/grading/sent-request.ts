@@ -1,6 +1,7 @@
 // Finds the request that a check has just sent, in the cluster's log of requests.
+import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
-import { RequestEnds } from '../../../cluster/observe/requests/request-ends.ts';
+import { RequestEnds, ROUTE_PLURALS } from '../../../cluster/observe/requests/request-ends.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 
 const DNS_PORT = 53;
@@ -10,10 +11,19 @@ export function requestSince({ parts }: Cluster, startUs: number): LoggedRequest
   return [...parts.packets.requests.since(startUs)].findLast(({ origin, port }) => origin === 'user' && port !== DNS_PORT);
 }
 
-/** `services/namespace/name` of the Service that had to answer that request, if it failed. */
-export function failedServiceSince(cluster: Cluster, startUs: number): string | undefined {
-  const [request, ends] = [requestSince(cluster, startUs), new RequestEnds(cluster.parts.store, undefined)];
-  if (request === undefined || request.result?.failure === '') return undefined;
-  const key = request.choice === undefined ? ends.serviceOf(request) : ends.backendOf(request);
-  return key && `services/${key}`;
+/** If that request failed: where it ended as a sentence, and the route or Service that had to answer it. */
+export function failureSince(cluster: Cluster, startUs: number): { readonly end?: string; readonly suspect?: string | undefined } {
+  const [request, { store }] = [requestSince(cluster, startUs), cluster.parts];
+  if (request === undefined || request.result?.failure === '') return {};
+  const { choice, verdict, calls } = request;
+  if (choice === undefined) {
+    const service = new RequestEnds(store, undefined).serviceOf(request);
+    return { end: verdict, suspect: service && `services/${service}` };
+  }
+  if (choice.route !== undefined)
+    return { end: calls?.at(-1)?.verdict ?? '', suspect: `${ROUTE_PLURALS[choice.route.kind]}/${choice.route.key}` };
+  // A route that no Gateway has accepted has no rules in the proxy. Of several routes, any one could be meant.
+  const routes = store.catalog.kindOfCollection(ROUTE_PLURALS.HTTPRoute) === undefined ? [] : store.listAt(ROUTE_PLURALS.HTTPRoute);
+  const [only] = routes.length === 1 ? routes : [];
+  return { end: 'No routing rule matches this request.', suspect: only && `${ROUTE_PLURALS.HTTPRoute}/${keyOf(only)}` };
 }
