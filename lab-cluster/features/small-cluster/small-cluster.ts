@@ -75,7 +75,7 @@ export class SmallCluster {
     yield 1600;
     this.#type(`kubectl create service loadbalancer ${NAME} --tcp=80`);
     cluster.runToIdle(MINUTE_US);
-    cluster.act(trafficAction({ action: 'start', target: `services/default/${NAME}`, perSecond: 2 }));
+    cluster.act(trafficAction({ action: 'start', target: `services/default/${NAME}`, perSecond: 3 }));
     yield 2000;
     this.#type(`kubectl scale deployment ${NAME} --replicas=5`);
     yield 0;
