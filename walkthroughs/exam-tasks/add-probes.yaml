@@ -23,41 +23,49 @@ goals:
     points: 2
     object: deployment/<app>
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ startupProbe: { tcpSocket: {}, periodSeconds: 5 } }] }
-    where: object.spec.template.spec.containers.all(c, c.startupProbe.failureThreshold * 5 + c.startupProbe.?initialDelaySeconds.orValue(0) >= 60)
+    has: { spec: { template: { spec: { containers: [{ startupProbe: { tcpSocket: {}, periodSeconds: 5 } }] } } } }
+    where: >-
+      object.spec.template.spec.containers.all(c, c.startupProbe.failureThreshold * 5 + c.startupProbe.?initialDelaySeconds.orValue(0)
+      >= 60)
+    wanted: a startup probe whose failureThreshold allows at least 60 seconds
   - title: The readiness probe is set, and succeeds
     points: 2
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ readinessProbe: { httpGet: { path: / }, periodSeconds: <period> } }] }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: { path: / }, periodSeconds: <period> } }] } } } }
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [image] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
   - title: The liveness probe is set
     points: 2
-    object: deployment/<app>
-    namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ livenessProbe: { periodSeconds: <delay>, failureThreshold: 2 } }] }
-    where: object.spec.template.spec.containers[0].livenessProbe.exec.command.join(' ').endsWith('cat /etc/nginx/nginx.conf')
+    all:
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { spec: { template: { spec: { containers: [{ livenessProbe: { periodSeconds: <delay>, failureThreshold: 2 } }] } } } }
+        where: >-
+          object.spec.template.spec.containers[0].livenessProbe.exec.command.join('|').trim().matches('^(.*sh[|]-c[|](/bin/)?cat
+          |(/usr)?(/bin/)?cat[|])/etc/nginx/nginx.conf$')
+        wanted: a liveness command with two items, cat and /etc/nginx/nginx.conf
+      - object: deployment/<app>
+        namespace: <namespace>
+        where: object.spec.template.spec.containers[0].livenessProbe.?initialDelaySeconds.orValue(0) <= 60
+        wanted: no delay beyond the 60 seconds of the start
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        containers:
-          - name: nginx
-            startupProbe: { tcpSocket: { port: 80 }, periodSeconds: 5, failureThreshold: 12 }
-            readinessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: <period> }
-            livenessProbe: { exec: { command: [cat, /etc/nginx/nginx.conf] }, periodSeconds: <delay>, failureThreshold: 2 }'
+  # Twelve tries, five seconds apart, allow 60 seconds.
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: nginx
+  +startupProbe:
+  +  tcpSocket: { port: 80 }
+  +  periodSeconds: 5
+  +  failureThreshold: 12
+  +readinessProbe:
+  +  httpGet: { path: /, port: 80 }
+  +  periodSeconds: <period>
+  +livenessProbe:
+  +  exec:
+  +    command: [cat, /etc/nginx/nginx.conf]
+  +  periodSeconds: <delay>
+  +  failureThreshold: 2
+  DIFF
 explanation: |
   A startup probe allows its period times its threshold. Readiness decides about requests, and liveness about restarts.

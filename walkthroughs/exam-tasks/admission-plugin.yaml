@@ -26,7 +26,10 @@ goals:
       - run: |
           kubectl run probe --image=nginx:1.27 --image-pull-policy=Never --dry-run=server -o jsonpath='{.spec.containers[0].imagePullPolicy}'
         is: Always
-      - { file: /etc/kubernetes/manifests/kube-apiserver.yaml, node: control-plane, contains: NodeRestriction }
+        about: the imagePullPolicy that the API server gives a new pod which asks for Never
+      - run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-apiserver.yaml | awk '!/^ *#/ && /enable-admission-plugins/'
+        about: --enable-admission-plugins in the manifest of the API server
+        contains: NodeRestriction
   - title: The pod always pulls its image
     points: 1
     object: pod/<app>
@@ -34,7 +37,11 @@ goals:
     has: { spec: { containers: [{ image: nginx:1.27, imagePullPolicy: Always }] } }
 solution: |
   ssh control-plane sudo grep enable-admission-plugins /etc/kubernetes/manifests/kube-apiserver.yaml | cut -d= -f2 > /opt/answers/plugins.txt
-  ssh control-plane sudo sed -i s/=NodeRestriction/=NodeRestriction,AlwaysPullImages/ /etc/kubernetes/manifests/kube-apiserver.yaml
+  ssh control-plane sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml <<'DIFF'
+  -- --enable-admission-plugins=NodeRestriction
+  +- --enable-admission-plugins=NodeRestriction,AlwaysPullImages
+  DIFF
+  # The kubelet replaces the API server within a minute.
   sleep 45
   until kubectl get --raw /readyz; do sleep 5; done
   kubectl -n <namespace> run <app> --image=nginx:1.27

@@ -35,8 +35,6 @@ start: |
     matchResources: { namespaceSelector: { matchLabels: { governed: "true" } } }
   END
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27 --replicas=6 --dry-run=client -o yaml > /opt/course/<app>.yaml
-  sleep 15
-  kubectl get validatingadmissionpolicy/<colour>-rules validatingadmissionpolicybinding/<shade>-namespaces ns/<namespace> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The cluster rejects the manifest `/opt/course/<app>.yaml`.
 
@@ -49,24 +47,34 @@ goals:
     points: 1
     file: /opt/answers/policy.txt
     is: <colour>-rules
+    ignore: ^validatingadmissionpolicy\S*/
   - title: The Deployment runs within the rules
     points: 3
     all:
+      - { object: deployment/<app>, namespace: <namespace>, has: { metadata: { labels: { <rule.label>: <word> } } } }
+      - { containerOf: deployment/<app>, namespace: <namespace>, image: nginx:1.27 }
       - object: deployment/<app>
         namespace: <namespace>
         has: { status: { replicas: <rule.most>, updatedReplicas: <rule.most>, readyReplicas: <rule.most> } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { metadata: { labels: { <rule.label>: <word> } } }
   - title: The rules are unchanged
     points: 0
-    run: |
-      kubectl get validatingadmissionpolicy/<colour>-rules validatingadmissionpolicybinding/<shade>-namespaces ns/<namespace> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    all:
+      - { unchanged: validatingadmissionpolicy/<colour>-rules }
+      - { unchanged: validatingadmissionpolicybinding/<shade>-namespaces }
+      - { unchanged: namespace/<namespace> }
 solution: |
+  # The error names the policy.
   kubectl apply -f /opt/course/<app>.yaml || true
   echo <colour>-rules > /opt/answers/policy.txt
+  # Its two validations demand a label, and limit the replicas.
   kubectl get validatingadmissionpolicy <colour>-rules -o yaml
-  kubectl label --local -f /opt/course/<app>.yaml <rule.label>=<word> -o yaml | sed 's/replicas: 6/replicas: <rule.most>/' | kubectl apply -f -
+  vi /opt/course/<app>.yaml <<'DIFF'
+   labels:
+  +  <rule.label>: <word>
+  @@
+  -replicas: 6
+  +replicas: <rule.most>
+  DIFF
+  kubectl apply -f /opt/course/<app>.yaml
 explanation: |
   Admission runs after authorisation, so it rejects an administrator, too. The error names the policy and its first failed rule.

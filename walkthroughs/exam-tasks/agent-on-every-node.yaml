@@ -10,8 +10,6 @@ values:
 start: |
   kubectl create namespace <namespace>
 
-  sleep 15
-  kubectl get nodes -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   Create the DaemonSet `<app>-agent` in the namespace `<namespace>`.
 
@@ -24,28 +22,26 @@ goals:
     object: daemonset/<app>-agent
     namespace: <namespace>
     has: { status: { desiredNumberScheduled: 3, numberReady: 3 } }
-  - title: The container has the image and the request
+  - title: The container has the image, the command and the request
     points: 1
-    object: daemonset/<app>-agent
-    namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ image: busybox:1.36, resources: { requests: { cpu: <cpu> } } }] }
+    all:
+      - { containerOf: daemonset/<app>-agent, namespace: <namespace>, image: busybox:1.36, command: sleep 86400 }
+      - object: daemonset/<app>-agent
+        namespace: <namespace>
+        has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu> } } }] } } } }
   - title: The node's logs are mounted read-only
     points: 1
-    object: daemonset/<app>-agent
+    containerOf: daemonset/<app>-agent
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ volumeMounts: [{ mountPath: /host/log, readOnly: true }] }], volumes: [{ hostPath: { path: /var/log } }] }
+    mounts: { hostPath: { path: /var/log } }
+    at: /host/log
+    readOnly: true
   - title: The nodes are unchanged
     points: 0
-    run: |
-      kubectl get nodes -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: nodes
 solution: |
+  # The control plane has a taint, which the pods must tolerate.
+  kubectl describe node control-plane | grep Taints
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: apps/v1
   kind: DaemonSet

@@ -30,26 +30,39 @@ goals:
   - title: Only these pods reach the Service
     points: 4
     all:
+      - { object: networkpolicy/<app>, namespace: <namespace> }
       - { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<other>, namespace: <second> } }
       - not: { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<extra>, namespace: <second> } }
       - not: { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<other>, namespace: <third> } }
-      - not: { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<other>, namespace: <namespace> } }
+      - not:
+          reach: service/<app>
+          namespace: <namespace>
+          port: 80
+          from: { object: pods, labels: app=<other>, namespace: <namespace> }
   - title: Only the port of the pods is open
     points: 1
     object: networkpolicy/<app>
     namespace: <namespace>
-    where: object.spec.ingress.all(rule, rule.ports.all(p, p.port == <port>))
+    where: >-
+      object.spec.ingress.all(rule, size(rule.ports) > 0 && rule.ports.all(p, p.port == <port> && p.protocol == 'TCP' &&
+      p.?endPort.orValue(<port>) == <port>))
+    wanted: ingress rules that each name only TCP port <port>, on which the pods listen
   - title: The other pods are still open
     points: 0
     all:
-      - {
-          reach: pods,
-          labels: app=<other>,
-          namespace: <namespace>,
-          port: 80,
-          from: { object: pods, labels: app=<other>, namespace: <third> },
-        }
+      - reach: pods
+        labels: app=<other>
+        namespace: <namespace>
+        port: 80
+        from: { object: pods, labels: app=<other>, namespace: <third> }
+      - reach: pods
+        labels: app=<other>
+        namespace: <namespace>
+        port: 80
+        from: { object: pods, labels: app=<app>, namespace: <namespace> }
 solution: |
+  # The Service shows the selector and the port of its pods.
+  kubectl -n <namespace> describe service <app>
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: networking.k8s.io/v1
   kind: NetworkPolicy

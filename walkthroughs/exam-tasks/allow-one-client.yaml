@@ -28,50 +28,50 @@ goals:
     all:
       - object: networkpolicy/deny-all
         namespace: <namespace>
+        has: { spec: { podSelector: { matchLabels: null, matchExpressions: null }, policyTypes: [Ingress], ingress: null } }
       - not:
-          {
-            reach: pods,
-            labels: app=<extra>,
-            namespace: <namespace>,
-            port: 80,
-            from: { object: pods, labels: app=<other>, namespace: <namespace> },
-          }
-      - {
-          reach: pods,
-          labels: app=<other>,
-          namespace: <second>,
-          port: 80,
-          from: { object: pods, labels: app=<extra>, namespace: <namespace> },
-        }
+          reach: pods
+          labels: app=<extra>
+          namespace: <namespace>
+          port: 80
+          from: { object: pods, labels: app=<other>, namespace: <namespace> }
+      - reach: pods
+        labels: app=<other>
+        namespace: <second>
+        port: 80
+        from: { object: pods, labels: app=<extra>, namespace: <namespace> }
+      - reach: pods
+        labels: app=<other>
+        namespace: <second>
+        port: 80
+        from: { object: pods, labels: app=<app>, namespace: <namespace> }
   - title: Only <other> reaches the database
     points: 3
     all:
       - object: networkpolicy/<app>-access
         namespace: <namespace>
-        where: object.spec.ingress.all(rule, size(rule.ports) == 1)
-      - {
-          reach: pods,
-          labels: app=<app>,
-          namespace: <namespace>,
-          port: 6379,
-          from: { object: pods, labels: app=<other>, namespace: <namespace> },
-        }
+        where: >-
+          object.spec.ingress.all(rule, size(rule.ports) > 0 && rule.ports.all(p, p.port == 6379 && p.protocol == 'TCP' &&
+          p.?endPort.orValue(6379) == 6379))
+        wanted: ingress rules that each name only TCP port 6379
+      - reach: pods
+        labels: app=<app>
+        namespace: <namespace>
+        port: 6379
+        from: { object: pods, labels: app=<other>, namespace: <namespace> }
       - not:
-          {
-            reach: pods,
-            labels: app=<app>,
-            namespace: <namespace>,
-            port: 6379,
-            from: { object: pods, labels: app=<extra>, namespace: <namespace> },
-          }
+          reach: pods
+          labels: app=<app>
+          namespace: <namespace>
+          port: 6379
+          from: { object: pods, labels: app=<extra>, namespace: <namespace> }
       - not:
-          {
-            reach: pods,
-            labels: app=<app>,
-            namespace: <namespace>,
-            port: 6379,
-            from: { object: pods, labels: app=<other>, namespace: <second> },
-          }
+          reach: pods
+          labels: app=<app>
+          namespace: <namespace>
+          port: 6379
+          from: { object: pods, labels: app=<other>, namespace: <second> }
+      - { object: networkpolicy/<app>-access, namespace: <namespace>, has: { spec: { podSelector: { matchLabels: { app: <app> } } } } }
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: networking.k8s.io/v1

@@ -32,34 +32,37 @@ text: |
 goals:
   - title: The pod has the proxy with its configuration
     points: 2
-    object: deployment/<app>
-    namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ name: proxy, image: nginx:1.27 }], volumes: [{ configMap: { name: proxy } }] }
+    all:
+      - { containerOf: deployment/<app>, namespace: <namespace>, name: proxy, image: nginx:1.27 }
+      - any:
+          - { containerOf: deployment/<app>, namespace: <namespace>, name: proxy, mounts: { configMap: { name: proxy } } }
+          - containerOf: deployment/<app>
+            namespace: <namespace>
+            name: proxy
+            mounts: { projected: { sources: [{ configMap: { name: proxy } }] } }
   - title: The Service answers through the proxy
     points: 3
-    run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>
-    is: <token>
-  - title: The application still listens only on 127.0.0.1
-    points: 0
-    object: deployment/<app>
+    request: http://<app>
+    from: pod/client
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ name: main, args: ["-listen=127.0.0.1:5678"] }] }
+    is: <token>
+  - title: The application's container is unchanged
+    points: 0
+    unchanged: deployment/<app>
+    namespace: <namespace>
+    only: [containers.main]
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        volumes: [{ name: proxy, configMap: { name: proxy } }]
-        containers:
-          - name: proxy
-            image: nginx:1.27
-            volumeMounts: [{ name: proxy, mountPath: /etc/nginx/conf.d }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+  +- name: proxy
+  +  image: nginx:1.27
+  +  volumeMounts:
+  +  - name: proxy
+  +    mountPath: /etc/nginx/conf.d
+  +volumes:
+  +- name: proxy
+  +  configMap: { name: proxy }
+   dnsPolicy: ClusterFirst
+  DIFF
   # The ConfigMap has the port.
   kubectl -n <namespace> get configmap proxy -o yaml
   kubectl -n <namespace> expose deployment <app> --port=80 --target-port=<port>

@@ -8,14 +8,14 @@ values:
   app: app
   replicas: 2..4
   fault:
-    - { right: --authorization-mode=, wrong: --authorisation-mode= }
-    - { right: pki/apiserver.crt, wrong: pki/api-server.crt }
-    - { right: NodeRestriction, wrong: NodeRestrictions }
+    - { right: "--authorization-mode=Node,RBAC", wrong: "--authorisation-mode=Node,RBAC" }
+    - { right: --tls-cert-file=/etc/kubernetes/pki/apiserver.crt, wrong: --tls-cert-file=/etc/kubernetes/pki/api-server.crt }
+    - { right: --enable-admission-plugins=NodeRestriction, wrong: --enable-admission-plugins=NodeRestrictions }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27
   sleep 10
-  ssh control-plane sed -i s,<fault.right>,<fault.wrong>, /etc/kubernetes/manifests/kube-apiserver.yaml
+  ssh control-plane sed -i s@<fault.right>@<fault.wrong>@ /etc/kubernetes/manifests/kube-apiserver.yaml
   sleep 60
 text: |
   `kubectl` gets no answer since a colleague worked on the node `control-plane`.
@@ -29,17 +29,30 @@ goals:
     points: 4
     all:
       - run: kubectl get --raw /readyz --request-timeout=5s
-      - file: /etc/kubernetes/manifests/kube-apiserver.yaml
-        node: control-plane
-        contains: ["--authorization-mode=Node,RBAC", NodeRestriction, --tls-cert-file]
+        about: the readiness of the API server
+        is: ok
+      - run: |
+          ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-apiserver.yaml | awk '!/^ *#/ && /authorization-mode/' | tr -d '" '| cut -d= -f2
+        about: --authorization-mode of the API server
+        is: Node,RBAC
+      - run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-apiserver.yaml | awk '!/^ *#/ && /enable-admission-plugins/'
+        about: --enable-admission-plugins of the API server
+        contains: NodeRestriction
+      - run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-apiserver.yaml | awk '!/^ *#/ && /tls-cert-file/'
+        about: --tls-cert-file of the API server
+        contains: /etc/kubernetes/pki/apiserver.crt
   - title: The Deployment is scaled
     points: 1
     object: deployment/<app>
     namespace: <namespace>
     has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
 solution: |
+  # The container of the API server has ended, and its log names the setting.
   ssh control-plane 'sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver | head -1)'
-  ssh control-plane sudo sed -i s,<fault.wrong>,<fault.right>, /etc/kubernetes/manifests/kube-apiserver.yaml
+  ssh control-plane sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml <<'DIFF'
+  -- <fault.wrong>
+  +- <fault.right>
+  DIFF
   until kubectl get --raw /readyz; do sleep 5; done
   kubectl -n <namespace> scale deployment <app> --replicas=<replicas>
 explanation: |

@@ -24,17 +24,23 @@ goals:
   - title: The group reads nodes and PersistentVolumes, and nothing else
     points: 2
     all:
-      - { can: get, resource: nodes, as: member, groups: [<colour>-auditors] }
-      - { can: list, resource: nodes, as: member, groups: [<colour>-auditors] }
-      - { can: get, resource: persistentvolumes, as: member, groups: [<colour>-auditors] }
-      - { can: list, resource: persistentvolumes, as: member, groups: [<colour>-auditors] }
-      - { mayOnly: [get, list], resources: [nodes, persistentvolumes], namespace: "*", as: member, groups: [<colour>-auditors] }
+      - { can: get, resource: nodes, as: a member of <colour>-auditors, groups: [<colour>-auditors] }
+      - { can: list, resource: nodes, as: a member of <colour>-auditors, groups: [<colour>-auditors] }
+      - { can: get, resource: persistentvolumes, as: a member of <colour>-auditors, groups: [<colour>-auditors] }
+      - { can: list, resource: persistentvolumes, as: a member of <colour>-auditors, groups: [<colour>-auditors] }
+      - mayOnly: [get, list]
+        resources: [nodes, persistentvolumes]
+        namespace: "*"
+        as: a member of <colour>-auditors
+        groups: [<colour>-auditors]
+      - not: { can: list, resource: nodes, namespace: "*", as: another-user }
   - title: <person> reads only that Secret
     points: 2
     all:
       - { can: get, resource: secrets, name: <app>-key, namespace: <namespace>, as: <person> }
       - not: { can: get, resource: secrets, name: <other>-key, namespace: <namespace>, as: <person> }
       - { mayOnly: [get], resources: [secrets], namespace: <namespace>, as: <person> }
+      - not: { can: get, resource: secrets, namespace: <namespace>, as: another-user, name: <app>-key }
 solution: |
   kubectl create clusterrole auditor --verb=get,list --resource=nodes,persistentvolumes
   kubectl create clusterrolebinding auditor --clusterrole=auditor --group=<colour>-auditors

@@ -22,28 +22,33 @@ text: |
 goals:
   - title: The autoscaler has these settings
     points: 2
-    run: |
-      kubectl -n <namespace> get hpa <app> -o json |
-        jq -r '.spec | .minReplicas, .maxReplicas, .metrics[0].resource.target.averageUtilization, .behavior.scaleDown.stabilizationWindowSeconds'
-    is: [<replicas>, <most>, <percent>, <window>]
+    object: hpa/<app>
+    namespace: <namespace>
+    has:
+      spec:
+        minReplicas: <replicas>
+        maxReplicas: <most>
+        metrics: [{ resource: { name: cpu, target: { averageUtilization: <percent> } } }]
+        behavior: { scaleDown: { stabilizationWindowSeconds: <window> } }
   - title: It measures the pods, and has scaled them
     points: 3
     all:
-      - object: hpa/<app>
+      - object: pods
         namespace: <namespace>
-        condition: ScalingActive
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ resources: { requests: { cpu: 200m } } }] }
+        has: { spec: { containers: [{ resources: { requests: { cpu: 200m } } }] } }
+        labels: app=<app>
+      - { object: hpa/<app>, namespace: <namespace>, condition: ScalingActive }
       - object: deployment/<app>
         namespace: <namespace>
         has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
 solution: |
   kubectl -n <namespace> set resources deployment <app> --requests=cpu=200m
   kubectl -n <namespace> autoscale deployment <app> --min=<replicas> --max=<most> --cpu=<percent>%
-  kubectl -n <namespace> patch hpa <app> -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":<window>}}}}'
+  kubectl -n <namespace> edit hpa <app> <<'DIFF'
+   spec:
+  +  behavior:
+  +    scaleDown:
+  +      stabilizationWindowSeconds: <window>
+  DIFF
 explanation: |
   Utilisation is the use divided by the request. Without a request, the autoscaler shows an unknown value and cannot follow the load.

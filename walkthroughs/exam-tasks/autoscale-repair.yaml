@@ -42,25 +42,36 @@ goals:
   - title: The autoscaler has scaled the Deployment
     points: 3
     all:
-      - object: hpa/<app>
-        namespace: <namespace>
-        has: { spec: { scaleTargetRef: { kind: Deployment } } }
-        condition: ScalingActive
+      - { object: hpa/<app>, namespace: <namespace>, has: { spec: { scaleTargetRef: { kind: Deployment } } }, condition: ScalingActive }
       - object: deployment/<app>
         namespace: <namespace>
         has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
+      - { unchanged: hpa/<app>, namespace: <namespace>, only: [minReplicas, maxReplicas] }
   - title: It has both metrics
     points: 2
-    run: |
-      kubectl -n <namespace> get hpa <app> -o json | jq -r '.spec.metrics[].resource | .name + " " + (.target | .averageValue // .averageUtilization | tostring)'
-    is: [cpu 80, memory <memory>]
-    anyOrder: true
+    all:
+      - object: hpa/<app>
+        namespace: <namespace>
+        has: { spec: { metrics: [{ resource: { name: cpu, target: { averageUtilization: 80 } } }] } }
+      - object: hpa/<app>
+        namespace: <namespace>
+        where: >-
+          object.spec.metrics.exists(m, m.resource.name == 'memory' && quantity(m.resource.target.averageValue) == quantity('<memory>'))
+        wanted: a metric for memory with the averageValue <memory>
 solution: |
+  # The condition AbleToScale says that there is no such StatefulSet.
   kubectl -n <namespace> describe hpa <app>
-  kubectl -n <namespace> patch hpa <app> --type=json -p '
-  - { op: replace, path: /spec/scaleTargetRef/kind, value: Deployment }
-  - op: add
-    path: /spec/metrics/-
-    value: { type: Resource, resource: { name: memory, target: { type: AverageValue, averageValue: <memory> } } }'
+  kubectl -n <namespace> edit hpa <app> <<'DIFF'
+   metrics:
+  +- type: Resource
+  +  resource:
+  +    name: memory
+  +    target:
+  +      type: AverageValue
+  +      averageValue: <memory>
+  @@
+  -kind: StatefulSet
+  +kind: Deployment
+  DIFF
 explanation: |
   The conditions of an autoscaler say why it does not scale. With several metrics, it follows the one that asks for the most pods.

@@ -23,8 +23,6 @@ start: |
       spec: { containers: [{ name: web, image: httpd:2.4.62 }] }
   END
   kubectl -n <namespace> create service clusterip <app> --tcp=80
-  sleep 15
-  kubectl -n <namespace> get deployment <app>-<colour> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The Service `<app>` in the namespace `<namespace>` leads to the Deployment `<app>-<colour>`.
 
@@ -39,26 +37,38 @@ goals:
     all:
       - object: deployment/<app>-<shade>
         namespace: <namespace>
-        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
+        has:
+          spec: { template: { metadata: { labels: { app: <app>, slot: <shade> } }, spec: { containers: [{ image: httpd:2.4.63 }] } } }
       - object: deployment/<app>-<shade>
         namespace: <namespace>
-        has:
-          { spec: { template: { metadata: { labels: { app: <app>, slot: <shade> } }, spec: { containers: [{ image: httpd:2.4.63 }] } } } }
+        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
   - title: The Service leads only to the new pods
     points: 3
     all:
-      - object: endpointslices
-        namespace: <namespace>
-        labels: kubernetes.io/service-name=<app>
-        where: size(object.endpoints) == <replicas> && object.endpoints.all(e, e.targetRef.name.startsWith('<app>-<shade>-'))
+      - run: |
+          kubectl -n <namespace> get endpointslices -l kubernetes.io/service-name=<app> -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | tr ' ' '\n'
+        about: the pods behind the Service <app>
+        contains: <app>-<shade>-
+        lacks: <app>-<colour>-
       - { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: node/node-1 } }
   - title: The old Deployment is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <app>-<colour> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<app>-<colour>
+    namespace: <namespace>
 solution: |
-  kubectl -n <namespace> get deployment <app>-<colour> -o yaml | sed 's/<colour>/<shade>/g; s/2.4.62/2.4.63/' | kubectl create -f -
+  kubectl -n <namespace> apply -f - <<'END'
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: <app>-<shade> }
+  spec:
+    replicas: <replicas>
+    selector: { matchLabels: { app: <app>, slot: <shade> } }
+    template:
+      metadata: { labels: { app: <app>, slot: <shade> } }
+      spec:
+        containers: [{ name: web, image: httpd:2.4.63 }]
+  END
+  # Switch only when the new pods are ready.
   kubectl -n <namespace> rollout status deployment/<app>-<shade>
   kubectl -n <namespace> set selector service <app> app=<app>,slot=<shade>
 explanation: |

@@ -27,18 +27,34 @@ text: |
 goals:
   - title: The image has the name, the tag and the variable
     points: 2
-    run: podman run --rm localhost/<app>:<version>.0
-    is: report <token> in <colour>
+    all:
+      - run: podman run --rm localhost/<app>:<version>.0
+        is: report <token> in <colour>
+        about: the output of the image <app>:<version>.0 in podman
+      - { file: /opt/<app>/Dockerfile, contains: <colour> }
+      - run: podman inspect -f '{{.Config.Env}}' localhost/<app>:<version>.0
+        about: the variables of the image
+        contains: THEME=<colour>
   - title: The archive has the image, in the OCI format
     points: 2
-    run: tar tf /opt/answers/<app>.tar | grep -x oci-layout && tar tf /opt/answers/<app>.tar | grep "$(podman inspect -f '{{.Id}}' localhost/<app>:<version>.0 || echo none)"
-    contains: [oci-layout, blobs/sha256/]
+    all:
+      - run: tar tf /opt/answers/<app>.tar
+        about: the files in /opt/answers/<app>.tar
+        matches: ^oci-layout$
+        wanted: an archive in the OCI format, which has the file oci-layout
+      - run: tar tf /opt/answers/<app>.tar | grep "$(podman inspect -f '{{.Id}}' localhost/<app>:<version>.0 || echo none)"
+        about: the image in /opt/answers/<app>.tar
+        wanted: the image <app>:<version>.0
+        failed: The archive does not have the image that is now named <app>:<version>.0.
   - title: The file has the output
     file: /opt/answers/output.txt
     is: report <token> in <colour>
 solution: |
   cd /opt/<app>
-  sed -i 's/THEME=plain/THEME=<colour>/' Dockerfile
+  vi Dockerfile <<'DIFF'
+  -ENV THEME=plain
+  +ENV THEME=<colour>
+  DIFF
   podman build -t <app>:<version>.0 .
   podman save --format oci-archive -o /opt/answers/<app>.tar <app>:<version>.0
   podman run --rm <app>:<version>.0 > /opt/answers/output.txt

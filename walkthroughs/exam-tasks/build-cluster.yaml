@@ -19,19 +19,29 @@ text: |
 goals:
   - title: The control plane runs with this pod network
     points: 3
-    object: node/control-plane
-    where: object.spec.podCIDR.startsWith('10.<net>.')
+    all:
+      - { object: node/control-plane }
+      - run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-controller-manager.yaml | awk -F= '/cluster-cidr/ { print $2 }'
+        about: the pod network of the cluster
+        is: 10.<net>.0.0/16
+      - run: ssh -n control-plane sysctl -n net.ipv4.ip_forward
+        about: net.ipv4.ip_forward on control-plane, which kubeadm checks
+        is: 1
   - title: The worker has joined
     points: 2
-    object: node/node-1
+    all:
+      - { object: node/node-1 }
+      - run: ssh -n node-1 sysctl -n net.ipv4.ip_forward
+        about: net.ipv4.ip_forward on node-1, which kubeadm checks
+        is: 1
   - title: Both nodes are Ready, and DNS runs
     points: 3
     all:
+      - { object: daemonset/calico-node, namespace: "*" }
       - { object: nodes, condition: Ready, count: 2 }
-      - object: deployment/coredns
-        namespace: kube-system
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+      - { object: deployment/coredns, namespace: kube-system, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
 solution: |
+  # kubeadm's checks fail on both machines until they forward packets.
   for machine in control-plane node-1; do
     ssh $machine 'echo net.ipv4.ip_forward=1 | sudo tee /etc/sysctl.d/kubernetes.conf && sudo sysctl --system'
   done

@@ -32,7 +32,7 @@ text: |
   One container in the namespace `<namespace>` uses a whole CPU.
 
   1. Write the name of that container to `/opt/answers/container.txt`.
-  2. Limit it to `<cpu>` CPU in its Deployment. The other containers get no limit.
+  2. Limit it to `<cpu>` CPU in its Deployment. All other containers of the namespace get no limit.
   3. Write a command to `/opt/answers/usage.sh` that shows the usage of each container in this namespace.
 goals:
   - title: The file names the container
@@ -44,21 +44,20 @@ goals:
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ name: <role.busy>, resources: { limits: { cpu: <cpu> } } }] }
-        where: size(object.spec.template.spec.containers.filter(c, has(c.resources.limits))) == 1
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        has: { spec: { template: { spec: { containers: [{ name: <role.busy>, resources: { limits: { cpu: <cpu> } } }] } } } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
+      - { unchanged: deployments, namespace: <namespace>, except: [<role.busy>.resources, requests] }
   - title: The command shows the containers
     points: 1
     run: bash /opt/answers/usage.sh
-    contains: [nginx, <other>]
-    matches: \d+m +\d+Mi
+    matches: <other>\S+ +nginx +\d+m +\d+Mi
+    about: the output of /opt/answers/usage.sh
+    wanted: a line with CPU and memory for each container of the namespace
+    lacks: coredns
+    contains: <role.idle>
 solution: |
   echo 'kubectl top pods -n <namespace> --containers' > /opt/answers/usage.sh
+  # One container uses about 1000m.
   sh /opt/answers/usage.sh
   echo <role.busy> > /opt/answers/container.txt
   kubectl -n <namespace> set resources deployment <app> -c <role.busy> --limits=cpu=<cpu>

@@ -21,8 +21,6 @@ start: |
       spec: { containers: [{ name: web, image: nginx:1.26 }] }
   END
   kubectl -n <namespace> create service clusterip <app> --tcp=80
-  sleep 15
-  kubectl -n <namespace> get service <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The Service `<app>` in the namespace `<namespace>` leads to the Deployment `<app>`.
 
@@ -35,33 +33,47 @@ goals:
     all:
       - object: deployment/<app>-canary
         namespace: <namespace>
-        has: { status: { replicas: <split.new>, updatedReplicas: <split.new>, readyReplicas: <split.new> } }
+        has: { spec: { template: { spec: { containers: [{ image: nginx:1.27 }] } } } }
       - object: deployment/<app>-canary
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ image: nginx:1.27 }] }
+        has: { status: { replicas: <split.new>, updatedReplicas: <split.new>, readyReplicas: <split.new> } }
   - title: The old version has the right size
     points: 1
-    object: deployment/<app>
-    namespace: <namespace>
-    has: { status: { replicas: <split.old>, updatedReplicas: <split.old>, readyReplicas: <split.old> } }
+    all:
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [template] }
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { status: { replicas: <split.old>, updatedReplicas: <split.old>, readyReplicas: <split.old> } }
   - title: The Service leads to the pods of both
     points: 2
-    object: endpointslices
-    namespace: <namespace>
-    labels: kubernetes.io/service-name=<app>
-    where: size(object.endpoints) == <split.total> && object.endpoints.exists(e, e.targetRef.name.startsWith('<app>-canary-'))
+    all:
+      - run: |
+          kubectl -n <namespace> get endpointslices -l kubernetes.io/service-name=<app> -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | tr ' ' '\n'
+        about: the pods behind the Service <app>
+        contains: <app>-canary-
+      - run: |
+          kubectl -n <namespace> get endpointslices -l kubernetes.io/service-name=<app> -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | tr ' ' '\n' | grep -c .
+        about: the number of pods behind the Service <app>
+        is: <split.total>
   - title: The Service is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get service <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: service/<app>
+    namespace: <namespace>
 solution: |
-  kubectl -n <namespace> get deployment <app> -o yaml |
-    sed 's/^  name: <app>$/&-canary/; s/track: stable/track: canary/; s/nginx:1.26/nginx:1.27/' | kubectl create -f -
-  kubectl -n <namespace> scale deployment <app>-canary --replicas=<split.new>
+  # The Service selects only the label app, so the canary needs that label.
+  kubectl -n <namespace> get service,deployment <app> -o wide
+  kubectl -n <namespace> apply -f - <<'END'
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: <app>-canary }
+  spec:
+    replicas: <split.new>
+    selector: { matchLabels: { app: <app>, track: canary } }
+    template:
+      metadata: { labels: { app: <app>, track: canary } }
+      spec:
+        containers: [{ name: web, image: nginx:1.27 }]
+  END
   kubectl -n <namespace> scale deployment <app> --replicas=<split.old>
 explanation: |
   A Service spreads requests over all pods that its selector matches. So the numbers of replicas set the share.

@@ -37,19 +37,22 @@ goals:
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ image: httpd:2.4.63 }] }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } }
+        has: { spec: { template: { spec: { containers: [{ image: httpd:2.4.63 }] } } } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { spec: { paused: false } } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } } }
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    minReadySeconds: <seconds>
-    revisionHistoryLimit: <history>
-    strategy: { type: RollingUpdate, rollingUpdate: { maxSurge: <surge>, maxUnavailable: 0 } }'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+  -revisionHistoryLimit: 10
+  +revisionHistoryLimit: <history>
+  +minReadySeconds: <seconds>
+  @@
+   strategy:
+  -  type: Recreate
+  +  rollingUpdate:
+  +    maxSurge: <surge>
+  +    maxUnavailable: 0
+  +  type: RollingUpdate
+  DIFF
   kubectl -n <namespace> set image deployment/<app> httpd=httpd:2.4.63
   # The Deployment is paused.
   kubectl -n <namespace> rollout resume deployment/<app>

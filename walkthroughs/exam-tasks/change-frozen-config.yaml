@@ -44,16 +44,19 @@ goals:
     run: |
       for pod in $(kubectl -n <namespace> get pods -l app=<app> -o name); do kubectl -n <namespace> exec $pod -- printenv LOG_LEVEL; done
     is: [warn, warn]
+    about: LOG_LEVEL in each pod of <app>
   - title: The variables still come from the ConfigMap
     points: 0
     object: deployment/<app>
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ env: null, envFrom: [{ configMapRef: { name: <app>-env } }] }] }
+    has: { spec: { template: { spec: { containers: [{ env: null, envFrom: [{ configMapRef: { name: <app>-env } }] }] } } } }
 solution: |
-  kubectl -n <namespace> get configmap <app>-env -o yaml | sed 's/LOG_LEVEL: debug/LOG_LEVEL: warn/' > config.yaml
+  # The ConfigMap is immutable, so change a copy and replace it.
+  kubectl -n <namespace> get configmap <app>-env -o yaml > config.yaml
+  vi config.yaml <<'DIFF'
+  -LOG_LEVEL: debug
+  +LOG_LEVEL: warn
+  DIFF
   kubectl replace --force -f config.yaml
   kubectl -n <namespace> rollout restart deployment/<app>
 explanation: |

@@ -42,8 +42,6 @@ start: |
         containers: [{ name: web, image: nginx:1.27, volumeMounts: [{ name: data, mountPath: /data }] }]
         volumes: [{ name: data, persistentVolumeClaim: { claimName: <app> } }]
   END
-  sleep 15
-  kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The pod of the Deployment `<app>` in the namespace `<namespace>` does not start.
 
@@ -59,18 +57,25 @@ goals:
     object: deployment/<app>
     namespace: <namespace>
     has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-  - title: The volume has its size and mode
+  - title: The PersistentVolumes are unchanged
     points: 0
-    object: pv/<colour>
-    where: object.spec.accessModes == ['ReadWriteOnce'] && object.spec.capacity.storage == '<size>'
+    unchanged: pv
+    except: [claimRef]
   - title: The Deployment is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<app>
+    namespace: <namespace>
 solution: |
+  # The claim is pending. The writable volume has <size> and the mode RWO.
   kubectl -n <namespace> get pv,pvc
-  kubectl -n <namespace> get pvc <app> -o yaml | sed 's/ReadWriteMany/ReadWriteOnce/; s/5Gi/<size>/' > claim.yaml
+  kubectl -n <namespace> get pvc <app> -o yaml > claim.yaml
+  vi claim.yaml <<'DIFF'
+  -- ReadWriteMany
+  +- ReadWriteOnce
+  @@
+  -storage: 5Gi
+  +storage: <size>
+  DIFF
   kubectl replace --force -f claim.yaml
 explanation: |
   The claim asked for a mode and a size that the volume lacks. Those fields of a pending claim cannot be changed, so it must be

@@ -23,19 +23,25 @@ goals:
   - title: The file names the component
     points: 1
     file: /opt/answers/component.txt
-    matches: ^<component>(-control-plane)?\s*$
+    is: <component>
+    ignore: ^kube-|-control-plane$
   - title: The component and the Deployment run
     points: 4
     all:
-      - running: <component>
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+      - { running: <component> }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
 solution: |
+  # One of the four pods of the control plane is missing.
+  kubectl -n kube-system get pods -l tier=control-plane
+  # The kubelet's journal names the manifest that it cannot read.
   ssh control-plane 'sudo journalctl -u kubelet | grep -i manifest | tail -3'
   echo <component> > /opt/answers/component.txt
-  ssh control-plane "sudo sed -i 's/^ containers:/  containers:/' /etc/kubernetes/manifests/<component>.yaml"
+  ssh control-plane sudo vi /etc/kubernetes/manifests/<component>.yaml <<'DIFF'
+   spec:
+  - containers:
+  +  containers:
+  DIFF
   kubectl -n <namespace> rollout status deployment/<app>
 explanation: |
-  A manifest that is no valid YAML gives no pod at all, so there is no container log. Only the kubelet's journal names the file and
+  A manifest that is not valid YAML gives no pod at all, so there is no container log. Only the kubelet's journal names the file and
   the line.

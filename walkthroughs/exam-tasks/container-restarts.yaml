@@ -38,19 +38,25 @@ goals:
     points: 1
     file: /opt/answers/reason.txt
     is: OOMKilled
+    ignore: "^[Rr]eason: "
   - title: The container runs within a limit
     points: 3
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [command, args, image] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
       - object: pods
         namespace: <namespace>
-        has: { status: { containerStatuses: [{ restartCount: 0 }] }, spec: { containers: [{ command: [<need>] }] } }
+        has: { status: { containerStatuses: [{ restartCount: 0 }] } }
         labels: app=<app>
         where: "!quantity(object.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('256Mi'))"
+        wanted: a memory limit of at most 256Mi
+      - { unchanged: deployment/<other>, namespace: <namespace> }
 solution: |
-  kubectl -n <namespace> get pods -l app=<app> -o jsonpath='{.items[0].status.containerStatuses[0].lastState.terminated.reason}' > /opt/answers/reason.txt
+  # The pod of <app> has restarts.
+  kubectl -n <namespace> get pods
+  # Its Last State is OOMKilled. The command needs <need>, and the limit is 100Mi.
+  kubectl -n <namespace> describe pods -l app=<app>
+  echo OOMKilled > /opt/answers/reason.txt
   kubectl -n <namespace> set resources deployment <app> --limits=memory=256Mi
 explanation: |
   The kernel ends a container that uses more memory than its limit. `kubectl describe pod` shows that under Last State.

@@ -8,8 +8,8 @@ values:
   app: app
   token: token
   fault:
-    - { right: etcd/server.key, wrong: etcd/server.pem }
-    - { right: --snapshot-count, wrong: --snapshots-count }
+    - { right: --key-file=/etc/kubernetes/pki/etcd/server.key, wrong: --key-file=/etc/kubernetes/pki/etcd/server.pem }
+    - { right: --snapshot-count=10000, wrong: --snapshots-count=10000 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> create configmap <app> --from-literal=release=<token>
@@ -26,14 +26,21 @@ goals:
   - title: The answer names the file
     points: 1
     file: /opt/answers/file.txt
-    matches: ^(/etc/kubernetes/manifests/)?etcd\.yaml\s*$
+    is: etcd.yaml
+    ignore: ^/etc/kubernetes/manifests/
   - title: The API server answers with the old data
     points: 4
-    run: kubectl -n <namespace> get configmap <app> --request-timeout=5s
+    run: kubectl -n <namespace> get configmap <app> -o jsonpath='{.data.release}' --request-timeout=5s
+    about: the value of release in the ConfigMap <app>
+    is: <token>
 solution: |
+  # The container of etcd has ended, and its log names the setting.
   ssh control-plane 'sudo crictl ps -a; sudo crictl logs $(sudo crictl ps -a -q --name etcd | head -1)'
   echo etcd.yaml > /opt/answers/file.txt
-  ssh control-plane sudo sed -i s,<fault.wrong>,<fault.right>, /etc/kubernetes/manifests/etcd.yaml
+  ssh control-plane sudo vi /etc/kubernetes/manifests/etcd.yaml <<'DIFF'
+  -- <fault.wrong>
+  +- <fault.right>
+  DIFF
   until kubectl get --raw /readyz; do sleep 5; done
 explanation: |
   The API server fails when etcd does, so read the log of etcd first. Its manifest had `<fault.wrong>`.

@@ -38,31 +38,44 @@ goals:
     points: 1
     file: /opt/answers/crash.log
     is: [starting, FATAL <variable> is not set]
+    ignore: ^(\[\S+\] )?(\d{4}-\d\d-\d\dT\S+ (std(out|err) F )?)?
   - title: The file has the exit code
     points: 1
     file: /opt/answers/code.txt
     is: <code>
+    ignore: "^Exit Code: "
   - title: The application runs with the value from the ConfigMap
     points: 3
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ env: [{ name: <variable>, valueFrom: { configMapKeyRef: { name: endpoints, key: url } } }] }] }
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [command, args, image] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
+      - any:
+          - object: deployment/<app>
+            namespace: <namespace>
+            has:
+              spec:
+                template: { spec: { containers: [{ env: [{ name: <variable>, valueFrom: { configMapKeyRef: { name: endpoints } } }] }] } }
+          - object: deployment/<app>
+            namespace: <namespace>
+            has: { spec: { template: { spec: { containers: [{ env: null, envFrom: [{ configMapRef: { name: endpoints } }] }] } } } }
+      - { unchanged: configmap/endpoints, namespace: <namespace>, only: [data.url] }
+      - run: kubectl -n <namespace> exec deployment/<app> -- printenv <variable>
+        about: <variable> in the container
+        is: tcp://<word>:5672
 solution: |
+  # The log names the missing variable.
   kubectl -n <namespace> logs deployment/<app> > /opt/answers/crash.log
   kubectl -n <namespace> get pods -o jsonpath='{.items[0].status.containerStatuses[0].lastState.terminated.exitCode}' > /opt/answers/code.txt
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        containers:
-          - name: main
-            env: [{ name: <variable>, valueFrom: { configMapKeyRef: { name: endpoints, key: url } } }]'
+  # The ConfigMap has the value under the key url.
+  kubectl -n <namespace> describe configmap endpoints
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: main
+  +env:
+  +- name: <variable>
+  +  valueFrom:
+  +    configMapKeyRef:
+  +      name: endpoints
+  +      key: url
+  DIFF
 explanation: |
   `kubectl logs` shows the latest run, and `--previous` the one before. Save them first: they go away with the pod.

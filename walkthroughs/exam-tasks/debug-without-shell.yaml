@@ -19,9 +19,9 @@ text: |
 goals:
   - title: The pod has the ephemeral container
     points: 2
-    object: pod/<app>
-    namespace: <namespace>
-    has: { spec: { ephemeralContainers: [{ name: probe, image: busybox:1.36 }] } }
+    all:
+      - { object: pod/<app>, namespace: <namespace>, has: { spec: { ephemeralContainers: [{ name: probe, image: busybox:1.36 }] } } }
+      - { unchanged: pod/<app>, namespace: <namespace>, only: [uid] }
   - title: The file has the page
     points: 2
     file: /opt/answers/status.txt

@@ -21,28 +21,36 @@ goals:
     points: 2
     object: node/<node>
     has: { metadata: { labels: { team: <colour> } }, spec: { taints: [{ key: team, value: <colour>, effect: NoSchedule }] } }
+    where: "!object.spec.taints.exists(taint, taint.effect == 'NoExecute')"
+    wanted: no taint with the effect NoExecute
   - title: All pods have chosen that node by its label
     points: 3
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } }
-      - object: pods
-        namespace: <namespace>
-        has: { spec: { nodeName: <node>, tolerations: [{ key: team }] } }
-        labels: app=<app>
-        count: 4
-      - run: kubectl -n <namespace> get deployment <app> -o jsonpath="{.spec.template.spec['nodeSelector','affinity','nodeName']}"
-        contains: <colour>
+        where: >-
+          object.spec.template.spec.tolerations.exists(t, t.?key.orValue('team') == 'team' && t.?effect.orValue('NoSchedule') ==
+          'NoSchedule' && (t.?operator.orValue('') == 'Exists' || t.value == '<colour>'))
+        wanted: a toleration for team=<colour>:NoSchedule
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } } }
+      - { object: pods, namespace: <namespace>, has: { spec: { nodeName: <node> } }, labels: app=<app>, count: 4 }
+      - run: |
+          kubectl -n <namespace> get deployment <app> -o jsonpath="{.spec.template.spec['nodeSelector','nodeName']}{..nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution}" |
+            tr -s '[]{}",' ' '
+        about: the nodeSelector, nodeName and required node affinity of the Deployment
+        contains: [team, <colour>]
         lacks: <node>
 solution: |
   kubectl label node <node> team=<colour>
   kubectl taint node <node> team=<colour>:NoSchedule
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        nodeSelector: { team: <colour> }
-        tolerations: [{ key: team, value: <colour>, effect: NoSchedule }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   dnsPolicy: ClusterFirst
+  +nodeSelector:
+  +  team: <colour>
+  +tolerations:
+  +- key: team
+  +  value: <colour>
+  +  effect: NoSchedule
+  DIFF
 explanation: |
   A toleration only allows a node. A selector or an affinity makes the pods go there.

@@ -23,19 +23,26 @@ goals:
     has: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain }
   - title: It is the only default
     points: 1
-    run: kubectl get storageclass local-path > /dev/null && kubectl get storageclasses | awk '/\(default\)/ { print $1 }'
-    is: <colour>
+    all:
+      - { unchanged: storageclass/local-path }
+      - run: |
+          kubectl get storageclasses -o json |
+            jq -r '.items[].metadata | select(.annotations["storageclass.kubernetes.io/is-default-class"] == "true") | .name'
+        about: the StorageClasses that are annotated as the default
+        is: <colour>
   - title: The pod runs with a volume of the class
     points: 2
     all:
+      - { containerOf: pod/<app>, namespace: <namespace>, image: nginx:1.27, mounts: { persistentVolumeClaim: { claimName: <app> } } }
       - object: pvc/<app>
         namespace: <namespace>
-        has: { spec: { storageClassName: <colour> }, status: { phase: Bound } }
-      - object: pod/<app>
-        namespace: <namespace>
-        has: { spec: { volumes: [{ persistentVolumeClaim: { claimName: <app> } }] } }
-        condition: Ready
+        has:
+          spec: { storageClassName: <colour>, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          status: { phase: Bound }
+      - { object: pod/<app>, namespace: <namespace>, condition: Ready }
 solution: |
+  # The list shows the provisioner, and which class is the default.
+  kubectl get storageclasses
   kubectl apply -f - <<'END'
   apiVersion: storage.k8s.io/v1
   kind: StorageClass
@@ -55,7 +62,7 @@ solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
   kind: Pod
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     containers:
       - name: web

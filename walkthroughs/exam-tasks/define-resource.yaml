@@ -19,20 +19,30 @@ text: |
 goals:
   - title: The kind is defined
     points: 2
-    object: crd/backups.<app>.example.com
-    has: { spec: { scope: Namespaced, names: { kind: Backup, shortNames: [bk] }, versions: [{ name: v1, served: true }] } }
+    all:
+      - object: crd/backups.<app>.example.com
+        has: { spec: { scope: Namespaced, names: { kind: Backup, shortNames: [bk] }, versions: [{ name: v1, served: true }] } }
+      - object: crd/backups.<app>.example.com
+        has:
+          spec:
+            versions:
+              - name: v1
+                schema:
+                  openAPIV3Schema: { properties: { spec: { properties: { source: { type: string }, copies: { type: integer } } } } }
   - title: The API server accepts <max> copies, and rejects more
     points: 2
     run: |
-      try() {
-        echo '{"apiVersion":"<app>.example.com/v1","kind":"Backup","metadata":{"name":"probe"},"spec":{"source":"/a","copies":'$1'}}' |
-          kubectl create --dry-run=server -f -
-      }
-      try <max> && ! try $((<max> + 1))
+      for copies in <max> $((<max> + 1)); do
+        echo '{"apiVersion":"<app>.example.com/v1","kind":"Backup","metadata":{"name":"probe"},"spec":{"source":"/data/a","copies":'$copies'}}' |
+          kubectl create --dry-run=server -f - > /dev/null 2>&1 && echo accepted || echo rejected
+      done
+    about: what the API server does with <max> copies and with one more
+    is: [accepted, rejected]
   - title: The Backup exists
     points: 1
-    run: kubectl -n <namespace> get backups.<app>.example.com <other> -o jsonpath='{.spec.source} {.spec.copies}'
-    is: /data/<other> <replicas>
+    object: backups.<app>.example.com/<other>
+    namespace: <namespace>
+    has: { spec: { source: /data/<other>, copies: <replicas> } }
 solution: |
   kubectl apply -f - <<'END'
   apiVersion: apiextensions.k8s.io/v1

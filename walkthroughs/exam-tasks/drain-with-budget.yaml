@@ -31,8 +31,6 @@ start: |
   kubectl -n <namespace> run <extra> --image=nginx:1.27
   sleep 20
   kubectl uncordon <peer>
-  sleep 15
-  kubectl -n <namespace> get pdb <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The node `<node>` needs maintenance.
 
@@ -46,6 +44,7 @@ goals:
     points: 1
     file: /opt/answers/lost.txt
     is: <extra>
+    ignore: ^(pod|<namespace>)/
   - title: The node is empty and unschedulable, and the application runs
     points: 4
     all:
@@ -55,15 +54,22 @@ goals:
         has: { spec: { nodeName: <node> } }
         where: "!object.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'DaemonSet')"
         count: 0
+        wanted: only pods of DaemonSets on <node>
       - object: deployment/<app>
         namespace: <namespace>
         where: object.status.readyReplicas >= 2
+        wanted: at least 2 ready pods
+      - object: deployment/<other>
+        namespace: <namespace>
+        where: object.status.readyReplicas >= 1
+        wanted: a ready pod on another node
   - title: The budget is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get pdb <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: pdb/<app>
+    namespace: <namespace>
+    only: [uid, spec]
 solution: |
+  # A dry run names the pod without a controller, and the pod with local data.
   kubectl drain <node> --ignore-daemonsets --dry-run=client || true
   echo <extra> > /opt/answers/lost.txt
   # The budget allows no eviction until a third pod is ready.

@@ -15,15 +15,19 @@ goals:
   - title: The snapshot is valid
     points: 3
     run: ssh -n control-plane sudo etcdutl snapshot status /opt/backup/<colour>.db
-  - title: The folder of the data
+    about: /opt/backup/<colour>.db on control-plane
+    wanted: a snapshot of etcd
+  - title: The file names the data folder
     points: 1
     file: /opt/answers/data.txt
-    matches: ^/var/lib/etcd/?\s*$
-  - title: The certificate
+    is: /var/lib/etcd
+    ignore: /$
+  - title: The file names the certificate
     points: 1
     file: /opt/answers/certificate.txt
     is: /etc/kubernetes/pki/etcd/server.crt
 solution: |
+  # --data-dir is the folder, and --cert-file the certificate for clients.
   ssh control-plane 'sudo grep -E "data-dir|-file" /etc/kubernetes/manifests/etcd.yaml'
   ssh control-plane 'sudo mkdir -p /opt/backup && cd /etc/kubernetes/pki/etcd &&
     sudo etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/backup/<colour>.db'

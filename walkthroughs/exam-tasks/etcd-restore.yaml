@@ -28,29 +28,39 @@ text: |
 goals:
   - title: The present state is saved
     points: 1
-    run: |
-      ssh -n control-plane 'cd /opt/backup && sudo etcdutl snapshot status before-restore.db && ! sudo cmp -s nightly.db before-restore.db'
+    all:
+      - run: ssh -n control-plane sudo etcdutl snapshot status /opt/backup/before-restore.db
+        about: /opt/backup/before-restore.db on control-plane
+        wanted: a snapshot of etcd
+      - run: ssh -n control-plane sudo grep -c /registry/configmaps/default/<other> /opt/backup/before-restore.db
+        about: the objects in before-restore.db
+        wanted: the state from before the restore
+        failed: before-restore.db has the earlier state. Save it before you restore the other snapshot.
   - title: The cluster has the earlier state
     points: 4
     all:
       - run: kubectl -n <namespace> get secret <app> -o jsonpath='{.data.key}' --request-timeout=5s | base64 -d
         is: <token>
+        about: the Secret <app>, which only the earlier snapshot has
       - { object: configmap/<other>, count: 0 }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
   - title: etcd uses the new folder
     points: 1
-    file: /etc/kubernetes/manifests/etcd.yaml
-    node: control-plane
-    contains: "path: /var/lib/etcd-<colour>"
+    run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/etcd.yaml | yq '.spec.volumes[].hostPath.path'
+    about: the host paths in the manifest of etcd
+    matches: ^/var/lib/etcd-<colour>/?$
+    wanted: /var/lib/etcd-<colour>
 settle: 180s
 solution: |
   ssh control-plane 'cd /etc/kubernetes/pki/etcd &&
     sudo etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /opt/backup/before-restore.db'
   ssh control-plane sudo etcdutl snapshot restore /opt/backup/nightly.db --data-dir /var/lib/etcd-<colour> \
     --bump-revision 1000000000 --mark-compacted
-  ssh control-plane "sudo sed -i 's,path: /var/lib/etcd$,&-<colour>,' /etc/kubernetes/manifests/etcd.yaml"
+  ssh control-plane sudo vi /etc/kubernetes/manifests/etcd.yaml <<'DIFF'
+   - hostPath:
+  -    path: /var/lib/etcd
+  +    path: /var/lib/etcd-<colour>
+  DIFF
 explanation: |
   A restore writes a new data folder. The `hostPath` of the etcd pod decides which folder of the node it uses. A higher revision
   makes all components drop their caches.

@@ -50,18 +50,22 @@ goals:
   - title: The file lists the two definitions
     points: 1
     file: /opt/answers/crds.txt
-    contains: [topics.<app>.example.com, brokers.<app>.example.com]
-    lacks: mirrors
+    is: [topics.<app>.example.com, brokers.<app>.example.com]
+    anyOrder: true
+    ignore: ^customresourcedefinition\S*/
   - title: The file documents the fields
     points: 1
     file: /opt/answers/topic.txt
     contains: [Topic, "FIELDS:", <field>, owner]
+    lacks: apiVersion
   - title: The Topic exists
     points: 2
-    run: kubectl -n <namespace> get topic <extra> -o jsonpath='{.spec.owner} {.spec.<field>}'
-    is: <person> <days>
+    object: topics.<app>.example.com/<extra>
+    namespace: <namespace>
+    has: { spec: { owner: <person>, <field>: <days> } }
 solution: |
   kubectl get crds -o custom-columns=:metadata.name | grep -F .<app>.example.com > /opt/answers/crds.txt
+  # The descriptions say which field has the days.
   kubectl explain topic.spec | tee /opt/answers/topic.txt
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: <app>.example.com/v1beta2

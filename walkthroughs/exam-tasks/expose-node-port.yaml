@@ -23,28 +23,32 @@ goals:
     points: 1
     object: deployment/<app>
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ ports: [{ name: web, containerPort: <port> }] }] }
+    has: { spec: { template: { spec: { containers: [{ ports: [{ name: web, containerPort: <port> }] }] } } } }
   - title: The Service leads to it by name
     points: 2
     all:
-      - object: service/<app>
-        namespace: <namespace>
-        has: { spec: { ports: [{ port: 80, targetPort: web }] } }
+      - { object: service/<app>, namespace: <namespace>, has: { spec: { ports: [{ port: 80, targetPort: web }] } } }
       - { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: node/node-1 } }
   - title: A node answers on the port
     points: 2
-    run: curl -s -m 3 $(kubectl get node control-plane -o jsonpath='{.status.addresses[0].address}'):<nodePort>
-    is: <token>
+    all:
+      - { object: service/<app>, namespace: <namespace>, has: { spec: { ports: [{ nodePort: <nodePort> }] } } }
+      - { request: http://control-plane:<nodePort>, via: node/control-plane, is: <token> }
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: http-echo
+  +ports:
+  +- name: web
+  +  containerPort: <port>
+  DIFF
+  kubectl -n <namespace> apply -f - <<'END'
+  apiVersion: v1
+  kind: Service
+  metadata: { name: <app> }
   spec:
-    template:
-      spec:
-        containers: [{ name: http-echo, ports: [{ name: web, containerPort: <port> }] }]'
-  kubectl -n <namespace> expose deployment <app> --type=NodePort --port=80 --target-port=web
-  kubectl -n <namespace> patch service <app> -p '{"spec":{"ports":[{"port":80,"nodePort":<nodePort>}]}}'
+    type: NodePort
+    selector: { app: <app> }
+    ports: [{ port: 80, targetPort: web, nodePort: <nodePort> }]
+  END
 explanation: |
-  `kubectl expose` has no flag for the node port, so set it afterwards. A named target port follows the container when its number changes.
+  `kubectl expose` has no flag for the node port, so write a manifest or edit the Service afterwards. A named target port follows the container when its number changes.

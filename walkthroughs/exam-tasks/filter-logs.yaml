@@ -38,11 +38,13 @@ goals:
     points: 2
     file: /opt/answers/errors.txt
     is: [ERROR job 13 code <code>, ERROR job 26 code <code>, ERROR job 39 code <code>]
+    ignore: ^(\[\S+\] )?(\d{4}-\d\d-\d\dT\S+ (std(out|err) F )?)?
   - title: The file has the two last lines
     points: 2
     file: /opt/answers/last.txt
     is: [<other> is ready, <extra> is ready]
     anyOrder: true
+    ignore: ^(\[\S+\] )?(\d{4}-\d\d-\d\dT\S+ (std(out|err) F )?)?
 solution: |
   kubectl -n <namespace> logs <app> -c worker | grep ERROR > /opt/answers/errors.txt
   kubectl -n <namespace> logs -l tier=<colour> --tail=1 > /opt/answers/last.txt

@@ -47,19 +47,18 @@ goals:
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
-      - object: deployment/<app>
-        namespace: <namespace>
         has:
           spec:
             template:
               spec: { containers: [{ env: [{ name: MODE, value: <plan.mode> }, { name: BUILD, value: <token>-<plan.mode> }] }] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
   - title: The Deployment is paused
     points: 1
     object: deployment/<app>
     namespace: <namespace>
     has: { spec: { paused: true } }
 solution: |
+  # The history shows the variables of each revision.
   for revision in 1 2 3 4 5; do kubectl -n <namespace> rollout history deployment/<app> --revision=$revision | grep -E 'revision|MODE'; done
   echo <plan.revision> > /opt/answers/revision.txt
   kubectl -n <namespace> rollout undo deployment/<app> --to-revision=<plan.revision>

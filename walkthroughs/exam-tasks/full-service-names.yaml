@@ -41,21 +41,29 @@ goals:
     points: 2
     object: configmap/<app>
     namespace: <namespace>
-    where: object.data.BACKEND in ['<other>.<second>.svc.cluster.local', '<other>.<second>.svc.cluster.local.']
+    where: object.data.BACKEND.matches('^<other>[.]<second>[.]svc[.]cluster[.]local[.]?(:80)?$')
+    wanted: the full name <other>.<second>.svc.cluster.local
   - title: The application gets answers
     points: 2
-    logs: pods
-    namespace: <namespace>
-    labels: app=<app>
-    contains: <token>
+    all:
+      - run: kubectl -n <namespace> exec deployment/<app> -- printenv BACKEND
+        about: BACKEND in the running container
+        contains: <other>.<second>
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [command, env.BACKEND.value] }
+      - { logs: pods, namespace: <namespace>, labels: app=<app>, contains: <token> }
   - title: The file has the name server
     points: 1
     file: /opt/answers/dns.txt
     sameAs: kubectl -n kube-system get service kube-dns -o jsonpath='{.spec.clusterIP}'
+    ignore: "^nameserver "
 solution: |
+  # The Service is in the namespace <second>.
   kubectl get services -A
   kubectl -n <namespace> exec deployment/<app> -- cat /etc/resolv.conf | awk '/^nameserver/ { print $2 }' > /opt/answers/dns.txt
-  kubectl -n <namespace> patch configmap <app> -p '{"data":{"BACKEND":"<other>.<second>.svc.cluster.local"}}'
+  kubectl -n <namespace> edit configmap <app> <<'DIFF'
+  -BACKEND: <other>
+  +BACKEND: <other>.<second>.svc.cluster.local
+  DIFF
   kubectl -n <namespace> rollout restart deployment/<app>
 explanation: |
   A short name resolves only in the pod's own namespace. Variables from a ConfigMap change only in new containers.

@@ -7,15 +7,13 @@ values:
   app: app
   other: app
   colour: colour
-  token: token
-  word: token
   port: 8000..8999
 cluster: { kubernetes: latest, preset: managed, workers: 2 }
 install: [gateway-api]
 start: |
   kubectl create namespace <namespace>
-  kubectl -n <namespace> create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<token>
-  kubectl -n <namespace> create deployment <other> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<word>
+  kubectl -n <namespace> create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=from-<app>
+  kubectl -n <namespace> create deployment <other> --image=hashicorp/http-echo:1.0 -- /http-echo -text=from-<other>
   for name in <app> <other>; do kubectl -n <namespace> expose deployment $name --port=<port> --target-port=5678; done
 text: |
   In the namespace `<namespace>`:
@@ -29,20 +27,30 @@ goals:
     object: gateways.gateway.networking.k8s.io/<colour>
     namespace: <namespace>
     condition: Programmed
+    has: { spec: { listeners: [{ protocol: HTTP, port: 80 }] } }
   - title: Requests for this host, and no other, reach <app>
     points: 2
-    run: |
-      address=$(kubectl -n <namespace> get gateway <colour> -o jsonpath='{.status.addresses[0].value}')
-      kubectl -n <namespace> get httproute <app> > /dev/null && curl -s -m 3 -H 'Host: <app>.example' $address/a && ! curl -sf -m 3 $address
-    is: <token>
+    all:
+      - object: httproutes.gateway.networking.k8s.io/<app>
+        namespace: <namespace>
+        has: { spec: { parentRefs: [{ name: <colour> }], rules: [{ backendRefs: [{ name: <app>, port: <port> }] }] } }
+      - { request: http://<app>.example/a, via: gateway/<colour>, namespace: <namespace>, is: from-<app> }
+      - { request: http://<app>.example/, via: gateway/<colour>, namespace: <namespace>, headers: { X-Channel: stable }, is: from-<app> }
+      - { request: http://other.example/, via: gateway/<colour>, namespace: <namespace>, status: 404 }
   - title: Requests with the header reach <other>
     points: 2
-    run: |
-      address=$(kubectl -n <namespace> get gateway <colour> -o jsonpath='{.status.addresses[0].value}')
-      curl -s -m 3 -H 'Host: <app>.example' -H 'X-Channel: beta' $address/a
-    is: <word>
+    all:
+      - object: httproutes.gateway.networking.k8s.io/<app>
+        namespace: <namespace>
+        has: { spec: { parentRefs: [{ name: <colour> }], rules: [{ backendRefs: [{ name: <other>, port: <port> }] }] } }
+      - request: http://<app>.example/a
+        via: gateway/<colour>
+        namespace: <namespace>
+        headers: { X-Channel: beta }
+        is: from-<other>
 solution: |
-  kubectl get gatewayclasses
+  # Look up the class, and the port of the Services.
+  kubectl -n <namespace> get gatewayclasses,services
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: gateway.networking.k8s.io/v1
   kind: Gateway

@@ -59,14 +59,28 @@ goals:
     points: 1
     file: /opt/answers/volume.txt
     sameAs: kubectl -n <namespace> get pvc <app> -o jsonpath='{.spec.volumeName}'
+    ignore: ^persistentvolume/
   - title: The data is still there
     points: 0
     run: kubectl -n <namespace> exec deployment/<app> -- cat /data/records
     is: <token>
+    about: the file /data/records in the pod
 solution: |
-  kubectl patch storageclass <colour> -p '{"allowVolumeExpansion":true}'
-  kubectl -n <namespace> patch pvc <app> -p '{"spec":{"resources":{"requests":{"storage":"<size>"}}}}'
+  # The class of the claim does not allow expansion yet.
+  kubectl -n <namespace> get pvc,storageclasses
+  kubectl edit storageclass <colour> <<'DIFF'
+   kind: StorageClass
+  +allowVolumeExpansion: true
+  DIFF
+  kubectl -n <namespace> edit pvc <app> <<'DIFF'
+   requests:
+  -  storage: 1Gi
+  +  storage: <size>
+  DIFF
   kubectl -n <namespace> get pvc <app> -o jsonpath='{.spec.volumeName}' > /opt/answers/volume.txt
-  kubectl patch pv $(cat /opt/answers/volume.txt) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  kubectl edit pv $(cat /opt/answers/volume.txt) <<'DIFF'
+  -persistentVolumeReclaimPolicy: Delete
+  +persistentVolumeReclaimPolicy: Retain
+  DIFF
 explanation: |
   A claim can grow only if its class allows that. The reclaim policy of a class counts only for new volumes, so change it on the volume.

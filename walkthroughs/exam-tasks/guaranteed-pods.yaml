@@ -45,31 +45,37 @@ goals:
     file: /opt/answers/pods.txt
     is: [<other>, <extra>]
     anyOrder: true
+    ignore: ^pod/
   - title: The pod is Guaranteed, with these values
     points: 3
     object: pods
     namespace: <namespace>
-    has: { status: { qosClass: Guaranteed }, spec: { containers: [{ resources: { limits: { cpu: <cpu>, memory: 128Mi } } }] } }
+    has:
+      spec:
+        containers: [{ resources: { limits: { cpu: <cpu>, memory: 128Mi }, requests: { cpu: <cpu>, memory: 128Mi } } }]
+        initContainers: [{ resources: { limits: { cpu: <cpu>, memory: 128Mi }, requests: { cpu: <cpu>, memory: 128Mi } } }]
+      status: { qosClass: Guaranteed }
     labels: app=<app>
     condition: Ready
   - title: The init container still exists
     points: 0
     object: deployment/<app>
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { initContainers: [{ name: prepare }] }
+    has: { spec: { template: { spec: { initContainers: [{ name: prepare }] } } } }
 solution: |
   kubectl -n <namespace> get pods -o jsonpath='{range .items[?(@.status.qosClass=="BestEffort")]}{.metadata.name}{"\n"}{end}' > /opt/answers/pods.txt
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        initContainers:
-          - { name: prepare, resources: { limits: { cpu: <cpu>, memory: 128Mi } } }
-        containers:
-          - { name: web, resources: { requests: { cpu: <cpu> }, limits: { cpu: <cpu>, memory: 128Mi } } }'
+  # The init container counts, too. Without requests, both containers request their limits.
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   resources:
+  -  requests:
+  -    cpu: 50m
+  +  limits: { cpu: <cpu>, memory: 128Mi }
+  @@
+   name: prepare
+  -resources: {}
+  +resources:
+  +  limits: { cpu: <cpu>, memory: 128Mi }
+  DIFF
 explanation: |
   A pod is Guaranteed if requests equal limits for CPU and memory in every container, including init containers. A missing request
   takes the value of the limit.

@@ -35,45 +35,53 @@ goals:
     points: 2
     run: kubectl -n <namespace> exec deployment/<app> -- sh -c 'id -u; id -g'
     is: [<user>, <group>]
+    about: the user and the group of the process
   - title: Privileges and capabilities are limited
     points: 2
-    object: deployment/<app>
-    namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { containers: [{ securityContext: { capabilities: { drop: [ALL] } } }] }
-    where: >-
-      object.spec.template.spec.containers.all(c, c.securityContext.allowPrivilegeEscalation == false &&
-      c.securityContext.capabilities.add == ['NET_BIND_SERVICE'])
+    all:
+      - object: deployment/<app>
+        namespace: <namespace>
+        where: object.spec.template.spec.containers[0].securityContext.allowPrivilegeEscalation == false
+        wanted: allowPrivilegeEscalation set to false
+      - object: deployment/<app>
+        namespace: <namespace>
+        where: object.spec.template.spec.containers[0].securityContext.capabilities.drop.exists(name, name.upperAscii() == 'ALL')
+        wanted: capabilities that drop ALL
+      - object: deployment/<app>
+        namespace: <namespace>
+        where: object.spec.template.spec.containers[0].securityContext.capabilities.add == ['NET_BIND_SERVICE']
+        wanted: NET_BIND_SERVICE as the only added capability
   - title: It works with a read-only root
     points: 2
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ securityContext: { readOnlyRootFilesystem: true } }] }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        has: { spec: { template: { spec: { containers: [{ securityContext: { readOnlyRootFilesystem: true } }] } } } }
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [command, args, image] }
       - run: kubectl -n <namespace> exec deployment/<app> -- test -s /tmp/alive
+        about: the file /tmp/alive, which the application writes
+        wanted: a writable volume at /tmp
+        failed: The application cannot write /tmp/alive. With a read-only root, it needs a volume at /tmp.
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        volumes: [{ name: tmp, emptyDir: {} }]
-        containers:
-          - name: main
-            volumeMounts: [{ name: tmp, mountPath: /tmp }]
-            securityContext:
-              runAsUser: <user>
-              runAsGroup: <group>
-              allowPrivilegeEscalation: false
-              readOnlyRootFilesystem: true
-              capabilities: { drop: [ALL], add: [NET_BIND_SERVICE] }'
+  # The command writes to /tmp, so that folder needs a volume.
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: main
+  +securityContext:
+  +  runAsUser: <user>
+  +  runAsGroup: <group>
+  +  allowPrivilegeEscalation: false
+  +  readOnlyRootFilesystem: true
+  +  capabilities:
+  +    drop: [ALL]
+  +    add: [NET_BIND_SERVICE]
+  +volumeMounts:
+  +- { name: tmp, mountPath: /tmp }
+  @@
+   dnsPolicy: ClusterFirst
+  +volumes:
+  +- { name: tmp, emptyDir: {} }
+  DIFF
 explanation: |
   The application writes to `/tmp`, so a read-only root needs a volume there. Capabilities exist only in the security context of a
   container.

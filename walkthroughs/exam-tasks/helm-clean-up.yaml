@@ -26,12 +26,11 @@ goals:
   - title: The release is back at the last revision that worked
     points: 2
     all:
-      - run: helm get values <broken> -n <first>
-        contains: <message>
+      - run: helm get values <broken> -n <first> -o yaml
+        contains: "message: <message>"
         lacks: ngnix
-      - object: deployment/<broken>-web
-        namespace: <first>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        about: the values of the release <broken>, which must be those of revision 2
+      - { object: deployment/<broken>-web, namespace: <first>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
   - title: The old release is uninstalled
     all:
       - { object: deployment/<old>-web, namespace: <second>, count: 0 }
@@ -41,11 +40,14 @@ goals:
     is: <old>
   - title: The other release stays
     points: 0
-    object: deployment/<kept>-web
+    unchanged: deployment/<kept>-web
     namespace: <second>
 solution: |
+  # Revision 3 brought the misspelt image, so revision 2 is the last that worked.
+  helm history <broken> -n <first>
   helm get values <broken> -n <first> --revision 3
   helm rollback <broken> 2 -n <first>
+  # The column CHART has the versions.
   helm list -A
   helm uninstall <old> -n <second>
   echo <old> > /opt/answers/release.txt

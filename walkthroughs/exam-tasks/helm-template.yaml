@@ -22,11 +22,12 @@ goals:
   - title: The release is installed, and the CRD is not
     points: 2
     all:
-      - run: helm list -n <namespace> --deployed -o json
-        contains: ['"name":"<release>"', '"chart":"backups-0.1.0"']
+      - run: helm list -n <namespace> --deployed -o json | jq -r '.[] | select(.name == "<release>") | .chart'
+        about: the chart of the deployed release <release> in <namespace>
+        is: backups-0.1.0
       - { object: crd/backups.lab.example, count: 0 }
 solution: |
-  helm template <release> lab/backups --version 0.1.0 -n <namespace> --include-crds > /opt/answers/backups.yaml
-  helm install <release> lab/backups --version 0.1.0 -n <namespace> --skip-crds
+  helm template <release> lab/backups --version=0.1.0 -n <namespace> --include-crds > /opt/answers/backups.yaml
+  helm install <release> lab/backups --version=0.1.0 -n <namespace> --skip-crds
 explanation: |
   `helm template` leaves out the files of a chart's `crds` folder, and `helm install` installs them. Each has a flag for the opposite.

@@ -17,17 +17,23 @@ text: |
   Upgrade it to the newest stable version, with `<replicas>` replicas. It must keep the values that it has now.
 goals:
   - title: The release uses the newest stable chart
-    run: helm list -n <namespace> --deployed -o json
-    contains: '"chart":"web-2.0.0"'
+    run: helm list -n <namespace> --deployed -o json | jq -r '.[] | select(.name == "<release>") | .chart'
+    about: the chart of the deployed release <release> in <namespace>
+    is: web-2.0.0
   - title: It has the new replicas and its earlier value
     points: 2
     all:
-      - run: helm get manifest <release> -n <namespace>
-        contains: ["replicas: <replicas>", "<message>"]
+      - run: helm get values <release> -n <namespace> -o yaml
+        about: the values of the release
+        contains: "message: <message>"
+        matches: 'replicaCount: "?<replicas>"?$'
+        wanted: replicaCount <replicas>
       - object: deployment/<release>-web
         namespace: <namespace>
         has: { status: { updatedReplicas: <replicas>, readyReplicas: <replicas> } }
 solution: |
+  # The release has a value of its own, which the upgrade must keep.
+  helm get values <release> -n <namespace>
   helm repo update
   helm upgrade <release> lab/web -n <namespace> --reset-then-reuse-values --set replicaCount=<replicas>
 explanation: |

@@ -31,28 +31,29 @@ text: |
 goals:
   - title: The security context is unchanged
     points: 0
-    object: deployment/<app>
+    unchanged: deployment/<app>
     namespace: <namespace>
-    has:
-      {
-        spec: { template: { spec: { securityContext: { runAsNonRoot: true, runAsUser: null }, containers: [{ securityContext: null }] } } },
-      }
+    only: [securityContext]
   - title: The pod runs the new image
     points: 2
     object: pods
     namespace: <namespace>
     labels: app=<app>
-    has: { spec: { containers: [{ image: "registry.lab.example/public/<app>:v2" }] } }
+    has: { spec: { containers: [{ image: registry.lab.example/public/<app>:v2 }] } }
     condition: Ready
   - title: The worker runs as the user
     points: 2
-    logs: pods
-    namespace: <namespace>
-    labels: app=<app>
-    contains: worker <token> runs as <uid>
+    all:
+      - { logs: pods, namespace: <namespace>, labels: app=<app>, contains: worker <token> runs as <uid> }
+      - run: kubectl -n <namespace> exec deployment/<app> -- id -u
+        about: the user of the container
+        is: <uid>
 solution: |
   cd /opt/<app>
-  echo 'USER <uid>' >> Dockerfile
+  vi Dockerfile <<'DIFF'
+   COPY worker.sh /worker.sh
+  +USER <uid>
+  DIFF
   docker build -t registry.lab.example/public/<app>:v2 .
   docker push registry.lab.example/public/<app>:v2
   kubectl -n <namespace> set image deployment/<app> <app>=registry.lab.example/public/<app>:v2

@@ -14,8 +14,6 @@ start: |
   kubectl -n <namespace> create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<token>
   kubectl -n <namespace> expose deployment <app> --name=<app>-web --port=<port> --target-port=5678
   kubectl -n <namespace> create ingress <app> --class=traefik --rule='<app>.example/*=<app>:80'
-  sleep 15
-  kubectl -n <namespace> get services -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The Ingress `<app>` in the namespace `<namespace>` should publish the Deployment `<app>` at `http://<app>.example/`. It has no address.
 
@@ -24,22 +22,53 @@ text: |
 goals:
   - title: The first host answers
     points: 3
-    run: |
-      curl -s -m 3 -H 'Host: <app>.example' $(kubectl -n <namespace> get ingress <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')/a
-    is: <token>
+    all:
+      - object: ingress/<app>
+        namespace: <namespace>
+        has:
+          spec:
+            rules: [{ host: <app>.example, http: { paths: [{ backend: { service: { name: <app>-web, port: { number: <port> } } } }] } }]
+      - { request: http://<app>.example/a, via: ingress/<app>, namespace: <namespace>, is: <token> }
   - title: The second host answers
     points: 2
-    run: |
-      curl -s -m 3 -H 'Host: www.<app>.example' $(kubectl -n <namespace> get ingress <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')/a
-    is: <token>
-  - title: The Services are unchanged
+    all:
+      - object: ingress/<app>
+        namespace: <namespace>
+        has: { spec: { rules: [{ http: { paths: [{ backend: { service: { name: <app>-web, port: { number: <port> } } } }] } }] } }
+      - { request: http://www.<app>.example/a, via: ingress/<app>, namespace: <namespace>, is: <token> }
+      - { request: http://other.example/, via: ingress/<app>, namespace: <namespace>, status: 404 }
+  - title: Only the Ingress has changed
     points: 0
-    run: |
-      kubectl -n <namespace> get services -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    all:
+      - { unchanged: services, namespace: <namespace> }
+      - { unchanged: deployment/<app>, namespace: <namespace> }
+      - { unchanged: ingressclasses }
 solution: |
+  # The Ingress names a class and a Service that do not exist.
+  kubectl -n <namespace> describe ingress <app>
   kubectl -n <namespace> get ingressclasses,services
-  kubectl -n <namespace> create ingress <app> --class=nginx --rule='<app>.example/*=<app>-web:<port>' --rule='www.<app>.example/*=<app>-web:<port>' \
-    --dry-run=client -o yaml | kubectl -n <namespace> replace -f -
+  kubectl -n <namespace> edit ingress <app> <<'DIFF'
+  -ingressClassName: traefik
+  +ingressClassName: nginx
+  @@
+           service:
+  -          name: <app>
+  +          name: <app>-web
+             port:
+  -            number: 80
+  +            number: <port>
+         path: /
+         pathType: Prefix
+  +- host: www.<app>.example
+  +  http:
+  +    paths:
+  +    - backend:
+  +        service:
+  +          name: <app>-web
+  +          port:
+  +            number: <port>
+  +      path: /
+  +      pathType: Prefix
+  DIFF
 explanation: |
   A controller ignores Ingresses of other classes, so they get no address. A backend names a Service and a port of that Service.

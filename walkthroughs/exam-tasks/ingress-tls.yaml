@@ -24,17 +24,16 @@ goals:
   - title: The Secret has the certificate
     points: 2
     all:
-      - object: secret/<app>-tls
-        namespace: <namespace>
-        has: { type: kubernetes.io/tls }
+      - { object: secret/<app>-tls, namespace: <namespace>, has: { type: kubernetes.io/tls } }
       - run: kubectl -n <namespace> get secret <app>-tls -o jsonpath='{.data.tls\.crt}' | base64 -d
         sameAs: cat /opt/course/site.crt
+        about: the certificate in the Secret
+      - { unchanged: /opt/course/site.crt }
   - title: HTTPS answers with it
     points: 3
-    run: |
-      address=$(kubectl -n <namespace> get ingress <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-      curl -s -m 3 --cacert /opt/course/site.crt --resolve <app>.example:443:$address https://<app>.example/any
-    is: <token>
+    all:
+      - { object: ingress/<app>, namespace: <namespace>, has: { spec: { tls: [{ secretName: <app>-tls }] } } }
+      - { request: https://<app>.example/any, via: ingress/<app>, namespace: <namespace>, ca: /opt/course/site.crt, is: <token> }
 solution: |
   kubectl -n <namespace> create secret tls <app>-tls --cert=/opt/course/site.crt --key=/opt/course/site.key
   kubectl -n <namespace> create ingress <app> --rule='<app>.example/*=<app>:80,tls=<app>-tls'

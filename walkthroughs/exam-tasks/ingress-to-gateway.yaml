@@ -23,7 +23,7 @@ start: |
 text: |
   Replace the Ingress `<app>` in the namespace `<namespace>`.
 
-  1. Create the Gateway `<app>` of the class `kubelab`. It serves HTTPS on port `443`, with the host and the certificate of the Ingress.
+  1. Create the Gateway `<app>` of the class `kubelab`. Its listener serves HTTPS on port `443`, with the host and the certificate of the Ingress.
   2. Create the HTTPRoute `<app>` with the same routing as the Ingress.
   3. Delete the Ingress.
 goals:
@@ -31,24 +31,23 @@ goals:
     points: 2
     object: gateways.gateway.networking.k8s.io/<app>
     namespace: <namespace>
-    has: { spec: { listeners: [{ protocol: HTTPS, port: 443, tls: { certificateRefs: [{ name: <word> }] } }] } }
+    has: { spec: { listeners: [{ protocol: HTTPS, port: 443, tls: { certificateRefs: [{ name: <word> }] }, hostname: <app>.example }] } }
     condition: Programmed
   - title: It routes as the Ingress did
     points: 3
-    run: |
-      address=$(kubectl -n <namespace> get gateway <app> -o jsonpath='{.status.addresses[0].value}')
-      get() { curl -sf -m 3 --cacert /var/tmp/.site.crt --resolve <app>.example:443:$address https://<app>.example$1; }
-      kubectl -n <namespace> get httproute <app> > /dev/null && get /<colour>/a && ! get /
-    is: <token>
-  - title: The route has replaced the Ingress
-    points: 1
     all:
       - object: httproutes.gateway.networking.k8s.io/<app>
         namespace: <namespace>
-      - object: ingress/<app>
-        namespace: <namespace>
-        count: 0
+        has: { spec: { parentRefs: [{ name: <app> }], rules: [{ backendRefs: [{ name: <app>, port: <port> }] }] } }
+      - { request: https://<app>.example/<colour>/a, via: gateway/<app>, namespace: <namespace>, ca: /var/tmp/.site.crt, is: <token> }
+      - { request: https://<app>.example/, via: gateway/<app>, namespace: <namespace>, status: 404 }
+  - title: The route has replaced the Ingress
+    points: 1
+    all:
+      - { object: httproutes.gateway.networking.k8s.io/<app>, namespace: <namespace> }
+      - { object: ingress/<app>, namespace: <namespace>, count: 0 }
 solution: |
+  # Note the host, the Secret, the path and the backend.
   kubectl -n <namespace> describe ingress <app>
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: gateway.networking.k8s.io/v1

@@ -35,34 +35,34 @@ text: |
 goals:
   - title: The init container exists
     points: 1
-    object: deployment/<app>
-    namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { initContainers: [{ name: prepare, image: busybox:1.36 }] }
-  - title: The Service serves the page
-    points: 3
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
-      - run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>
-        is: <word>
+        has: { spec: { template: { spec: { initContainers: [{ name: prepare, image: busybox:1.36 }] } } } }
+      - { containerOf: deployment/<app>, namespace: <namespace>, name: prepare, mounts: { name: pages } }
+  - title: The Service serves the page
+    points: 3
+    all:
+      - run: |
+          kubectl -n <namespace> get deployment <app> -o jsonpath='{.spec.template.spec.initContainers[*].command[*]} {.spec.template.spec.initContainers[*].args[*]}'
+        about: the command of the init container
+        contains: index.html
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
+      - { request: http://<app>, from: pod/client, namespace: <namespace>, is: <word> }
   - title: The file has the page
     points: 1
     file: /opt/answers/page.txt
     is: <word>
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        initContainers:
-          - name: prepare
-            image: busybox:1.36
-            command: [sh, -c, "echo <word> > /pages/index.html"]
-            volumeMounts: [{ name: pages, mountPath: /pages }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   dnsPolicy: ClusterFirst
+  +initContainers:
+  +- name: prepare
+  +  image: busybox:1.36
+  +  command: [sh, -c, "echo <word> > /pages/index.html"]
+  +  volumeMounts:
+  +  - { name: pages, mountPath: /pages }
+  DIFF
   kubectl -n <namespace> rollout status deployment/<app>
   sleep 5
   kubectl -n <namespace> exec client -- wget -qO- <app> > /opt/answers/page.txt

@@ -24,17 +24,24 @@ text: |
 goals:
   - title: The file has the ID
     points: 1
-    run: test "$(cut -c1-13 /opt/answers/id.txt)" = "$(cat /var/tmp/.id)"
+    run: sed 's,^containerd://,,' /opt/answers/id.txt | cut -c1-13
+    about: the start of the ID in /opt/answers/id.txt
+    sameAs: cat /var/tmp/.id
   - title: The file has the log
     points: 1
     file: /opt/answers/container.log
     is: started <token>
+    ignore: ^(\[\S+\] )?(\d{4}-\d\d-\d\dT\S+ (std(out|err) F )?)?
   - title: The container was restarted
     points: 2
-    object: pod/<app>
-    namespace: <namespace>
-    condition: Ready
-    where: object.status.containerStatuses[0].restartCount > 0
+    all:
+      - { unchanged: pod/<app>, namespace: <namespace>, only: [uid] }
+      - object: pod/<app>
+        namespace: <namespace>
+        condition: Ready
+        where: object.status.containerStatuses[0].restartCount > 0
+        wanted: at least one restart
+      - { object: pod/<other>, namespace: <namespace>, has: { status: { containerStatuses: [{ restartCount: 0 }] } } }
 solution: |
   node=$(kubectl -n <namespace> get pod <app> -o jsonpath='{.spec.nodeName}')
   ssh $node sudo crictl ps -q --name <app> > /opt/answers/id.txt

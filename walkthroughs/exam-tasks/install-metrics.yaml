@@ -22,14 +22,22 @@ goals:
     points: 4
     run: kubectl top nodes
     matches: ^node-1 +\d+m
+    about: the output of kubectl top nodes
+    wanted: the CPU use of each node
   - title: The file names the node
     points: 1
     file: /opt/answers/node.txt
     sameAs: kubectl -n <namespace> get pod <app> -o jsonpath='{.spec.nodeName}'
+    ignore: ^node/
 solution: |
   kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
-  kubectl -n kube-system patch deployment metrics-server --type=json \
-    -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'
+  sleep 30
+  # The pod is not ready. Its log says that it cannot verify the certificates of the kubelets.
+  kubectl -n kube-system logs deployment/metrics-server --tail=3
+  kubectl -n kube-system edit deployment metrics-server <<'DIFF'
+   - args:
+  +  - --kubelet-insecure-tls
+  DIFF
   kubectl -n kube-system rollout status deployment/metrics-server
   sleep 45
   kubectl top nodes --sort-by=cpu --no-headers | awk 'NR == 1 { print $1 }' > /opt/answers/node.txt

@@ -37,26 +37,23 @@ goals:
   - title: Pods reach each other, unless the policy forbids it
     points: 3
     all:
-      - {
-          reach: pods,
-          labels: app=<other>,
-          namespace: <namespace>,
-          port: 80,
-          from: { object: pods, labels: app=<app>, namespace: <namespace> },
-        }
+      - reach: pods
+        labels: app=<other>
+        namespace: <namespace>
+        port: 80
+        from: { object: pods, labels: app=<app>, namespace: <namespace> }
       - not:
-          {
-            reach: pods,
-            labels: app=<app>,
-            namespace: <namespace>,
-            port: 80,
-            from: { object: pods, labels: app=<other>, namespace: <namespace> },
-          }
+          reach: pods
+          labels: app=<app>
+          namespace: <namespace>
+          port: 80
+          from: { object: pods, labels: app=<other>, namespace: <namespace> }
   - title: The file has the address
     points: 1
     file: /opt/answers/address.txt
     sameAs: kubectl -n <namespace> get pods -l app=<other> -o jsonpath='{.items[0].status.podIP}'
 solution: |
+  # Of these two plugins, only Calico enforces NetworkPolicies.
   kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.30.3/manifests/calico.yaml
   kubectl -n <namespace> rollout status deployment/<other>
   kubectl -n <namespace> get pods -l app=<other> -o jsonpath='{.items[0].status.podIP}' > /opt/answers/address.txt

@@ -98,12 +98,22 @@ goals:
   - title: The files grant what it needs, and no more
     points: 1
     all:
-      - run: kubectl diff -k /opt/course/operator
-      - { can: create, resource: configmaps, namespace: <second>, as: "system:serviceaccount:<namespace>:site-operator" }
+      - run: kubectl kustomize /opt/course/operator
+        about: what /opt/course/operator builds
+        contains: "kind: ClusterRole"
+      - run: set -o pipefail; kubectl diff -k /opt/course/operator | awk '/^[-+] /'
+        about: the lines that applying /opt/course/operator would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/operator builds. Put each change into its files, and apply it.
+      - { can: create, resource: configmaps, namespace: <second>, as: system:serviceaccount:<namespace>:site-operator }
       - mayOnly: [get, list, watch, create, update, patch]
         resources: [sites.example.com, events, configmaps]
         namespace: "*"
         as: system:serviceaccount:<namespace>:site-operator
+      - any:
+          - { can: update, resource: configmaps, namespace: <second>, as: system:serviceaccount:<namespace>:site-operator }
+          - { can: patch, resource: configmaps, namespace: <second>, as: system:serviceaccount:<namespace>:site-operator }
+      - not: { can: create, resource: sites.example.com, namespace: <second>, as: system:serviceaccount:<namespace>:site-operator }
 solution: |
   cd /opt/course/operator
   kubectl apply -k .
@@ -117,7 +127,10 @@ solution: |
   kubectl -n <namespace> rollout status deployment/site-operator
   # The log says that it may not create ConfigMaps.
   kubectl -n <namespace> logs deployment/site-operator
-  sed -i '/configmaps/s/watch/watch, create, update/' rbac.yaml
+  vi rbac.yaml <<'DIFF'
+  -- { apiGroups: [""], resources: [configmaps], verbs: [get, list, watch] }
+  +- { apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, create, update] }
+  DIFF
   kubectl apply -k .
 explanation: |
   An operator is an ordinary client of the API server. Its log shows each request that its ServiceAccount may not make.

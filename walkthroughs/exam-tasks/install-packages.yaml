@@ -26,10 +26,12 @@ goals:
     points: 2
     run: ssh -n <node> dpkg -l kubeadm kubectl kubelet | awk '/^.i / { print $2, $3 }'
     is: [kubeadm 1.37.<patch>-1.1, kubectl 1.37.<patch>-1.1, kubelet 1.37.<patch>-1.1]
+    about: the installed packages on <node>
   - title: They are on hold
     points: 1
     run: ssh -n <node> apt-mark showhold
     contains: [kubeadm, kubectl, kubelet]
+    about: the packages that are on hold on <node>
 solution: |
   ssh <node> 'sudo dpkg -i /root/cri-dockerd.deb && sudo systemctl enable --now cri-docker'
   ssh <node> 'sudo apt-get update && apt-cache madison kubeadm'

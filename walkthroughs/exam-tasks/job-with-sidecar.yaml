@@ -39,6 +39,7 @@ goals:
     run: |
       kubectl create --dry-run=client -f /opt/course/job.yaml -o jsonpath='{.spec.template.spec.initContainers[?(@.name=="proxy")].restartPolicy}'
     is: Always
+    about: the restartPolicy of the init container proxy in job.yaml
   - title: The Job has completed with the proxy's answer
     points: 3
     all:
@@ -46,8 +47,13 @@ goals:
         namespace: <namespace>
         has: { spec: { template: { spec: { initContainers: [{ name: proxy }] } } }, status: { succeeded: 1 } }
       - { logs: pods, namespace: <namespace>, labels: job-name=<app>, container: work, contains: <token> }
+      - { unchanged: job/<app>, namespace: <namespace>, only: [work.command, work.image] }
 solution: |
-  sed -i 's/^        - name: proxy/      initContainers:\n&\n          restartPolicy: Always/' /opt/course/job.yaml
+  vi /opt/course/job.yaml <<'DIFF'
+  +initContainers:
+     - name: proxy
+  +    restartPolicy: Always
+  DIFF
   kubectl replace --force -f /opt/course/job.yaml
 explanation: |
   A sidecar is an init container with `restartPolicy: Always`. It does not keep a Job from completing. A Job's template cannot be

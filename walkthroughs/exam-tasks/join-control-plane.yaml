@@ -31,6 +31,7 @@ goals:
       kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | awk '/^controlPlaneEndpoint/ { print $2 }'
 solution: |
   first=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o jsonpath='{.items[0].metadata.name}')
+  # The last line of the output is the certificate key.
   key=$(ssh $first sudo kubeadm init phase upload-certs --upload-certs | tail -1)
   join=$(ssh $first sudo kubeadm token create --print-join-command --certificate-key $key)
   ssh <new> sudo $join

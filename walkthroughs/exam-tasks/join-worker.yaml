@@ -12,7 +12,7 @@ start: |
   ssh <node> kubeadm reset -f
   kubectl delete node <node>
 text: |
-  The machine `<node>` is prepared, but is no part of the cluster. `ssh NAME` opens a shell on it, and on `control-plane`.
+  The machine `<node>` is prepared, but is not part of the cluster. `ssh NAME` opens a shell on it, and on `control-plane`.
 
   1. Create a bootstrap token with the description `<word>` that is valid for `2h`.
   2. Join the machine as a worker.
@@ -20,8 +20,13 @@ text: |
 goals:
   - title: The token exists
     points: 1
-    run: ssh -n control-plane sudo kubeadm token list | grep <word>
-    matches: ^\S+ +(1h|2h|\d+m)
+    run: |
+      kubectl -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token -o json |
+        jq -r '.items[] | select((.data.description // "" | @base64d) == "<word>" and .data.expiration) |
+          ((.data.expiration | @base64d | fromdate) - (.metadata.creationTimestamp | fromdate)) / 60 | "\(round) minutes"'
+    about: the lifetime of the token with the description <word>
+    matches: ^120 minutes$
+    wanted: 120 minutes
   - title: The node is Ready
     points: 4
     object: node/<node>
@@ -29,9 +34,11 @@ goals:
   - title: It has the role
     points: 1
     run: kubectl get node <node> --no-headers | awk '{ print $3 }'
-    is: <colour>
+    about: the roles of <node>
+    matches: (^|,)<colour>(,|$)
+    wanted: the role <colour>
 solution: |
-  join=$(ssh control-plane sudo kubeadm token create --ttl 2h --description <word> --print-join-command)
+  join=$(ssh control-plane sudo kubeadm token create --ttl=2h --description=<word> --print-join-command)
   ssh <node> sudo $join
   kubectl label node <node> node-role.kubernetes.io/<colour>=
 explanation: |

@@ -34,21 +34,17 @@ goals:
     object: pvc/<app>-data
     namespace: <namespace>
     has:
-      {
-        spec: { storageClassName: zonal, accessModes: [ReadWriteOncePod], resources: { requests: { storage: <size> } } },
-        status: { phase: Bound },
-      }
+      spec: { storageClassName: zonal, accessModes: [ReadWriteOncePod], resources: { requests: { storage: <size> } } }
+      status: { phase: Bound }
   - title: The pod runs with it
     points: 2
     all:
-      - object: deployment/<app>
+      - containerOf: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        where: >-
-          object.spec.template.spec.containers[0].volumeMounts.exists(m, m.mountPath == '/data' &&
-          object.spec.template.spec.volumes.exists(v, v.name == m.name && v.?persistentVolumeClaim.claimName.orValue('') == '<app>-data'))
+        mounts: { persistentVolumeClaim: { claimName: <app>-data } }
+        at: /data
+        readOnly: false
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
   - title: Updates end the old pod first
     points: 1
     object: deployment/<app>
@@ -61,11 +57,18 @@ solution: |
   metadata: { name: <app>-data }
   spec: { storageClassName: zonal, accessModes: [ReadWriteOncePod], resources: { requests: { storage: <size> } } }
   END
-  kubectl -n <namespace> patch deployment <app> --type=merge -p '
-  spec:
-    strategy: { type: Recreate, rollingUpdate: null }
-    template:
-      spec:
-        volumes: [{ name: data, persistentVolumeClaim: { claimName: <app>-data } }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   strategy:
+  -  rollingUpdate:
+  -    maxSurge: 25%
+  -    maxUnavailable: 25%
+  -  type: RollingUpdate
+  +  type: Recreate
+  @@
+   volumes:
+  -- emptyDir: {}
+  +- persistentVolumeClaim:
+  +    claimName: <app>-data
+  DIFF
 explanation: |
   `ReadWriteOnce` limits a volume to one node, and `ReadWriteOncePod` to one pod. A rolling update would wait for the volume for ever.

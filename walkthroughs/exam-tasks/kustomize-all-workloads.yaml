@@ -19,7 +19,6 @@ start: |
   done
   kubectl create deployment <third> --image=registry.vendor.example/agent:0.9 --dry-run=client -o yaml > <third>.yaml
   echo 'resources: [<app>.yaml, <other>.yaml, <third>.yaml]' > kustomization.yaml
-  cat * > /var/tmp/.vendor
 text: |
   `/opt/course/monitoring/vendor` has the manifests of a vendor, which you must not change. Write an overlay in `/opt/course/monitoring/site`, and install the manifests with it:
 
@@ -31,7 +30,7 @@ goals:
     points: 2
     object: deployments
     namespace: <namespace>
-    has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } }, status: { readyReplicas: 1 } }
+    has: { spec: { template: { spec: { containers: [{ image: nginx:1.27 }] } } }, status: { readyReplicas: 1 } }
     count: 3
   - title: Only the Deployments of the tier core have the PriorityClass
     points: 2
@@ -41,16 +40,23 @@ goals:
         labels: tier=core
         has: { spec: { template: { spec: { priorityClassName: <colour> } } } }
         count: 2
-      - object: deployment/<third>
-        namespace: <namespace>
-        has: { spec: { template: { spec: { priorityClassName: null } } } }
+      - { object: deployment/<third>, namespace: <namespace>, has: { spec: { template: { spec: { priorityClassName: null } } } } }
   - title: The overlay builds what is installed
     points: 1
-    run: kubectl diff -k /opt/course/monitoring/site && kubectl kustomize /opt/course/monitoring/site
-    contains: ["priorityClassName: <colour>", "name: <third>"]
+    all:
+      - run: kubectl kustomize /opt/course/monitoring/site
+        about: what /opt/course/monitoring/site builds
+        contains: ["priorityClassName: <colour>", "name: <third>", "namespace: <namespace>"]
+      - run: cat /opt/course/monitoring/site/[kK]ustomization* | yq '(.resources // []) + (.bases // []) | .[]'
+        about: the resources of the overlay
+        contains: ../vendor
+      - run: set -o pipefail; kubectl diff -k /opt/course/monitoring/site | awk '/^[-+] /'
+        about: the lines that applying /opt/course/monitoring/site would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/monitoring/site builds. Put each change into its files, and apply it.
   - title: The vendor's files are unchanged
     points: 0
-    run: cat /opt/course/monitoring/vendor/* | cmp - /var/tmp/.vendor
+    unchanged: /opt/course/monitoring/vendor
 solution: |
   mkdir /opt/course/monitoring/site && cd /opt/course/monitoring/site
   cat > kustomization.yaml <<'END'

@@ -32,7 +32,6 @@ start: |
   kubectl apply -k east
   kubectl apply -k west
   kubectl kustomize east > /var/tmp/.east
-  kubectl kustomize base > /var/tmp/.base
 text: |
   `/opt/course/<app>` has a base and the overlays `east` and `west`. `east` has a patch that `west` now needs, too.
 
@@ -44,23 +43,38 @@ goals:
   - title: Both overlays use the component, which has the patch
     points: 2
     all:
-      - file: /opt/course/<app>/requests/kustomization.yaml
-        contains: Component
-      - run: cd /opt/course/<app> && yq '.components[]' east/kustomization.yaml && yq '.components[]' west/kustomization.yaml
-        matches: (?s)requests.*requests
       - run: cat /opt/course/<app>/requests/*
-        contains: <cpu>
+        about: the files in /opt/course/<app>/requests
+        contains: [Component, <cpu>]
+      - run: yq '.components[]' /opt/course/<app>/east/kustomization.yaml
+        about: the components of east
+        contains: ../requests
+      - run: yq '.components[]' /opt/course/<app>/west/kustomization.yaml
+        about: the components of west
+        contains: ../requests
+      - run: cd /opt/course/<app>; for overlay in east west; do yq '.patches // [] | length' $overlay/kustomization.yaml; done
+        about: the numbers of patches that east and west still have themselves
+        is: [0, 0]
   - title: The overlay west has the request, and is applied
     points: 2
     all:
       - object: deployment/<app>
         namespace: <namespace>
         has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu> } } }] } } } }
-      - run: kubectl diff -k /opt/course/<app>/west && kubectl kustomize /opt/course/<app>/west
+      - run: kubectl kustomize /opt/course/<app>/west
+        about: what /opt/course/<app>/west builds
         contains: "cpu: <cpu>"
+      - run: set -o pipefail; kubectl diff -k /opt/course/<app>/west | awk '/^[-+] /'
+        about: the lines that applying /opt/course/<app>/west would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/<app>/west builds. Put each change into its files, and apply it.
   - title: The base and east build the same objects as before
     points: 0
-    run: cd /opt/course/<app> && kubectl kustomize base | cmp - /var/tmp/.base && kubectl kustomize east | cmp - /var/tmp/.east
+    all:
+      - { unchanged: /opt/course/<app>/base }
+      - run: kubectl kustomize /opt/course/<app>/east
+        about: what /opt/course/<app>/east builds
+        sameAs: cat /var/tmp/.east
 solution: |
   cd /opt/course/<app>
   mkdir requests
@@ -71,8 +85,14 @@ solution: |
   patches:
     - path: requests.yaml
   END
-  printf 'resources: [../base]\nnamespace: <second>\ncomponents: [../requests]\n' > east/kustomization.yaml
-  echo 'components: [../requests]' >> west/kustomization.yaml
+  vi east/kustomization.yaml <<'DIFF'
+  -patches:
+  -  - path: requests.yaml
+  +components: [../requests]
+  DIFF
+  vi west/kustomization.yaml <<'DIFF'
+  +components: [../requests]
+  DIFF
   kubectl apply -k west
 explanation: |
   An overlay may not read a patch outside its folder. A component is a folder with `kind: Component`, and its patches apply to the objects of each overlay that names it.

@@ -32,41 +32,47 @@ goals:
     all:
       - run: kubectl -n <namespace> exec deployment/<app> -- printenv THEME
         is: <colour>
+        about: THEME in the container
       - object: deployment/<app>
         namespace: <namespace>
-        where: object.spec.template.spec.containers[0].envFrom.exists(e, e.configMapRef.name.startsWith('<app>-settings-'))
+        where: object.spec.template.spec.containers[0].envFrom.exists(e, e.configMapRef.name.matches('^<app>-settings-[a-z0-9]{10}$'))
+        wanted: envFrom with the generated name of <app>-settings, which ends in a hash
   - title: The overlay has the limit, and is applied
     points: 2
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ resources: { limits: { memory: <memory> } } }] }
-      - run: kubectl diff -k /opt/course/<app>/production && kubectl kustomize /opt/course/<app>/production
-        contains: ["memory:", THEME]
+        has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: <memory> } } }] } } } }
+      - run: kubectl kustomize /opt/course/<app>/production
+        about: what /opt/course/<app>/production builds
+        contains: ["memory:", THEME, envFrom]
+      - run: set -o pipefail; kubectl diff -k /opt/course/<app>/production | awk '/^[-+] /'
+        about: the lines that applying /opt/course/<app>/production would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/<app>/production builds. Put each change into its files, and apply it.
   - title: The overlay staging builds the same objects as before
     points: 0
-    run: kubectl kustomize /opt/course/<app>/staging | cmp - /var/tmp/.staging
+    run: kubectl kustomize /opt/course/<app>/staging
+    about: what /opt/course/<app>/staging builds
+    sameAs: cat /var/tmp/.staging
 solution: |
   cd /opt/course/<app>/production
-  cat >> kustomization.yaml <<'END'
-  configMapGenerator:
-    - { name: <app>-settings, literals: [THEME=<colour>] }
-  patches:
-    - patch: |
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: <app> }
-        spec:
-          template:
-            spec:
-              containers:
-                - name: nginx
-                  envFrom: [{ configMapRef: { name: <app>-settings } }]
-                  resources: { limits: { memory: <memory> } }
-  END
+  vi kustomization.yaml <<'DIFF'
+  +configMapGenerator:
+  +  - { name: <app>-settings, literals: [THEME=<colour>] }
+  +patches:
+  +  - patch: |
+  +      apiVersion: apps/v1
+  +      kind: Deployment
+  +      metadata: { name: <app> }
+  +      spec:
+  +        template:
+  +          spec:
+  +            containers:
+  +              - name: nginx
+  +                envFrom: [{ configMapRef: { name: <app>-settings } }]
+  +                resources: { limits: { memory: <memory> } }
+  DIFF
   kubectl apply -k .
 explanation: |
   Kustomize writes the generated name into each reference. So a new value changes the pod template, and the pods are replaced.

@@ -16,7 +16,6 @@ start: |
   kubectl create configmap <app>-samples --from-literal=user=<person> --dry-run=client -o yaml > base/samples.yaml
   echo 'resources: [deployment.yaml, samples.yaml]' > base/kustomization.yaml
   printf 'resources: [../base]\nnamespace: <namespace>\n' > live/kustomization.yaml
-  cat base/* > /var/tmp/.base
   kubectl apply -k live
 text: |
   The overlay `/opt/course/<app>/live` is applied. Change it, and not its base:
@@ -28,14 +27,20 @@ text: |
 goals:
   - title: The overlay builds neither
     points: 2
-    run: kubectl kustomize /opt/course/<app>/live
-    contains: REGION
-    lacks: [DEBUG, ConfigMap]
+    all:
+      - run: kubectl kustomize /opt/course/<app>/live
+        contains: REGION
+        lacks: [DEBUG, ConfigMap]
+        about: what the overlay builds
+      - run: cat /opt/course/<app>/live/[kK]ustomization* | yq '(.resources // []) + (.bases // []) | .[]'
+        about: the resources of the overlay
+        contains: ../base
   - title: The pod runs without the variable
     points: 2
     run: kubectl -n <namespace> exec deployment/<app> -- env
     contains: REGION=<word>
     lacks: DEBUG
+    about: the variables of the container
   - title: The ConfigMap is gone from the cluster
     points: 1
     object: configmap/<app>-samples
@@ -43,25 +48,25 @@ goals:
     count: 0
   - title: The base is unchanged
     points: 0
-    run: cat /opt/course/<app>/base/* | cmp - /var/tmp/.base
+    unchanged: /opt/course/<app>/base
 solution: |
   cd /opt/course/<app>/live
-  cat >> kustomization.yaml <<'END'
-  patches:
-    - patch: |
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: <app> }
-        spec:
-          template:
-            spec:
-              containers: [{ name: nginx, env: [{ name: DEBUG, $patch: delete }] }]
-    - patch: |
-        apiVersion: v1
-        kind: ConfigMap
-        metadata: { name: <app>-samples }
-        $patch: delete
-  END
+  vi kustomization.yaml <<'DIFF'
+  +patches:
+  +  - patch: |
+  +      apiVersion: apps/v1
+  +      kind: Deployment
+  +      metadata: { name: <app> }
+  +      spec:
+  +        template:
+  +          spec:
+  +            containers: [{ name: nginx, env: [{ name: DEBUG, $patch: delete }] }]
+  +  - patch: |
+  +      apiVersion: v1
+  +      kind: ConfigMap
+  +      metadata: { name: <app>-samples }
+  +      $patch: delete
+  DIFF
   kubectl apply -k .
   kubectl -n <namespace> delete configmap <app>-samples
 explanation: |

@@ -41,12 +41,24 @@ goals:
     points: 1
     file: /opt/answers/built.yaml
     sameAs: kubectl kustomize /opt/course/<app>
-    contains: ["team: <colour>", "replicas: <replicas>"]
+    contains: ["team: <colour>", "replicas: <replicas>", "kind: Service"]
 solution: |
   cd /opt/course/<app>
-  sed -i s/svc.yaml/service.yaml/ kustomization.yaml
-  sed -i s/<other>/<app>/ size.yaml
-  printf 'labels:\n  - pairs: { team: <colour> }\n' >> kustomization.yaml
+  # The error names a file that does not exist.
+  kubectl kustomize . || true
+  vi kustomization.yaml <<'DIFF'
+  -- svc.yaml
+  +- service.yaml
+  @@
+  +labels:
+  +  - pairs: { team: <colour> }
+  DIFF
+  # Now the patch finds no Deployment with its name.
+  kubectl kustomize . || true
+  vi size.yaml <<'DIFF'
+  -name: <other>
+  +name: <app>
+  DIFF
   kubectl kustomize . > /opt/answers/built.yaml
   kubectl apply -k .
 explanation: |

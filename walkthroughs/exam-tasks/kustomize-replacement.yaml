@@ -18,7 +18,6 @@ start: |
   echo 'resources: [frontend.yaml, backend.yaml, service.yaml]' > base/kustomization.yaml
   printf 'resources: [../base]\nnamespace: <namespace>\nnamePrefix: <colour>-\n' > live/kustomization.yaml
   kubectl apply -k live
-  kubectl kustomize base > /var/tmp/.base
 text: |
   The overlay `/opt/course/<app>/live` gives all names a prefix. The variable `BACKEND` of the Deployment `<colour>-<app>` still names the Service without it, so its calls fail.
 
@@ -26,29 +25,40 @@ text: |
 goals:
   - title: The container reaches the Service through its variable
     points: 2
-    run: kubectl -n <namespace> exec deployment/<colour>-<app> -- sh -c 'echo $BACKEND; curl -sf -o /dev/null $BACKEND'
-    is: <colour>-<other>
+    all:
+      - run: kubectl -n <namespace> exec deployment/<colour>-<app> -- printenv BACKEND
+        about: BACKEND in the container
+        is: <colour>-<other>
+      - { request: http://<colour>-<other>, from: deployment/<colour>-<app>, namespace: <namespace> }
   - title: The overlay computes the name, and is applied
     points: 2
     all:
-      - run: kubectl diff -k /opt/course/<app>/live && kubectl kustomize /opt/course/<app>/live
+      - run: kubectl kustomize /opt/course/<app>/live
+        about: what /opt/course/<app>/live builds
         contains: "value: <colour>-<other>"
+      - run: set -o pipefail; kubectl diff -k /opt/course/<app>/live | awk '/^[-+] /'
+        about: the lines that applying /opt/course/<app>/live would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/<app>/live builds. Put each change into its files, and apply it.
       - run: cat /opt/course/<app>/live/*
         contains: replacements
         lacks: <colour>-<other>
-  - title: The base builds the same objects as before
+        about: the files of the overlay
+        matches: 'kind"?: *"?Service'
+        wanted: a replacement whose source has the kind Service
+  - title: The base is unchanged
     points: 0
-    run: kubectl kustomize /opt/course/<app>/base | cmp - /var/tmp/.base
+    unchanged: /opt/course/<app>/base
 solution: |
   cd /opt/course/<app>/live
-  cat >> kustomization.yaml <<'END'
-  replacements:
-    - source: { kind: Service, name: <other>, fieldPath: metadata.name }
-      targets:
-        - select: { kind: Deployment, name: <app> }
-          fieldPaths:
-            - spec.template.spec.containers.0.env.[name=BACKEND].value
-  END
+  vi kustomization.yaml <<'DIFF'
+  +replacements:
+  +  - source: { kind: Service, name: <other>, fieldPath: metadata.name }
+  +    targets:
+  +      - select: { kind: Deployment, name: <app> }
+  +        fieldPaths:
+  +          - spec.template.spec.containers.0.env.[name=BACKEND].value
+  DIFF
   kubectl apply -k .
 explanation: |
   Kustomize follows a new name only in fields that it knows as references. Replacements run after `namePrefix`, and can still select an object by its old name.

@@ -25,28 +25,32 @@ goals:
     points: 2
     run: kubectl -n <namespace> exec deployment/<app> -- printenv DB_USER DB_PASSWORD
     is: [<person>, <word>]
+    about: DB_USER and DB_PASSWORD in the container
   - title: The kustomization generates the Secret from the file, and is applied
     points: 2
     all:
-      - run: kubectl diff -k /opt/course/<app> && kubectl kustomize /opt/course/<app>
+      - run: kubectl kustomize /opt/course/<app>
+        about: what /opt/course/<app> builds
         contains: ["kind: Secret", "DB_PASSWORD:"]
         matches: "name: <app>-database$"
-      - file: /opt/course/<app>/kustomization.yaml
-        contains: [secretGenerator, database.env]
-        lacks: <word>
-  - title: The Deployment still names the same Secret
+        wanted: a Secret named <app>-database, without a hash
+      - run: set -o pipefail; kubectl diff -k /opt/course/<app> | awk '/^[-+] /'
+        about: the lines that applying /opt/course/<app> would still change
+        wanted: no differences
+        failed: The cluster differs from what /opt/course/<app> builds. Put each change into its files, and apply it.
+      - { file: /opt/course/<app>/kustomization.yaml, contains: [secretGenerator, database.env], lacks: <word> }
+  - title: The Deployment is unchanged
     points: 0
-    object: deployment/<app>
+    unchanged: deployment/<app>
     namespace: <namespace>
-    has: { spec: { template: { spec: { containers: [{ envFrom: [{ secretRef: { name: <app>-database } }] }] } } } }
 solution: |
   cd /opt/course/<app>
-  cat >> kustomization.yaml <<'END'
-  secretGenerator:
-    - name: <app>-database
-      envs: [database.env]
-      options: { disableNameSuffixHash: true }
-  END
+  vi kustomization.yaml <<'DIFF'
+  +secretGenerator:
+  +  - name: <app>-database
+  +    envs: [database.env]
+  +    options: { disableNameSuffixHash: true }
+  DIFF
   kubectl apply -k .
 explanation: |
   `envs` makes a key of each line, and `files` one key of the whole file. Kustomize cannot write the hash into a Deployment that it does not build, so the name must do without it.

@@ -5,6 +5,7 @@ minutes: 7
 cluster: { kubernetes: latest }
 values:
   namespace: namespace
+  second: namespace
   app: app
   other: app
   extra: app
@@ -15,23 +16,65 @@ start: |
     kubectl -n <namespace> create deployment $name --image=nginx:1.27
     kubectl -n <namespace> expose deployment $name --port=80
   done
+  kubectl create namespace <second>
+  kubectl -n <second> create deployment <other> --image=nginx:1.27
+  kubectl -n <second> create deployment resolver --image=hashicorp/http-echo:1.0 -- /http-echo -listen=:53 -text=ok
 text: |
   Create the NetworkPolicy `<app>-egress` in the namespace `<namespace>`.
 
-  The pods of the Deployment `<app>` may open connections only to the pods of `<other>` on TCP port `80`, and to the cluster's DNS.
+  The pods of the Deployment `<app>` may open connections only to the pods of `<other>` in this namespace on TCP port `80`, and to
+  the cluster's DNS in `kube-system` on port `53`.
   `wget http://<other>` must work in them. Other pods must not be restricted.
 goals:
   - title: <app> reaches <other> by name, and not <extra>
-    points: 4
+    points: 3
+    all:
+      - { object: networkpolicy/<app>-egress, namespace: <namespace> }
+      - { request: http://<other>, from: deployment/<app>, namespace: <namespace> }
+      - not:
+          reach: service/<extra>
+          namespace: <namespace>
+          port: 80
+          from: { object: pods, labels: app=<app>, namespace: <namespace> }
+  - title: No other port or destination is open
+    points: 1
     all:
       - object: networkpolicy/<app>-egress
         namespace: <namespace>
-      - run: kubectl -n <namespace> exec deployment/<app> -- wget -qO- -T 3 <other>
-      - not: { reach: service/<extra>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<app>, namespace: <namespace> } }
+        where: >-
+          object.spec.egress.all(rule, size(rule.ports) > 0 && rule.ports.all(p, !has(p.endPort) && (string(p.port) in ['53', 'dns',
+          'dns-tcp'] || p.port == 80 && p.protocol == 'TCP')))
+        wanted: egress rules that each name their ports, and only TCP port 80 or port 53
+      - object: networkpolicy/<app>-egress
+        namespace: <namespace>
+        where: object.spec.egress.all(rule, size(rule.to) > 0)
+        wanted: a destination under "to" in each egress rule, also in that for DNS
+      - object: networkpolicy/<app>-egress
+        namespace: <namespace>
+        where: object.spec.egress.all(rule, rule.ports.all(p, p.port == 80) || rule.ports.all(p, p.port != 80))
+        wanted: separate rules for <other> and for DNS, because each port of a rule applies to each of its destinations
+      - not:
+          reach: pods
+          labels: app=<other>
+          namespace: <second>
+          port: 80
+          from: { object: pods, labels: app=<app>, namespace: <namespace> }
+      - not:
+          reach: pods
+          labels: app=resolver
+          namespace: <second>
+          port: 53
+          from: { object: pods, labels: app=<app>, namespace: <namespace> }
+      - object: networkpolicy/<app>-egress
+        namespace: <namespace>
+        where: "!('Ingress' in object.spec.policyTypes) || object.spec.ingress.exists(rule, size(rule) == 0)"
+        wanted: only Egress in policyTypes, so that other pods can still connect to <app>
   - title: Other pods are not restricted
     points: 0
-    all:
-      - { reach: service/<extra>, namespace: <namespace>, port: 80, from: { object: pods, labels: app=<other>, namespace: <namespace> } }
+    reach: service/<extra>
+    namespace: <namespace>
+    port: 80
+    from: { object: pods, labels: app=<other>, namespace: <namespace> }
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: networking.k8s.io/v1

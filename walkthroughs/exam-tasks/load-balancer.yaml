@@ -33,10 +33,9 @@ text: |
 goals:
   - title: Both ports answer from outside
     points: 2
-    run: |
-      address=$(kubectl -n <namespace> get service <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-      curl -s -m 3 $address && curl -s -m 3 $address:9100
-    contains: [nginx, <token>]
+    all:
+      - { request: http://<app>, via: service/<app>, namespace: <namespace>, contains: nginx }
+      - { request: http://<app>:9100, via: service/<app>, namespace: <namespace>, is: <token> }
   - title: Clients keep their address and their pod
     points: 2
     object: service/<app>

@@ -26,12 +26,34 @@ goals:
     has: { provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer }
   - title: The local volume is bound
     points: 2
-    object: pv/<colour>
-    has: { spec: { local: { path: /mnt/<colour> }, storageClassName: local-disk, claimRef: { name: <app> } }, status: { phase: Bound } }
+    all:
+      - object: pv/<colour>
+        has:
+          spec:
+            local: { path: /mnt/<colour> }
+            storageClassName: local-disk
+            claimRef: { name: <app> }
+            capacity: { storage: 1Gi }
+            accessModes: [ReadWriteOnce]
+          status: { phase: Bound }
+        where: size(object.spec.accessModes) == 1
+        wanted: only the access mode ReadWriteOnce
+      - run: |
+          kubectl get nodes -o name -l "$(kubectl get pv <colour> -o json |
+            jq -r '.spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions // [{ key: "kubernetes.io/hostname", operator: "In", values: ["<node>"] }] |
+              map(if .values then "\(.key) \(.operator | ascii_downcase) (\(.values | join(",")))" else .key end) | join(",")')"
+        about: the nodes that the volume's node affinity allows
+        is: <node>
+        ignore: ^node/
   - title: The pod serves the folder
     points: 2
-    run: kubectl -n <namespace> exec <app> -- curl -s localhost
-    is: <token>
+    all:
+      - containerOf: pod/<app>
+        namespace: <namespace>
+        image: nginx:1.27
+        mounts: { persistentVolumeClaim: { claimName: <app> } }
+        at: /usr/share/nginx/html
+      - { request: http://localhost, from: pod/<app>, namespace: <namespace>, is: <token> }
 solution: |
   kubectl apply -f - <<'END'
   apiVersion: storage.k8s.io/v1
@@ -63,7 +85,7 @@ solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
   kind: Pod
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     containers:
       - name: web

@@ -33,39 +33,41 @@ goals:
   - title: The pod has a temporary volume, and is ready
     points: 1
     all:
+      - { containerOf: deployment/<app>, namespace: <namespace>, name: main, mounts: { emptyDir: {} } }
+      - { containerOf: deployment/<app>, namespace: <namespace>, name: shipper, mounts: { emptyDir: {} } }
       - object: deployment/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { volumes: [{ emptyDir: {} }] }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        where: >-
+          (object.spec.template.spec.containers + object.spec.template.spec.?initContainers.orValue([])).all(c, c.volumeMounts.exists(m,
+          m.mountPath.matches('^/var/log(/app)?/?$')))
+        wanted: the shared volume at /var/log/app in both containers
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
   - title: The log of shipper shows the file
     points: 3
-    logs: pods
-    namespace: <namespace>
-    labels: app=<app>
-    container: shipper
-    contains: order <token>
+    all:
+      - containerOf: deployment/<app>
+        namespace: <namespace>
+        name: shipper
+        image: busybox:1.36
+        command: tail -n+1 -F /var/log/app/<app>.log
+      - { logs: pods, namespace: <namespace>, labels: app=<app>, container: shipper, contains: order <token> }
   - title: The container main has its command
     points: 0
-    object: deployment/<app>
+    unchanged: deployment/<app>
     namespace: <namespace>
-    where: object.spec.template.spec.containers.exists(c, c.name == 'main' && c.command[2].endsWith('<app>.log; sleep 5; done'))
+    only: [main.command, main.args]
 solution: |
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        volumes: [{ name: logs, emptyDir: {} }]
-        containers:
-          - name: main
-            volumeMounts: [{ name: logs, mountPath: /var/log/app }]
-          - name: shipper
-            image: busybox:1.36
-            command: [tail, -n+1, -F, /var/log/app/<app>.log]
-            volumeMounts: [{ name: logs, mountPath: /var/log/app }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+  +  volumeMounts:
+  +  - { name: logs, mountPath: /var/log/app }
+  +- name: shipper
+  +  image: busybox:1.36
+  +  command: [tail, -n+1, -F, /var/log/app/<app>.log]
+  +  volumeMounts:
+  +  - { name: logs, mountPath: /var/log/app }
+  +volumes:
+  +- { name: logs, emptyDir: {} }
+   dnsPolicy: ClusterFirst
+  DIFF
 explanation: |
   Containers of a pod have separate files. Both must mount the same volume to share a folder.

@@ -28,19 +28,42 @@ goals:
     is: <token>
   - title: The copy has all keys
     points: 1
-    run: kubectl -n <namespace> get secret <other>-api -o jsonpath='{.data}'
-    sameAs: kubectl -n <second> get secret <other>-api -o jsonpath='{.data}'
+    all:
+      - run: |
+          kubectl -n <namespace> get secret <other>-api -o go-template='{{range $key, $value := .data}}{{$key}}={{base64decode $value}};{{end}}'
+        about: the keys and values of the copy
+        is: admin=<word>;key=<token>;
+      - { unchanged: secret/<other>-api, namespace: <second> }
   - title: The pod has only that file, with this mode
     points: 3
-    run: kubectl -n <namespace> exec <app> -- sh -c 'ls /etc/api; stat -L -c %a /etc/api/token; cat /etc/api/token'
-    is: [token, "400", <token>]
+    all:
+      - any:
+          - { containerOf: pod/<app>, namespace: <namespace>, image: nginx:1.27, mounts: { secret: { secretName: <other>-api } } }
+          - containerOf: pod/<app>
+            namespace: <namespace>
+            image: nginx:1.27
+            mounts: { projected: { sources: [{ secret: { name: <other>-api } }] } }
+      - run: kubectl -n <namespace> exec <app> -- ls /etc/api
+        about: the files in /etc/api
+        is: token
+      - run: kubectl -n <namespace> exec <app> -- cat /etc/api/token
+        about: the content of /etc/api/token
+        is: <token>
+      - run: kubectl -n <namespace> exec <app> -- stat -L -c 0%a /etc/api/token
+        about: the octal mode of /etc/api/token
+        is: "0400"
 solution: |
   kubectl -n <second> get secret <other>-api -o jsonpath='{.data.key}' | base64 -d > /opt/answers/key.txt
-  kubectl -n <second> get secret <other>-api -o yaml | sed 's/namespace: <second>/namespace: <namespace>/' | kubectl create -f -
+  kubectl -n <second> get secret <other>-api -o yaml > secret.yaml
+  vi secret.yaml <<'DIFF'
+  -namespace: <second>
+  +namespace: <namespace>
+  DIFF
+  kubectl create -f secret.yaml
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
   kind: Pod
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     containers:
       - name: main

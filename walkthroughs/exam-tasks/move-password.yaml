@@ -35,14 +35,12 @@ goals:
   - title: The Secret has both values
     points: 2
     run: |
-      kubectl -n <namespace> get secret <app>-db -o go-template='{{.data.user | base64decode}}:{{.data.password | base64decode}}'
-    is: <person>:<token>
+      kubectl -n <namespace> get secret <app>-db -o go-template='{{.data.user | base64decode | printf "%q"}} {{.data.password | base64decode | printf "%q"}}' | tr -d '"'
+    about: the keys user and password of the Secret
+    is: <person> <token>
   - title: The pod runs with the variables from the Secret
     points: 3
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
       - object: deployment/<app>
         namespace: <namespace>
         has:
@@ -54,16 +52,19 @@ goals:
                       - { name: DB_HOST, value: <other> }
                       - { name: DB_USER, valueFrom: { secretKeyRef: { name: <app>-db, key: user } } }
                       - { name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: <app>-db, key: password } } }
+      - { unchanged: deployment/<app>, namespace: <namespace>, only: [env, envFrom], except: [DB_USER, DB_PASSWORD] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
 solution: |
   kubectl -n <namespace> create secret generic <app>-db --from-literal=user=<person> --from-literal=password=<token>
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        containers:
-          - name: web
-            env:
-              - { name: DB_USER, value: null, valueFrom: { secretKeyRef: { name: <app>-db, key: user } } }
-              - { name: DB_PASSWORD, value: null, valueFrom: { secretKeyRef: { name: <app>-db, key: password } } }'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   - name: DB_USER
+  -  value: <person>
+  +  valueFrom:
+  +    secretKeyRef: { name: <app>-db, key: user }
+   - name: DB_PASSWORD
+  -  value: <token>
+  +  valueFrom:
+  +    secretKeyRef: { name: <app>-db, key: password }
+  DIFF
 explanation: |
   A variable has either `value` or `valueFrom`. `kubectl create secret` encodes the values for you.

@@ -8,7 +8,7 @@ values:
   app: app
   token: token
   fault:
-    - { right: kubernetes cluster.local, wrong: kubernetes cluster.locale }
+    - { right: "kubernetes cluster.local in-addr.arpa ip6.arpa {", wrong: "kubernetes cluster.locale in-addr.arpa ip6.arpa {" }
     - { right: loadbalance, wrong: loadbalancer }
 start: |
   kubectl create namespace <namespace>
@@ -28,20 +28,30 @@ goals:
   - title: Names resolve again
     points: 4
     all:
-      - run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>
-        is: <token>
-      - object: deployment/coredns
-        namespace: kube-system
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+      - { request: http://<app>, from: pod/client, namespace: <namespace>, is: <token> }
+      - { object: deployment/coredns, namespace: kube-system, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
+      - run: kubectl -n <namespace> exec client -- nslookup kubernetes.default.svc.cluster.local
+        about: the lookup of another Service, kubernetes.default
+        contains: "Name:"
   - title: The file has the answer
     points: 1
-    run: grep -w "$(kubectl -n <namespace> get service <app> -o jsonpath='{.spec.clusterIP}')" /opt/answers/lookup.txt
-    contains: Address
+    all:
+      - { file: /opt/answers/lookup.txt, contains: <app>.<namespace>.svc.cluster.local }
+      - run: grep -w "$(kubectl -n <namespace> get service <app> -o jsonpath='{.spec.clusterIP}')" /opt/answers/lookup.txt
+        contains: Address
+        about: the address in /opt/answers/lookup.txt
+        failed: /opt/answers/lookup.txt lacks the address of the Service. Run the lookup after the repair.
 solution: |
-  kubectl -n kube-system get configmap coredns -o yaml | sed 's/<fault.wrong>/<fault.right>/' | kubectl replace -f -
+  # If the pods of CoreDNS crash, their log names the line. If they run, compare the zone with cluster.local.
+  kubectl -n kube-system get pods -l k8s-app=kube-dns
+  kubectl -n kube-system logs deployment/coredns
+  kubectl -n kube-system edit configmap coredns <<'DIFF'
+  -<fault.wrong>
+  +<fault.right>
+  DIFF
   kubectl -n kube-system rollout restart deployment/coredns
   kubectl -n kube-system rollout status deployment/coredns
   sleep 10
   kubectl -n <namespace> exec client -- nslookup <app>.<namespace>.svc.cluster.local > /opt/answers/lookup.txt
 explanation: |
-  The Corefile had `<fault.wrong>`. Look at the pods of CoreDNS, their logs and their ConfigMap, in this order.
+  The Corefile had a misspelt word in the line `<fault.wrong>`. Look at the pods of CoreDNS, their logs and their ConfigMap, in this order.

@@ -21,11 +21,11 @@ text: |
   3. The Pod `<app>` in the namespace `<namespace>` has no Service. Write a DNS name that resolves to its address to
      `/opt/answers/name.txt`. The name ends with `cluster.local`. You can test it from the Pod `client` in `<second>`.
 goals:
-  - title: The range of Services
+  - title: The file has the range of Services
     points: 1
     file: /opt/answers/services.txt
     sameAs: kubectl get servicecidr kubernetes -o jsonpath='{.spec.cidrs[0]}'
-  - title: The range of the node
+  - title: The file has the range of the node
     points: 1
     file: /opt/answers/pods.txt
     sameAs: kubectl get node <node> -o jsonpath='{.spec.podCIDR}'
@@ -34,6 +34,8 @@ goals:
     run: |
       kubectl -n <second> exec client -- wget -qO- -T 3 "$(grep -m 1 -E '^[^ ]+\.cluster\.local\.?$' /opt/answers/name.txt):<port>"
     is: <token>
+    about: the answer of the pod under the name in /opt/answers/name.txt
+    failed: The name in /opt/answers/name.txt does not lead to the pod. It has the form 10-244-1-2.NAMESPACE.pod.cluster.local.
 solution: |
   kubectl get servicecidr kubernetes -o jsonpath='{.spec.cidrs[0]}' > /opt/answers/services.txt
   kubectl get node <node> -o jsonpath='{.spec.podCIDR}' > /opt/answers/pods.txt

@@ -29,13 +29,18 @@ goals:
   - title: The Service answers, and every node has its proxy
     points: 4
     all:
-      - run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>
-        is: <token>
       - { object: daemonset/kube-proxy, namespace: kube-system, has: { status: { numberReady: 3 } } }
+      - { request: http://<app>, from: pod/client, namespace: <namespace>, is: <token> }
 solution: |
+  # The pods of kube-proxy crash, and their log names a missing file.
+  kubectl -n kube-system get pods
   kubectl -n kube-system logs daemonset/kube-proxy
   echo kube-proxy > /opt/answers/workload.txt
   # The ConfigMap kube-proxy has the key config.conf.
-  kubectl -n kube-system get daemonset kube-proxy -o yaml | sed s/configuration.conf/config.conf/ | kubectl replace -f -
+  kubectl -n kube-system describe configmap kube-proxy
+  kubectl -n kube-system edit daemonset kube-proxy <<'DIFF'
+  -- --config=/var/lib/kube-proxy/configuration.conf
+  +- --config=/var/lib/kube-proxy/config.conf
+  DIFF
 explanation: |
   Without kube-proxy, a node keeps its old rules and learns no new ones. Its command named a file that its ConfigMap does not have.

@@ -19,12 +19,17 @@ text: |
   3. The CronJob keeps `<kept>` successful Jobs and `2` failed ones.
   4. Start the Job `<app>-test` from the CronJob now.
 goals:
-  - title: The schedule is right
+  - title: The schedule and the container are right
     points: 2
-    object: cronjob/<app>
-    namespace: <namespace>
-    has: { spec: { timeZone: Europe/Lisbon, suspend: false } }
-    where: object.spec.schedule.matches('^<minute> +0?<hour> +[*] +[*] +[*]$')
+    all:
+      - object: cronjob/<app>
+        namespace: <namespace>
+        has: { spec: { timeZone: Europe/Lisbon, suspend: false } }
+        where: >-
+          object.spec.schedule.trim().matches('^<minute> +0?<hour> +([*?]|[*]/1|1-31) +([*]|[*]/1|1-12)
+          +([*?]|[*]/1|0-6|(?i:sun-sat))$')
+        wanted: the schedule <minute> <hour> * * *
+      - { containerOf: cronjob/<app>, namespace: <namespace>, image: busybox:1.36, command: echo <word> }
   - title: The policies are set
     points: 2
     object: cronjob/<app>
@@ -37,19 +42,27 @@ goals:
         jobTemplate: { spec: { activeDeadlineSeconds: 40 } }
   - title: The test has run
     points: 1
-    logs: pods
-    namespace: <namespace>
-    labels: job-name=<app>-test
-    contains: <word>
+    all:
+      - object: job/<app>-test
+        namespace: <namespace>
+        where: object.metadata.ownerReferences.exists(owner, owner.kind == 'CronJob' && owner.name == '<app>')
+        wanted: a Job that was created from the CronJob, with --from=cronjob/<app>
+      - { logs: pods, namespace: <namespace>, labels: job-name=<app>-test, contains: <word> }
 solution: |
   kubectl -n <namespace> create cronjob <app> --image=busybox:1.36 --schedule='<minute> <hour> * * *' -- echo <word>
-  kubectl -n <namespace> patch cronjob <app> -p '
-  spec:
-    timeZone: Europe/Lisbon
-    concurrencyPolicy: Forbid
-    successfulJobsHistoryLimit: <kept>
-    failedJobsHistoryLimit: 2
-    jobTemplate: { spec: { activeDeadlineSeconds: 40 } }'
+  kubectl -n <namespace> edit cronjob <app> <<'DIFF'
+  -concurrencyPolicy: Allow
+  -failedJobsHistoryLimit: 1
+  +concurrencyPolicy: Forbid
+  +failedJobsHistoryLimit: 2
+  @@
+     spec:
+  +    activeDeadlineSeconds: 40
+  @@
+  -successfulJobsHistoryLimit: 3
+  +successfulJobsHistoryLimit: <kept>
+  +timeZone: Europe/Lisbon
+  DIFF
   kubectl -n <namespace> create job <app>-test --from=cronjob/<app>
 explanation: |
   A schedule begins with the minute. `kubectl create job --from` runs the template without waiting for the schedule.

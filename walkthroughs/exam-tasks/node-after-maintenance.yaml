@@ -16,8 +16,6 @@ start: |
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27
   kubectl -n <namespace> patch deployment <app> -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"<node>"}}}}}'
   sleep 60
-  sleep 15
-  kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   Since maintenance on `<node>`, the Deployment `<app>` in the namespace `<namespace>` cannot run there.
 
@@ -25,21 +23,29 @@ text: |
 goals:
   - title: The node is Ready
     points: 3
-    object: node/<node>
-    condition: Ready
+    all:
+      - { object: node/<node>, condition: Ready }
+      - { unit: kubelet, node: <node>, active: true, enabled: true }
   - title: The Deployment runs there
     points: 2
-    object: deployment/<app>
-    namespace: <namespace>
-    has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+    all:
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
+      - { object: pods, namespace: <namespace>, has: { spec: { nodeName: <node> } }, labels: app=<app> }
   - title: The Deployment is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<app>
+    namespace: <namespace>
 solution: |
+  # The node is NotReady and cordoned.
+  kubectl get nodes
+  # Status 203 means that systemd cannot find the program. The last ExecStart names it.
+  ssh <node> systemctl status kubelet || true
   ssh <node> systemctl cat kubelet
-  ssh <node> sudo sed -i s,<path>,/usr/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
+  ssh <node> which kubelet
+  ssh <node> sudo vi /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf <<'DIFF'
+  -ExecStart=<path> $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+  +ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+  DIFF
   ssh <node> 'sudo systemctl daemon-reload && sudo systemctl restart kubelet'
   kubectl uncordon <node>
 explanation: |

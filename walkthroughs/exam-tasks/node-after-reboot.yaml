@@ -20,6 +20,7 @@ goals:
     points: 1
     file: /opt/answers/node.txt
     is: <node>
+    ignore: ^node/
   - title: The node is Ready
     points: 3
     object: node/<node>
@@ -30,7 +31,10 @@ goals:
     node: <node>
     enabled: true
 solution: |
-  kubectl get nodes --no-headers | awk '/NotReady/ { print $1 }' > /opt/answers/node.txt
+  kubectl get nodes
+  echo <node> > /opt/answers/node.txt
+  # The kubelet is inactive and disabled.
+  ssh <node> systemctl status kubelet || true
   ssh <node> sudo systemctl enable --now kubelet
 explanation: |
   `systemctl status kubelet` showed the unit as inactive and disabled. `start` helps until the next boot; `enable` makes it last.

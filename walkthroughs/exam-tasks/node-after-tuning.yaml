@@ -7,10 +7,10 @@ values:
   node: [node-1, node-2]
   pods: 40..90
   fault:
-    - { right: pki/ca.crt, wrong: pki/CA.crt }
-    - { right: kubelet.config.k8s.io/v1beta1, wrong: kubelet.config.k8s.io/v2 }
+    - { right: "clientCAFile: /etc/kubernetes/pki/ca.crt", wrong: "clientCAFile: /etc/kubernetes/pki/CA.crt" }
+    - { right: "apiVersion: kubelet.config.k8s.io/v1beta1", wrong: "apiVersion: kubelet.config.k8s.io/v2" }
 start: |
-  ssh <node> sed -i s,<fault.right>,<fault.wrong>, /var/lib/kubelet/config.yaml
+  ssh <node> "sed -i 's,<fault.right>,<fault.wrong>,' /var/lib/kubelet/config.yaml"
   ssh <node> systemctl restart kubelet || true
   sleep 60
 text: |
@@ -30,9 +30,14 @@ goals:
     object: node/<node>
     has: { status: { capacity: { pods: <pods> } } }
 solution: |
+  # The journal names the setting that the kubelet cannot use.
   ssh <node> sudo journalctl -u kubelet -n 5
-  ssh <node> sudo sed -i s,<fault.wrong>,<fault.right>, /var/lib/kubelet/config.yaml
-  echo 'maxPods: <pods>' | ssh <node> sudo tee -a /var/lib/kubelet/config.yaml
+  ssh <node> sudo vi /var/lib/kubelet/config.yaml <<'DIFF'
+  -<fault.wrong>
+  +<fault.right>
+  @@
+  +maxPods: <pods>
+  DIFF
   ssh <node> sudo systemctl restart kubelet
 explanation: |
   The kubelet's configuration had `<fault.wrong>`. The journal names what the kubelet cannot use, and a healthy node has the right value.

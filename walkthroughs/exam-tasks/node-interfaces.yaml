@@ -18,11 +18,12 @@ text: |
   3. Create the RuntimeClass `<colour>` for the handler `runc`. Run the Pod `<app>` with it and the image `nginx:1.27`, in the
      namespace `<namespace>`.
 goals:
-  - title: The endpoint of the runtime
+  - title: The file has the endpoint of the runtime
     points: 1
     file: /opt/answers/runtime.txt
-    matches: ^(unix://)?(/var)?/run/containerd/containerd\.sock\s*$
-  - title: The file of the network plugin
+    is: /run/containerd/containerd.sock
+    ignore: ^(unix://)?(/var)?
+  - title: The file has the path of the configuration
     points: 1
     file: /opt/answers/cni.txt
     sameAs: ssh -n <node> 'ls /etc/cni/net.d/*.conf* | head -1'
@@ -30,12 +31,10 @@ goals:
     points: 2
     all:
       - { object: runtimeclass/<colour>, has: { handler: runc } }
-      - object: pod/<app>
-        namespace: <namespace>
-        has: { spec: { runtimeClassName: <colour> } }
-        condition: Ready
+      - { object: pod/<app>, namespace: <namespace>, has: { spec: { runtimeClassName: <colour> } }, condition: Ready }
+      - { containerOf: pod/<app>, namespace: <namespace>, image: nginx:1.27 }
 solution: |
-  ssh <node> sudo grep -rhoE 'unix://[a-z/.]+' /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env | head -1 > /opt/answers/runtime.txt
+  ssh <node> sudo grep containerRuntimeEndpoint /var/lib/kubelet/config.yaml | awk '{ print $2 }' > /opt/answers/runtime.txt
   ssh <node> 'ls /etc/cni/net.d/*.conf*' | head -1 > /opt/answers/cni.txt
   kubectl apply -f - <<'END'
   apiVersion: node.k8s.io/v1

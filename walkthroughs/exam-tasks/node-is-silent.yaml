@@ -26,8 +26,13 @@ goals:
     object: node/<node>
     condition: Ready
 solution: |
+  # The kubelet runs, but its connections to port <wrong> are refused. The API server listens on 6443.
   ssh <node> sudo journalctl -u kubelet -n 5
   echo /etc/kubernetes/kubelet.conf > /opt/answers/file.txt
-  ssh <node> 'sudo sed -i s/:<wrong>/:6443/ /etc/kubernetes/kubelet.conf && sudo systemctl restart kubelet'
+  ssh <node> sudo vi /etc/kubernetes/kubelet.conf <<'DIFF'
+  -server: https://10.0.0.10:<wrong>
+  +server: https://10.0.0.10:6443
+  DIFF
+  ssh <node> sudo systemctl restart kubelet
 explanation: |
   The kubelet ran, but its kubeconfig named the wrong port of the API server. The journal shows the refused connections.

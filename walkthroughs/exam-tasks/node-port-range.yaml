@@ -17,19 +17,22 @@ text: |
 goals:
   - title: The API server runs with the range
     points: 3
-    object: pod/kube-apiserver-control-plane
-    namespace: kube-system
-    where: object.spec.containers[0].command.exists(word, word.endsWith('20000-32767'))
+    run: |
+      kubectl -n kube-system get pod kube-apiserver-control-plane -o jsonpath='{.spec.containers[0].command[*]} {.spec.containers[0].args[*]}' |
+        sed -n 's/.*--service-node-port-range[= ]\([^ ]*\).*/\1/p'
+    about: --service-node-port-range of the running API server
+    matches: ^20000(-32767|\+12767)$
+    wanted: 20000-32767
   - title: A node answers on the port
     points: 2
     all:
-      - object: service/<app>
-        namespace: <namespace>
-      - run: curl -s -m 3 $(kubectl get node node-1 -o jsonpath='{.status.addresses[0].address}'):<nodePort>
-        is: <token>
+      - { object: service/<app>, namespace: <namespace>, has: { spec: { ports: [{ nodePort: <nodePort> }] } } }
+      - { request: http://node-1:<nodePort>, via: node/node-1, is: <token> }
 solution: |
-  ssh control-plane "sudo sed -i 's/^    - kube-apiserver$/&\n    - --service-node-port-range=20000-32767/' \
-    /etc/kubernetes/manifests/kube-apiserver.yaml"
+  ssh control-plane sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml <<'DIFF'
+   - kube-apiserver
+  +- --service-node-port-range=20000-32767
+  DIFF
   # The kubelet replaces the API server within a minute.
   until kubectl -n <namespace> create service nodeport <app> --tcp=5678 --node-port=<nodePort>; do sleep 5; done
 explanation: |

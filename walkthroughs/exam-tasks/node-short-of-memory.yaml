@@ -22,9 +22,22 @@ goals:
       - { file: /proc/swaps, node: <node>, lacks: swapfile }
   - title: Swap stays off after a reboot
     points: 2
-    run: ssh -n <node> "! grep -E '^[^#]*swap' /etc/fstab"
+    not: { file: /etc/fstab, node: <node>, matches: '^\s*[^#\s]\S*\s+\S+\s+swap\s' }
+    wanted: no active line for swap
+  - title: The kubelet's settings are unchanged
+    points: 0
+    run: |
+      ssh -n <node> 'sudo cat /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; systemctl cat kubelet'
+    about: the kubelet's settings on <node>
+    lacks: ["failSwapOn: false", fail-swap-on=false]
 solution: |
+  # The kubelet refuses to run with swap.
   ssh <node> sudo journalctl -u kubelet -n 5
-  ssh <node> 'sudo swapoff -a && sudo sed -i /swap/d /etc/fstab && sudo systemctl restart kubelet'
+  ssh <node> sudo swapoff -a
+  # This line would switch swap on again at the next boot.
+  ssh <node> sudo vi /etc/fstab <<'DIFF'
+  -/swapfile none swap sw 0 0
+  DIFF
+  ssh <node> sudo systemctl restart kubelet
 explanation: |
   By default, the kubelet does not start on a machine with swap. `swapoff` lasts until the next boot, which reads `/etc/fstab`.

@@ -54,15 +54,21 @@ goals:
             http: { paths: [{ path: /<colour>, pathType: Prefix, backend: { service: { name: <app>, port: { number: 80 } } } }] }
   - title: The autoscaler has the same target
     points: 2
-    run: |
-      kubectl -n <namespace> get hpa <app> -o jsonpath='{.spec.scaleTargetRef.name} {.spec.maxReplicas} {.spec.metrics[0].resource.target.averageUtilization}'
-    is: <app> <replicas> <percent>
+    object: hpa/<app>
+    namespace: <namespace>
+    has:
+      spec:
+        scaleTargetRef: { kind: Deployment, name: <app> }
+        minReplicas: 1
+        maxReplicas: <replicas>
+        metrics: [{ resource: { name: cpu, target: { averageUtilization: <percent> } } }]
   - title: The file lists the versions
     points: 1
     file: /opt/answers/versions.txt
     is: [autoscaling/v1, autoscaling/v2]
     anyOrder: true
 solution: |
+  cat /opt/course/old.yaml
   kubectl -n <namespace> create ingress <app> --rule='<app>.example/<colour>*=<app>:80'
   kubectl -n <namespace> autoscale deployment <app> --max=<replicas> --cpu=<percent>%
   kubectl api-versions | grep ^autoscaling/ > /opt/answers/versions.txt

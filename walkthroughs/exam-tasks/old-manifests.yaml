@@ -57,24 +57,41 @@ goals:
     points: 2
     run: kubectl apply --dry-run=server -f /opt/course/<app>.yaml -o name
     contains: [deployment, poddisruptionbudget, cronjob]
+    about: the objects that the cluster accepts from /opt/course/<app>.yaml
   - title: The Deployment runs
     points: 2
-    object: deployment/<app>
-    namespace: <namespace>
-    has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
+    all:
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { spec: { template: { spec: { containers: [{ image: nginx:1.27 }] } } } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { spec: { template: { metadata: { labels: { app: <app> } } } } } }
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
   - title: The other two objects exist
     points: 1
     all:
       - object: poddisruptionbudget/<app>
         namespace: <namespace>
-        has: { spec: { maxUnavailable: 1 } }
-      - object: cronjob/<app>-report
-        namespace: <namespace>
-        has: { spec: { schedule: 0 6 * * 1 } }
+        has: { spec: { maxUnavailable: 1, selector: { matchLabels: { app: <app> } } } }
+      - { object: cronjob/<app>-report, namespace: <namespace>, has: { spec: { schedule: 0 6 * * 1 } } }
+      - { containerOf: cronjob/<app>-report, namespace: <namespace>, image: busybox:1.36, command: date }
 solution: |
+  # The column APIVERSION has the versions that the cluster serves.
   kubectl api-resources | grep -E 'deployments|poddisruptionbudgets|cronjobs'
-  sed -i -e 's,extensions/v1beta1,apps/v1,; s,/v1beta1,/v1,' \
-    -e 's/^  replicas:.*/&\n  selector: { matchLabels: { app: <app> } }/' /opt/course/<app>.yaml
+  vi /opt/course/<app>.yaml <<'DIFF'
+  -apiVersion: extensions/v1beta1
+  +apiVersion: apps/v1
+  @@
+   spec:
+  +  selector: { matchLabels: { app: <app> } }
+  @@
+  -apiVersion: policy/v1beta1
+  +apiVersion: policy/v1
+  @@
+  -apiVersion: batch/v1beta1
+  +apiVersion: batch/v1
+  DIFF
   kubectl apply -f /opt/course/<app>.yaml
 explanation: |
   `kubectl api-resources` shows the version that the cluster serves for each kind. In `apps/v1`, a Deployment needs a selector.

@@ -34,18 +34,31 @@ goals:
     points: 1
     file: /opt/answers/node.txt
     is: <node>
+    ignore: ^node/
   - title: The kubelet gives pods the right name server
     points: 2
     run: kubectl get --raw /api/v1/nodes/<node>/proxy/configz | jq -r '.kubeletconfig.clusterDNS[]'
     is: 10.96.0.10
+    about: the clusterDNS with which the kubelet of <node> runs
   - title: Names resolve in the pod on that node
     points: 2
     run: |
       kubectl -n <namespace> exec $(kubectl -n <namespace> get pods -o name --field-selector spec.nodeName=<node>) -- nslookup kubernetes.default.svc.cluster.local
+    about: a DNS lookup in the pod on <node>
+    wanted: an answer
+    failed: The pod on <node> still cannot resolve names. It gets the new name server only when it is created again.
 solution: |
+  # One pod has a name server that is not the address of the Service kube-dns.
+  kubectl -n kube-system get service kube-dns
+  kubectl -n <namespace> get pods -o wide
   for pod in $(kubectl -n <namespace> get pods -o name); do kubectl -n <namespace> exec $pod -- grep nameserver /etc/resolv.conf; done
   echo <node> > /opt/answers/node.txt
-  ssh <node> 'sudo sed -i s/10.96.0.<wrong>/10.96.0.10/ /var/lib/kubelet/config.yaml && sudo systemctl restart kubelet'
+  ssh <node> sudo vi /var/lib/kubelet/config.yaml <<'DIFF'
+   clusterDNS:
+  -- 10.96.0.<wrong>
+  +- 10.96.0.10
+  DIFF
+  ssh <node> sudo systemctl restart kubelet
   kubectl -n <namespace> rollout restart daemonset/<app>
 explanation: |
   The kubelet writes its `clusterDNS` into the `/etc/resolv.conf` of each new pod. Pods that run already keep the old file.

@@ -23,38 +23,40 @@ goals:
   - title: The pods accept both kinds of disk, and no other
     points: 2
     all:
-      - run: |
-          kubectl -n <namespace> get deployment <app> -o jsonpath='{..nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution}'
-        contains: [disk, ssd, nvme]
-      - object: pods
+      - object: deployment/<app>
         namespace: <namespace>
-        has: { spec: { nodeName: <peer> } }
-        count: 0
+        where: >-
+          object.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
+          t.matchExpressions.exists(e, e.key == 'disk' && e.operator == 'In' && e.values.all(v, v in ['ssd', 'nvme']))) && ['ssd',
+          'nvme'].all(v,
+          object.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.exists(t,
+          t.matchExpressions.all(e, e.key != 'disk' || e.operator != 'In' || v in e.values)))
+        wanted: a required node affinity that accepts exactly the values ssd and nvme of the label disk
+      - { object: pods, namespace: <namespace>, has: { spec: { nodeName: <peer> } }, count: 0 }
   - title: Two pods run, on different nodes
     points: 2
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 3, readyReplicas: 2 } }
+      - { containerOf: deployment/<app>, namespace: <namespace>, image: nginx:1.27 }
+      - { object: deployment/<app>, namespace: <namespace>, has: { spec: { template: { metadata: { labels: { app: <app> } } } } } }
       - object: deployment/<app>
         namespace: <namespace>
         has:
           spec:
             template:
               spec:
-                {
-                  affinity:
-                    { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname }] } },
-                }
+                affinity:
+                  podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname }] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 3, readyReplicas: 2 } } }
   - title: The file names the pending pod
     points: 1
     file: /opt/answers/pending.txt
     sameAs: kubectl -n <namespace> get pods --field-selector status.phase=Pending -o custom-columns=:metadata.name
+    ignore: ^pod/
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: apps/v1
   kind: Deployment
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     replicas: 3
     selector: { matchLabels: { app: <app> } }

@@ -45,30 +45,35 @@ start: |
     podSelector: { matchLabels: { app: <app> } }
     ingress: [{ from: [{ podSelector: { matchExpressions: [{ key: access, operator: In, values: [<word>] }] } }] }]
   END
-  sleep 15
-  kubectl -n <namespace> get networkpolicies -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   In the namespace `<namespace>`, the Pod `<app>` must reach the Pod `<other>` on port 80, and the Pod `<extra>` must reach `<app>`.
 
   Allow these two connections and no other. Do not create, change or delete a NetworkPolicy.
 goals:
-  - title: <app> reaches only <other>
+  - title: <app> reaches <other>, and the other pods stay closed
     points: 2
     all:
       - { reach: pod/<other>, namespace: <namespace>, port: 80, from: { object: pod/<app>, namespace: <namespace> } }
+      - not: { reach: pod/<extra>, namespace: <namespace>, port: 80, from: { object: pod/<app>, namespace: <namespace> } }
       - not: { reach: pod/store, namespace: <namespace>, port: 80, from: { object: pod/<app>, namespace: <namespace> } }
+      - not: { reach: pod/<extra>, namespace: <namespace>, port: 80, from: { object: pod/<other>, namespace: <namespace> } }
+      - not: { reach: pod/store, namespace: <namespace>, port: 80, from: { object: pod/<other>, namespace: <namespace> } }
       - not: { reach: pod/<other>, namespace: <namespace>, port: 80, from: { object: pod/<extra>, namespace: <namespace> } }
+      - not: { reach: pod/store, namespace: <namespace>, port: 80, from: { object: pod/<extra>, namespace: <namespace> } }
+      - not: { reach: pod/<other>, namespace: <namespace>, port: 80, from: { object: pod/store, namespace: <namespace> } }
+      - not: { reach: pod/<extra>, namespace: <namespace>, port: 80, from: { object: pod/store, namespace: <namespace> } }
   - title: Only <extra> reaches <app>
     points: 2
     all:
       - { reach: pod/<app>, namespace: <namespace>, port: 80, from: { object: pod/<extra>, namespace: <namespace> } }
       - not: { reach: pod/<app>, namespace: <namespace>, port: 80, from: { object: pod/store, namespace: <namespace> } }
+      - not: { reach: pod/<app>, namespace: <namespace>, port: 80, from: { object: pod/<other>, namespace: <namespace> } }
   - title: The policies are unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get networkpolicies -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: networkpolicies
+    namespace: <namespace>
 solution: |
+  # rule-2 and rule-3 name the labels that a client needs.
   kubectl -n <namespace> describe networkpolicies
   kubectl -n <namespace> label pod <app> role=<colour>
   kubectl -n <namespace> label pod <extra> access=<word>

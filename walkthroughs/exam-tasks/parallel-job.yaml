@@ -34,10 +34,10 @@ goals:
     has: { status: { succeeded: <runs> } }
   - title: Its labelled pods have printed the word
     points: 1
-    logs: pods
-    namespace: <namespace>
-    labels: batch=<colour>,job-name=<app>
-    contains: <word>
+    all:
+      - { containerOf: job/<app>, namespace: <namespace>, image: busybox:1.36, command: sleep 2; echo <word> }
+      - { object: job/<app>, namespace: <namespace>, has: { spec: { template: { metadata: { labels: { batch: <colour> } } } } } }
+      - { logs: pods, namespace: <namespace>, labels: "batch=<colour>,job-name=<app>", contains: <word> }
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: batch/v1

@@ -38,8 +38,6 @@ start: |
       spec:
         containers: [{ name: web, image: nginx:1.27, resources: { requests: { memory: 64Gi } } }]
   END
-  sleep 15
-  kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   No pod of the Deployments `<app>` and `<other>` in the namespace `<namespace>` starts.
 
@@ -49,32 +47,23 @@ goals:
   - title: <app> runs on its node
     points: 2
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
-      - object: pods
-        namespace: <namespace>
-        has: { spec: { nodeName: <node> } }
-        labels: app=<app>
-        count: 2
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
+      - { object: pods, namespace: <namespace>, has: { spec: { nodeName: <node> } }, labels: app=<app>, count: 2 }
+      - { unchanged: nodes, only: [labels] }
   - title: <other> runs with its memory
     points: 2
     all:
-      - object: deployment/<other>
+      - { object: deployment/<other>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
+      - object: pods
         namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - object: deployment/<other>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ resources: { requests: { memory: 64Mi } } }] }
+        has: { spec: { containers: [{ resources: { requests: { memory: 64Mi } } }] } }
+        labels: app=<other>
   - title: The Deployment <app> is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<app>
+    namespace: <namespace>
 solution: |
+  # The only node with the right label is unschedulable, and no node has the 64Gi that <other> requests.
   kubectl -n <namespace> get events --field-selector reason=FailedScheduling
   kubectl uncordon <node>
   kubectl -n <namespace> set resources deployment <other> --requests=memory=64Mi

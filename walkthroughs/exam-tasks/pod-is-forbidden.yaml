@@ -36,25 +36,28 @@ goals:
     points: 1
     object: deployment/<app>
     namespace: <namespace>
-    has:
-      spec:
-        template:
-          spec: { serviceAccountName: <app> }
+    has: { spec: { template: { spec: { serviceAccountName: <app> } } } }
   - title: The application lists the pods, and may do nothing else
     points: 3
     all:
+      - { can: list, resource: pods, namespace: <namespace>, as: system:serviceaccount:<namespace>:<app> }
+      - { mayOnly: [get, list], resources: [pods], namespace: <namespace>, as: system:serviceaccount:<namespace>:<app> }
       - { logs: pods, labels: app=<app>, namespace: <namespace>, contains: pod/<app>- }
-      - { can: list, resource: pods, namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>" }
-      - { mayOnly: [get, list], resources: [pods], namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>" }
   - title: The ServiceAccount default has no rights
     points: 0
-    not: { can: list, resource: pods, namespace: <namespace>, as: "system:serviceaccount:<namespace>:default" }
+    mayOnly: []
+    namespace: <namespace>
+    as: system:serviceaccount:<namespace>:default
 solution: |
+  # The error names the ServiceAccount default.
   kubectl -n <namespace> logs deployment/<app>
   kubectl -n <namespace> set serviceaccount deployment/<app> <app>
   # The binding names a ServiceAccount of another namespace.
-  kubectl -n <namespace> delete rolebinding pod-reader
-  kubectl -n <namespace> create rolebinding pod-reader --role=pod-reader --serviceaccount=<namespace>:<app>
+  kubectl -n <namespace> describe rolebinding pod-reader
+  kubectl -n <namespace> edit rolebinding pod-reader <<'DIFF'
+  -namespace: default
+  +namespace: <namespace>
+  DIFF
 explanation: |
   The error in the log names the identity that the pod used. A subject of the kind ServiceAccount also has a namespace, and that
   must be right.

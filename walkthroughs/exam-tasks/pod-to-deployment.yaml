@@ -22,8 +22,6 @@ start: |
         resources: { requests: { cpu: 50m } }
   END
   kubectl -n <namespace> expose pod <app> --port=80
-  sleep 15
-  kubectl -n <namespace> get service <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The Pod `<app>` in the namespace `<namespace>` does not come back when it is deleted.
 
@@ -37,34 +35,31 @@ goals:
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
-      - object: deployment/<app>
-        namespace: <namespace>
         has:
           spec:
             template:
               spec:
-                {
-                  containers:
-                    [{ name: web, image: nginx:1.27, env: [{ name: REGION, value: <word> }], resources: { requests: { cpu: 50m } } }],
-                }
+                containers:
+                  - { name: web, image: nginx:1.27, env: [{ name: REGION, value: <word> }], resources: { requests: { cpu: 50m } } }
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
   - title: The Pod is gone, and the Service answers
     points: 2
     all:
-      - object: pod/<app>
-        namespace: <namespace>
-        count: 0
+      - { object: pod/<app>, namespace: <namespace>, count: 0 }
       - { reach: service/<app>, namespace: <namespace>, port: 80, from: { object: node/node-1 } }
   - title: The Service is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get service <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: service/<app>
+    namespace: <namespace>
 solution: |
+  # Copy the labels and the container from the pod.
+  kubectl -n <namespace> get pod <app> -o yaml
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: apps/v1
   kind: Deployment
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     replicas: <replicas>
     selector: { matchLabels: { app: <app> } }

@@ -9,15 +9,13 @@ values:
   replicas: 2..4
   fault:
     - { right: --kubeconfig=/etc/kubernetes/scheduler.conf, wrong: --kubeconfig=/etc/kubernetes/schedule.conf }
-    - { right: --leader-elect=, wrong: --leader-election= }
-    - { right: "kube-scheduler:v1", wrong: "kube-schedular:v1" }
+    - { right: --leader-elect=true, wrong: --leader-election=true }
+    - { right: kube-scheduler, wrong: kube-schedular }
 start: |
   kubectl create namespace <namespace>
-  ssh control-plane sed -i s,<fault.right>,<fault.wrong>, /etc/kubernetes/manifests/kube-scheduler.yaml
+  ssh control-plane "sed -i 's,- <fault.right>,- <fault.wrong>,' /etc/kubernetes/manifests/kube-scheduler.yaml"
   sleep 45
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27 --replicas=<replicas>
-  sleep 15
-  kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The pods of the Deployment `<app>` in the namespace `<namespace>` stay `Pending`.
 
@@ -30,22 +28,29 @@ goals:
     points: 1
     file: /opt/answers/pod.txt
     is: kube-scheduler-control-plane
+    ignore: ^(pod|kube-system)/
   - title: The component and the Deployment run
     points: 4
     all:
-      - running: kube-scheduler
+      - { running: kube-scheduler }
       - object: deployment/<app>
         namespace: <namespace>
         has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
   - title: The Deployment is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <app> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<app>
+    namespace: <namespace>
 solution: |
+  # The pod of the scheduler fails.
   kubectl -n kube-system get pods
   echo kube-scheduler-control-plane > /opt/answers/pod.txt
-  ssh control-plane sudo sed -i s,<fault.wrong>,<fault.right>, /etc/kubernetes/manifests/kube-scheduler.yaml
+  # Its last state or its log names the mistake.
+  kubectl -n kube-system describe pod kube-scheduler-control-plane
+  kubectl -n kube-system logs kube-scheduler-control-plane || true
+  ssh control-plane sudo vi /etc/kubernetes/manifests/kube-scheduler.yaml <<'DIFF'
+  -- <fault.wrong>
+  +- <fault.right>
+  DIFF
   kubectl -n <namespace> rollout status deployment/<app>
 explanation: |
   A pending pod without any event has not been seen by a scheduler. The scheduler's manifest had `<fault.wrong>`.

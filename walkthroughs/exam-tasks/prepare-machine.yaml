@@ -18,34 +18,40 @@ goals:
   - title: The modules are loaded, also after a reboot
     points: 2
     all:
-      - { run: ssh -n <node> lsmod, contains: [overlay, br_netfilter] }
-      - run: ssh -n <node> 'cat /etc/modules /etc/modules-load.d/*.conf; true'
+      - run: ssh -n <node> lsmod
         contains: [overlay, br_netfilter]
+        about: the loaded modules of <node>
+      - run: ssh -n <node> 'cat /etc/modules /etc/modules-load.d/*.conf /usr/lib/modules-load.d/*.conf; true' | awk 'NF == 1 && !/^ *[#;]/'
+        contains: [overlay, br_netfilter]
+        about: the modules in /etc/modules-load.d/*.conf, one on each line
   - title: The settings hold now
     points: 2
-    run: ssh -n <node> sysctl -n net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables fs.inotify.max_user_watches
-    is: [1, 1, <connections>]
+    run: ssh -n <node> sysctl net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables fs.inotify.max_user_watches
+    is: [net.ipv4.ip_forward = 1, net.bridge.bridge-nf-call-iptables = 1, fs.inotify.max_user_watches = <connections>]
+    about: the settings of the running kernel
   - title: They are in a file that the boot reads
     points: 1
-    run: ssh -n <node> 'cat /etc/sysctl.conf /etc/sysctl.d/*.conf; true' | tr -d ' ' | grep -v '^#'
+    run: ssh -n <node> 'cat /etc/sysctl.conf /etc/sysctl.d/*.conf; true' | tr -d ' \t' | tr / . | awk '!/^[#;]/'
     contains: [net.ipv4.ip_forward=1, net.bridge.bridge-nf-call-iptables=1, fs.inotify.max_user_watches=<connections>]
+    about: the settings in /etc/sysctl.conf and /etc/sysctl.d/*.conf
   - title: The kubelet is enabled
     points: 1
     unit: kubelet
     node: <node>
     enabled: true
 solution: |
-  ssh <node> <<'END'
-  printf 'overlay\nbr_netfilter\n' | sudo tee /etc/modules-load.d/kubernetes.conf
-  sudo modprobe -a overlay br_netfilter
-  sudo tee /etc/sysctl.d/kubernetes.conf <<FILE
-  net.ipv4.ip_forward = 1
-  net.bridge.bridge-nf-call-iptables = 1
-  fs.inotify.max_user_watches = <connections>
-  FILE
-  sudo sysctl --system
-  sudo systemctl enable kubelet
-  END
+  ssh <node> sudo vi /etc/modules-load.d/kubernetes.conf <<'DIFF'
+  +overlay
+  +br_netfilter
+  DIFF
+  ssh <node> sudo modprobe -a overlay br_netfilter
+  ssh <node> sudo vi /etc/sysctl.d/kubernetes.conf <<'DIFF'
+  +net.ipv4.ip_forward = 1
+  +net.bridge.bridge-nf-call-iptables = 1
+  +fs.inotify.max_user_watches = <connections>
+  DIFF
+  ssh <node> sudo sysctl --system
+  ssh <node> sudo systemctl enable kubelet
 explanation: |
   `modprobe` and `sysctl -w` last until the next boot; the files in `/etc` last. The settings for bridges exist only while
   `br_netfilter` is loaded.

@@ -21,8 +21,9 @@ text: |
 goals:
   - title: The class has the value and the policy
     points: 2
-    object: priorityclass/<app>-priority
-    has: { value: <top.below>, preemptionPolicy: Never, globalDefault: false }
+    all:
+      - { object: priorityclass/<app>-priority, has: { value: <top.below>, preemptionPolicy: Never, globalDefault: false } }
+      - { unchanged: priorityclass/<colour> }
   - title: Both pods run with it
     points: 2
     object: pods
@@ -32,8 +33,12 @@ goals:
     condition: Ready
     count: 2
 solution: |
+  # The highest class without the prefix system- has <top.value>.
   kubectl get priorityclasses --sort-by=.value
   kubectl create priorityclass <app>-priority --value=<top.below> --preemption-policy=Never
-  kubectl -n <namespace> patch deployment <app> -p '{"spec":{"template":{"spec":{"priorityClassName":"<app>-priority"}}}}'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   dnsPolicy: ClusterFirst
+  +priorityClassName: <app>-priority
+  DIFF
 explanation: |
   The two classes whose names begin with `system-` come with the cluster. A pod gets its priority when it is created.

@@ -27,12 +27,15 @@ goals:
     points: 0
     object: deployment/<app>
     namespace: <namespace>
-    has: { spec: { template: { spec: { containers: [{ image: "registry.lab.example/<person>/<app>:1.4" }] } } } }
+    has: { spec: { template: { spec: { containers: [{ image: registry.lab.example/<person>/<app>:1.4 }] } } } }
   - title: The Secret has the new password
     points: 2
-    run: kubectl -n <namespace> get secret registry-login -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d
-    contains: [registry.lab.example]
-    matches: <token>
+    run: |
+      kubectl -n <namespace> get secret registry-login -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d |
+        jq -r '.auths | to_entries[] | .key + " " + (.value | if .auth then .auth | @base64d else .username + ":" + .password end)'
+    about: the server, user and password in the Secret registry-login
+    is: registry.lab.example <person>:<token>
+    ignore: ^https?://|/\S*
   - title: Both pods run, with the Secret
     points: 3
     object: pods
@@ -42,9 +45,15 @@ goals:
     condition: Ready
     count: 2
 solution: |
+  # The events say that the pull had no login. The pods do not name the Secret, and its password is old.
+  kubectl -n <namespace> events --types=Warning
   kubectl -n <namespace> delete secret registry-login
   kubectl -n <namespace> create secret docker-registry registry-login \
     --docker-server=registry.lab.example --docker-username=<person> --docker-password=<token>
-  kubectl -n <namespace> patch deployment <app> -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"registry-login"}]}}}}'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   dnsPolicy: ClusterFirst
+  +imagePullSecrets:
+  +- name: registry-login
+  DIFF
 explanation: |
   There are two faults: the Secret has an old password, and the pods do not name it. "no basic auth credentials" means that the kubelet had no login for this registry. "401 Unauthorized" means that the registry rejected the login.

@@ -15,18 +15,20 @@ text: |
   In the namespace `<namespace>`:
 
   1. Create the ResourceQuota `<colour>`. It allows `<pods>` pods, `2Gi` of requested memory and no Service of type NodePort.
-  2. Create the LimitRange `<colour>`. A container without own values requests `<size.request>` of memory, and is limited to
+  2. Create the LimitRange `<colour>`. A container without its own values requests `<size.request>` of memory, and is limited to
      `<size.limit>`. No container may have a limit above `512Mi`.
   3. Create the Pod `<app>` with the image `nginx:1.27` and these defaults.
 goals:
   - title: The quota is set
     points: 2
-    object: resourcequota/<colour>
-    namespace: <namespace>
-    has: { spec: { hard: { services.nodeports: "0" } } }
-    where: >-
-      ['pods', 'count/pods'].exists(key, key in object.spec.hard && object.spec.hard[key] == '<pods>') &&
-      ['memory', 'requests.memory'].exists(key, key in object.spec.hard && object.spec.hard[key] == '2Gi')
+    all:
+      - { object: resourcequota/<colour>, namespace: <namespace>, has: { spec: { hard: { services.nodeports: "0" } } } }
+      - any:
+          - { object: resourcequota/<colour>, namespace: <namespace>, has: { spec: { hard: { pods: <pods> } } } }
+          - { object: resourcequota/<colour>, namespace: <namespace>, has: { spec: { hard: { count/pods: <pods> } } } }
+      - any:
+          - { object: resourcequota/<colour>, namespace: <namespace>, has: { spec: { hard: { requests.memory: 2Gi } } } }
+          - { object: resourcequota/<colour>, namespace: <namespace>, has: { spec: { hard: { memory: 2Gi } } } }
   - title: The LimitRange is set
     points: 2
     object: limitrange/<colour>
@@ -34,10 +36,12 @@ goals:
     has: { spec: { limits: [{ max: { memory: 512Mi }, default: { memory: <size.limit> }, defaultRequest: { memory: <size.request> } }] } }
   - title: The pod runs with the defaults
     points: 1
-    object: pod/<app>
-    namespace: <namespace>
-    has: { spec: { containers: [{ resources: { requests: { memory: <size.request> }, limits: { memory: <size.limit> } } }] } }
-    condition: Ready
+    all:
+      - { containerOf: pod/<app>, namespace: <namespace>, image: nginx:1.27 }
+      - object: pod/<app>
+        namespace: <namespace>
+        has: { spec: { containers: [{ resources: { requests: { memory: <size.request> }, limits: { memory: <size.limit> } } }] } }
+        condition: Ready
 solution: |
   kubectl -n <namespace> create quota <colour> --hard=pods=<pods>,requests.memory=2Gi,services.nodeports=0
   kubectl -n <namespace> apply -f - <<'END'

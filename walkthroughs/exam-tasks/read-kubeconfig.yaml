@@ -46,9 +46,14 @@ goals:
     is: https://<second>.example:6443
   - title: The new context is the current one
     points: 2
-    run: |
-      kubectl --kubeconfig /opt/course/kubeconfig config view --minify -o jsonpath="{.contexts[0].name} {.contexts[0].context['cluster','user','namespace']}"
-    is: <colour> <third> <colleague> <colour>
+    all:
+      - run: |
+          kubectl --kubeconfig /opt/course/kubeconfig config view --minify -o jsonpath="{.contexts[0].name} {.contexts[0].context['cluster','user','namespace']}"
+        is: <colour> <third> <colleague> <colour>
+        about: the name, cluster, user and namespace of the current context in /opt/course/kubeconfig
+      - run: kubectl --kubeconfig /opt/course/kubeconfig config get-contexts -o name
+        about: the contexts in /opt/course/kubeconfig
+        contains: [<app>, <other>, <extra>]
 solution: |
   export KUBECONFIG=/opt/course/kubeconfig
   kubectl config get-contexts -o name > /opt/answers/contexts.txt

@@ -42,26 +42,32 @@ start: |
   kubectl -n <namespace> exec deployment/<app> -- sh -c 'echo <token> > /data/records'
   kubectl -n <namespace> delete deployment,pvc <app>
   sed -i 's/claimName: <app>/claimName: <app>-restored/' /opt/course/<app>.yaml
+  kubectl get pv -o jsonpath='{.items[0].spec.csi.volumeHandle}' > /var/tmp/.disk
 text: |
   The Deployment `<app>` in the namespace `<namespace>` was deleted by mistake, together with its claim. The volume still exists.
 
   1. Create the claim `<app>-restored`, and bind it to that volume.
   2. Deploy `/opt/course/<app>.yaml`. The application must find its file `/data/records` again.
 goals:
-  - title: The claim is bound to the only volume
+  - title: The claim is bound to the old volume
     points: 2
     all:
-      - object: pvc/<app>-restored
-        namespace: <namespace>
-        has: { status: { phase: Bound } }
-      - { object: pv, count: 1 }
+      - { object: pvc/<app>-restored, namespace: <namespace>, has: { status: { phase: Bound } } }
+      - run: |
+          kubectl get pv "$(kubectl -n <namespace> get pvc <app>-restored -o jsonpath='{.spec.volumeName}')" -o jsonpath='{.spec.csi.volumeHandle}'
+        about: the disk behind the claim, which must be that of the old volume
+        sameAs: cat /var/tmp/.disk
   - title: The application has its data
     points: 3
     run: kubectl -n <namespace> exec deployment/<app> -- cat /data/records
     is: <token>
+    about: the file /data/records in the pod
 solution: |
+  # The volume is Released, and still names the deleted claim.
+  kubectl get pv
   volume=$(kubectl get pv -o jsonpath='{.items[0].metadata.name}')
-  kubectl patch pv $volume --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
+  # Or delete the lines of claimRef with kubectl edit.
+  kubectl patch pv $volume -p 'spec: { claimRef: null }'
   kubectl -n <namespace> apply -f - <<END
   apiVersion: v1
   kind: PersistentVolumeClaim

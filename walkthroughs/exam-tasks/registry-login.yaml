@@ -21,8 +21,14 @@ text: |
 goals:
   - title: The Secret has the login
     points: 2
-    run: kubectl -n <namespace> get secret <colour>-registry -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d
-    contains: [registry.example.com, <person>, <token>]
+    all:
+      - { object: secret/<colour>-registry, namespace: <namespace>, has: { type: kubernetes.io/dockerconfigjson } }
+      - run: |
+          kubectl -n <namespace> get secret <colour>-registry -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d |
+            jq -r '.auths | to_entries[] | .key + " " + (.value | if .auth then .auth | @base64d else .username + ":" + .password end)'
+        about: the server, user and password in the Secret
+        is: registry.example.com <person>:<token>
+        ignore: ^https?://|/\S*
   - title: The ServiceAccount names the Secret
     points: 1
     object: serviceaccount/<app>
@@ -39,7 +45,11 @@ solution: |
   kubectl -n <namespace> create secret docker-registry <colour>-registry \
     --docker-server=registry.example.com --docker-username=<person> --docker-password=<token>
   kubectl -n <namespace> create serviceaccount <app>
-  kubectl -n <namespace> patch serviceaccount <app> -p '{"imagePullSecrets":[{"name":"<colour>-registry"}]}'
+  kubectl -n <namespace> edit serviceaccount <app> <<'DIFF'
+   kind: ServiceAccount
+  +imagePullSecrets:
+  +- name: <colour>-registry
+  DIFF
   kubectl -n <namespace> set serviceaccount deployment/<app> <app>
 explanation: |
   Admission copies the pull Secrets of a ServiceAccount into each new pod. Pods that exist already do not get them.

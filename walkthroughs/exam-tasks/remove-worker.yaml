@@ -18,18 +18,24 @@ text: |
   2. Remove what kubeadm has set up on the machine, including its credentials.
   3. Remove the node from the cluster.
 goals:
-  - title: The machine has no credentials
+  - title: The machine has no credentials or settings of the cluster
     points: 2
-    run: ssh -n <node> 'test ! -e /etc/kubernetes/kubelet.conf && test ! -e /var/lib/kubelet/pki/kubelet-client-current.pem'
+    run: |
+      ssh -n <node> 'sudo ls /etc/kubernetes/kubelet.conf /etc/kubernetes/pki/ca.crt /var/lib/kubelet/config.yaml /var/lib/kubelet/pki/kubelet-client*; true'
+    about: the files of kubeadm that are left on <node>
+    is: ""
   - title: The node is gone, and the application runs
     points: 3
     all:
       - { object: node/<node>, count: 0 }
-      - object: pods
-        namespace: <namespace>
-        has: { spec: { nodeName: <peer> } }
-        condition: Ready
-        count: 4
+      - { object: pods, namespace: <namespace>, has: { spec: { nodeName: <peer> } }, condition: Ready, count: 4 }
+      - run: |
+          # Events expire after an hour. Without those of the start, the drain cannot be judged.
+          kubectl -n <namespace> get events -o jsonpath='{range .items[?(@.source.host=="<node>")]}{.reason}{"\n"}{end}' > /tmp/reasons
+          grep -q Killing /tmp/reasons || ! grep -q Started /tmp/reasons
+        about: how the pods on <node> ended
+        wanted: a drain before the reset
+        failed: The pods on <node> were lost with the node, not moved away. Drain the node first.
 solution: |
   kubectl drain <node> --ignore-daemonsets
   ssh <node> sudo kubeadm reset -f

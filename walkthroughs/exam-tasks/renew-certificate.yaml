@@ -7,7 +7,7 @@ values:
   certificate: [apiserver, apiserver-kubelet-client, apiserver-etcd-client]
 start: |
   ssh control-plane cat /etc/kubernetes/pki/<certificate>.crt > /var/tmp/.old.crt
-  ssh control-plane cat /etc/kubernetes/pki/front-proxy-client.crt > /var/tmp/.other.crt
+  ssh control-plane 'cd /etc/kubernetes; sudo md5sum *.conf pki/*.crt pki/etcd/*.crt' | grep -v /<certificate>.crt > /var/tmp/.others
 text: |
   On the node `control-plane`, which you reach with `ssh control-plane`:
 
@@ -18,13 +18,23 @@ text: |
 goals:
   - title: The file has the old date
     points: 2
-    run: grep -F "$(openssl x509 -in /var/tmp/.old.crt -noout -enddate | cut -d= -f2)" /opt/answers/expiry.txt
+    file: /opt/answers/expiry.txt
+    sameAs: openssl x509 -in /var/tmp/.old.crt -noout -enddate
+    ignore: ^(notAfter=|Not After ?:|notBefore=.*|Not Before ?:.*|Validity)
   - title: Only this certificate is new
     points: 3
-    run: |
-      ssh -n control-plane sudo cat /etc/kubernetes/pki/<certificate>.crt > /tmp/new.crt
-      openssl x509 -in /tmp/new.crt -noout -checkend 86400 && ! cmp -s /tmp/new.crt /var/tmp/.old.crt &&
-        ssh -n control-plane sudo cat /etc/kubernetes/pki/front-proxy-client.crt | cmp - /var/tmp/.other.crt
+    all:
+      - run: |
+          ssh -n control-plane sudo cat /etc/kubernetes/pki/<certificate>.crt > /tmp/new.crt
+          if cmp -s /tmp/new.crt /var/tmp/.old.crt; then echo the old certificate; exit; fi
+          openssl x509 -in /tmp/new.crt -noout -checkend 86400 > /dev/null && echo a renewed certificate
+        about: <certificate>.crt on control-plane
+        is: a renewed certificate
+      - run: |
+          ssh -n control-plane 'cd /etc/kubernetes; sudo md5sum *.conf pki/*.crt pki/etcd/*.crt' | grep -v /<certificate>.crt |
+            grep -vFf /var/tmp/.others | awk '{ print $2 }'
+        about: the other certificates that have changed
+        is: ""
   - title: The file has the check
     points: 1
     file: /opt/answers/check.txt

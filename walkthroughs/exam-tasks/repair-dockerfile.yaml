@@ -33,20 +33,32 @@ goals:
   - title: The Dockerfile keeps its stages and its default
     points: 0
     file: /opt/<app>/Dockerfile
-    contains: [ARG EDITION=draft, --from=]
+    contains: --from=
+    matches: ^ARG +EDITION="?draft"? *$
+    wanted: the line ARG EDITION=draft
+    lacks: <colour>
   - title: The pod runs the image
     points: 2
     object: pod/<app>
     namespace: <namespace>
-    has: { spec: { containers: [{ image: "registry.lab.example/public/<app>:1.0" }] } }
+    has: { spec: { containers: [{ image: registry.lab.example/public/<app>:1.0 }] } }
     condition: Ready
   - title: The image has the page of that edition
     points: 3
     run: kubectl -n <namespace> exec <app> -- cat /usr/share/nginx/html/index.html
     is: Edition <colour> of <token>
+    about: the page index.html in the pod
 solution: |
   cd /opt/<app>
-  sed -i 's/page.txt/page.template/; s#pages /out/#pages /work/out/#' Dockerfile
+  # The build cannot find page.txt. After that repair, it cannot find /out in the first stage.
+  docker build . || true
+  vi Dockerfile <<'DIFF'
+  -COPY page.txt .
+  +COPY page.template .
+  @@
+  -COPY --from=pages /out/ /usr/share/nginx/html/
+  +COPY --from=pages /work/out/ /usr/share/nginx/html/
+  DIFF
   docker build --build-arg EDITION=<colour> -t registry.lab.example/public/<app>:1.0 .
   docker push registry.lab.example/public/<app>:1.0
   kubectl -n <namespace> run <app> --image=registry.lab.example/public/<app>:1.0

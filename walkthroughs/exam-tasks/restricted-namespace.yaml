@@ -20,28 +20,31 @@ goals:
   - title: The Deployment's pods meet it
     points: 3
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+      - run: |
+          kubectl -n <namespace> get deployment <app> -o json | jq '{ apiVersion: "v1", kind: "Pod", metadata: { name: "probe" }, spec: .spec.template.spec }' |
+            kubectl -n <namespace> create --dry-run=server -f - 2>&1 | sed -n 's/.*violates PodSecurity [^ ]* //p'
+        about: what the Deployment's pods lack for the standard
+        is: ""
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
       - run: kubectl -n <namespace> exec deployment/<app> -- id -u
         is: 1000
+        about: the user of the container
       - run: |
-          kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.33 --overwrite --dry-run=server 2>&1
-        lacks: violate
+          kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.33 \
+            --overwrite --dry-run=server 2>&1 | awk '/^Warning: <app>-/'
+        about: the running pods that violate the standard
+        is: ""
 solution: |
+  # The warning lists what the pods lack.
   kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted
-  # The warning lists what is missing.
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        containers:
-          - name: busybox
-            securityContext:
-              runAsUser: 1000
-              runAsNonRoot: true
-              allowPrivilegeEscalation: false
-              capabilities: { drop: [ALL] }
-              seccompProfile: { type: RuntimeDefault }'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: busybox
+  +securityContext:
+  +  runAsUser: 1000
+  +  runAsNonRoot: true
+  +  allowPrivilegeEscalation: false
+  +  capabilities: { drop: [ALL] }
+  +  seccompProfile: { type: RuntimeDefault }
+  DIFF
 explanation: |
   The label affects only new pods. Pods that run already get a warning, which lists the missing settings.

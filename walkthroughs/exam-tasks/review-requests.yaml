@@ -42,9 +42,13 @@ goals:
     is: <colleague>
   - title: The file has the certificate
     points: 1
-    run: openssl x509 -in /opt/answers/user.crt -noout -subject
-    contains: <person>
+    all:
+      - { file: /opt/answers/user.crt, contains: BEGIN CERTIFICATE- }
+      - run: openssl x509 -in /opt/answers/user.crt
+        about: the certificate in /opt/answers/user.crt
+        sameAs: kubectl get csr <app>-<order.good> -o jsonpath='{.status.certificate}' | base64 -d
 solution: |
+  # In the subject of a request, CN is the user and O a group.
   for number in 1 2; do
     kubectl get csr <app>-$number -o jsonpath='{.spec.request}' | base64 -d | openssl req -noout -subject
   done

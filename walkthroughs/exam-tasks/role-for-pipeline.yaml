@@ -23,21 +23,20 @@ goals:
   - title: The ClusterRole exists and is granted in <namespace>
     points: 1
     all:
-      - object: clusterrole/<app>-deployer
-      - object: rolebindings
-        namespace: <namespace>
-        has: { roleRef: { kind: ClusterRole, name: <app>-deployer } }
+      - { object: clusterrole/<app>-deployer }
+      - { object: rolebindings, namespace: <namespace>, has: { roleRef: { kind: ClusterRole, name: <app>-deployer } } }
   - title: The ServiceAccount has exactly these rights
     points: 3
     all:
-      - { can: create, resource: deployments, namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>-ci" }
-      - { can: update, resource: deployments, namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>-ci" }
-      - { can: create, resource: <kind>, namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>-ci" }
-      - { can: update, resource: <kind>, namespace: <namespace>, as: "system:serviceaccount:<namespace>:<app>-ci" }
+      - { can: create, resource: deployments, namespace: <namespace>, as: system:serviceaccount:<namespace>:<app>-ci }
+      - { can: update, resource: deployments, namespace: <namespace>, as: system:serviceaccount:<namespace>:<app>-ci }
+      - { can: create, resource: <kind>, namespace: <namespace>, as: system:serviceaccount:<namespace>:<app>-ci }
+      - { can: update, resource: <kind>, namespace: <namespace>, as: system:serviceaccount:<namespace>:<app>-ci }
       - mayOnly: [create, update]
         resources: [deployments, <kind>]
         namespace: <namespace>
         as: system:serviceaccount:<namespace>:<app>-ci
+      - not: { can: create, resource: deployments, namespace: <namespace>, as: system:serviceaccount:<namespace>:default }
 solution: |
   kubectl -n <namespace> create serviceaccount <app>-ci
   kubectl create clusterrole <app>-deployer --verb=create,update --resource=deployments,<kind>

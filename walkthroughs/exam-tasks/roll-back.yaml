@@ -29,19 +29,16 @@ goals:
   - title: All pods run the image of revision 2
     points: 2
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ image: <good> }] }
+      - { object: deployment/<app>, namespace: <namespace>, has: { spec: { template: { spec: { containers: [{ image: <good> }] } } } } }
       - object: deployment/<app>
         namespace: <namespace>
         has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
   - title: The history has the cause
     points: 1
     run: kubectl -n <namespace> rollout history deployment/<app> | grep . | tail -1
-    contains: back to stable
+    about: the newest revision in the history
+    is: back to stable
+    ignore: '^\d+ '
 solution: |
   kubectl -n <namespace> get deployment <app> -o jsonpath='{.spec.template.spec.containers[0].image}' > /opt/answers/image.txt
   kubectl -n <namespace> rollout undo deployment/<app> --to-revision=2

@@ -26,18 +26,18 @@ goals:
     object: deployment/<app>
     namespace: <namespace>
     has:
-      spec: { replicas: <replicas>, template: { spec: { containers: [{ image: "<image>" }] } } }
+      spec: { replicas: <replicas>, template: { spec: { containers: [{ image: <image> }] } } }
       status: { updatedReplicas: <replicas>, readyReplicas: <replicas> }
   - title: The file names these pods
     points: 2
     file: /opt/answers/pods.txt
     sameAs: kubectl get pods -n <namespace> -l app=<app> -o custom-columns=:metadata.name
     anyOrder: true
+    ignore: ^pod/
   - title: <other> is unchanged
     points: 0
-    object: deployment/<other>
+    unchanged: deployment/<other>
     namespace: <namespace>
-    has: { metadata: { generation: 1 } }
 solution: |
   kubectl set image deployment/<app> -n <namespace> nginx=<image>
   kubectl scale deployment/<app> -n <namespace> --replicas=<replicas>

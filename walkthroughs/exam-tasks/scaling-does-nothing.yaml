@@ -8,14 +8,20 @@ values:
   app: app
   replicas: 2..4
   fault:
-    - { right: "- kube-controller-manager$", wrong: "- kube-controller-manger", back: "- kube-controller-manager" }
-    - { right: pki/sa.key, wrong: pki/sa.pem, back: pki/sa.key }
-    - { right: "bootstrapsigner", wrong: "-replicaset,bootstrapsigner", back: bootstrapsigner }
+    - { right: kube-controller-manager, wrong: kube-controller-manger }
+    - {
+        right: --service-account-private-key-file=/etc/kubernetes/pki/sa.key,
+        wrong: --service-account-private-key-file=/etc/kubernetes/pki/sa.pem,
+      }
+    - { right: "--controllers=*,bootstrapsigner,tokencleaner", wrong: "--controllers=*,-replicaset,bootstrapsigner,tokencleaner" }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27
   sleep 10
-  ssh control-plane "sed -i 's|<fault.right>|<fault.wrong>|' /etc/kubernetes/manifests/kube-controller-manager.yaml"
+  ssh control-plane vi /etc/kubernetes/manifests/kube-controller-manager.yaml <<'DIFF'
+  -- <fault.right>
+  +- <fault.wrong>
+  DIFF
   sleep 60
   kubectl -n <namespace> scale deployment <app> --replicas=<replicas>
 text: |
@@ -36,9 +42,14 @@ goals:
     namespace: <namespace>
     has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
 solution: |
+  # If the controller manager fails, its last state or its log says why. If it runs, read its flag --controllers.
   kubectl -n kube-system describe pod kube-controller-manager-control-plane
+  kubectl -n kube-system logs kube-controller-manager-control-plane --tail=5 || true
   echo /etc/kubernetes/manifests/kube-controller-manager.yaml > /opt/answers/file.txt
-  ssh control-plane "sudo sed -i 's|<fault.wrong>|<fault.back>|' /etc/kubernetes/manifests/kube-controller-manager.yaml"
+  ssh control-plane sudo vi /etc/kubernetes/manifests/kube-controller-manager.yaml <<'DIFF'
+  -- <fault.wrong>
+  +- <fault.right>
+  DIFF
   kubectl -n <namespace> rollout status deployment/<app>
 explanation: |
   The controllers that create ReplicaSets and pods run in the controller manager. Its manifest had `<fault.wrong>`.

@@ -19,16 +19,29 @@ text: |
 goals:
   - title: /cache is in memory
     points: 2
-    object: pod/<app>
+    containerOf: pod/<app>
     namespace: <namespace>
-    has: { spec: { volumes: [{ emptyDir: { medium: Memory, sizeLimit: <size> } }] } }
-    where: >-
-      object.spec.containers[0].volumeMounts.exists(m, m.mountPath == '/cache' &&
-      object.spec.volumes.exists(v, v.name == m.name && has(v.emptyDir)))
-  - title: The file has the labels
+    mounts: { emptyDir: { medium: Memory, sizeLimit: <size> } }
+    at: /cache
+  - title: The file has the labels, and follows them
     points: 2
-    run: kubectl -n <namespace> exec <app> -- cat /etc/pod/labels
-    contains: tier="<colour>"
+    all:
+      - run: kubectl -n <namespace> exec <app> -- cat /etc/pod/labels
+        contains: tier="<colour>"
+        about: the file /etc/pod/labels in the pod
+      - any:
+          - containerOf: pod/<app>
+            namespace: <namespace>
+            mounts: { downwardAPI: { items: [{ fieldRef: { fieldPath: metadata.labels } }] } }
+          - containerOf: pod/<app>
+            namespace: <namespace>
+            mounts: { projected: { sources: [{ downwardAPI: { items: [{ fieldRef: { fieldPath: metadata.labels } }] } }] } }
+      - object: pod/<app>
+        namespace: <namespace>
+        where: >-
+          !object.spec.containers[0].volumeMounts.exists(m, m.mountPath.startsWith('/etc/pod') && (has(m.subPath) ||
+          has(m.subPathExpr)))
+        wanted: a mount at /etc/pod without subPath, because a subPath file never changes
   - title: The variable has the node
     points: 1
     object: pod/<app>

@@ -38,20 +38,20 @@ goals:
   - title: Both containers answer
     points: 3
     all:
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - { reach: pods, labels: app=<app>, namespace: <namespace>, port: 5678, from: { object: node/node-1 } }
-      - { reach: pods, labels: app=<app>, namespace: <namespace>, port: <port>, from: { object: node/node-1 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ name: status, args: [-text=<token>] }] }
-        where: object.spec.template.spec.containers.exists(c, c.name == 'status' && c.args.join(' ').contains(':<port>'))
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
+      - run: ssh -n node-1 curl -sS -m 3 $(kubectl -n <namespace> get pods -l app=<app> -o jsonpath='{.items[0].status.podIP}'):5678
+        about: the answer of the pod on port 5678
+        is: api
+      - run: ssh -n node-1 curl -sS -m 3 $(kubectl -n <namespace> get pods -l app=<app> -o jsonpath='{.items[0].status.podIP}'):<port>
+        about: the answer of the pod on port <port>
+        is: <token>
 solution: |
+  # The container status has restarts, and its log says that its port is taken.
+  kubectl -n <namespace> describe pods
   kubectl -n <namespace> logs deployment/<app> -c status > /opt/answers/error.log
-  kubectl -n <namespace> patch deployment <app> --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/1/args/-","value":"-listen=:<port>"}]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   - -text=<token>
+  +- -listen=:<port>
+  DIFF
 explanation: |
   The containers of a pod share their ports. `containerPort` only documents a port; the program decides where it listens.

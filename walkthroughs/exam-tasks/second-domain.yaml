@@ -22,23 +22,43 @@ goals:
     points: 1
     file: /opt/answers/coredns.yaml
     contains: ["kind: ConfigMap", Corefile, cluster.local]
-    lacks: <colour>.internal
+    lacks: [<colour>.internal, corp.example]
   - title: Services resolve in the second domain
     points: 2
-    run: kubectl -n <namespace> exec client -- nslookup kubernetes.default.svc.<colour>.internal
-    matches: 10\.96\.0\.1$
+    all:
+      - run: kubectl -n <namespace> exec client -- nslookup kubernetes.default.svc.<colour>.internal
+        about: the lookup of kubernetes.default.svc.<colour>.internal in the Pod client
+        matches: 'Address: 10\.96\.0\.1$'
+        wanted: the address 10.96.0.1
+      - run: kubectl -n <namespace> exec client -- nslookup kube-dns.kube-system.svc.<colour>.internal
+        about: the lookup of kube-dns.kube-system.svc.<colour>.internal in the Pod client
+        matches: 'Address: 10\.96\.0\.10$'
+        wanted: the address 10.96.0.10
   - title: The extra name resolves
     points: 2
     run: kubectl -n <namespace> exec client -- nslookup <app>.corp.example
-    contains: 192.0.2.<host>
+    about: the lookup of <app>.corp.example in the Pod client
+    matches: 'Address: 192\.0\.2\.<host>$'
+    wanted: the address 192.0.2.<host>
   - title: The first domain still works
     points: 0
     run: kubectl -n <namespace> exec client -- nslookup kubernetes.default.svc.cluster.local
-    matches: 10\.96\.0\.1$
+    about: the lookup of kubernetes.default.svc.cluster.local in the Pod client
+    matches: 'Address: 10\.96\.0\.1$'
+    wanted: the address 10.96.0.1
+settle: 180s
 solution: |
   kubectl -n kube-system get configmap coredns -o yaml > /opt/answers/coredns.yaml
-  sed -e 's/kubernetes cluster.local/& <colour>.internal/' \
-    -e 's/^\( *\)ready$/&\n\1hosts {\n\1  192.0.2.<host> <app>.corp.example\n\1  fallthrough\n\1}/' /opt/answers/coredns.yaml | kubectl replace -f -
+  kubectl -n kube-system edit configmap coredns <<'DIFF'
+  +hosts {
+  +   192.0.2.<host> <app>.corp.example
+  +   fallthrough
+  +}
+   ready
+  -kubernetes cluster.local in-addr.arpa ip6.arpa {
+  +kubernetes cluster.local <colour>.internal in-addr.arpa ip6.arpa {
+  DIFF
+  # CoreDNS would also reload the file by itself, within two minutes.
   kubectl -n kube-system rollout restart deployment/coredns
 explanation: |
   The plugin `kubernetes` takes several zones. The plugin `hosts` needs `fallthrough`, or it answers for every other name, too.

@@ -23,16 +23,19 @@ goals:
   - title: The Service is headless, and has both pods
     points: 2
     all:
-      - { object: service/<other>, namespace: <second>, has: { spec: { clusterIP: None } } }
-      - { object: endpointslices, namespace: <second>, labels: kubernetes.io/service-name=<other>, where: size(object.endpoints) == 2 }
+      - { object: service/<other>, namespace: <second>, has: { spec: { clusterIP: None, ports: [{ port: 5678 }] } } }
+      - object: endpointslices
+        namespace: <second>
+        labels: kubernetes.io/service-name=<other>
+        where: size(object.endpoints) == 2
+        wanted: both pods as endpoints
   - title: The alias leads there
     points: 3
     all:
       - object: service/<app>
         namespace: <namespace>
-        has: { spec: { type: ExternalName } }
-      - run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>:5678
-        is: <token>
+        has: { spec: { type: ExternalName, externalName: <other>.<second>.svc.cluster.local } }
+      - { request: http://<app>:5678, from: pod/client, namespace: <namespace>, is: <token> }
 solution: |
   kubectl -n <second> expose deployment <other> --port=5678 --cluster-ip=None
   kubectl -n <namespace> create service externalname <app> --external-name=<other>.<second>.svc.cluster.local

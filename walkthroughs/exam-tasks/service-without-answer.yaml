@@ -20,8 +20,6 @@ start: |
   END
   kubectl -n <namespace> expose deployment <other> --port=80 --target-port=5678
   kubectl -n <namespace> run client --image=busybox:1.36 -- sleep 86400
-  sleep 15
-  kubectl -n <namespace> get deployments,pods -l app -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   In the namespace `<namespace>`, the Pod `client` gets no answer from port 80 of the Services `<app>` and `<other>`.
 
@@ -29,21 +27,34 @@ text: |
 goals:
   - title: <app> answers
     points: 2
-    run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>
-    contains: nginx
+    all:
+      - run: |
+          kubectl -n <namespace> get endpointslices -l kubernetes.io/service-name=<app> -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | tr ' ' '\n'
+        about: the pods behind the Service <app>
+        contains: <app>-
+        lacks: [<other>-, client]
+      - { request: http://<app>, from: pod/client, namespace: <namespace>, contains: nginx }
   - title: <other> answers
     points: 2
-    run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <other>
+    request: http://<other>
+    from: pod/client
+    namespace: <namespace>
     is: ok
   - title: The Deployments and pods are unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployments,pods -l app -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    all:
+      - { unchanged: deployments, namespace: <namespace> }
+      - { object: pods, namespace: <namespace>, labels: tier, count: 0 }
 solution: |
-  kubectl -n <namespace> get endpointslices
+  # <app> has no endpoints: its selector has a label that the pods lack.
+  kubectl -n <namespace> describe service <app>
+  kubectl -n <namespace> get pods --show-labels
   kubectl -n <namespace> set selector service <app> app=<app>
+  # <other> has an endpoint, but its log shows that it listens on another port.
   kubectl -n <namespace> logs deployment/<other>
-  kubectl -n <namespace> patch service <other> -p '{"spec":{"ports":[{"port":80,"targetPort":<port>}]}}'
+  kubectl -n <namespace> edit service <other> <<'DIFF'
+  -targetPort: 5678
+  +targetPort: <port>
+  DIFF
 explanation: |
   A Service without endpoints has a wrong selector, or no ready pod. A refused connection to an endpoint points to the target port.

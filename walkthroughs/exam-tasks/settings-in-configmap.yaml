@@ -25,7 +25,8 @@ goals:
     object: configmap/<app>-config
     namespace: <namespace>
     has: { data: { theme: <colour> } }
-    where: object.data['app.ini'].contains('region=<word>')
+    where: object.data['app.ini'].trim() == 'workers=<replicas>\nregion=<word>'
+    wanted: the key app.ini with the content of settings.ini
   - title: The variable comes from the ConfigMap
     points: 2
     all:
@@ -35,23 +36,39 @@ goals:
           spec:
             template:
               spec: { containers: [{ env: [{ name: APP_THEME, valueFrom: { configMapKeyRef: { name: <app>-config, key: theme } } }] }] }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
   - title: The container has the file beside the others
     points: 2
-    run: kubectl -n <namespace> exec deployment/<app> -- sh -c 'test -f /etc/nginx/nginx.conf && cat /etc/nginx/app.ini'
-    is: [workers=<replicas>, region=<word>]
+    all:
+      - any:
+          - containerOf: deployment/<app>
+            namespace: <namespace>
+            mounts: { configMap: { name: <app>-config } }
+            at: /etc/nginx/app.ini
+          - containerOf: deployment/<app>
+            namespace: <namespace>
+            mounts: { projected: { sources: [{ configMap: { name: <app>-config } }] } }
+            at: /etc/nginx/app.ini
+      - run: kubectl -n <namespace> exec deployment/<app> -- cat /etc/nginx/app.ini
+        about: the file /etc/nginx/app.ini in the container
+        is: [workers=<replicas>, region=<word>]
 solution: |
   kubectl -n <namespace> create configmap <app>-config --from-literal=theme=<colour> --from-file=app.ini=/opt/course/settings.ini
-  kubectl -n <namespace> patch deployment <app> -p '
-  spec:
-    template:
-      spec:
-        volumes: [{ name: config, configMap: { name: <app>-config } }]
-        containers:
-          - name: nginx
-            env: [{ name: APP_THEME, valueFrom: { configMapKeyRef: { name: <app>-config, key: theme } } }]
-            volumeMounts: [{ name: config, mountPath: /etc/nginx/app.ini, subPath: app.ini }]'
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+   name: nginx
+  +env:
+  +- name: APP_THEME
+  +  valueFrom:
+  +    configMapKeyRef: { name: <app>-config, key: theme }
+  +volumeMounts:
+  +- name: config
+  +  mountPath: /etc/nginx/app.ini
+  +  subPath: app.ini
+  @@
+   dnsPolicy: ClusterFirst
+  +volumes:
+  +- name: config
+  +  configMap: { name: <app>-config }
+  DIFF
 explanation: |
   A volume hides the folder at which it is mounted. With `subPath`, it covers only one file.

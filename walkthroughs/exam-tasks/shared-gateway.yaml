@@ -38,8 +38,6 @@ start: |
     hostnames: [<app>.example]
     rules: [{ backendRefs: [{ name: <app>-v1, port: 80 }] }]
   END
-  sleep 15
-  kubectl -n <second> get gateway shared -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The HTTPRoute `<app>` in the namespace `<namespace>` should use the Gateway `shared` of the namespace `<second>`, but gets no requests.
 
@@ -48,30 +46,44 @@ text: |
 goals:
   - title: The route answers through the Gateway
     points: 3
-    run: |
-      curl -s -m 3 -H 'Host: <app>.example' $(kubectl -n <second> get gateway shared -o jsonpath='{.status.addresses[0].value}')
-    matches: ^v[12]$
+    all:
+      - object: httproutes.gateway.networking.k8s.io/<app>
+        namespace: <namespace>
+        has: { spec: { parentRefs: [{ name: shared, namespace: <second> }] } }
+      - { object: namespace/<namespace>, has: { metadata: { labels: { edge: <colour> } } } }
+      - request: http://<app>.example/
+        via: gateway/shared
+        namespace: <second>
+        matches: ^v[12]$
+        wanted: the answer of <app>-v1 or <app>-v2
+      - { unchanged: httproutes.gateway.networking.k8s.io/<app>, namespace: <namespace>, only: [hostnames] }
   - title: The weights give these shares
     points: 2
     object: httproutes.gateway.networking.k8s.io/<app>
     namespace: <namespace>
     where: >-
-      object.spec.rules.all(r, size(r.backendRefs) == 2 && r.backendRefs.exists(a, a.name == '<app>-v1' &&
-      r.backendRefs.exists(b, b.name == '<app>-v2' && b.weight > 0 && a.weight == b.weight * <share.ratio>)))
+      object.spec.rules.all(r, size(r.backendRefs) == 2 && r.backendRefs.exists(a, a.name == '<app>-v1' && r.backendRefs.exists(b,
+      b.name == '<app>-v2' && b.weight > 0 && a.weight == b.weight * <share.ratio>)))
+    wanted: one rule with both Services, whose weights are <share.old> to <share.new>
+    has: { spec: { rules: [{ backendRefs: [{ name: <app>-v1, port: 80 }, { name: <app>-v2, port: 80 }] }] } }
   - title: The Gateway is unchanged
     points: 0
-    run: |
-      kubectl -n <second> get gateway shared -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: gateways.gateway.networking.k8s.io/shared
+    namespace: <second>
 solution: |
+  # The listener accepts routes only from namespaces with a certain label.
   kubectl -n <second> get gateway shared -o jsonpath='{.spec.listeners[0].allowedRoutes}'
   kubectl label namespace <namespace> edge=<colour>
-  kubectl -n <namespace> patch httproute <app> --type=merge -p '
-  spec:
-    parentRefs: [{ name: shared, namespace: <second> }]
-    rules:
-      - backendRefs:
-          - { name: <app>-v1, port: 80, weight: <share.old> }
-          - { name: <app>-v2, port: 80, weight: <share.new> }'
+  # Without a namespace, the route looks for the Gateway in its own.
+  kubectl -n <namespace> edit httproute <app> <<'DIFF'
+     name: shared
+  +  namespace: <second>
+  @@
+  -  weight: 1
+  +  weight: <share.old>
+  +- name: <app>-v2
+  +  port: 80
+  +  weight: <share.new>
+  DIFF
 explanation: |
   Both sides must agree: the route names the Gateway with its namespace, and the listener allows the route's namespace.

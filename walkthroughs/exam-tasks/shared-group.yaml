@@ -18,23 +18,36 @@ text: |
 goals:
   - title: Each container has its user
     points: 2
-    run: kubectl -n <namespace> exec <app> -c writer -- id -u && kubectl -n <namespace> exec <app> -c reader -- id -u
-    is: [1001, 1002]
+    all:
+      - { containerOf: pod/<app>, namespace: <namespace>, name: writer, image: busybox:1.36, command: sleep 86400 }
+      - run: kubectl -n <namespace> exec <app> -c writer -- id -u
+        about: the user of the container writer
+        is: 1001
+      - { containerOf: pod/<app>, namespace: <namespace>, name: reader, image: busybox:1.36, command: sleep 86400 }
+      - run: kubectl -n <namespace> exec <app> -c reader -- id -u
+        about: the user of the container reader
+        is: 1002
   - title: The volume is shared, and read-only for reader
     points: 1
-    object: pod/<app>
-    namespace: <namespace>
-    has: { spec: { containers: [{ name: reader, volumeMounts: [{ mountPath: /shared, readOnly: true }] }] } }
-    where: size(object.spec.volumes.filter(v, has(v.emptyDir))) == 1
+    all:
+      - { containerOf: pod/<app>, namespace: <namespace>, name: writer, mounts: { emptyDir: {} }, at: /shared, readOnly: false }
+      - { containerOf: pod/<app>, namespace: <namespace>, name: reader, mounts: { emptyDir: {} }, at: /shared, readOnly: true }
+      - object: pod/<app>
+        namespace: <namespace>
+        where: >-
+          object.spec.volumes.exists(v, object.spec.containers.all(c, c.volumeMounts.exists(m, m.name == v.name &&
+          m.mountPath.startsWith('/shared'))))
+        wanted: the same volume at /shared in both containers
   - title: The volume belongs to the group
     points: 2
-    run: kubectl -n <namespace> exec <app> -c writer -- sh -c 'test -w /shared && stat -c %g /shared'
+    run: kubectl -n <namespace> exec <app> -c writer -- stat -c %g /shared
+    about: the group of /shared
     is: <group>
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
   kind: Pod
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     securityContext: { fsGroup: <group> }
     containers:

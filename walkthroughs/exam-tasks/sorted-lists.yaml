@@ -18,6 +18,7 @@ start: |
   kubectl -n <namespace> run <app> --image=nginx:1.27 --labels=tier=<shade>
   sleep 5
   kubectl -n <namespace> run <extra> --image=redis:7 --labels=tier=<colour>
+  sleep 5
   kubectl -n <namespace> run <word> --image=nginx:1.72.9 --labels=tier=<shade>
 text: |
   For the pods of the namespace `<namespace>`:
@@ -29,8 +30,13 @@ text: |
 goals:
   - title: The command sorts by age
     points: 2
-    run: bash /opt/answers/by-age.sh
-    matches: <other>.*\n.*<app>.*\n.*(<extra>|<word>)
+    all:
+      - run: bash /opt/answers/by-age.sh
+        matches: (?s)<other>.*<app>.*<extra>.*<word>
+        about: the output of /opt/answers/by-age.sh
+        wanted: the pods in the order <other>, <app>, <extra>, <word>
+        lacks: coredns
+      - { file: /opt/answers/by-age.sh, contains: creationTimestamp }
   - title: The table has the two pods
     points: 2
     file: /opt/answers/images.txt
@@ -38,8 +44,8 @@ goals:
   - title: The file has only warnings
     points: 1
     file: /opt/answers/warnings.txt
-    contains: [Warning, "nginx:1.72.9"]
-    lacks: Normal
+    contains: nginx:1.72.9
+    lacks: [Normal, Successfully assigned, kube-system]
 solution: |
   echo 'kubectl get pods -n <namespace> --sort-by=.metadata.creationTimestamp' > /opt/answers/by-age.sh
   kubectl -n <namespace> get pods -l tier=<colour> -o 'custom-columns=POD:.metadata.name,IMAGE:.spec.containers[0].image' > /opt/answers/images.txt

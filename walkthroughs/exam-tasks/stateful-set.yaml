@@ -31,13 +31,16 @@ goals:
         has: { spec: { resources: { requests: { storage: <size> } } }, status: { phase: Bound } }
       - object: statefulset/<app>
         namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ volumeMounts: [{ name: data, mountPath: /data }] }] }
+        has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ name: data, mountPath: /data }] }] } } } }
+      - run: kubectl -n <namespace> get pvc data-<app>-1 -o jsonpath='{.spec.storageClassName}'
+        about: the StorageClass of the claims
+        sameAs: kubectl get storageclasses | awk '/\(default\)/ { print $1 }'
   - title: A pod answers under its own name
     points: 2
-    run: kubectl -n <namespace> exec client -- wget -qO- -T 3 <app>-1.<app>-peers
+    all:
+      - { object: statefulset/<app>, namespace: <namespace>, has: { spec: { serviceName: <app>-peers } } }
+      - { object: service/<app>-peers, namespace: <namespace>, has: { spec: { clusterIP: None } } }
+      - { request: http://<app>-1.<app>-peers, from: pod/client, namespace: <namespace> }
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1

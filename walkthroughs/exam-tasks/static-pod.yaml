@@ -34,15 +34,25 @@ goals:
   - title: The other pod is gone, and its node works
     points: 2
     all:
-      - object: pod/<other>-<peer>
-        namespace: <namespace>
-        count: 0
+      - { object: pod/<other>-<peer>, namespace: <namespace>, count: 0 }
       - { unit: kubelet, node: <peer> }
-      - run: test -z "$(ssh -n <peer> sudo crictl ps -q --name <other>)"
+      - run: ssh -n <peer> sudo crictl ps -q --name <other>
+        about: the containers of <other> that still run on <peer>
+        is: ""
 solution: |
-  kubectl run <app> -n <namespace> --image=nginx:1.27 --dry-run=client -o yaml | sed 's/resources: {}/resources: { requests: { cpu: 20m } }/' |
-    ssh <node> sudo tee /etc/kubernetes/manifests/<app>.yaml
+  ssh <node> sudo tee /etc/kubernetes/manifests/<app>.yaml <<'END'
+  apiVersion: v1
+  kind: Pod
+  metadata: { name: <app>, namespace: <namespace> }
+  spec:
+    containers:
+      - name: web
+        image: nginx:1.27
+        resources: { requests: { cpu: 20m } }
+  END
+  # The other kubelet reads its static pods from a different folder.
   ssh <peer> sudo grep staticPodPath /var/lib/kubelet/config.yaml
+  ssh <peer> sudo grep -rl <other> <folder>
   ssh <peer> sudo rm <folder>/<word>.yaml
 explanation: |
   The API shows only a mirror of a static pod. The pod itself follows its file, in the folder that `staticPodPath` names on that node.

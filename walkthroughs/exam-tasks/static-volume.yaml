@@ -25,6 +25,8 @@ goals:
         storageClassName: manual
         hostPath: { path: /srv/<app> }
         persistentVolumeReclaimPolicy: Retain
+    where: size(object.spec.accessModes) == 1
+    wanted: only the access mode ReadWriteOnce
   - title: The claim is bound to it
     points: 1
     object: pvc/<app>-data
@@ -33,16 +35,12 @@ goals:
   - title: The pod runs with the claim
     points: 2
     all:
-      - object: deployment/<app>
+      - containerOf: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec:
-                { containers: [{ volumeMounts: [{ mountPath: /data }] }], volumes: [{ persistentVolumeClaim: { claimName: <app>-data } }] }
+        image: nginx:1.27
+        mounts: { persistentVolumeClaim: { claimName: <app>-data } }
+        at: /data
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
 solution: |
   kubectl apply -f - <<'END'
   apiVersion: v1
@@ -63,7 +61,7 @@ solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: apps/v1
   kind: Deployment
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     replicas: 1
     selector: { matchLabels: { app: <app> } }

@@ -20,6 +20,7 @@ goals:
     points: 1
     file: /opt/answers/node.txt
     is: <broken>
+    ignore: ^node/
   - title: All three members are available
     points: 4
     etcd: { members: 3, available: 3 }
@@ -27,9 +28,13 @@ goals:
     points: 1
     file: /opt/answers/leader.txt
     sameAs: kubectl -n kube-system get lease kube-scheduler -o jsonpath='{.spec.holderIdentity}' | cut -d_ -f1
+    ignore: ^node/
 solution: |
+  # One node has no pod of etcd.
   kubectl -n kube-system get pods -l component=etcd -o wide
   echo <broken> > /opt/answers/node.txt
+  # Its manifest is outside the folder of static pods.
+  ssh <broken> sudo ls /etc/kubernetes/manifests /root
   ssh <broken> sudo mv /root/etcd.yaml /etc/kubernetes/manifests/
   sleep 60
   kubectl -n kube-system get lease kube-scheduler -o jsonpath='{.spec.holderIdentity}' | cut -d_ -f1 > /opt/answers/leader.txt

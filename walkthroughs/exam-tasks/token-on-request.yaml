@@ -21,7 +21,7 @@ goals:
     points: 1
     object: serviceaccount/<app>
     namespace: <namespace>
-    where: object.automountServiceAccountToken == false
+    has: { automountServiceAccountToken: false }
   - title: The pod asks for this token
     points: 2
     object: pod/<app>
@@ -33,8 +33,13 @@ goals:
         volumes: [{ projected: { sources: [{ serviceAccountToken: { audience: <other>, expirationSeconds: <seconds> } }] } }]
   - title: The container has this token and no other
     points: 2
-    run: |
-      kubectl -n <namespace> exec <app> -- sh -c 'test -s /var/run/identity/token && ! test -e /var/run/secrets/kubernetes.io/serviceaccount/token'
+    all:
+      - run: kubectl -n <namespace> exec <app> -- grep -c . /var/run/identity/token
+        about: the file /var/run/identity/token in the container
+        wanted: a file with the token
+      - run: kubectl -n <namespace> exec <app> -- sh -c 'ls /var/run/secrets/kubernetes.io/serviceaccount; true'
+        about: the files that were mounted automatically
+        lacks: token
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
@@ -45,7 +50,7 @@ solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: v1
   kind: Pod
-  metadata: { name: <app>, labels: { app: <app> } }
+  metadata: { name: <app> }
   spec:
     serviceAccountName: <app>
     containers:

@@ -22,8 +22,6 @@ start: |
       spec:
         containers: [{ name: web, image: nginx:1.27, resources: { requests: { cpu: 500m } } }]
   END
-  sleep 15
-  kubectl -n <namespace> get resourcequota compute -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   The Deployment `<app>` in the namespace `<namespace>` should run 4 pods, but has fewer.
 
@@ -33,25 +31,21 @@ goals:
   - title: The file names the quota
     points: 1
     file: /opt/answers/cause.txt
-    matches: ^(resourcequota/)?compute\s*$
+    is: compute
+    ignore: (?i)^(resource)?quotas?[/ ]
   - title: Four pods run with the largest request
     points: 3
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ resources: { requests: { cpu: <plan.each> }, limits: { cpu: 1 } } }] }
+        has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <plan.each> }, limits: { cpu: 1 } } }] } } } }
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } } }
   - title: The quota is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get resourcequota compute -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: resourcequota/compute
+    namespace: <namespace>
 solution: |
+  # The events of the ReplicaSet name the quota and its limit.
   kubectl -n <namespace> describe replicaset --show-events | grep -i forbidden
   echo compute > /opt/answers/cause.txt
   # A rolling update needs room for one more pod, so end the old pods first.

@@ -30,18 +30,20 @@ text: |
   2. Find the pod that uses the most memory in the whole cluster. Write `NAMESPACE/NAME` to `/opt/answers/memory.txt`.
   3. Write the name of the node that runs this second pod to `/opt/answers/node.txt`.
 goals:
-  - title: The pod with the most CPU
+  - title: The file names the pod with the most CPU
     points: 2
     file: /opt/answers/cpu.txt
     is: <app>
-  - title: The pod with the most memory
+    ignore: ^pod/
+  - title: The file names the pod with the most memory
     points: 2
     file: /opt/answers/memory.txt
     is: <second>/<guest>
-  - title: Its node
+  - title: The file names its node
     points: 1
     file: /opt/answers/node.txt
     sameAs: kubectl -n <second> get pod <guest> -o jsonpath='{.spec.nodeName}'
+    ignore: ^node/
 solution: |
   kubectl top pods -A -l tier=<colour> --sort-by=cpu --no-headers | awk 'NR == 1 { print $2 }' > /opt/answers/cpu.txt
   kubectl top pods -A --sort-by=memory --no-headers | awk 'NR == 1 { print $1 "/" $2 }' > /opt/answers/memory.txt

@@ -37,8 +37,13 @@ goals:
     namespace: <namespace>
     has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
 solution: |
-  kubectl describe nodes | grep -i 'ready '
+  # The condition Ready says what each node lacks.
+  kubectl describe nodes | grep -iE '^Name:|ready '
+  # containerd is inactive and disabled.
+  ssh <node> systemctl status containerd || true
   ssh <node> sudo systemctl enable --now containerd
+  # The configuration of the network plugin was moved.
+  ssh <peer> sudo ls -R /etc/cni/net.d /root
   ssh <peer> 'sudo cp /root/old-config/* /etc/cni/net.d/'
 explanation: |
   One node had no container runtime, and the other no configuration in `/etc/cni/net.d`. The message of the condition `Ready` tells

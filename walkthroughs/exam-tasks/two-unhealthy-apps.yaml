@@ -49,8 +49,6 @@ start: |
         containers: [{ name: web, image: nginx:1.27, livenessProbe: { httpGet: { path: /, port: 80 } } }]
   END
   sleep 45
-  sleep 15
-  kubectl -n <namespace> get deployment <extra> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects > /var/tmp/.before
 text: |
   Two of the three Deployments in the namespace `<namespace>` are unhealthy. Each application answers `GET /` on port 80.
 
@@ -61,36 +59,46 @@ goals:
     points: 1
     file: /opt/answers/restarts.txt
     is: <other>
+    ignore: ^deploy\S*/
   - title: <app> is ready, with its probe
     points: 2
     all:
       - object: deployment/<app>
         namespace: <namespace>
-        has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
-      - object: deployment/<app>
-        namespace: <namespace>
-        has:
-          spec:
-            template:
-              spec: { containers: [{ readinessProbe: {} }] }
+        where: >-
+          object.spec.template.spec.containers.exists(c, [c.readinessProbe.?httpGet.port, c.readinessProbe.?tcpSocket.port].exists(p,
+          p.orValue(0) == 80 || c.?ports.orValue([]).exists(n, n.name == p.orValue(0) && n.containerPort == 80)) &&
+          c.readinessProbe.?httpGet.path.orValue('/') in ['/', '/index.html'] || c.readinessProbe.exec.command.join('
+          ').matches('curl|wget'))
+        wanted: a readinessProbe that tests the path / on port 80
+      - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } } }
   - title: The probe of <other> tests the right page
     points: 2
     all:
       - object: deployment/<other>
         namespace: <namespace>
-        has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
-      - object: deployment/<other>
-        namespace: <namespace>
-        where: object.spec.template.spec.containers[0].livenessProbe.?httpGet.path.orValue('/') in ['/', '/index.html']
+        where: >-
+          object.spec.template.spec.containers.exists(c, [c.livenessProbe.?httpGet.port, c.livenessProbe.?tcpSocket.port].exists(p,
+          p.orValue(0) == 80 || c.?ports.orValue([]).exists(n, n.name == p.orValue(0) && n.containerPort == 80)) &&
+          c.livenessProbe.?httpGet.path.orValue('/') in ['/', '/index.html'] || c.livenessProbe.exec.command.join('
+          ').matches('curl|wget'))
+        wanted: a livenessProbe that tests the path / on port 80
+      - { object: deployment/<other>, namespace: <namespace>, has: { status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } } }
   - title: <extra> is unchanged
     points: 0
-    run: |
-      kubectl -n <namespace> get deployment <extra> -o custom-columns=:metadata.uid,:metadata.labels,:spec,:data,:rules,:subjects |
-        cmp - /var/tmp/.before
+    unchanged: deployment/<extra>
+    namespace: <namespace>
 solution: |
+  # The readiness probe of <app> is refused, and the liveness probe of <other> gets a 404.
   kubectl -n <namespace> get events --field-selector reason=Unhealthy
   echo <other> > /opt/answers/restarts.txt
-  kubectl -n <namespace> get deployment <app> -o yaml | sed 's/port: <port>/port: 80/' | kubectl replace -f -
-  kubectl -n <namespace> get deployment <other> -o yaml | sed 's,path: /<word>,path: /,' | kubectl replace -f -
+  kubectl -n <namespace> edit deployment <app> <<'DIFF'
+  -port: <port>
+  +port: 80
+  DIFF
+  kubectl -n <namespace> edit deployment <other> <<'DIFF'
+  -path: /<word>
+  +path: /
+  DIFF
 explanation: |
   The events `Unhealthy` show which probe failed, and how. Only a liveness or startup probe restarts a container.

@@ -21,19 +21,32 @@ text: |
 goals:
   - title: The request is signed
     points: 2
-    object: csr/<person>
-    has: { spec: { signerName: kubernetes.io/kube-apiserver-client } }
-    where: has(object.status.certificate)
+    all:
+      - object: csr/<person>
+        has: { spec: { signerName: kubernetes.io/kube-apiserver-client } }
+        where: has(object.status.certificate)
+        wanted: an approved request with a certificate
+      - run: kubectl get csr <person> -o jsonpath='{.status.certificate}' | base64 -d | openssl x509 -noout -pubkey
+        about: the public key of the certificate, which must belong to <person>.key
+        sameAs: openssl pkey -in /opt/course/<person>.key -pubout
   - title: The group only reads pods
     points: 2
     all:
-      - { can: list, resource: pods, namespace: <namespace>, as: member, groups: [<colour>] }
-      - { can: get, resource: pods, namespace: <namespace>, as: member, groups: [<colour>] }
-      - { mayOnly: [get, list], resources: [pods], namespace: <namespace>, as: member, groups: [<colour>] }
-  - title: The context logs in as the user
+      - { can: list, resource: pods, namespace: <namespace>, as: a member of <colour>, groups: [<colour>] }
+      - { can: get, resource: pods, namespace: <namespace>, as: a member of <colour>, groups: [<colour>] }
+      - { mayOnly: [get, list], resources: [pods], namespace: <namespace>, as: a member of <colour>, groups: [<colour>] }
+      - { mayOnly: [get, list], resources: [pods], namespace: <namespace>, as: <person> }
+  - title: The context logs in as the user, and is not the current one
     points: 2
-    run: kubectl --kubeconfig ~/.kube/config --context <person> auth whoami
-    contains: [<person>, <colour>]
+    all:
+      - run: |
+          kubectl --kubeconfig ~/.kube/config --context <person> auth whoami -o jsonpath='{.status.userInfo.username} {.status.userInfo.groups[*]}'
+        about: the user and the groups with which the context <person> logs in
+        is: <person> <colour>
+        ignore: system:authenticated
+      - run: kubectl --kubeconfig ~/.kube/config config current-context
+        about: the current context
+        lacks: <person>
 solution: |
   cd /opt/course
   openssl req -new -key <person>.key -subj /CN=<person>/O=<colour> -out <person>.csr

@@ -35,21 +35,34 @@ goals:
   - title: The user only reads pods and Secrets
     points: 3
     all:
+      - { can: get, resource: secrets, namespace: <namespace>, as: <person> }
       - { can: list, resource: secrets, namespace: <namespace>, as: <person> }
+      - { can: list, resource: pods, namespace: <namespace>, as: <person> }
       - { can: get, resource: pods, namespace: <namespace>, as: <person> }
       - { mayOnly: [get, list], resources: [pods, secrets], namespace: <namespace>, as: <person> }
   - title: The others have kept their rights
     points: 0
     all:
-      - { can: delete, resource: secrets, namespace: <namespace>, as: "system:serviceaccount:<namespace>:janitor" }
+      - { can: delete, resource: secrets, namespace: <namespace>, as: system:serviceaccount:<namespace>:janitor }
       - { can: list, resource: secrets, namespace: <namespace>, as: <colleague> }
       - { can: list, resource: services, namespace: <namespace>, as: <guest> }
+      - { can: delete, resource: pods, namespace: <namespace>, as: system:serviceaccount:<namespace>:janitor }
+      - { can: list, resource: pods, namespace: <namespace>, as: system:serviceaccount:<namespace>:janitor }
+      - { can: get, resource: secrets, namespace: <namespace>, as: system:serviceaccount:<namespace>:janitor }
+      - { can: get, resource: pods, namespace: <namespace>, as: <colleague> }
+      - { mayOnly: [get, list], resources: [pods, secrets], namespace: <namespace>, as: <colleague> }
 solution: |
+  # The bindings name the three users. Ask for each of them.
   kubectl -n <namespace> get rolebindings -o wide
   kubectl -n <namespace> auth can-i delete secrets --as=<person>
   echo <person> > /opt/answers/user.txt
   # The ServiceAccount janitor shares the Role, so change the bindings and not the Role.
-  kubectl -n <namespace> patch rolebinding <app> --type=json -p '[{"op":"remove","path":"/subjects/0"}]'
+  kubectl -n <namespace> edit rolebinding <app> <<'DIFF'
+   subjects:
+  -- apiGroup: rbac.authorization.k8s.io
+  -  kind: User
+  -  name: <person>
+  DIFF
   kubectl -n <namespace> create rolebinding <person> --role=team-<culprit.b> --user=<person>
 explanation: |
   `kubectl auth can-i --as` tests a user. A Role may serve several subjects, so look at its bindings before you change it.

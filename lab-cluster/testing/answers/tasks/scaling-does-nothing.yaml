@@ -1,0 +1,4 @@
+right:
+  - |
+    echo /etc/kubernetes/manifests/kube-controller-manager.yaml > /opt/answers/file.txt
+    ssh control-plane sudo kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16 --service-cidr=10.96.0.0/16

@@ -1,0 +1,4 @@
+right:
+  - |
+    kubectl -n <second> create service clusterip <other> --clusterip=None --tcp=5678
+    kubectl -n <namespace> create service externalname <app> --external-name=<other>.<second>.svc.cluster.local. --tcp=5678
