@@ -44,6 +44,8 @@ export class Navigation {
     frame.onWanted(() => this.#isBehind || this.showWork());
     places.onChange(() => this.#updateSoon());
     places.onEmpty(() => this.#isOpening || this.#showHome(home.route));
+    // This listener comes before that of links, which takes a link out of the address.
+    addEventListener('hashchange', () => hasLink() || this.#follow(shell.address()));
     home.connect((message) => this.#receive(message));
   }
 
@@ -53,7 +55,6 @@ export class Navigation {
     // The clock of an exam keeps running, so a visit without an address returns to it.
     const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
     this.#hasStarted = true;
-    addEventListener('hashchange', () => hasLink() || this.#follow(address()));
     this.#isBehind = home.isShown;
     this.open(() => this.#places.restore());
     if (openLink !== undefined) this.open(() => this.#places.showOwnCluster().then(openLink));
