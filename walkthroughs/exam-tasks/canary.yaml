@@ -1,6 +1,6 @@
 title: Send a share of the requests to a canary
 items: [ckad/strategies]
-lesson: deployments
+lesson: services
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Change an immutable ConfigMap, and let the pods use it
 items: [cka/configuration, ckad/configmaps]
-lesson: configmaps-and-secrets
+lesson: files-in-pods
 minutes: 6
 cluster: { kubernetes: latest }
 values:

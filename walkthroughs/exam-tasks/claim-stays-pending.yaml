@@ -1,6 +1,6 @@
 title: Start a pod that waits for its volume
 items: [cka/volume-settings, cka/claims]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 6
 cluster: { kubernetes: latest }
 values:

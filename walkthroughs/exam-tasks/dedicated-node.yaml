@@ -1,6 +1,6 @@
 title: Reserve a node for one team
 items: [cka/scheduling]
-lesson: scheduling
+lesson: affinity
 minutes: 6
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Create a StorageClass, and make it the default
 items: [cka/storage-classes]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 6
 cluster: { kubernetes: latest }
 values:

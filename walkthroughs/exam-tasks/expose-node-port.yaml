@@ -1,6 +1,6 @@
 title: Publish a Deployment on a node port
 items: [cka/services, ckad/services]
-lesson: services
+lesson: load-balancers
 minutes: 5
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Enlarge a volume, and protect it from deletion
 items: [cka/volume-settings, cka/claims]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 6
 values:
   namespace: namespace

@@ -1,6 +1,6 @@
 title: Restrict a container with a security context
 items: [ckad/security]
-lesson: admission
+lesson: security-contexts
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Install a runtime's adapter and a chosen version of Kubernetes
 items: [cka/prepare-machines, cka/interfaces]
-lesson: kubelet
+lesson: kubeadm
 minutes: 7
 values:
   node: [node-1, node-2]

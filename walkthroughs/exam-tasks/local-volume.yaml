@@ -1,6 +1,6 @@
 title: Use a disk of one node as a volume
 items: [cka/volume-settings, cka/storage-classes]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 8
 cluster: { kubernetes: latest }
 values:

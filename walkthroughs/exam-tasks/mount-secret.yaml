@@ -1,6 +1,6 @@
 title: Decode a Secret, copy it, and mount one key
 items: [ckad/secrets]
-lesson: configmaps-and-secrets
+lesson: files-in-pods
 minutes: 7
 cluster: { kubernetes: latest }
 values:

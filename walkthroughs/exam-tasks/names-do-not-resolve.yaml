@@ -1,6 +1,6 @@
 title: Repair the names of Services
 items: [cka/repair-network, cka/coredns]
-lesson: dns
+lesson: coredns
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Find out why a new Service does not answer
 items: [cka/repair-network]
-lesson: services
+lesson: pod-network
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Find the runtime and the network plugin of a node
 items: [cka/interfaces]
-lesson: pod-network
+lesson: kubelet
 minutes: 6
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Update manifests with removed API versions
 items: [ckad/deprecations]
-lesson: deployments
+lesson: fast-kubectl
 minutes: 7
 cluster: { kubernetes: latest }
 values:

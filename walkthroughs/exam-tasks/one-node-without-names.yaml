@@ -1,6 +1,6 @@
 title: Repair name lookups on one node
 items: [cka/repair-network, cka/coredns]
-lesson: dns
+lesson: kubelet
 minutes: 8
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Keep replicas on different nodes
 items: [cka/scheduling]
-lesson: scheduling
+lesson: affinity
 minutes: 7
 values:
   namespace: namespace

@@ -1,6 +1,6 @@
 title: Find out why two Deployments stay pending
 items: [cka/repair-nodes]
-lesson: scheduling
+lesson: affinity
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Turn a single pod into a Deployment
 items: [ckad/workloads, cka/self-healing]
-lesson: deployments
+lesson: requests-and-limits
 minutes: 6
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Promote a canary, and remove it
 items: [ckad/strategies]
-lesson: deployments
+lesson: services
 minutes: 6
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Get the data of a deleted claim back
 items: [cka/claims]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 8
 values:
   namespace: namespace

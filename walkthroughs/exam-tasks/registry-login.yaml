@@ -1,6 +1,6 @@
 title: Give pods the login of a registry
 items: [ckad/secrets, ckad/service-accounts]
-lesson: configmaps-and-secrets
+lesson: images
 minutes: 5
 cluster: { kubernetes: latest }
 values:

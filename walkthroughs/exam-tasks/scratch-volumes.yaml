@@ -1,6 +1,6 @@
 title: Give a pod a volume in memory, and facts about itself
 items: [ckad/volumes, cka/volume-settings]
-lesson: volumes
+lesson: files-in-pods
 minutes: 6
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Let CoreDNS answer for more names
 items: [cka/coredns]
-lesson: dns
+lesson: coredns
 minutes: 8
 cluster: { kubernetes: latest }
 values:

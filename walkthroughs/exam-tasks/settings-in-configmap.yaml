@@ -1,6 +1,6 @@
 title: Pass settings as variables and as a file
 items: [ckad/configmaps, cka/configuration]
-lesson: configmaps-and-secrets
+lesson: files-in-pods
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -1,6 +1,6 @@
 title: Let two containers with different users share files
 items: [ckad/security, ckad/volumes]
-lesson: volumes
+lesson: security-contexts
 minutes: 6
 cluster: { kubernetes: latest }
 values:

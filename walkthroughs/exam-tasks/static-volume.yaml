@@ -1,6 +1,6 @@
 title: Create a volume and a claim, and use them
 items: [cka/claims, ckad/volumes]
-lesson: volumes
+lesson: persistent-volumes
 minutes: 7
 cluster: { kubernetes: latest }
 values:

@@ -31,9 +31,9 @@ function fieldOf(text: string, name: string): unknown {
 
 const entries: readonly Entry[] = [
   ...courseNames().map((name) => {
-    const [list = '', number] = name.split(/[/-]/);
+    const [list = ''] = name.split('/');
     const title = String(fieldOf(readFileSync(path.join(COURSE_FOLDER, name, 'lesson.yaml'), 'utf8'), 'title'));
-    return { list, label: list === 'lessons' ? `${Number(number)}. ${title}` : title, items: taughtItems[name]?.match(/\S+/g) ?? [] };
+    return { list, label: title, items: taughtItems[name]?.match(/\S+/g) ?? [] };
   }),
   ...Object.values(taskFilesIn(COURSE_FOLDER)).map((text) => ({
     list: 'exam tasks',

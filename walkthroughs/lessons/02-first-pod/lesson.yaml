@@ -90,7 +90,7 @@ tasks:
         mistake: kubectl get pod hello
       - say: Click **Run**, and look at the last lines in the terminal.
     solution: kubectl describe pod hello
-    explanation: "`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first."
+    explanation: "`Scheduled` came from the scheduler. `Pulling`, `Created` and `Started` came from the kubelet. When a pod does not start, look here first. If you describe several pods at once, add `--show-events`."
 
   - title: Read its log
     text: |
@@ -110,7 +110,7 @@ tasks:
         mistake: kubectl logs pod hello
       - say: Click **Run**. The lines come from nginx.
     solution: kubectl logs hello
-    explanation: The log is a file on the pod's node. The API server fetched it from the kubelet there, so you did not have to know the node.
+    explanation: The log is a file on the pod's node. The API server fetched it from the kubelet there, so you did not have to know the node. If a pod has several containers, `-c NAME` chooses one.
 
   - title: Get a request rejected
     open: cache.yaml
@@ -127,8 +127,8 @@ tasks:
         requested: any
         resource: pods
         code: 422
-      - title: A pod with the image redis is running
-        object: pods
+      - title: The pod cache runs redis
+        object: pod/cache
         condition: Ready
         where: object.spec.containers.exists(c, c.image.contains('redis'))
         wanted: a container with the image redis

@@ -102,7 +102,10 @@ tasks:
          selector:
       DIFF
       kubectl apply -f web.yaml
-    explanation: You write the desired state into an object's `spec`. Controllers report the actual state in its `status`. The same loop that replaced a pod has now added two.
+    explanation: |
+      You write the desired state into an object's `spec`. Controllers report the actual state in its `status`. The same loop that replaced a pod has now added two.
+
+      If you have no file, `kubectl edit deployment web` opens the stored object in an editor. Save and close it to apply your change.
     trace: { object: pods, labels: app=web }
 
   - title: Stop the controllers

@@ -79,9 +79,12 @@ tasks:
       - when: { printed: 'READY\s+STATUS' }
         say: Those are the pods. Ask for `replicasets`, or `rs` for short.
         mistake: kubectl get pods
-      - say: Click **Run**. The option `-o wide` adds columns.
+      - say: Click **Run**. The option `-o wide` adds columns, and `--no-headers` leaves out their names.
     solution: kubectl get replicasets -o wide
-    explanation: The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** that you can return to.
+    explanation: |
+      The column `DESIRED` shows that the rollout scaled the new ReplicaSet up to 4, and the old one down to 0. The empty one stays as a **revision** that you can return to.
+
+      `revisionHistoryLimit` says how many are kept, by default 10.
 
   - title: Ship a broken version
     text: |
@@ -120,7 +123,10 @@ tasks:
         mistake: kubectl set image deployment/web web=nginx:1.288
       - say: Run the second command, and wait until a node has tried to download the image.
     solution: kubectl set image deployment/web nginx=nginx:1.288
-    explanation: The API server cannot know whether an image exists, so it accepted the change. The kubelet reports `ErrImagePull`, and then `ImagePullBackOff` between its tries. Three old pods still serve your users.
+    explanation: |
+      The API server cannot know whether an image exists, so it accepted the change. The kubelet reports `ErrImagePull`, and then `ImagePullBackOff` between its tries. Three old pods still serve your users.
+
+      `kubectl set env` changes an environment variable in the same way.
     trace: { object: pods, labels: app=web }
 
   - title: Roll back
@@ -131,7 +137,7 @@ tasks:
       kubectl rollout history deployment/web
       ```
 
-      Then return to the revision before the broken one. Type the same command into the terminal, with `undo` in place of `history`.
+      `--revision=2` would show the details of one. Now return to the revision before the broken one. Type the same command into the terminal, with `undo` in place of `history`.
     goals:
       - title: The Deployment asks for nginx:1.28 again
         object: deployment/web
@@ -151,7 +157,10 @@ tasks:
         mistake: kubectl delete pods --field-selector status.phase=Pending
       - say: Run `kubectl rollout undo deployment/web` once. A second undo would return to the broken version.
     solution: kubectl rollout undo deployment/web
-    explanation: "`undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more. kubectl warns because `undo` does not change what you last applied, so correct your file too."
+    explanation: |
+      `undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more. kubectl warns because `undo` does not change what you last applied, so correct your file too.
+
+      `--to-revision=1` goes further back. To fill the column `CHANGE-CAUSE`, run `kubectl annotate deployment/web kubernetes.io/change-cause=TEXT`.
     trace: { object: pods, labels: app=web }
 
   - title: Update without losing a pod
@@ -209,7 +218,10 @@ tasks:
       +  image: nginx:1.29
       DIFF
       kubectl apply -f web.yaml
-    explanation: The controller added one pod, waited until it was available, and only then removed an old one. That is slower, but a version that cannot start now costs you no pod.
+    explanation: |
+      The controller added one pod, waited until it was available, and only then removed an old one. That is slower, but a version that cannot start now costs you no pod.
+
+      This strategy has `type: RollingUpdate`, the default. To release several changes as one, make them between `kubectl rollout pause` and `kubectl rollout resume`.
     trace: { object: pods, labels: app=web }
 review:
   - A change of the template starts a rollout, from an old ReplicaSet to a new one.

@@ -94,7 +94,10 @@ tasks:
       +  cpu: "3"
       DIFF
       kubectl apply -f report.yaml
-    explanation: The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`. `3 Insufficient cpu` means that three nodes have too little free CPU.
+    explanation: |
+      The manifest is valid, so the API server stored it. But no node passed the scheduler's filter, and the pod stays `Pending`. `3 Insufficient cpu` means that three nodes have too little free CPU.
+
+      Without a file, you would change the request with `kubectl set resources deployment report --requests=cpu=3`.
     trace: { object: pods, labels: app=report }
 
   - title: Find out why it waits

@@ -47,7 +47,10 @@ tasks:
        ports:
       DIFF
       kubectl apply -f service.yaml
-    explanation: The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. The picture draws a line from the Service to the pods that it selects. `kubectl get services` shows its address.
+    explanation: |
+      The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. The picture draws a line from the Service to the pods that it selects. `kubectl get services` shows its address.
+
+      `kubectl expose deployment web --port=80 --target-port=8080` creates the same Service without a file, and `--name` gives it another name.
     trace: { object: service/web }
 
   - title: Call the Service
@@ -115,7 +118,10 @@ tasks:
       kubectl scale deployment web --replicas=5
       sleep 5
       kubectl get endpointslices
-    explanation: You did not change the Service. The EndpointSlice controller watches the pods that match its selector, and keeps the list up to date.
+    explanation: |
+      You did not change the Service. The EndpointSlice controller watches the pods that match its selector, and keeps the list up to date.
+
+      Two Deployments can share the label. Four old pods and one new pod then give the new version about a fifth of the connections, which is called a **canary**.
     trace: { object: endpointslices, labels: kubernetes.io/service-name=web }
 
   - title: Follow a packet
@@ -188,7 +194,10 @@ tasks:
        ---
       DIFF
       kubectl apply -f shop.yaml
-    explanation: The packet reached the pod, but nothing listened on port 8080. When a Service fails, check two things first. Does it have endpoints, and is `targetPort` right?
+    explanation: |
+      The packet reached the pod, but nothing listened on port 8080. When a Service fails, check two things first. Does it have endpoints, and is `targetPort` right?
+
+      To repair a Service without its file, use `kubectl edit service NAME` or `kubectl set selector service NAME app=VALUE`.
     trace: { object: service/shop }
 review:
   - A Service is a stable address for the pods that match its selector.

@@ -106,7 +106,10 @@ tasks:
       kubectl apply -f web-pods.yaml
       sleep 2
       kubectl exec client -- nslookup web-pods.default.svc.cluster.local
-    explanation: CoreDNS answered with three addresses, one for each ready pod. It reads them from the EndpointSlices, and kube-proxy plays no part. If you used the short name, nslookup also printed `NXDOMAIN` for each ending that does not fit.
+    explanation: |
+      CoreDNS answered with three addresses, one for each ready pod. It reads them from the EndpointSlices, and kube-proxy plays no part. If you used the short name, nslookup also printed `NXDOMAIN` for each ending that does not fit.
+
+      `kubectl expose` creates a headless Service if you add `--cluster-ip=None`.
     trace: { object: service/web-pods }
 
   - title: Switch DNS off
@@ -153,11 +156,12 @@ tasks:
     text: |
       Almost every application calls others by name, so this cluster is badly broken. Give CoreDNS its two pods back.
     goals:
-      - title: CoreDNS has a ready pod
+      - title: CoreDNS has two ready pods
         object: pods
         namespace: kube-system
         labels: k8s-app=kube-dns
         condition: Ready
+        count: ">=2"
     hints:
       - when: { printed: "not found|no objects passed" }
         say: CoreDNS is in another namespace. Add `-n kube-system`.

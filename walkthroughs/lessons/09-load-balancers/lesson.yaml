@@ -56,7 +56,10 @@ tasks:
       +  nodePort: 30080
       DIFF
       kubectl apply -f service.yaml
-    explanation: The Service keeps its cluster IP. In addition, kube-proxy has written rules for port 30080 of the nodes.
+    explanation: |
+      The Service keeps its cluster IP. In addition, kube-proxy has written rules for port 30080 of the nodes. Node ports run from 30000 to 32767, unless the API server's `--service-node-port-range` says otherwise.
+
+      Without a file, use `kubectl expose` with `--type=NodePort`, or `kubectl create service nodeport web --tcp=80:80 --node-port=30080`.
 
   - title: Call a node
     text: |
@@ -171,7 +174,10 @@ tasks:
       kubectl apply -f service.yaml
       sleep 15
       curl -sS "$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
-    explanation: The load balancer's health checks now pass only on node-2, which has the pods. No node forwards to another, so the sender can stay as it is.
+    explanation: |
+      The load balancer's health checks now pass only on node-2, which has the pods. No node forwards to another, so the sender can stay as it is.
+
+      With `sessionAffinity: ClientIP`, a node also sends all connections from one address to the same pod.
     trace: { object: service/web }
 review:
   - "`ClusterIP` works inside the cluster. `NodePort` adds a port on every node, and `LoadBalancer` an external address."

@@ -92,7 +92,12 @@ tasks:
         object: service/web
         where: object.status.loadBalancer.ingress[0].ip.startsWith('10.0.250.')
         wanted: an external address that begins with 10.0.250
-      - title: It answers from outside
+      - title: The pool has the range that was set aside
+        object: ipaddresspools.metallb.io
+        namespace: metallb-system
+        where: object.spec.addresses.all(a, a.matches('^10.0.250.1 *- *10.0.250.20$'))
+        wanted: the range 10.0.250.1-10.0.250.20
+      - title: The Service answers from outside
         reach: service/web
     hints:
       - when:

@@ -68,7 +68,10 @@ tasks:
       kubectl rollout status deployment/app
       sleep 2
       kubectl logs deployment/app --tail=1
-    explanation: The key `COLOR` became the variable `COLOR` and the file `/config/COLOR`. You did not have to create the pod again.
+    explanation: |
+      The key `COLOR` became the variable `COLOR` and the file `/config/COLOR`. You did not have to create the pod again.
+
+      `kubectl create configmap NAME` makes one without a manifest, with `--from-literal=KEY=VALUE` or `--from-file=FILE`.
     trace: { object: pods, labels: app=app }
 
   - title: Change a setting
@@ -95,7 +98,7 @@ tasks:
       - title: The program sees green in the file
         logs: pods
         labels: app=app
-        contains: file=green
+        contains: "file=green "
     hints:
       - when: { object: configmap/settings, has: { data: { COLOR: green } } }
         say: The ConfigMap is right. The kubelet needs up to 90 seconds, so click **Skip ahead** (▸▸) a few more times.
@@ -134,7 +137,10 @@ tasks:
         mistake: kubectl apply -f app.yaml
       - say: Click **Run**, and wait for the new pod.
     solution: kubectl rollout restart deployment/app
-    explanation: The command wrote the current time into the template. That change started a rollout, and the new container logs `variable=green`.
+    explanation: |
+      The command wrote the current time into the template. That change started a rollout, and the new container logs `variable=green`.
+
+      `kubectl set env deployment/app KEY=VALUE` changes the template, too. With `--from=configmap/NAME` it adds a variable for each key, and `--prefix` goes before their names.
     trace: { object: pods, labels: app=app }
 
   - title: Add a password
@@ -160,6 +166,10 @@ tasks:
               object: deployment/app,
               has: { spec: { template: { spec: { containers: [{ env: [{ valueFrom: { secretKeyRef: { name: login } } }] }] } } } },
             }
+      - title: The Secret login has the password
+        object: secret/login
+        has: { data: { PASSWORD: dHVsaXA0Mg== } }
+        wanted: the password tulip42 in the key PASSWORD
       - title: The program has its colour and the password
         logs: pods
         labels: app=app
@@ -199,7 +209,19 @@ tasks:
          - configMapRef:
       DIFF
       kubectl apply -f app.yaml
-    explanation: The manifest has only the Secret's name, so you can share the file. This time the template changed, and the rollout began by itself.
+    explanation: |
+      The manifest has only the Secret's name, so you can share the file. This time the template changed, and the rollout began by itself.
+
+      To set single variables, use `env`. For a ConfigMap, write `configMapKeyRef` in place of `secretKeyRef`:
+
+      ```yaml
+      env:
+        - name: USER
+          value: shop
+        - name: DB_PASSWORD
+          valueFrom:
+            secretKeyRef: { name: login, key: PASSWORD }
+      ```
     trace: { object: pods, labels: app=app }
 
   - title: See how secret it is

@@ -67,7 +67,10 @@ tasks:
       kubectl delete pod -l app=counter
       sleep 5
       kubectl logs deployment/counter
-    explanation: The data is gone. An `emptyDir` suits caches and temporary files, but not a database.
+    explanation: |
+      The data is gone. An `emptyDir` suits caches and temporary files, but not a database.
+
+      `emptyDir: { medium: Memory, sizeLimit: 64Mi }` keeps the files in memory, up to that size.
     trace: { object: pods, labels: app=counter }
 
   - title: Claim a disk
@@ -96,7 +99,7 @@ tasks:
       kubectl apply -f claim.yaml
       sleep 1
       kubectl describe pvc counter-data
-    explanation: "`Pending` is not an error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. The picture draws a claim when a pod uses it."
+    explanation: "`Pending` is not an error here. A **StorageClass** says how disks are made, and this cluster's default class waits for the first pod. It can then create the disk where that pod runs. A claim chooses another class with `storageClassName`. The picture draws a claim when a pod uses it."
     trace: { object: pvc/counter-data }
 
   - title: Use the claim

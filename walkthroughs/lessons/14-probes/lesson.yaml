@@ -86,7 +86,10 @@ tasks:
       +  periodSeconds: 3
       DIFF
       kubectl apply -f web.yaml
-    explanation: The rollout replaced both pods, so the broken one is gone. It also waited for each new pod to pass the probe before it removed an old one.
+    explanation: |
+      The rollout replaced both pods, so the broken one is gone. It also waited for each new pod to pass the probe before it removed an old one.
+
+      For a program without HTTP, `tcpSocket: { port: 5432 }` tests whether a port is open, and `exec: { command: [cat, /tmp/ready] }` runs a command.
     trace: { object: pods, labels: app=web }
 
   - title: Break it again
@@ -139,7 +142,9 @@ tasks:
     goals:
       - title: The Deployment has both probes
         object: deployment/web
-        has: { spec: { template: { spec: { containers: [{ readinessProbe: {}, livenessProbe: {} }] } } } }
+        has: { spec: { template: { spec: { containers: [{ readinessProbe: {}, livenessProbe: { httpGet: { port: 80 } } }] } } } }
+        where: object.spec.template.spec.containers[0].livenessProbe.httpGet.path in ['/', '/index.html']
+        wanted: a readiness probe, and a liveness probe for the page / on port 80
       - title: A container was restarted, and is ready again
         object: pods
         labels: app=web
@@ -190,6 +195,8 @@ tasks:
       - title: The Deployment search has a startup and a liveness probe
         object: deployment/search
         has: { spec: { template: { spec: { containers: [{ startupProbe: {}, livenessProbe: {} }] } } } }
+        where: object.spec.template.spec.containers.all(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds >= 30)
+        wanted: a liveness probe, and a startup probe that allows 30 seconds
       - title: Its container has finished starting
         object: pods
         labels: app=search
@@ -202,9 +209,9 @@ tasks:
       - when:
           {
             object: deployment/search,
-            where: "object.spec.template.spec.containers.exists(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 16)",
+            where: "object.spec.template.spec.containers.exists(c, c.startupProbe.failureThreshold * c.startupProbe.periodSeconds < 30)",
           }
-        say: "The startup probe gives up too early. Add `failureThreshold: 15` to it, in the column of `periodSeconds`."
+        say: "The startup probe allows less than 30 seconds. Add `failureThreshold: 15` to it, in the column of `periodSeconds`."
         mistake: (cat search.yaml; tail -5 search.yaml | sed s/liveness/startup/) | kubectl apply -f -
       - say: Add the startup probe below the liveness probe, and apply the file. Then wait 15 seconds for the start.
     solution: |
@@ -218,7 +225,10 @@ tasks:
       +  failureThreshold: 15
       DIFF
       kubectl apply -f search.yaml
-    explanation: The program now has 30 seconds to start. After that, the liveness probe still notices a hang within about six seconds.
+    explanation: |
+      The program now has 30 seconds to start. After that, the liveness probe still notices a hang within about six seconds.
+
+      `initialDelaySeconds` also delays a probe, but it always waits the full time.
     trace: { object: pods, labels: app=search }
 review:
   - Without probes, the kubelet notices only that a program has ended.

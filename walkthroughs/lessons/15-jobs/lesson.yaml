@@ -98,7 +98,10 @@ tasks:
         kubectl apply -f import.yaml
         sleep 60
         kubectl get pods -l job-name=import
-    explanation: The controller waited 10 s before the first retry and 20 s before the second. Then it marked the Job as `Failed`. The pods stay, because their logs tell you what went wrong.
+    explanation: |
+      The controller waited 10 s before the first retry and 20 s before the second. Then it marked the Job as `Failed`. The pods stay, because their logs tell you what went wrong.
+
+      `activeDeadlineSeconds` limits a Job's total time in the same way.
     trace: { object: job/import }
 
   - title: Repeat it on a schedule
@@ -134,7 +137,10 @@ tasks:
        jobTemplate:
       DIFF
       kubectl apply -f backup.yaml
-    explanation: The CronJob itself runs nothing. Its controller waits for the next full minute, and then creates a Job.
+    explanation: |
+      The CronJob itself runs nothing. Its controller waits for the next full minute, and then creates a Job.
+
+      `timeZone` says which clock the schedule follows, and `concurrencyPolicy: Forbid` starts no Job while the last one still runs. `suspend: true` pauses the schedule. Without a file, use `kubectl create cronjob NAME --image=IMAGE --schedule='* * * * *'`.
 
   - title: Let five minutes pass
     text: After your answer, five minutes of the cluster's time pass at once. The CronJob creates a Job in each.
@@ -152,7 +158,7 @@ tasks:
         sleep 300
         until [ -z "$(kubectl get cronjob backup -o 'jsonpath={.status.active}')" ]; do sleep 2; done
         kubectl get jobs
-    explanation: A CronJob creates Jobs, and each Job creates pods. `successfulJobsHistoryLimit` says how many finished Jobs stay, by default 3.
+    explanation: A CronJob creates Jobs, and each Job creates pods. `successfulJobsHistoryLimit` says how many successful Jobs stay, by default 3. `failedJobsHistoryLimit` does that for failed ones.
     trace: { object: cronjob/backup }
 review:
   - A Job runs pods until enough of them have succeeded.

@@ -31,7 +31,7 @@ tasks:
         mistake: kubectl top nodes
       - say: Click **Run** beside the command.
     solution: kubectl top pods
-    explanation: The shop has no customers yet, so it uses almost no CPU.
+    explanation: The shop has no customers yet, so it uses almost no CPU. On your own cluster, you install the metrics server yourself. If the kubelets have self-signed certificates, it needs the argument `--kubelet-insecure-tls`, which is fit only for tests.
 
   - title: Create an autoscaler
     analogy: HorizontalPodAutoscaler
@@ -43,19 +43,38 @@ tasks:
         --cpu=50% --min=1 --max=5
       ```
     goals:
-      - title: An autoscaler may run 1 to 5 pods of the shop
+      - title: An autoscaler keeps 1 to 5 pods of the shop at 50 % CPU
         object: hpa
-        has: { spec: { scaleTargetRef: { name: shop }, minReplicas: 1, maxReplicas: 5 } }
+        has:
+          {
+            spec:
+              {
+                scaleTargetRef: { name: shop },
+                minReplicas: 1,
+                maxReplicas: 5,
+                metrics: [{ resource: { target: { averageUtilization: 50 } } }],
+              },
+          }
     hints:
       - when: { object: hpa, has: { spec: { scaleTargetRef: { name: customers } } } }
         say: This autoscaler is for `customers`. Delete it with `kubectl delete hpa customers`, and name `shop`.
         mistake: kubectl autoscale deployment customers --cpu=50% --min=1 --max=5
       - when: { object: hpa/shop }
-        say: The autoscaler has other limits. Delete it with `kubectl delete hpa shop`, and use `--min=1 --max=5`.
+        say: The autoscaler has other settings. Delete it with `kubectl delete hpa shop`, and use `--cpu=50% --min=1 --max=5`.
         mistake: kubectl autoscale deployment shop --cpu=50% --max=10
       - say: Click **Run** beside the command.
     solution: kubectl autoscale deployment shop --cpu=50% --min=1 --max=5
-    explanation: The autoscaler looks at the metrics every 15 s. `kubectl get hpa` shows `<unknown>` as their value, and the next task repairs that.
+    explanation: |
+      The autoscaler looks at the metrics every 15 s. `kubectl get hpa` shows `<unknown>` as their value, and the next task repairs that.
+
+      In its manifest, `scaleTargetRef` names the Deployment, and `metrics` lists the targets. A second one, for a fixed amount of memory, looks like this:
+
+      ```yaml
+      - type: Resource
+        resource:
+          name: memory
+          target: { type: AverageValue, averageValue: 200Mi }
+      ```
 
   - title: 50 % of what?
     open: shop.yaml
@@ -138,7 +157,7 @@ tasks:
         kubectl scale deployment customers --replicas=0
         sleep 120
         kubectl get hpa
-    explanation: This wait is the stabilization window. After four more minutes the extra pods go. To see it soon, raise the speed in the cluster view. When pods fit on no node, another program, the cluster autoscaler, adds nodes.
+    explanation: This wait is the stabilization window, which `behavior.scaleDown.stabilizationWindowSeconds` sets. After four more minutes the extra pods go. To see it soon, raise the speed in the cluster view. When pods fit on no node, another program, the cluster autoscaler, adds nodes.
 review:
   - The metrics server measures what pods use.
   - An autoscaler compares that with their requests, and sets `replicas`.

@@ -40,7 +40,7 @@ tasks:
   - title: Give it enough
     open: cache.yaml
     reveal: "limits:"
-    text: Raise the memory limit to `200Mi`, and apply the file.
+    text: Raise the memory limit, for example to `200Mi`, and apply the file.
     goals:
       - title: The cache runs with a limit that is high enough
         holds:
@@ -73,7 +73,10 @@ tasks:
       +memory: 200Mi
       DIFF
       kubectl apply -f cache.yaml
-    explanation: The cache runs. It uses three times its request, which is allowed as long as the node has memory to spare.
+    explanation: |
+      The cache runs. It uses three times its request, which is allowed as long as the node has memory to spare.
+
+      `kubectl top pods --containers` shows what each container uses. `kubectl set resources` changes a Deployment without a file, with `--requests` and `--limits`.
     trace: { object: pods, labels: app=cache }
 
   - title: Make it Guaranteed

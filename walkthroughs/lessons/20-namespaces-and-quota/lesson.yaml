@@ -40,6 +40,7 @@ tasks:
       - title: The Deployment web in dev is available
         object: deployment/web
         namespace: dev
+        has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } }
         condition: Available
     hints:
       - when: { requested: create, resource: deployments, code: 409 }
@@ -164,7 +165,7 @@ tasks:
       - title: The pod web has the default request and limit
         object: pod/web
         namespace: test
-        has: { spec: { containers: [{ resources: { requests: { memory: 64Mi }, limits: { memory: 128Mi } } }] } }
+        has: { spec: { containers: [{ image: "nginx:1.27", resources: { requests: { memory: 64Mi }, limits: { memory: 128Mi } } }] } }
     hints:
       - when: { all: [{ object: limitranges }, { object: limitranges, namespace: test, count: 0 }] }
         say: The LimitRange is in `default`, and works only there. Apply it with `-n test`.

@@ -49,7 +49,10 @@ tasks:
       outcome: |
         kubectl apply -f role.yaml
         kubectl auth can-i list pods --as jane
-    explanation: A Role says what, and a binding says who. So one Role can serve many users. `kubectl auth can-i` tests a permission without using it.
+    explanation: |
+      A Role says what, and a binding says who. So one Role can serve many users. `kubectl auth can-i` tests a permission without using it.
+
+      Without a file, use `kubectl create role reader --verb=get,list --resource=pods`. `--resource-name` limits a rule to one object.
 
   - title: Give it to Jane
     analogy: RoleBinding
@@ -81,7 +84,7 @@ tasks:
         mistake: kubectl create rolebinding jane-reads --role=reader --user=Jane
       - say: Put `reader` and `jane` in place of the dots. Then try `kubectl get pods --as jane` again.
     solution: kubectl create rolebinding jane-reads --role=reader --user=jane
-    explanation: The binding works at once, and only in the namespace `default`. Kubernetes has no objects for users. It takes their names from certificates and tokens.
+    explanation: The binding works at once, and only in the namespace `default`. Kubernetes has no objects for users. It takes their names and groups from certificates and tokens. `--group` binds a Role to a whole group.
 
   - title: Add Deployments
     open: role.yaml
@@ -160,7 +163,10 @@ tasks:
     solution: |
       kubectl create clusterrolebinding monitor \
         --clusterrole=view --serviceaccount=default:monitor
-    explanation: A pod with `serviceAccountName` monitor gets a token of this account as a file. The scheduler and the controllers have roles, too, and pass the same check.
+    explanation: |
+      A pod with `serviceAccountName: monitor` gets a token of this account as a file. For your own program, use `kubectl create serviceaccount`, `kubectl create clusterrole` and `kubectl set serviceaccount deployment NAME ACCOUNT`.
+
+      `automountServiceAccountToken: false` keeps the token out of pods that do not need it. For another service, a projected volume can request a `serviceAccountToken` with its own `audience` and `expirationSeconds`.
 review:
   - Everything is forbidden until a rule allows it.
   - A Role lists verbs, resources and API groups. A binding gives it to users or ServiceAccounts.

@@ -95,7 +95,17 @@ tasks:
        ports:
       DIFF
       kubectl apply -f allow.yaml
-    explanation: Two policies select `db` now, and their rules add up. A connection passes if any of them allows it, and its answers pass with it.
+    explanation: |
+      Two policies select `db` now, and their rules add up. A connection passes if any of them allows it, and its answers pass with it.
+
+      A `podSelector` alone means pods of the policy's own namespace. For another one, add a `namespaceSelector`. In one item, as here, both must match. With a second dash, either would be enough:
+
+      ```yaml
+      - namespaceSelector:
+          matchLabels: { kubernetes.io/metadata.name: shop }
+        podSelector:
+          matchLabels: { app: api }
+      ```
 
   - title: Limit the way out
     open: egress.yaml

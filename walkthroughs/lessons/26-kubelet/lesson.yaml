@@ -33,7 +33,10 @@ tasks:
         mistake: ssh node-2 sudo crictl ps
       - say: Click **Run** beside the command.
     solution: ssh node-1 sudo crictl ps
-    explanation: The runtime knows containers and images, but no Deployments or Services. `crictl` works even while the API server is down.
+    explanation: |
+      The runtime knows containers and images, but no Deployments or Services. `crictl` works even while the API server is down.
+
+      `crictl logs --tail 20 ID` reads a container's log, and `crictl stop ID` stops it.
 
   - title: What a container is
     text: |
@@ -57,7 +60,10 @@ tasks:
     solution: |
       kubectl exec app -- ps
       kubectl exec app -- cat /sys/fs/cgroup/memory.max
-    explanation: In its own PID namespace, `sleep` is process 1 and sees no process of the node. Your `limits` became a number in the cgroup. These namespaces have nothing to do with those of Kubernetes.
+    explanation: |
+      In its own PID namespace, `sleep` is process 1 and sees no process of the node. Your `limits` became a number in the cgroup. These namespaces have nothing to do with those of Kubernetes.
+
+      A **RuntimeClass** names another `handler` of the runtime, for example one with stronger isolation. A pod chooses it with `runtimeClassName`. `kubectl run` has no flag for that field, but `--overrides` adds any field as JSON.
 
   - title: A pod without the API
     open: static.yaml
@@ -132,7 +138,14 @@ tasks:
     solution: |
       echo 'maxPods: 20' | ssh node-1 sudo tee -a /var/lib/kubelet/config.yaml
       ssh node-1 sudo systemctl restart kubelet || true
-    explanation: The containers kept running while the kubelet restarted, because they belong to the runtime. If a kubelet does not come back, `systemctl status kubelet` shows its state, and `journalctl -u kubelet` shows its log.
+    explanation: |
+      The containers kept running while the kubelet restarted, because they belong to the runtime. If a kubelet does not come back, `systemctl status kubelet` shows its state, and `journalctl -u kubelet` shows its log.
+
+      These are the usual repairs:
+
+      - `systemctl start kubelet` starts it now, and `systemctl enable kubelet` at each boot.
+      - `systemctl cat kubelet` shows its unit files. After you change one, run `systemctl daemon-reload`.
+      - By default it refuses to start while swap is on. Run `swapoff -a`, and remove the swap from `/etc/fstab`.
     trace: { object: node/node-1 }
 review:
   - The kubelet asks a runtime to run containers, and `crictl` shows them.

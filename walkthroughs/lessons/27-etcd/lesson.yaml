@@ -81,7 +81,7 @@ tasks:
       - when: { printed: '^color\nblue$' }
         say: That is the present value, written at `ModRevision`. The first one was written at `CreateRevision`.
         mistake: etcdctl get color
-      - say: "`CreateRevision` is the revision that created the key. Put it after `--rev`."
+      - say: "`CreateRevision` is the revision that created the key. Put it after `--rev`. In a script, `jq` can read it from the output of `-w json`."
     solution: |
       etcdctl get color -w fields | grep -e Rev -e Val
       # The number is the CreateRevision.

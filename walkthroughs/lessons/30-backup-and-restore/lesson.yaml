@@ -98,7 +98,10 @@ tasks:
         mistake: ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/etcd
       - say: Click **Run** beside the command.
     solution: ssh control-plane etcdutl snapshot restore /opt/backup.db --data-dir /var/lib/restored
-    explanation: The cluster has not changed yet. The running etcd still uses its old folder. Older guides restore with `etcdctl`, which lost that command in etcd 3.6.
+    explanation: |
+      The cluster has not changed yet. The running etcd still uses its old folder. Older guides restore with `etcdctl`, which lost that command in etcd 3.6.
+
+      On a real cluster, add `--bump-revision 1000000000 --mark-compacted`. Revisions then never go backwards, and all watchers have to read the objects again.
 
   - title: Start etcd with it
     text: |

@@ -116,7 +116,10 @@ tasks:
     hints:
       - say: Type the command in the terminal. `kubelab why etcd` shows how far the new member is.
     solution: kubelab control-plane add
-    explanation: The new member joined as a **learner**, which copies the data but does not vote. When it had caught up, it was promoted. The cluster can lose a node again.
+    explanation: |
+      The new member joined as a **learner**, which copies the data but does not vote. When it had caught up, it was promoted. The cluster can lose a node again.
+
+      With kubeadm, first share the certificates: `kubeadm init phase upload-certs --upload-certs` prints a key. `kubeadm token create --print-join-command --certificate-key KEY` then prints the command for the new machine.
 review:
   - All API servers work at once, behind a load balancer.
   - Only the scheduler and the controller manager that hold a Lease act.

@@ -46,7 +46,10 @@ tasks:
       kubectl apply -f crd.yaml
       sleep 1
       kubectl api-resources | grep lab
-    explanation: The API server now serves `/apis/lab.example/v1`, without a restart. The condition `Established` says so.
+    explanation: |
+      The API server now serves `/apis/lab.example/v1`, without a restart. The condition `Established` says so.
+
+      Below `names`, a CRD can also list `shortNames` for kubectl.
     trace: { object: crd/websites.lab.example }
 
   - title: Create an object

@@ -21,11 +21,11 @@ tasks:
         --dry-run=client -o yaml > web.yaml
       ```
 
-      Open the file with `code web.yaml`, set `replicas` to 2, and apply it.
+      Open the file with `code web.yaml`; in the exam, you would use `vi`. Set `replicas` to 2, and apply it.
     goals:
       - title: The Deployment web has 2 ready pods
         object: deployment/web
-        has: { spec: { replicas: 2 }, status: { readyReplicas: 2 } }
+        has: { spec: { replicas: 2, template: { spec: { containers: [{ image: "nginx:1.27" }] } } }, status: { readyReplicas: 2 } }
     hints:
       - when: { object: deployment/web, has: { spec: { replicas: 1 } } }
         say: The cluster has `replicas` 1. Change the number in `web.yaml`, and apply the file.
@@ -66,7 +66,10 @@ tasks:
         kubectl run nap --image=busybox:1.37 -- sleep 3600 --dry-run=client -o yaml
         kubectl get pod nap -o jsonpath='{.spec.containers[0].args}{"\n"}'
         kubectl delete pod nap --now
-    explanation: Put kubectl's flags before `--`, and the container's command last. `--now` deleted the pod without the usual wait of up to 30 seconds.
+    explanation: |
+      Put kubectl's flags before `--`, and the container's command last. `--now` deleted the pod without the usual wait of up to 30 seconds.
+
+      Most fields of a pod cannot change. `k replace --force -f FILE` deletes it and creates it again, and `k wait --for=condition=Ready pod/NAME --timeout=60s` waits for the result.
 
   - title: Ask for a field
     text: |
@@ -99,7 +102,12 @@ tasks:
       +  revisionHistoryLimit: 3
       DIFF
       kubectl apply -f web.yaml
-    explanation: The descriptions come from the API server, so they fit its version. That makes `explain` reliable in an exam, too. With `--recursive`, it shows all names as a tree.
+    explanation: |
+      The descriptions come from the API server, so they fit its version. That makes `explain` reliable in an exam, too. With `--recursive`, it shows all names as a tree.
+
+      For one small change, `k patch deployment web -p '{"spec":{"replicas":3}}'` needs no editor.
+
+      An old manifest may fail with "no matches for kind", because its `apiVersion` was removed. `k api-resources` shows the current version of each kind, and `k api-versions` all that the cluster serves. Then check its fields with `explain`.
 
   - title: Print one field
     text: |
@@ -155,7 +163,10 @@ tasks:
       memory='.spec.containers[0].resources.requests.memory'
       kubectl get pods -n shop --sort-by="$memory" -o custom-columns="POD:.metadata.name,MEMORY:$memory"
       kubectl label pod front -n shop size=large
-    explanation: "`--sort-by` understands units and dates, and puts the largest value last. `--sort-by=.metadata.creationTimestamp` finds the newest object."
+    explanation: |
+      `--sort-by` understands units and dates, and puts the largest value last. `--sort-by=.metadata.creationTimestamp` finds the newest object.
+
+      `--field-selector status.phase=Pending` filters a list by a field. For events, use `k events --types=Warning`.
 
   - title: Stop typing the namespace
     text: |
@@ -188,7 +199,10 @@ tasks:
       kubectl config set-context shop --cluster=kubelab --user=kubelab-admin --namespace=shop
       kubectl config use-context shop
       kubectl config get-contexts
-    explanation: Now `k get pods` lists the pods of `shop`. Only a file on your computer changed. The choice stays until you change it, so check it before each task. `k config set-context --current --namespace=NAME` changes only the namespace.
+    explanation: |
+      Now `k get pods` lists the pods of `shop`. Only a file on your computer changed. The choice stays until you change it, so check it before each task. `k config set-context --current --namespace=NAME` changes only the namespace.
+
+      `--context NAME` or `--kubeconfig FILE` chooses for one command only. `k config view --minify` prints the settings in use.
 
   - title: Copy from the documentation
     optional: true

@@ -70,7 +70,10 @@ tasks:
         mistake: kubectl certificate deny ann
       - say: Run `kubectl certificate approve ann`.
     solution: kubectl certificate approve ann
-    explanation: You only added the condition `Approved`. A controller in kube-controller-manager saw it, signed the request with `/etc/kubernetes/pki/ca.key`, and wrote the certificate into the status.
+    explanation: |
+      You only added the condition `Approved`. A controller in kube-controller-manager saw it, signed the request with `/etc/kubernetes/pki/ca.key`, and wrote the certificate into the status.
+
+      Read the subject before you approve a request. `kubectl certificate deny` turns it down.
     trace: { object: csr/ann }
 
   - title: Fetch the certificate

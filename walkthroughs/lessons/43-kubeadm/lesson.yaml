@@ -46,7 +46,10 @@ tasks:
       echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf
       sysctl --system
       END
-    explanation: "`modprobe` and `sysctl` change the running kernel, and the two files repeat that at each boot. By default, the kubelet also refuses to start while swap is on. These machines have none."
+    explanation: |
+      `modprobe` and `sysctl` change the running kernel, and the two files repeat that at each boot. By default, the kubelet also refuses to start while swap is on. These machines have none.
+
+      A new machine also needs the packages. After `apt-get update`, `apt-cache madison kubeadm` lists the versions. Install one with `apt-get install kubeadm=VERSION`, and pin it with `apt-mark hold kubeadm`. Do the same for kubelet and kubectl. `dpkg -i FILE` installs a downloaded package.
 
   - title: Start the control plane
     analogy: kubelet
@@ -177,7 +180,10 @@ tasks:
       sysctl --system
       $join
       END
-    explanation: The hash let the machine recognise the cluster, and the token let the cluster trust the machine. The kubelet used the token once, to get a certificate; `kubectl get csr` shows its request. A token expires after 24 hours.
+    explanation: |
+      The hash let the machine recognise the cluster, and the token let the cluster trust the machine. The kubelet used the token once, to get a certificate; `kubectl get csr` shows its request. A token expires after 24 hours.
+
+      `kubeadm token create --ttl 2h --description TEXT` makes one with another lifetime, and a note on its purpose.
     trace: { object: node/node-1 }
 
   - title: Use your cluster

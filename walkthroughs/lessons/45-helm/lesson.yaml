@@ -36,7 +36,10 @@ tasks:
     solution: |
       helm repo add lab https://charts.lab.example
       helm install site lab/web --version 1.1.0
-    explanation: Helm filled in the chart's templates on your computer, and sent three ordinary objects to the API server. No part of Helm runs in the cluster.
+    explanation: |
+      Helm filled in the chart's templates on your computer, and sent three ordinary objects to the API server. No part of Helm runs in the cluster.
+
+      `helm template` prints these objects without installing them. `helm repo update` fetches the newest list of charts.
     trace: { object: pods, labels: app.kubernetes.io/instance=site }
 
   - title: Set its values
@@ -98,7 +101,10 @@ tasks:
         helm repo add lab https://charts.lab.example > /dev/null
         helm upgrade site lab/web --version 1.1.0 --set image.tag=1.28 > /dev/null
         helm get values site
-    explanation: Your message is gone, too. So keep your values in a file, and name it in every upgrade.
+    explanation: |
+      Your message is gone, too. So keep your values in a file, and name it in every upgrade.
+
+      If you have no such file, `--reset-then-reuse-values` keeps your earlier values, on top of the new chart's defaults.
     trace: { object: deployment/site-web }
 
   - title: Go back
@@ -150,7 +156,10 @@ tasks:
           why: Helm stores each revision as a Secret in the namespace of the release.
       outcome: kubectl get secrets -l owner=helm
     text: The release has four revisions now.
-    explanation: So a release belongs to a namespace. `helm list` shows those of one namespace, and `helm list -A` all.
+    explanation: |
+      So a release belongs to a namespace. `helm list` shows those of one namespace, and `helm list -A` all.
+
+      To install into a new namespace, add `-n NAME --create-namespace`.
 
   - title: Remove it
     text: Remove the release with all its objects. `helm -h` names the command.
@@ -170,7 +179,10 @@ tasks:
         mistake: kubectl delete deployment site-web
       - say: Run `helm uninstall site`.
     solution: helm uninstall site
-    explanation: Helm deleted the objects of the last revision, and the history. It never deletes the CRDs of a chart's `crds` folder, or the claims that a StatefulSet has made.
+    explanation: |
+      Helm deleted the objects of the last revision, and the history. It never deletes the CRDs of a chart's `crds` folder, or the claims that a StatefulSet has made.
+
+      `helm install --skip-crds` leaves that folder out, and `helm template` prints it only with `--include-crds`.
 review:
   - A chart is a package of templates and default values. A release is one installation of it.
   - An upgrade with new values forgets the earlier ones, so keep them in a file.

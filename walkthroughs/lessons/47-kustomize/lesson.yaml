@@ -92,7 +92,10 @@ tasks:
       +    newTag: "1.28"
       DIFF
       kubectl apply -k production
-    explanation: Both environments come from the same files. A correction in the base reaches each of them at its next apply.
+    explanation: |
+      Both environments come from the same files. A correction in the base reaches each of them at its next apply.
+
+      An overlay can also put a `namePrefix` before all names, or swap an image for another with `newName` below `images`.
     trace: { object: deployment/web, namespace: production }
 
   - title: Patch any field
@@ -125,7 +128,18 @@ tasks:
       +  - path: memory.yaml
       DIFF
       kubectl apply -k production
-    explanation: The patch was merged into the container, which kept its image and its port. A JSON patch with a `target` can also remove a field, or change many objects at once.
+    explanation: |
+      The patch was merged into the container, which kept its image and its port. A JSON patch with a `target` can also remove a field, or change many objects at once.
+
+      A `target` chooses objects by `kind`, `name` or `labelSelector`. To copy a value from one object into another, use `replacements`:
+
+      ```yaml
+      replacements:
+        - source: { kind: Service, name: db, fieldPath: metadata.name }
+          targets:
+            - select: { kind: Deployment }
+              fieldPaths: [spec.template.spec.containers.0.env.0.value]
+      ```
 
   - title: Change a setting
     picture: application
@@ -175,7 +189,10 @@ tasks:
       +      - GREETING=Welcome
       DIFF
       kubectl apply -k staging
-    explanation: The old ConfigMap is still there, so `kubectl rollout undo` would bring back the old value. `kubectl apply` deletes nothing that has left the files.
+    explanation: |
+      The old ConfigMap is still there, so `kubectl rollout undo` would bring back the old value. `kubectl apply` deletes nothing that has left the files.
+
+      `secretGenerator` does the same for Secrets. `options: { disableNameSuffixHash: true }` keeps the name fixed, but then a change starts no rollout.
     trace: { object: pods, labels: app=web, namespace: staging }
 
   - title: Add an optional part

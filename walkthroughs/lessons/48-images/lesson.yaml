@@ -93,7 +93,10 @@ tasks:
       docker build -t registry.lab.example/public/shop:1 .
       docker push registry.lab.example/public/shop:1
       kubectl set image deployment/shop shop=registry.lab.example/public/shop:1
-    explanation: The kubelet pulled the image to its node's disk. `kubectl exec deploy/shop -- curl -s localhost` shows your page.
+    explanation: |
+      The kubelet pulled the image to its node's disk. `kubectl exec deploy/shop -- curl -s localhost` shows your page.
+
+      To hand an image over as a file, use `podman save --format oci-archive -o FILE IMAGE`. For a quick test, `podman run --rm IMAGE` removes the container afterwards.
     trace: { object: pods, labels: app=shop }
 
   - title: Release a change
@@ -130,7 +133,10 @@ tasks:
       docker build -t registry.lab.example/public/shop:2 .
       docker push registry.lab.example/public/shop:2
       kubectl set image deployment/shop shop=registry.lab.example/public/shop:2
-    explanation: A new tag changes the pod template, so the Deployment rolls out, and `kubectl rollout undo` can go back. Give each build a tag of its own.
+    explanation: |
+      A new tag changes the pod template, so the Deployment rolls out, and `kubectl rollout undo` can go back. Give each build a tag of its own.
+
+      `--build-arg NAME=VALUE` passes a value, such as the version, to an `ARG` of the Dockerfile.
     trace: { object: pods, labels: app=shop }
 
   - title: A private image

@@ -59,8 +59,7 @@ tasks:
       - title: The pod cache runs redis
         object: pod/cache
         condition: Ready
-        where: object.spec.containers.all(c, c.image.contains('redis'))
-        wanted: a container with the image redis
+        has: { spec: { containers: [{ image: "redis:7.4" }] } }
     hints:
       - when: { requested: create, resource: pods, code: 422 }
         say: The error names `containers[0]` and `containers[1]`, because lists count from 0. Replace the second dash with a space.

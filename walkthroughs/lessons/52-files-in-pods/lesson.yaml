@@ -69,7 +69,8 @@ tasks:
       - title: The program sees green in /config
         logs: pods
         labels: app=app
-        contains: /config/color=green
+        matches: /config/color=green$
+        wanted: the colour green in /config/color
     hints:
       - when: { printed: "settings unchanged" }
         say: The file still says `blue`. Change its last line, and apply it again.

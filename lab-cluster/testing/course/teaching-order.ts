@@ -1,0 +1,94 @@
+// Walks along a path, and finds the terms that a step needs before a lesson has taught them.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { codeIn, isAmong, termsOf, termsShownIn } from './terms.ts';
+
+interface Task {
+  readonly text?: string;
+  readonly open?: string;
+  readonly optional?: boolean;
+  readonly question?: { readonly ask: string };
+  readonly hints?: readonly { readonly say: string; readonly when?: unknown }[];
+  readonly solution?: string;
+  readonly explanation?: string;
+}
+
+export interface WrittenLesson {
+  readonly folder: string;
+  readonly title: string;
+  readonly minutes: number;
+  readonly problem?: string;
+  readonly docs?: { readonly url: string };
+  readonly tasks: readonly Task[];
+  readonly review: readonly string[];
+}
+
+export interface WrittenPath {
+  readonly exam?: string;
+  readonly stages: readonly { readonly rows: readonly { readonly lesson?: string; readonly drill?: string; readonly task?: string }[] }[];
+}
+
+type ExamTask = Task & { readonly lesson: string; readonly items: readonly string[] };
+
+export const lessons = lessonsIn('lessons');
+export const drills = lessonsIn('drills');
+export const examTasks = filesIn<ExamTask>('exam-tasks');
+export const paths = filesIn<WrittenPath>('paths');
+
+/** Each line names a step and its terms. An exam path also answers for each task of its exam, directly after the task's `lesson`. */
+export function untaughtIn({ exam, stages }: WrittenPath): readonly string[] {
+  const known = new Set<string>();
+  const found = new Set<string>();
+  const learn = (code: string): void => termsShownIn(code).forEach((term) => void known.add(term));
+  const need = (step: string, { solution = '' }: Task): void => {
+    const missing = termsOf(solution).filter((term) => !isAmong(term, known));
+    if (missing.length > 0) found.add(`${step}: ${missing.join(', ')}`);
+  };
+  for (const { lesson, drill, task } of stages.flatMap(({ rows }) => rows)) {
+    if (lesson !== undefined) {
+      const { folder, tasks, review } = named(lessons, lesson);
+      for (const [index, each] of tasks.filter(({ optional }) => exam !== undefined || optional !== true).entries()) {
+        learn(shownDuring(each, folder));
+        // A lesson's files open in the editor, so `vi FILE` in its solution asks for no new skill.
+        need(`lesson/${lesson}, task ${index + 1}`, { solution: each.solution?.replaceAll(/^vi /gm, 'cat ') ?? '' });
+        learn(codeIn(each.explanation ?? ''));
+      }
+      learn(codeIn(review.join('\n')));
+    }
+    if (drill !== undefined) for (const each of named(drills, drill).tasks) need(`drill/${drill}, after ${lesson}`, each);
+    if (task !== undefined) need(`task/${task}, after ${lesson}`, named(examTasks, task));
+    for (const [name, each] of examTasks)
+      if (each.lesson === lesson && each.items.some((item) => item.startsWith(`${exam}/`))) need(`task/${name}, after ${lesson}`, each);
+  }
+  return [...found];
+}
+
+export function named<T>(all: ReadonlyMap<string, T>, name: string): T {
+  const found = all.get(name);
+  if (found === undefined) throw new Error(`the course has no step ${name}`);
+  return found;
+}
+
+/** Solutions teach nothing here, and neither do hints that only a mistake brings up. */
+function shownDuring({ text = '', open, question, hints = [] }: Task, folder: string): string {
+  const texts = [text, question?.ask ?? '', ...hints.flatMap(({ say, when }) => (when === undefined ? [say] : []))];
+  return [...texts.map(codeIn), open === undefined ? '' : readFileSync(path.join(folder, 'files', open), 'utf8')].join('\n');
+}
+
+function lessonsIn(list: string): ReadonlyMap<string, WrittenLesson> {
+  return new Map(
+    readdirSync(path.join('walkthroughs', list)).map((name) => {
+      const folder = path.join('walkthroughs', list, name);
+      const fields = parse(readFileSync(path.join(folder, 'lesson.yaml'), 'utf8')) as WrittenLesson;
+      return [name.replace(/^\d+-/, ''), { ...fields, folder }];
+    }),
+  );
+}
+
+function filesIn<T>(list: string): ReadonlyMap<string, T> {
+  const folder = path.join('walkthroughs', list);
+  return new Map(
+    readdirSync(folder).map((name) => [path.basename(name, '.yaml'), parse(readFileSync(path.join(folder, name), 'utf8')) as T]),
+  );
+}
