@@ -105,11 +105,15 @@ export class Navigation {
       writeAddress(address, 'push');
       return this.#receive({ type: 'open', route: address });
     }
-    const mustWait = message.type !== 'ready' && (this.#isOpening || !this.#hasStarted);
-    if (message.type !== 'open') return mustWait ? void this.#held.push(message) : this.#toExtension.fire(message);
+    if (message.type !== 'open') return this.#passOn(message);
     if (message.path !== undefined) progress.choosePath(message.path);
     this.#clicked = message.route;
     if (this.#hasStarted) this.#follow(message.route);
+  }
+
+  #passOn(message: FromHome): void {
+    if (message.type !== 'ready' && (this.#isOpening || !this.#hasStarted)) this.#held.push(message);
+    else this.#toExtension.fire(message);
   }
 
   #follow(address: string): void {
@@ -121,7 +125,7 @@ export class Navigation {
     this.#isBehind = this.#isOpening;
     this.#shell.header.update({ isBusy: false });
     this.#shell.home.show(address);
-    this.#toExtension.fire({ type: 'open', route: address });
+    this.#passOn({ type: 'open', route: address });
   }
 
   /** Back returns to a finished step as the user has left it. After a click, the course decides whether it starts again. */
