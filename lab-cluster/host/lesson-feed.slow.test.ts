@@ -139,6 +139,17 @@ test("counts a text in the editor's terminal if kubectl printed it, and not if e
   expect(statusesOf(lab)).toEqual(['done']);
 });
 
+test("applies a diff that Run types into the learner's terminal", async () => {
+  const lab = new HostedLab();
+  const text = 'title: T\ntasks: [{ title: A, goals: [{ title: G, object: cm/a, has: { data: { size: large } } }] }]';
+  await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
+  await lab.call('openTerminal', { terminal: 1, columns: 80, rows: 24, history: [] });
+  const script = "kubectl create cm a --from-literal=size=small\nkubectl edit cm a <<'DIFF'\n-size: small\n+size: large\nDIFF";
+  await lab.call('typeInTerminal', { terminal: 1, text: script, isScript: true });
+  for (let round = 0; round < 40; round++) await lab.platform.advance(50);
+  expect(statusesOf(lab)).toEqual(['done']);
+});
+
 test('hides the causes of a drill in the verdicts, in "why?" and in the terminal, until the drill ends', async () => {
   const lab = new HostedLab();
   const text = `kind: drill

@@ -380,3 +380,10 @@ test('each request for a hint unfolds one more, and never the solution', async (
   }
   expect(counts).toEqual([0, 1, 1, 2, 2]);
 });
+
+test('a solution shows its comments, its commands and the changed words of a diff, all as text', async () => {
+  const solution = "# Look <b>first</b>.\nvi a <<'DIFF'\n probe:\n-path: /old\n+path: <new>\nDIFF\n";
+  await (await openLesson()).show(one(task({ solution }), progress('current')));
+  const shown = ['p', 'code', 'del', 'ins', 'b'].map((tag) => texts(`.solution ${tag}`));
+  expect(shown).toEqual([['Look <b>first</b>.'], ['vi a'], ['path: /old'], ['path: <new>'], ['/old', '<new>']]);
+});

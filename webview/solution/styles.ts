@@ -14,8 +14,8 @@ addStyles(`
 .solution-commands span{display:inline-block;text-indent:0;vertical-align:top}
 .solution-diff{margin:5px 0;border:1px solid var(--rule);border-radius:4px;background:var(--paper);overflow:hidden}
 .solution-diff pre+pre{border-top:1px dashed color-mix(in srgb,var(--ink) 45%,var(--paper))}
-.solution-diff pre>*{display:block;position:relative;padding:1px 6px 1px 3ch;text-decoration:none}
-.solution-diff pre>::before{position:absolute;left:1ch}
+.solution-diff pre>*{display:block;position:relative;padding:1px 6px 1px 9ch;text-indent:-6ch;text-decoration:none}
+.solution-diff pre>::before{position:absolute;left:1ch;text-indent:0}
 .solution-diff b{font-weight:700}
 .solution-diff del{background:color-mix(in srgb,var(--vscode-charts-red) 17%,var(--paper))}
 .solution-diff ins{background:color-mix(in srgb,var(--vscode-charts-green) 18%,var(--paper))}

@@ -19,7 +19,7 @@ test.each(names)('%s refuses the cheats', (name) => {
 
 test.each([
   ['lessons/27-etcd', [1, 3, 4].map((task) => `task ${task}, echo the expected text: the task passes`)],
-  ['drills/33-slow-app-is-killed', ['task 1, write the status: the task passes']],
+  ['drills/04-kubelet-does-not-start', ['task 1, write the status: the task passes']],
 ])('%s accepts a cheat if its checks believe the learner', (name, gains) => {
   const lesson = courseLesson(name);
   expect(accepted(tryCheats(lesson, {}))).toEqual(gains);

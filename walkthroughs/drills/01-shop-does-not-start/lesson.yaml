@@ -26,7 +26,7 @@ tasks:
       - title: shop has 2 ready pods
         points: 3
         object: deployment/shop
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has: { spec: { replicas: 2 }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
     hints:
       - when: { not: { object: deployment/shop } }

@@ -24,7 +24,7 @@ tasks:
         points: 3
         holds:
           object: deployment/db
-          has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+          has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
           where: object.status.observedGeneration == object.metadata.generation
         for: 5s
       - title: Its password comes from the existing Secret

@@ -31,7 +31,7 @@ tasks:
       - title: web has 3 ready pods
         points: 0
         object: deployment/web
-        has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3, updatedReplicas: 3, replicas: 3 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: No container runtime was stopped
         points: 0

@@ -28,7 +28,7 @@ tasks:
         points: 2
         object: deployment/web
         has:
-          { spec: { replicas: 2, template: { spec: { nodeName: null } } }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+          { spec: { replicas: 2, template: { spec: { nodeName: null } } }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
     hints:
       - when: { object: deployment/web, where: has(object.spec.template.spec.nodeName) }

@@ -25,7 +25,7 @@ tasks:
         holds:
           all:
             - object: deployment/worker
-              has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+              has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
               where: object.status.observedGeneration == object.metadata.generation
             - object: deployment/worker
               where: quantity(object.spec.template.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('250Mi'))

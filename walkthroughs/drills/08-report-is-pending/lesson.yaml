@@ -21,7 +21,7 @@ tasks:
       - title: report has 2 ready pods
         points: 3
         object: deployment/report
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has: { spec: { replicas: 2 }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: Each has half a CPU reserved
         points: 2

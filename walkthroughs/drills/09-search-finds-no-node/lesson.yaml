@@ -24,7 +24,7 @@ tasks:
       - title: search has 2 ready pods
         points: 3
         object: deployment/search
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has: { spec: { replicas: 2 }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: It asks for nodes with an SSD
         points: 2

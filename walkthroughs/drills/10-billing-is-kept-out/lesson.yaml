@@ -24,7 +24,7 @@ tasks:
       - title: billing has 2 ready pods
         points: 2
         object: deployment/billing
-        has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+        has: { spec: { replicas: 2 }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: The scheduler has placed them on node-2
         points: 3

@@ -21,7 +21,7 @@ tasks:
       - title: api has 5 ready pods
         points: 3
         object: deployment/api
-        has: { spec: { replicas: 5 }, status: { replicas: 5, updatedReplicas: 5, readyReplicas: 5 } }
+        has: { spec: { replicas: 5 }, status: { readyReplicas: 5, updatedReplicas: 5, replicas: 5 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: It asks for its pods to be spread, as far as the nodes allow
         points: 2

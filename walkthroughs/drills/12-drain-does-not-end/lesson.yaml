@@ -68,12 +68,12 @@ tasks:
       - say: The budget wants 1 ready pod, and there is only 1. What would allow an eviction?
     solution: |
       # The drain cordons the node, but evicting the pod of pay would violate a disruption budget.
-      kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data --timeout=5s || true
+      kubectl drain node-1 --ignore-daemonsets --timeout=5s || true
       # The budget needs 1 available pod. pay has only one, so it allows 0 disruptions.
       kubectl get pdb
       # A second pod starts on another node. As soon as it is ready, the first one may go.
       kubectl scale deployment pay --replicas=2
-      kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data
+      kubectl drain node-1 --ignore-daemonsets
     explanation: With a second ready pod, the budget allowed one eviction.
     trace: { object: pdb/pay }
 review:

@@ -33,7 +33,7 @@ tasks:
         points: 3
         all:
           - object: deployment/notes
-            has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+            has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/notes
             where: >-

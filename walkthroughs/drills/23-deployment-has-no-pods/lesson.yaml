@@ -31,7 +31,7 @@ tasks:
         points: 3
         object: deployment/app
         namespace: team
-        has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3, updatedReplicas: 3, replicas: 3 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: The rules are unchanged
         points: 0

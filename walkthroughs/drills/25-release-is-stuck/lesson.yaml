@@ -38,7 +38,7 @@ tasks:
       - title: The rollout is complete
         points: 2
         object: deployment/web
-        has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
+        has: { spec: { replicas: 3 }, status: { readyReplicas: 3, updatedReplicas: 3, replicas: 3 } }
         where: object.status.observedGeneration == object.metadata.generation
     hints:
       - when: { not: { object: deployment/web } }

@@ -32,7 +32,7 @@ tasks:
         points: 3
         all:
           - object: deployment/api
-            has: { spec: { replicas: 3 }, status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 } }
+            has: { spec: { replicas: 3 }, status: { readyReplicas: 3, updatedReplicas: 3, replicas: 3 } }
             where: object.status.observedGeneration == object.metadata.generation
           - { object: deployment/api, has: { spec: { template: { spec: { containers: [{ image: nginx:1.28 }] } } } } }
     hints:

@@ -28,9 +28,8 @@ tasks:
         points: 3
         all:
           - object: jobs
-            has: { metadata: { ownerReferences: [{ kind: CronJob, name: cleanup }] } }
-            condition: Complete
-            wanted: a complete Job that was made from the CronJob cleanup
+            where: object.metadata.ownerReferences.exists(o, o.name == 'cleanup') && object.status.conditions.exists(c, c.type == 'Complete')
+            wanted: a complete Job that was created with --from=cronjob/cleanup
           - { logs: pods, contains: cleaned up }
           - object: cronjob/cleanup
             where: object.spec.jobTemplate.spec.template.spec.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ').contains('cleaned up'))

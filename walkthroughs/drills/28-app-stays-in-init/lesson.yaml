@@ -36,7 +36,7 @@ tasks:
       - title: app is ready
         points: 3
         object: deployment/app
-        has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: app is unchanged
         points: 0

@@ -19,7 +19,7 @@ tasks:
       - title: mailer is ready
         points: 2
         object: deployment/mailer
-        has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+        has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
         where: object.status.observedGeneration == object.metadata.generation
       - title: It has the mail server from the ConfigMap
         points: 3

@@ -27,7 +27,7 @@ tasks:
         points: 2
         holds:
           object: deployment/audit
-          has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+          has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
           where: object.status.observedGeneration == object.metadata.generation
           namespace: secure
         for: 5s

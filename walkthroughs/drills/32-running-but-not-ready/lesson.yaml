@@ -29,7 +29,7 @@ tasks:
         points: 3
         all:
           - object: deployment/site
-            has: { spec: { replicas: 2 }, status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 } }
+            has: { spec: { replicas: 2 }, status: { readyReplicas: 2, updatedReplicas: 2, replicas: 2 } }
             where: object.status.observedGeneration == object.metadata.generation
           - object: deployment/site
             where: >-

@@ -27,7 +27,7 @@ tasks:
         holds:
           all:
             - object: deployment/legacy
-              has: { spec: { replicas: 1 }, status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 } }
+              has: { spec: { replicas: 1 }, status: { readyReplicas: 1, updatedReplicas: 1, replicas: 1 } }
               where: object.status.observedGeneration == object.metadata.generation
             - { reach: pods, labels: app=legacy, port: 8080, from: { object: node/node-1 } }
         for: 5s

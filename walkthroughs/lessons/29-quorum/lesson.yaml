@@ -118,8 +118,8 @@ tasks:
       sleep 10; kubectl get configmaps
       ```
     goals:
-      - title: etcd has the content of yesterday
-        all: [{ fault: restore-backup }, { object: configmap/menu }]
+      - title: menu was deleted, and the backup has brought it back
+        all: [{ once: { not: { object: configmap/menu } } }, { fault: restore-backup }, { object: configmap/menu }]
       - title: You have seen menu again
         printed: '^(default +)?menu\s|^configmap/menu$|[Nn]ame"?: +"?menu\b'
         wanted: the ConfigMap menu in an answer of kubectl

@@ -150,6 +150,7 @@ tasks:
       - title: The pod last runs
         object: pod/last
         condition: Ready
+        has: { spec: { containers: [{ image: "nginx:1.27" }] } }
     hints:
       - when: { object: pod/last }
         say: The pod cannot start while the cluster is paused. Click **Disconnect** or **Continue** in the debug toolbar.

@@ -47,7 +47,7 @@ tasks:
       - say: If the last line shows `-- INSERT --`, press Esc before `:wq`. Then click **Skip ahead** (▸▸) twice in the cluster view.
     solution: |
       # Move to the line of the image. Press A, Backspace, 8 and Esc. Then type :wq and Enter.
-      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      ssh node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
       -image: nginx:1.27
       +image: nginx:1.28
       DIFF
@@ -90,7 +90,7 @@ tasks:
       - say: Type `/readi`, Enter, `4dd`, `:wq` and Enter.
     solution: |
       # Type /readi, Enter and 4dd. Then type :wq and Enter.
-      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      ssh node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
       -readinessProbe:
       -  httpGet:
       -    path: /
@@ -126,7 +126,7 @@ tasks:
       - say: Type `/COLOR`, Enter, `2yy` and `P`. Then change one `COLOR` and the `blue` below it with `cw`.
     solution: |
       # Type /COLOR, Enter, 2yy and P. Change each of the two words with cw and Esc, and save.
-      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      ssh node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
        env:
       +  - name: SIZE
       +    value: large
@@ -156,7 +156,7 @@ tasks:
       - say: Type `G`, `V`, the Up key twice, `>` and `.`. Then save.
     solution: |
       # Press G, V, the Up key twice, and >. A full stop repeats the step. Then save.
-      ssh -t node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
+      ssh node-1 sudo vi /etc/kubernetes/manifests/web.yaml <<'DIFF'
       -resources:
       -  limits:
       -    memory: 64Mi
@@ -187,7 +187,7 @@ tasks:
       - say: Type `:%s/staging/prod/g` and Enter. Then save and quit.
     solution: |
       # Type :%s/staging/prod/g and Enter. Then type :wq and Enter.
-      ssh -t control-plane kubectl edit configmap links <<'DIFF'
+      ssh control-plane kubectl edit configmap links <<'DIFF'
       -cart: cart.staging:80
       +cart: cart.prod:80
       -mirrors: a.staging:80 b.staging:80

@@ -69,6 +69,7 @@ test('a here-document of another command is no edit, and its lines are no commen
   ]);
 });
 
-test('a command that may fail is shown as a person types it', () => {
+test('commands are shown as a person types them', () => {
+  expect(solutionParts(edit('ssh node-1 vi a', '+a'))).toMatchObject([{ command: 'ssh -t node-1 vi a' }]);
   expect(solutionParts('curl web || true\n')).toEqual([{ type: 'commands', text: 'curl web' }]);
 });

@@ -30,7 +30,9 @@ export function solutionParts(solution: string): readonly SolutionPart[] {
     const [, before, editor, rest] = EDIT_LINE.exec(line) ?? [];
     const end = editor === undefined ? -1 : lines.indexOf(END, index);
     if (end >= 0) {
-      parts.push({ type: 'edit', command: `${before}${editor}${rest}`.trimEnd(), hunks: hunksOf(lines.slice(index + 1, end)) });
+      // An editor on another machine needs a terminal.
+      const command = `${before}${editor}${rest}`.trimEnd().replace(/^ssh (?!-)/, 'ssh -t ');
+      parts.push({ type: 'edit', command, hunks: hunksOf(lines.slice(index + 1, end)) });
       index = end;
     } else if (documentEnd === undefined && line.startsWith('#')) {
       append(parts, 'comment', line.replace(/^# ?/, ''));

@@ -9,3 +9,5 @@ wrong:
   - |
     kubectl cordon node-1 node-3
     kubectl patch deploy billing -p 'spec: {template: {spec: {nodeSelector: null, tolerations: [{key: team, operator: Exists}]}}}'
+harmless:
+  "kubectl edit: drop tolerations.effect": A toleration without an effect matches every effect.

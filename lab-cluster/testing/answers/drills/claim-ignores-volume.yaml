@@ -4,3 +4,5 @@ right:
 wrong:
   - replace: "kubectl get pv archive"
     with: "kubectl patch pv archive -p 'spec: {persistentVolumeReclaimPolicy: Delete}'"
+harmless:
+  "vi: change storage": A smaller claim gets the same volume.

@@ -6,3 +6,5 @@ right:
 wrong:
   - replace: "proof --from=cronjob/cleanup"
     with: "proof --image=busybox:1.37 -- echo cleaned up"
+harmless:
+  "kubectl edit: drop suspend": The default is false.

@@ -12,3 +12,5 @@ wrong:
     kubectl rollout restart deploy app -n team
     sleep 30
     kubectl create quota team -n team --hard=requests.cpu=1,requests.memory=1Gi
+harmless:
+  "kubectl set resources: change --requests": All requests that fit the quota are right.

@@ -7,3 +7,5 @@ right:
 wrong:
   - replace: "kubectl get pdb"
     with: "kubectl patch pdb pay -p 'spec: {selector: {matchLabels: {app: other}}}'"
+harmless:
+  "kubectl drain: drop": The first drain only shows the fault.

@@ -3,3 +3,5 @@ right:
 wrong:
   - replace: "+maxPods: 50\n"
     with: ""
+harmless:
+  "systemctl restart: drop": systemd restarts the failing kubelet every 10 s.

@@ -7,3 +7,5 @@ wrong:
     kubectl rollout restart deploy audit -n secure
     sleep 20
     kubectl label ns secure --overwrite pod-security.kubernetes.io/enforce=restricted
+harmless:
+  "kubectl edit: change securityContext.runAsUser": Every user but root is right.
