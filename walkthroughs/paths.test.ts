@@ -10,7 +10,7 @@ describe('the terms of a solution', () => {
     ['kubectl -n shop rollout undo deployment/web --to-revision=2', ['kubectl rollout undo', 'kubectl -n', 'kubectl --to-revision']],
     ["# kubectl top\nssh node-1 'sudo systemctl restart kubelet' | grep -v x", ['ssh', 'systemctl restart']],
     ['kubectl exec web -- tool --own-flag', ['kubectl exec']],
-    ["cat > a.yaml <<'END'\nkind: Pod\nmetadata: { labels: { tier: a } }\nEND", ['metadata', 'labels', 'Pod']],
+    ["cat > a.yaml <<'END'\nkind: Pod\nmetadata: { labels: { tier: a } }\nEND", ['kind', 'metadata', 'labels', 'Pod']],
     ["kubectl edit pod a <<'DIFF'\n securityContext:\n-  fsGroup: 1\n+  runAsUser: 1\nDIFF", ['kubectl edit', 'runAsUser']],
   ])('%j are %j', (solution, terms) => {
     expect(termsOf(solution)).toEqual(terms);

@@ -1,0 +1,4 @@
+6:
+  wrong:
+    - replace: =2
+      with: =1

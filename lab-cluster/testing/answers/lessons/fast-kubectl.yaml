@@ -1,0 +1,3 @@
+5:
+  harmless:
+    "memory: drop": The variable only helps to find the pod.

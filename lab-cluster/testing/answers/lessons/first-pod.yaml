@@ -1,0 +1,11 @@
+5:
+  right:
+    - kubectl apply -f cache.yaml || true; kubectl run cache --image=redis
+  wrong:
+    - kubectl run cache --image=redis:7.4
+  harmless:
+    "kubectl run: change --image": The pod is rejected for its name, whatever its image.
+7:
+  right:
+    - replace: get pods -n practice
+      with: get pods -A

@@ -1,0 +1,4 @@
+3:
+  right:
+    - KUBE_EDITOR="sed -i '/^  claimRef:/,/^    uid:/d'" kubectl edit pv archive
+    - kubectl delete pv archive; kubectl apply -f volume.yaml

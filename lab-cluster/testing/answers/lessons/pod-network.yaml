@@ -1,0 +1,4 @@
+2:
+  right:
+    - replace: pods -o wide
+      with: pod server -o yaml

@@ -1,0 +1,4 @@
+3:
+  right:
+    - replace: get endpointslices
+      with: get endpointslices -o yaml

@@ -1,0 +1,4 @@
+4:
+  right:
+    - replace: get pvc,pv
+      with: get pvc -o json
