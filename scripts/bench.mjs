@@ -22,6 +22,7 @@ import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
 import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
+import { measureHandIns } from './bench/hand-ins.mjs';
 import { measurePresets } from './bench/presets.mjs';
 import { measureRebuild } from './bench/rebuild.mjs';
 import { measureRehearsal } from './bench/rehearsal.mjs';
@@ -54,6 +55,7 @@ Measures this version of kubelab, and prints a table.
                   custom      custom resources beside built-in ones, and a cluster with 200 definitions
                   links       the model of an application: 10,000 objects beside 1,000
                   rehearsal   kubelab test with all scenarios, for 0, 1 and 10 workloads or for --application FILE
+                  hand-ins    kubelab grade of 30 hand-ins, and without --quick of 300
                   charts      rendering a Helm chart beside a real helm, and at ten times the size
                   drawing     the layout of the Application picture: 30 to 3,000 cards
                   hidden      the cluster's work while its view is hidden, beside that while it is shown
@@ -113,6 +115,7 @@ const parts = {
   custom: () => measureCustom({ quick, say }),
   links: () => measureLinks({ quick, say }),
   rehearsal: () => measureRehearsal({ quick, say, before, application }),
+  'hand-ins': () => measureHandIns({ quick, say }),
   charts: () => measureCharts({ quick, say }),
   drawing: () => measureDrawing({ quick, say }),
   hidden: () => measureHiddenView({ quick, say, other }),

@@ -35,7 +35,9 @@ function missedLines(table: ClassTable): readonly string[] {
 
 /** A suite for each file. One that is not graded has an error, and no points. */
 export function classJunit(tables: readonly ClassTable[]): string {
-  const suites = tables.flatMap(({ rows }) => rows).map((row) => ({ name: `${row.name} (${row.file})`, cases: casesOf(row) }));
+  const suites = tables
+    .flatMap(({ rows }) => rows)
+    .map((row) => ({ name: `${row.name} (${row.file})`, cases: casesOf(row), output: row.grade?.notes.join(' ') ?? '' }));
   return junitXml(tables.map(({ title }) => title).join(', '), suites, ['failure', 'error']);
 }
 

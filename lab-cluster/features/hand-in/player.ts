@@ -168,6 +168,8 @@ export class Player {
     const { cluster } = stage;
     // A lesson calls no server of the computer, so the cluster gives itself the same refusal.
     if (input.type === 'reply') return;
+    // No command repairs the hidden faults of a drill or an exam task by their numbers.
+    if (input.type === 'repair' && cluster.faults.hiddenUpTo > 0 && !(Number(input.id) > cluster.faults.hiddenUpTo)) return;
     if (!this.isExact && input.type === 'disconnect') this.waitFor(stage, () => this.#endedSessions.has(input.session), ANSWER_US);
     let isAnswered = this.isExact || !['api', 'connect', 'login', 'visit'].includes(input.type);
     cluster.apply(this.isExact ? input : withOwnVersions(cluster, input), (output) => {

@@ -50,6 +50,10 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'certificates.md': { options: { preset: 'kubeadm' } },
   'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
   'course-page.md': { copies: { 'my-course': 'walkthroughs/lessons/02-first-pod' } },
+  'homework.md': {
+    copies: { 'hand-ins': 'lab-cluster/testing/hand-in/testdata/hand-ins', own: 'lab-cluster/testing/hand-in/testdata/walkthroughs' },
+    instead: { 'grade hand-ins': 'grade hand-ins/drill.kubelab-hand-in --lessons own' },
+  },
   'teachers.md': {
     copies: { 'my-lesson': 'walkthroughs/lessons/02-first-pod' },
     files: { 'alice/solution.sh': 'lab-cluster/testing/manual/testdata/first-pod.sh' },

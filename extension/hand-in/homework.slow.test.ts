@@ -1,0 +1,71 @@
+// Tests homework in the editor, from the page Hand in to the class page and a learner's cluster.
+import { expect, test } from 'vitest';
+import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
+import { marksIn } from '../../lab-cluster/testing/hand-in/samples.ts';
+import type { FromHome, HomeState } from '../../webview/home/protocol.ts';
+import { smallCourse } from '../test/small-course.ts';
+import { presses } from '../test/stand-in/lesson-page.ts';
+import { withUser } from '../test/stand-in/scenario.ts';
+import type { User } from '../test/stand-in/user.ts';
+
+const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
+const paint = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
+
+async function sends(user: User, message: FromHome | { readonly type: 'check' }, page = 'kubelab.home'): Promise<HomeState> {
+  await user.does('clicks', () => {
+    user.window.panels.find(page)?.fromPage.fire(message);
+    return new Promise((resolve) => setTimeout(resolve, 1000));
+  });
+  return Object.assign({}, ...(user.window.panels.find(page)?.received ?? [])) as HomeState;
+}
+
+async function opens(user: User, route: string): Promise<void> {
+  await user.does('follows a link', () => user.app.course.load().home.open(route));
+  await sends(user, { type: 'ready' });
+}
+
+/** Returns the score on the page Hand in, and the row on the class page. */
+async function handsIn(user: User, subject: string) {
+  await opens(user, `#/hand-in/${subject}`);
+  expect((await sends(user, { type: 'saveHandIn', name: ' ' })).handIn?.problem).toContain('Enter your name');
+  const { handIn } = await sends(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Learner 1' });
+  const { teach } = await sends(user, { type: 'teach', action: 'add', given: { file: 'work', text: user.read('work') } });
+  return { score: handIn?.summary?.score, ...teach?.rows.at(-1) };
+}
+
+test('a task counts that was done before a reset, and the teacher opens a copy of the cluster', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/lesson/paint');
+    await user.types(paint('blue'));
+    await user.waits(1);
+    await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
+    await presses(user, { type: 'skip' }, 1);
+    await user.types(paint('grey'));
+    await user.reload();
+    await user.waits(1);
+    const { score, grade, problem } = await handsIn(user, 'lesson/paint');
+    expect([problem, score, grade && marksIn(grade), grade?.notes]).toEqual([undefined, '1 of 3 goals.', ['1', '0', '0'], []]);
+    await sends(user.answers(user.uri('marks.csv').fsPath), { type: 'teach', action: 'saveCsv', step: 'lesson/paint' });
+    expect(user.read('marks.csv')).toContain('"Learner 1","work","Paint",1,3,0,,1,0,\r\n');
+    await sends(user, { type: 'teach', action: 'openCluster', row: 0 });
+    await user.waits(1);
+    expect([user.app.keeper.running?.link?.isCopy, user.app.lab.state?.isIsolated]).toEqual([true, true]);
+    await user.does('looks at the copy', async () => {
+      const { body } = await user.app.lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/paint' });
+      expect(body).toMatchObject({ data: { colour: 'grey' } });
+    });
+  }));
+
+test('an exam task, and a drill whose cluster has ended, get the points that the learner saw', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/drill/repair');
+    await presses(user, { type: 'buyHint' });
+    await user.types(paint('blue'));
+    await presses(user, { type: 'giveUp' }, 1);
+    await opens(user, '#/task/paint');
+    await user.types('kubectl create configmap wall --from-literal=colour=red');
+    await sends(user, { type: 'check' }, 'kubelab.exam');
+    const attempt = user.app.course.load().progress.attempts.all.at(-1)?.id ?? '';
+    expect(await handsIn(user, attempt)).toMatchObject({ score: '2 of 2 points, at your last check.', grade: { points: 2, notes: [] } });
+    expect(await handsIn(user, 'drill/repair')).toMatchObject({ score: '2 of 5 points.', hints: 1, grade: { points: 2, notes: [] } });
+  }));

@@ -1,0 +1,120 @@
+// Tests that a hand-in from the real lab replays exactly, and gets the marks that its learner saw.
+import { expect, test } from 'vitest';
+import { lessonFiles } from '../command/lesson-folder.ts';
+import { gradeHandIn } from '../features/hand-in/grade-hand-in.ts';
+import { seenText, writeHandIn } from '../features/hand-in/hand-in-file.ts';
+import { readWork } from '../features/hand-in/read-work.ts';
+import type { Sitting } from '../index.ts';
+import { COURSE_FOLDER } from '../testing/course/course.ts';
+import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import { Learner } from '../testing/hand-in/learner.ts';
+import { randomLearner } from '../testing/hand-in/random-learner.ts';
+import { marksIn, sampleLesson, sampleTask } from '../testing/hand-in/samples.ts';
+import { sliceOf } from '../testing/slice.ts';
+import type { LabMethods } from './protocol.ts';
+
+test('a lesson with a pause, vi, the editor, a question, an undo, a skip, a restore and a reload', async () => {
+  const folder = sampleLesson('lessons/labels');
+  const learner = new Learner('Learner 1', folder);
+  await learner.start();
+  await learner.lab.ask('pause', null);
+  await learner.type('kubectl get pods');
+  await learner.lab.ask('resume', null);
+  await learner.type('kubectl label pods --all chosen=yes');
+  await learner.lab.ask('undoInLesson', null);
+  await learner.type('kubectl label $(kubectl get pods -o name | tail -n 1) chosen=yes');
+  await learner.reload();
+  await learner.type('kubectl get configmap paint -o yaml | sed s/red/blue/ | kubectl replace -f -');
+  await learner.type('kubectl create secret generic brush');
+  await learner.skip();
+  await learner.lab.ask('answerQuestion', { choice: 0 });
+  const body = { metadata: { name: 'paint' }, data: { colour: 'green' } };
+  await learner.lab.ask('api', { method: 'POST', path: '/api/v1/namespaces/default/configmaps', body });
+  await learner.wait(5);
+  const { revision } = learner.lab.state;
+  await learner.type('kubectl delete configmap paint');
+  await learner.lab.ask('restore', { revision });
+  await learner.type('kubectl edit configmap paint', ':%s/green/blue/\r', ':wq\r');
+  const text = await learner.handIn('lesson/labels');
+  const grade = gradeHandIn(text, [{ folder }]);
+  expect(learner.seen).toEqual(['11', '11', '0', '1']);
+  expect([marksIn(grade), grade.notes, grade.tasks[2]?.hint]).toEqual([learner.seen, [], 'The brush is a Secret.']);
+});
+
+test('a drill keeps its fault over a reload, and its marks after its end', async () => {
+  const folder = sampleLesson('drills/stopped');
+  const learner = new Learner('Learner 2', folder);
+  await learner.start();
+  await learner.reload();
+  await learner.type('kubectl create configmap note');
+  await learner.lab.ask('endDrill', null);
+  await learner.reload();
+  await learner.type('kubectl create configmap report');
+  const grade = gradeHandIn(await learner.handIn('drill/stopped', 1), [{ folder }]);
+  expect([learner.seen, marksIn(grade), grade.points]).toEqual([['011'], ['010'], 1]);
+  expect(grade.notes).toEqual(['The file says that the learner saw another mark for 1 goal.']);
+});
+
+test('a rewind to before a reload, and into the starting state', async () => {
+  const folder = lessonFiles(`${COURSE_FOLDER}lessons/33-time`);
+  const learner = new Learner('Learner 3', folder);
+  await learner.start();
+  await learner.reload();
+  await learner.lab.ask('rewind', { timeUs: 70_000_000 });
+  const grade = gradeHandIn(await learner.handIn('lesson/time'), [{ folder }]);
+  expect([marksIn(grade)[0], grade.notes]).toEqual(['11', []]);
+});
+
+const tasks = ['pod-name', 'wall'].map(sampleTask);
+const PAINT = 'kubectl create configmap wall --from-literal=colour=red';
+
+async function sit(params: LabMethods['startExam']['params'], line: string): Promise<HostedLab> {
+  const lab = new HostedLab();
+  await lab.ask('startExam', { ...params, samples: sampleTask('wall').samples });
+  await lab.ask('openTerminal', { terminal: 1, columns: 100, rows: 30, history: [] });
+  await lab.call('typeInTerminal', { terminal: 1, text: `${line}\r` }, 2500);
+  return lab;
+}
+
+function handInOf(lab: HostedLab, step: string): string {
+  const { seed, tasks: sat } = lab.events('exam').at(-1)?.sitting as Sitting;
+  const parts = sat.map(({ name }, task) => {
+    return { task: name, work: readWork(lab.events('exam').findLast(({ work }) => work?.task === task)?.work?.text ?? '') };
+  });
+  const seen = sat.map(({ results = [] }) => seenText(results));
+  return writeHandIn({ name: 'Learner 4', savedMs: lab.platform.dateMs(), step, seed, hints: 0, seen, files: {}, parts });
+}
+
+test.each([
+  ['this release', (desk: string) => desk, 0],
+  ['a release that recorded no work', (desk: string) => JSON.stringify({ ...JSON.parse(desk), work: undefined }), 1],
+])('a mock exam that %s began, with a reload', async (_, saved, notes) => {
+  const first = await sit({ from: { exam: 'CKA', seed: 3, tasks } }, 'kubectl get pods -o name > /opt/answers/name');
+  await first.ask('actInExam', { action: 'show', task: 1 });
+  await first.call('typeInTerminal', { terminal: 1, text: `${PAINT}\r` }, 2500);
+  const desks = Object.fromEntries(first.events('exam').flatMap(({ desk }) => (desk ? [[desk.task, saved(desk.text)]] : [])));
+  const second = await sit({ from: first.events('exam').at(-1)?.sitting as Sitting, desks }, 'kubectl get configmaps');
+  await second.ask('actInExam', { action: 'end' });
+  const grade = gradeHandIn(handInOf(second, 'exam/CKA'), tasks);
+  expect([marksIn(grade), grade.notes.length]).toEqual([['1', '10'], notes]);
+});
+
+test('an exam task at its second check', async () => {
+  const lab = await sit({ from: { seed: 5, tasks: tasks.slice(1) } }, PAINT);
+  await lab.ask('actInExam', { action: 'check' });
+  await lab.call('typeInTerminal', { terminal: 1, text: 'kubectl delete configmap fence\r' }, 1500);
+  await lab.ask('actInExam', { action: 'check' });
+  expect(gradeHandIn(handInOf(lab, 'task/wall'), tasks.slice(1))).toMatchObject({ points: 3, maxPoints: 3, notes: [] });
+});
+
+const steps = ['lessons/03-desired-state', 'lessons/06-services', 'drills/03-node-is-not-ready'].map((name, seed) => ({
+  name,
+  seed: seed + 20,
+}));
+
+test.each(sliceOf('hand-ins', steps))('a random learner in $name, with seed $seed', async ({ name, seed }) => {
+  const folder = lessonFiles(COURSE_FOLDER + name);
+  const { learner, moves } = await randomLearner(folder, seed);
+  const grade = gradeHandIn(await learner.handIn(name.replace(/s\/\d+-/, '/')), [{ folder }]);
+  expect({ moves, marks: marksIn(grade), notes: grade.notes }).toEqual({ moves, marks: learner.seen.filter(Boolean), notes: [] });
+});
