@@ -5,7 +5,7 @@ import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 
 const STATUS = "--no-headers | awk '{print $1, $3}'";
-const SANDBOX = '{.status.conditions[0].status} {.status.conditions[0].message}';
+const SANDBOX = '{.status.conditions[0].status} {.status.conditions[0].reason} {.status.conditions[0].message}';
 const PROXY = '-n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName=node-1';
 
 const SCRIPTS = {

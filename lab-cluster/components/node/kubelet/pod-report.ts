@@ -48,7 +48,7 @@ export function reportSandboxReady(kubelet: Kubelet, worker: PodWorker, ctx: Con
   const { conditions = [] } = status;
   const old = conditions.find(({ type }) => type === 'PodReadyToStartContainers');
   if (old?.status !== 'False') return;
-  const { message: _, ...rest } = old;
+  const { reason: _, message: __, ...rest } = old;
   const ready = { ...rest, status: 'True', lastTransitionTime: kubelet.sim.clock.timestamp } as const;
   setPodStatus(kubelet, worker, { ...status, conditions: conditions.with(conditions.indexOf(old), ready) }, ctx);
 }
