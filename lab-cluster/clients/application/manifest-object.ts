@@ -1,5 +1,6 @@
 // Turns a manifest into the object that the API server would store, so that the rules can trust its types and defaults.
 import { builtInCatalogOf } from '../../api/catalog.ts';
+import type { PodSpec } from '../../api/core/pod/spec/pod-spec.ts';
 import { groupOf } from '../../api/custom/catalog-for.ts';
 import type { Kind } from '../../api/kind.ts';
 import { isClusterScoped, projectOf } from '../../api/known/projects.ts';
@@ -36,6 +37,13 @@ export function hasWrittenReplicas(object: KubeObject): boolean {
   return withReplicas.has(valueAt(object, ['spec']) as object);
 }
 
+/** By a Pod's spec: its own resources without the defaults that follow admission, which depend on the namespace's LimitRanges. */
+const earlyResources = new WeakMap<object, PodSpec['resources']>();
+
+export function resourcesBeforeAdmission(spec: PodSpec): PodSpec['resources'] {
+  return earlyResources.get(spec) ?? spec.resources;
+}
+
 function converted(
   manifest: unknown,
   namespace: string | undefined,
@@ -65,7 +73,9 @@ function converted(
     kind.assignForCheck?.(object);
     kind.setDefaults?.(object, release);
     if ((kind.beginWrite?.(object, undefined, release) ?? []).length > 0) return undefined;
+    const resources = kindName === 'Pod' ? (copy['spec'] as PodSpec).resources : undefined;
     prepareForCreate(kind, object, release);
+    if (resources !== undefined) earlyResources.set(copy['spec'] as PodSpec, resources);
     if (!isValid(kind, object)) return undefined;
     if (stringData !== undefined) copy['stringData'] = stringData;
   }

@@ -23,7 +23,7 @@ export interface ApplicationInput {
   readonly calls?: readonly SeenCall[];
   /** Default: the built-in images. */
   readonly images?: ImageCatalogue;
-  /** It decides the version of the Pod Security Standards. Default: the oldest. */
+  /** It decides the version of the Pod Security Standards, and the defaults of pod-level resources. Default: the oldest. */
   readonly release?: Release | undefined;
 }
 

@@ -3,7 +3,7 @@
 import { type Editable, writable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import { readImageTag } from './image-reference.ts';
-import { fillPodRequests } from './pod-level-defaults.ts';
+import { setEarlyPodRequests } from './pod-level-defaults.ts';
 import type { Container, LifecycleHandler, Probe } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { Volume } from './spec/volume.ts';
@@ -140,7 +140,7 @@ function isSourceless(volume: Volume): boolean {
 function setRequestDefaults(spec: PodSpec, release: Release): void {
   for (const container of spec.containers) fillRequests(container);
   if (spec.initContainers !== undefined) for (const container of spec.initContainers) fillRequests(container);
-  if (Object.keys(spec.resources?.limits ?? {}).length > 0 && !release.has('PodLevelResourcesFixDefaulting')) fillPodRequests(spec);
+  setEarlyPodRequests(spec, release);
 }
 
 function fillRequests(container: Container): void {

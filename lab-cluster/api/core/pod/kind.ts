@@ -8,6 +8,7 @@ import type { Release } from '../../shared/releases/release.ts';
 import { warningsOfAppArmor } from './app-armor-annotations.ts';
 import { setPodDefaults } from './defaults.ts';
 import { withoutDisabledStatus } from './disabled-fields.ts';
+import { withPodResources, withStoredResources } from './pod-level-defaults.ts';
 import { preparePod } from './prepare-for-create.ts';
 import { printedReadiness, printedRestarts, printedStatus } from './printed-status.ts';
 import { replaceSpec, resizedSpec, withEphemeral } from './subresource-changes.ts';
@@ -48,9 +49,7 @@ export const pods: Kind<Pod> = defineKind<Pod>({
   defaultsOnlySpec: true,
   prepareForCreate: preparePod,
   prepareForUpdate: (next, previous, release) => {
-    const { resources } = previous.spec;
-    // A client that does not know the field drops it.
-    if (resources && !next.spec.resources && release.has('PodLevelResourcesFixDefaulting')) next.spec = { ...next.spec, resources };
+    next.spec = withStoredResources(next.spec, previous.spec, release);
     next.status = previous.status;
     next.metadata = { ...next.metadata, generation: generationAfter(next, previous) };
   },
@@ -64,7 +63,10 @@ export const pods: Kind<Pod> = defineKind<Pod>({
       validate: validateEphemeralUpdate,
     },
     resize: {
-      prepare: (next, previous, _, release) => replaceSpec(next, previous, resizedSpec(next.spec, previous.spec, release)),
+      prepare: (next, previous, _, release) => {
+        const spec = withStoredResources(resizedSpec(next.spec, previous.spec, release), previous.spec, release);
+        replaceSpec(next, previous, withPodResources(spec, release));
+      },
       validate: validateResize,
     },
   },

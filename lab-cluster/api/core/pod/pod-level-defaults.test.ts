@@ -40,3 +40,14 @@ test('1.37 keeps the resources when an update omits them', () => {
   pods.prepareForUpdate?.(next, stored, releaseOf('1.37'));
   expect(next).toEqual(stored);
 });
+
+test.each([
+  ['keeps resources that it omits', {}, { cpu: '1' }],
+  ['gives a new limit its request', { resources: Object.freeze({ limits: BOTH, requests: { cpu: '1' } }) }, BOTH],
+])('a resize in 1.37 %s', (_title, change, amounts) => {
+  const stored = created('1.37', { limits: { cpu: '1' } }, [{}]);
+  const { resources: _, ...spec } = stored.spec;
+  const next: Pod = { ...stored, spec: { ...spec, ...change } };
+  pods.subresourceRules?.['resize']?.prepare(next, stored, '', releaseOf('1.37'));
+  expect(next.spec.resources).toEqual({ limits: amounts, requests: amounts });
+});

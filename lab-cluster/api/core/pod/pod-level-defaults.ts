@@ -1,11 +1,32 @@
 // Default values for a pod's own `resources`. Models defaultPodRequests, and DefaultPodLevelResources of pkg/api/pod.
 import { writable } from '../../shared/object/writable.ts';
 import { milliValue, spellMilli } from '../../shared/quantities/quantity.ts';
+import type { Release } from '../../shared/releases/release.ts';
 import { containerRequests, containerTotals } from './pod-resources.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 
+const GATE = 'PodLevelResourcesFixDefaulting';
+
+/** Without the gate, a pod with limits gets its requests before admission. */
+export function setEarlyPodRequests(spec: PodSpec, release: Release): void {
+  if (Object.keys(spec.resources?.limits ?? {}).length > 0 && !release.has(GATE)) fillPodRequests(spec);
+}
+
+/** With the gate, a new or resized pod gets its defaults after admission, which may add containers and their resources. */
+export function withPodResources(spec: PodSpec, release: Release): PodSpec {
+  if (spec.resources === undefined || !release.has(GATE)) return spec;
+  const copy = { ...spec, resources: { ...spec.resources } };
+  fillPodResources(copy);
+  return copy;
+}
+
+/** A client that does not know the field omits it from its updates. */
+export function withStoredResources(next: PodSpec, { resources }: PodSpec, release: Release): PodSpec {
+  return resources !== undefined && next.resources === undefined && release.has(GATE) ? { ...next, resources } : next;
+}
+
 /** A request defaults to the sum of the containers' requests, or else to the pod's limit. */
-export function fillPodRequests(spec: PodSpec, isSummed = isForPods): void {
+function fillPodRequests(spec: PodSpec, isSummed = isForPods): void {
   const { requests: asked = {}, limits = {} } = spec.resources ?? {};
   const requests: Record<string, string> = { ...asked };
   for (const [resource, milli] of Object.entries(containerRequests(spec)))
@@ -14,8 +35,8 @@ export function fillPodRequests(spec: PodSpec, isSummed = isForPods): void {
   setList(spec, 'requests', requests);
 }
 
-/** For a new pod, after admission has added its containers and their defaults. The pod also gets each limit that all containers have. */
-export function fillPodResources(spec: PodSpec): void {
+/** The pod also gets each limit that all containers have. */
+function fillPodResources(spec: PodSpec): void {
   const limits: Record<string, string> = { ...spec.resources?.limits };
   if (Object.keys({ ...limits, ...spec.resources?.requests }).length === 0) return;
   const sums = Object.entries(containerTotals(spec, 'limits'));

@@ -6,7 +6,7 @@ import { type Editable, writable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '../../shared/selectors/label-selector.ts';
 import { applyAppArmorAnnotations } from './app-armor-annotations.ts';
-import { fillPodResources } from './pod-level-defaults.ts';
+import { withPodResources } from './pod-level-defaults.ts';
 import { qosClassOf } from './pod-resources.ts';
 import type { PodAffinity, PodAffinityTerm } from './spec/affinity.ts';
 import type { Pod } from './types.ts';
@@ -16,7 +16,7 @@ type Labels = Readonly<Record<string, string>>;
 /** Changes `pod`, so callers must pass their own copy. */
 export function preparePod(pod: Editable<Pod>, release: Release): void {
   beginGeneration(pod);
-  if (pod.spec.resources !== undefined && release.has('PodLevelResourcesFixDefaulting')) fillPodResources(pod.spec);
+  pod.spec = withPodResources(pod.spec, release);
   pod.status = { phase: 'Pending', qosClass: qosClassOf(pod.spec, release), ...conditionsOf(pod) };
   completeAffinity(pod);
   for (const { labelSelector, matchLabelKeys } of pod.spec.topologySpreadConstraints ?? [])
