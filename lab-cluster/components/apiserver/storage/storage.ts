@@ -246,7 +246,7 @@ export class Storage {
     const { succeeded, written, found, revision } = answer.value;
     if (!succeeded && guard !== undefined && found[0]?.modRevision === revisionOf(existing))
       return { type: 'settled', result: { ok: false, status: RACED } };
-    if (!succeeded) return { type: 'overtaken', by: objectOf(found[0]) };
+    if (!succeeded) return { type: 'overtaken', by: this.#decoded(kind, found[0]) };
     if (!isDeleted) return { type: 'settled', result: { ok: true, value: this.#written(answer.value) } };
     this.#cache.noteWritten(revision);
     const value = { object, revision: written[0]?.modRevision ?? 0, deleted: true, changed: true };
@@ -302,9 +302,11 @@ export class Storage {
   /** Reads an object from etcd instead of the cache. */
   *read(ctx: Context, kind: Kind, key: string): Task<EtcdAnswer<KubeObject | undefined>> {
     const answer = yield* this.#etcd.range(ctx, { op: 'range', key });
-    if (!answer.ok) return answer;
-    const [version] = answer.value.items;
-    return { ok: true, value: objectOf(version && withReadDefaults(kind, version, this.#cache.release)) };
+    return answer.ok ? { ok: true, value: this.#decoded(kind, answer.value.items[0]) } : answer;
+  }
+
+  #decoded(kind: Kind, version: KeyValue | undefined): KubeObject | undefined {
+    return objectOf(version && withReadDefaults(kind, version, this.#cache.release));
   }
 
   #written(result: TxnResult): Written {
