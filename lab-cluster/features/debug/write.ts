@@ -62,6 +62,12 @@ export function componentNames(cluster: Cluster): readonly string[] {
   return [...processes, ...Object.entries(PARTS).flatMap(([process, parts]) => (processes.includes(process) ? parts : []))];
 }
 
+/** The same without the controllers that the cluster's release lacks. A breakpoint may still name those, to wait for an upgrade. */
+export function presentComponents(cluster: Cluster): readonly string[] {
+  const absent = controllers.filter(({ needs }) => needs !== undefined && !cluster.parts.store.release.has(needs));
+  return componentNames(cluster).filter((component) => !absent.some(({ name }) => name === component));
+}
+
 /** `kubelet` stands for the kubelets of all nodes, and a process for all of its parts. */
 export function isWriter(component: string, sender: SpanRecord | undefined): boolean {
   if (sender === undefined) return false;
