@@ -32,7 +32,7 @@ export const clusterInfoDump = defineCommand({
     }
     function* dump(file: string, path: string): Task<readonly Fields[]> {
       const list = yield* ctx.request<ObjectList>({ method: 'GET', path });
-      const items = list.items.map(({ apiVersion: _, kind: __, ...item }) => item);
+      const items = output === 'name' ? list.items : list.items.map(({ apiVersion: _, kind: __, ...item }) => item);
       yield* write(`${file}.${['json', 'yaml'].includes(output) ? output : 'txt'}`, printer({ ...list, items }, '', 'given'));
       return new Fields(list).list('items');
     }
