@@ -49,7 +49,8 @@ function markLesson({ parts, hints }: HandIn, lesson: Lesson, options: ReplayOpt
       key: String(index + 1),
       title: task.title,
       isOptional: task.isOptional === true,
-      goals: gradedGoals(task.goals, goals),
+      // An optional task opens by itself at the end of the lesson.
+      goals: gradedGoals(task.goals, task.isOptional ? goals.map((goal) => (goal.isMet ? goal : undefined)) : goals),
       ...(fitting?.when && { hint: fitting.say }),
       ...(run !== undefined && { place: { part, run } }),
     };
@@ -86,8 +87,14 @@ function versionOf(source: Pick<Lesson, 'cluster'>): string {
   return releaseTitle(releaseToInstall(optionsOf({ cluster: source.cluster, images: {} })));
 }
 
-function gradedGoals(goals: readonly Pick<Goal, 'title' | 'points'>[], results: readonly GoalResult[]): readonly GradedGoal[] {
-  const earned = earnedPoints(goals, results);
+function gradedGoals(
+  goals: readonly Pick<Goal, 'title' | 'points'>[],
+  results: readonly (GoalResult | undefined)[],
+): readonly GradedGoal[] {
+  const earned = earnedPoints(
+    goals,
+    results.map((result) => result ?? { isMet: false }),
+  );
   return goals.map(({ title, points }, index) => {
     const [goal, result] = [{ title, points, earned: earned[index] ?? 0 }, results[index]];
     if (result === undefined || result.isMet) return { ...goal, state: result === undefined ? 'not tried' : 'reached' };

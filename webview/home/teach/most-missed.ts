@@ -15,7 +15,7 @@ export interface ClassChoices {
 const MAX_CAUSES = 4;
 const MAX_BARS = 40;
 /** A longer value would hide the hint. */
-const MAX_VALUE = 32;
+const MAX_VALUE = 24;
 
 export function mostMissed(
   { send }: HomeContext,

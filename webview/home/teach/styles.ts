@@ -29,7 +29,7 @@ addStyles(`
 .marks thead th{top:0;height:50px;padding-block:8px}
 .marks thead [title]{vertical-align:top}
 .marks tfoot td{bottom:0;height:38px;border-top:1px solid var(--line);border-bottom:0}
-.marks .task-title{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden;white-space:normal}
+.marks .task-title{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:3;overflow:hidden;white-space:normal}
 .marks .row{gap:4px}
 .marks .tile{width:18px;height:18px;border-radius:5px}
 .teach .marks .tile .icon{width:12px;height:12px;stroke-width:2}

@@ -66,7 +66,13 @@ export class WorkRecorder {
     if (run >= 0) return this.begin({ type: 'rewind', run, inputs: cluster.inputs.length }, cluster, options);
     const revision = resume?.etcd.revision ?? 0;
     const atUs = left?.parts.store.archive?.holding(revision)?.timeOf(revision);
-    if (atUs === undefined || resume?.timeUs !== left?.nowUs) return this.stop('its cluster was replaced by one with another history');
+    const last = runs.at(-1);
+    const [, lastUs = last?.from[1] ?? 0] = JSON.parse(last?.entries.at(-1) ?? '[]') as readonly number[];
+    if (atUs === undefined || last === undefined || resume === undefined || options.eventsBefore !== last.to[0] || resume.timeUs < lastUs)
+      return this.stop('its cluster was replaced by one with another history');
+    // The clock has moved on since the restore took its state.
+    last.to = [last.to[0], resume.timeUs, last.to[2]];
+    this.#cluster = undefined;
     this.begin({ type: 'restore', revision, atUs }, cluster, options);
   }
 
