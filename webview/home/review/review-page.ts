@@ -31,7 +31,7 @@ interface Shown {
 const KINDS = { lesson: 'Lesson', drill: 'Drill', task: 'Exam task' };
 /** The comparison below the heading has the whole path. */
 const POD_TEMPLATE = 'spec.template.spec.';
-const LONG_SENTENCE = 70;
+const LONG_SENTENCE = 66;
 let chosen = { task: '', goal: -1 };
 
 export function reviewPage(context: HomeContext, route: Extract<Route, { page: 'review' }>): TemplateResult {
@@ -109,6 +109,8 @@ function finding({ result, review, goal }: Shown): TemplateResult {
   const cause = missed?.miss?.cause ?? '';
   const [first = '', ...more] = (missed?.found ?? '')
     .replace(cause, '')
+    // The comparison below says this.
+    .replace(', but the goal needs a successful response', '')
     .trim()
     .split(/(?<=(?<!match|matches|needs \d+)\.) (?=[A-Z][^"]*$)/);
   const general = isSolved(result)

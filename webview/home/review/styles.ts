@@ -68,12 +68,12 @@ addStyles(`
 .review .lines .added{background:color-mix(in srgb,var(--ok) 17%,var(--bg))}
 .review .lines :is(.added,.removed,.origin) i{color:inherit}
 .review .next-steps{position:sticky;bottom:0;background:var(--bg);padding:12px 0;margin-top:12px;gap:10px;flex-wrap:wrap}
-.review .next-steps .link{min-height:24px}
-.review .same{margin-left:8px}
+.review .next-steps .link{display:flex;align-items:center;min-height:24px}
+.review .same{margin-inline:8px}
 .review-overview .entry{padding:9px 16px;gap:12px}
 .review-overview .place{width:18px;text-align:right;flex:none}
 .review .domain-score{display:grid;grid-template-columns:1fr auto;gap:6px 12px;padding:10px 0;font-size:13px}
-.review .gauge{grid-column:1/3;position:relative;height:8px;border-radius:4px;background:linear-gradient(90deg,currentColor var(--value),var(--tint2) 0);border:1px solid var(--bd)}
+.review .gauge{grid-column:1/3;position:relative;height:8px;border-radius:4px;background:linear-gradient(90deg,currentColor var(--value),var(--tint2) 0) border-box;border:1px solid var(--bd)}
 .review .gauge::after{content:"";position:absolute;left:var(--mark);inset-block:-4px;border-left:2px solid var(--edge)}
 @media(max-width:1100px){.review{display:flex;flex-direction:column;gap:20px}.review .attempt{margin:0}}
 @container(max-width:720px){

@@ -6,7 +6,7 @@ const MAX_CHARACTERS = 120;
 
 /** A sentence from a clause about what is there, and what was wanted. */
 export function contrast(clause: string, { wanted }: Pick<Miss, 'wanted'>): string {
-  return `${clause.replace(/\.$/, '')}, but the goal needs ${wanted}.`;
+  return `${clause.replace(/\.$/, '')}, but the goal needs ${wanted === 'nothing' ? 'an empty result' : wanted}.`;
 }
 
 /** For a check whose sentence says all that is there. */
