@@ -4,3 +4,6 @@
 4:
   wrong:
     - kubectl set env deploy/greeter GREETING=2030
+1:
+  right:
+    - helm upgrade --install greeter greeter/

@@ -6,3 +6,6 @@
   wrong:
     - replace: tulip42
       with: rose17
+6:
+  right:
+    - kubectl get secret login -o go-template='{{.data.PASSWORD | base64decode}}'

@@ -1,6 +1,7 @@
 5:
   right:
     - kubectl apply -f cache.yaml || true; kubectl run cache --image=redis
+    - kubectl run cache --image=redis
   wrong:
     - kubectl run cache --image=redis:7.4
   harmless:
@@ -9,3 +10,6 @@
   right:
     - replace: get pods -n practice
       with: get pods -A
+3:
+  right:
+    - kubectl get events | grep "Successfully assigned default/hello"

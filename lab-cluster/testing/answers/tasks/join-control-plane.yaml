@@ -5,3 +5,5 @@ right:
     join=$(ssh $first sudo kubeadm token create --print-join-command)
     ssh <new> sudo $join --control-plane --certificate-key $key
     echo $join | awk '{ print $3 }' > /opt/answers/endpoint.txt
+harmless:
+  "first: drop -l": The first node by name is a control-plane node anyway.

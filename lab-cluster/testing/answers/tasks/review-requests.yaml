@@ -8,3 +8,5 @@ right:
     echo <colleague> > /opt/answers/user.txt
     kubectl wait csr/<app>-<order.good> --for=jsonpath='{.status.certificate}'
     kubectl get csr <app>-<order.good> -o go-template='{{.status.certificate | base64decode}}' | openssl x509 -text > /opt/answers/user.crt
+harmless:
+  "kubectl get: drop": This command only helps to find the answer.

@@ -7,3 +7,5 @@ right:
     kubectl -n <namespace> get pods -o name | grep <app> > /opt/answers/pods.txt
 wrong:
   - append: kubectl -n <namespace> scale deployment <other> --replicas=2
+harmless:
+  "kubectl get: drop --no-headers": The column has an empty heading.

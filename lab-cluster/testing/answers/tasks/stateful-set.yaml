@@ -26,3 +26,6 @@ right:
         - metadata: { name: data }
           spec: { accessModes: [ReadWriteOncePod], resources: { requests: { storage: <size> } } }
     END
+harmless:
+  "kubectl apply: drop spec.ports": Clients of a headless Service connect to the pods directly, so its ports do not matter.
+  "kubectl apply: change ports.port": Clients of a headless Service connect to the pods directly, so its ports do not matter.

@@ -1,0 +1,3 @@
+1:
+  right:
+    - crictl --node node-1 ps

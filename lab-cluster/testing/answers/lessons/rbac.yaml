@@ -1,0 +1,3 @@
+3:
+  right:
+    - kubectl create rolebinding jane --role=reader --user jane

@@ -1,0 +1,3 @@
+1:
+  right:
+    - kubectl get nodes -o json | jq -r '.items[].metadata.name'
