@@ -30,7 +30,7 @@ function choicesOf(app: App): readonly Choice[] {
   const { keeper, lab, clusterView } = app;
   const choiceOf = (running: Running | undefined, state: string, go: Choice['go']): Choice => {
     const title = valueAt(running?.lesson, ['title']);
-    return { label: ownerLabel(ownerOf(running)), description: typeof title === 'string' ? `${title} · ${state}` : state, go };
+    return { label: ownerLabel(ownerOf(running), running), description: typeof title === 'string' ? `${title} · ${state}` : state, go };
   };
   const show = async (): Promise<unknown> => (await app.ensureCluster()) && !lab.hasExam && clusterView.show();
   const present = choiceOf(keeper.running, lab.state === null ? 'stopped' : 'running now', show);

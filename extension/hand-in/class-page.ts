@@ -15,7 +15,7 @@ import { textOf } from '../lab/errors.ts';
 import { throttle } from '../lab/throttle.ts';
 import { readFolder } from '../lessons/folder-files.ts';
 import { LessonWorker } from '../lessons/lesson-worker.ts';
-import { configuredPage, editorAddress } from '../links/editor-screen.ts';
+import { configuredPage, editorAddress } from '../links/addresses.ts';
 import { lessonDraft } from './drafts.ts';
 import { openFork } from './open-fork.ts';
 import { saveFile } from './save-file.ts';

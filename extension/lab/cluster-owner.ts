@@ -19,6 +19,7 @@ export function ownerOf(running: Running | undefined): Owner {
   return sittingKindOf(running?.lesson) ?? BY_SHELF[running?.shelf ?? 'cluster'];
 }
 
-export function ownerLabel(owner: Owner): string {
+export function ownerLabel(owner: Owner, running: Running | undefined): string {
+  if (owner === 'link' && running?.link?.isCopy === true) return '$(history) Copied cluster';
   return `$(${OWNERS[owner].icon}) ${OWNERS[owner].name}`;
 }

@@ -1,10 +1,9 @@
 // How VS Code offers a new link, and shows an opened one.
 import { host } from '#host';
-import { EXTENSION_ID } from '../extension-id.ts';
 import type { App } from '../app.ts';
 import { choose, showInformation } from '../notifications.ts';
-import { readSetting } from '../settings.ts';
 import { vscode } from '../vscode.ts';
+import { configuredPage, editorAddress } from './addresses.ts';
 import type { LinkScreen, MadeLink } from './link-support.ts';
 
 const MAX_LISTED_FILES = 30;
@@ -24,19 +23,6 @@ export function createEditorScreen(app: App): LinkScreen {
     },
     showEarlier: async () => app.keeper.running !== undefined && app.ensureCluster(),
   };
-}
-
-/** VS Code passes such an address to this extension. */
-export function editorAddress(): string {
-  return `${vscode.env.uriScheme}://${EXTENSION_ID}/open`;
-}
-
-/** Undefined unless the user's settings name a page. */
-export function configuredPage(): string | undefined {
-  const url = readSetting(vscode.workspace.getConfiguration(), 'kubelab.pageUrl').trim();
-  if (url === '') return undefined;
-  if (!/^https?:\/\/[^\s"<>#]+$/.test(url)) throw new Error('The setting kubelab.pageUrl must be an http or https address without "#".');
-  return url;
 }
 
 async function offer(app: App, { fragment, files, summary, warnings, isTooLong }: MadeLink): Promise<void> {

@@ -56,7 +56,11 @@ export function createStatusBar(lab: LabClient, keeper: ClusterKeeper, picture: 
     const texts =
       lab.state === null
         ? []
-        : [ownerItem(owner), versionItem(lab.state, owner), ...statusTexts(lab.state, kubectl?.served, picture.showsPast)];
+        : [
+            ownerItem(owner, ownerLabel(owner, keeper.running)),
+            versionItem(lab.state, owner),
+            ...statusTexts(lab.state, kubectl?.served, picture.showsPast),
+          ];
     const signature = JSON.stringify(texts);
     if (signature === shown) return;
     shown = signature;
@@ -82,8 +86,7 @@ export function createStatusBar(lab: LabClient, keeper: ClusterKeeper, picture: 
   );
 }
 
-function ownerItem(owner: Owner): ItemText {
-  const text = ownerLabel(owner);
+function ownerItem(owner: Owner, text: string): ItemText {
   if (owner === 'exam')
     return { text, tooltip: 'Your own cluster waits until the exam ends. Click to show the exam.', command: 'kubelab.startExam' };
   const tooltip = owner === 'user' ? 'This is your own cluster. Click to switch to another.' : 'Click to switch to your own cluster.';

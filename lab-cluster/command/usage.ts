@@ -35,7 +35,7 @@ Work with the cluster of "kubelab serve":
   save FILE            save the cluster and its history as a session file
 Teach:
   lesson check FOLDER  try a lesson that you have written
-  grade HAND-INS       grade the hand-ins of a class, or a learner's scripts and manifests
+  grade FOLDER         grade the hand-ins of a class, or a learner's files
   page                 write the course, or your own lessons, as a web app
 
 kubelab COMMAND --help has the details. kubelab --version prints the version.`;
@@ -225,13 +225,13 @@ also if the picture shows problems.`;
 
 const AS_IN_LESSON = `as in the lesson, or ${BASE_RELEASE.minor}`;
 
-const GRADE_USAGE = `kubelab grade HAND-INS [--lessons DIR] [--csv FILE] [--junit FILE] [--cluster FILE [--task N]]
+const GRADE_USAGE = `kubelab grade FOLDER [--lessons DIR] [--csv FILE] [--junit FILE] [--cluster FILE [--task N]]
 kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 
 The first form replays the files that learners saved with Hand in, and prints their marks and the most missed goal
 (docs/teach/homework.md). It exits with 1 if a file cannot be graded.
 
-  HAND-INS           a folder with hand-ins, or one of them
+  FOLDER             a folder with hand-ins, or one of them
   --lessons DIR      the folder with your own lessons and drills
   --csv FILE         also write the table as CSV, with a column for each goal
   --cluster FILE     save the cluster of one hand-in as a session file, as it was in the first task with a missed goal

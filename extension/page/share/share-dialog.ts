@@ -1,7 +1,7 @@
 // The dialogs of Share and of Open in VS Code.
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../../../webview/theme/icons.ts';
-import { configuredPage, editorAddress } from '../../links/editor-screen.ts';
+import { configuredPage, editorAddress } from '../../links/addresses.ts';
 import { printable } from '../../links/link-sentences.ts';
 import type { LinkSupport, MadeLink } from '../../links/link-support.ts';
 import { clipboard } from '../dialogs/clipboard.ts';
