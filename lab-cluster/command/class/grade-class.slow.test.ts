@@ -37,7 +37,7 @@ async function run(...words: readonly string[]) {
 test('grades a lesson, a drill, an exam task and a mock exam of format 1', async () => {
   const { code, text } = await run(`${SAMPLE_ROOT}hand-ins`);
   expect([code, ...(text.match(/\d+\/\d+/g) ?? [])]).toEqual([0, '1/6', '88/100', '5/6', '3/3']);
-  await expect(text).toMatchFileSnapshot('testdata/kinds.txt');
+  await expect(text).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata/kinds.txt'));
 });
 
 test('gives each other file a row with its reason and no points, and keeps names as text', async () => {
@@ -59,7 +59,7 @@ test('gives each other file a row with its reason and no points, and keeps names
   truncateSync(path.join(folder, 'huge'), 17 << 20);
   const csv = path.join(folder, 'marks.csv');
   const { code, text } = await run(folder, '--csv', csv);
-  await expect(text.replace(/(?<=cannot be replayed:).*/, '')).toMatchFileSnapshot('testdata/others.txt');
+  await expect(text.replace(/(?<=cannot be replayed:).*/, '')).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata/others.txt'));
   const [head, first, ...others] = readFileSync(csv, 'utf8').split('\r\n');
   expect([code, head?.split(',').slice(7)]).toEqual([1, ['"Task 1: wall is red"', '"Task 1: fence is gone"']]);
   expect(first).toMatch(/^"'=1\+1;'@x """,.*,3,3,0,.*,1,1$/);

@@ -135,7 +135,7 @@ async function sourcesOf({ step, parts }: HandIn, material: Material): Promise<{
 function drawNotes({ step, seed, parts }: HandIn, { tasks }: Material): readonly string[] {
   const exam = EXAM_NAMES.find((name) => step === `exam/${name}`);
   const drawn = exam && drawExam(exam, tasks, seed).map(({ name }) => name);
-  if (drawn === undefined || String(drawn) === String(parts.map(({ task }) => task))) return [];
+  if (drawn === undefined || (drawn.length === parts.length && parts.every(({ task = '' }) => drawn.includes(task)))) return [];
   return [`The exam has other tasks than this version draws for seed ${seed}: ${parts.length} in the file, ${drawn.length} here.`];
 }
 
