@@ -82,7 +82,7 @@ test.each([
   ['can: get, resource: podz, as: a', 'resource: unknown kind "podz"; did you mean "pods"?'],
   ['mayOnly: [get], resources: [podz], as: a', 'resources: unknown kind "podz"; did you mean "pods"?'],
   ['requested: get, resource: podz', 'resource: unknown kind "podz"; did you mean "pods"?'],
-  ['etcd: {}', 'etcd: must name quorum, members, available, leader, alarm or key'],
+  ['etcd: {}', 'etcd: must name quorum, members, available, leader, alarm, maxBytes or key'],
   ['etcd: { value: a }', 'etcd: has a `value`, so it needs a `key`'],
   ['any: []', 'any: must have at least one check'],
   [

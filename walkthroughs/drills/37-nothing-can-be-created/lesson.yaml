@@ -18,11 +18,11 @@ tasks:
     text: |
       `kubectl get` works, but `kubectl create configmap release` fails. A reporting tool has written to etcd all night, and is stopped now.
 
-      Repair the cluster with `etcdctl`, and create that ConfigMap. Keep the ConfigMap `orders`.
+      Repair the cluster with `etcdctl`, so that the problem does not return with the next few writes. Then create that ConfigMap. Keep the ConfigMap `orders`.
     goals:
-      - title: etcd stays healthy for 10 s
+      - title: etcd is repaired, and stays healthy for 10 s
         points: 3
-        holds: { etcd: { alarm: none } }
+        holds: { etcd: { alarm: none, maxBytes: 1500000 } }
         for: 10s
       - title: The ConfigMap release exists
         points: 2

@@ -30,8 +30,9 @@ tasks:
         is: repaired
       - title: You can list the nodes
         points: 1
-        requested: list
-        resource: nodes
+        any:
+          - { requested: list, resource: nodes }
+          - { printed: "^node-1 +(Not)?Ready|^node/node-1$", wanted: the list of the nodes }
       - title: The control plane works
         points: 1
         all: [{ not: { fault: any } }, { running: kube-scheduler }, { running: kube-controller-manager }]

@@ -16,19 +16,21 @@ export const etcd = defineCheck({
       available: inner.number('available', 0, MAX_MEMBERS),
       leader: inner.text('leader'),
       alarm: inner.choice('alarm', ['NOSPACE', 'none']),
+      maxBytes: inner.number('maxBytes', 1, Number.MAX_SAFE_INTEGER),
       key: inner.text('key'),
       value: inner.text('value'),
     }));
     if (Object.values(fields ?? {}).every((field) => field === undefined))
-      reader.addProblem('etcd', 'must name quorum, members, available, leader, alarm or key');
+      reader.addProblem('etcd', 'must name quorum, members, available, leader, alarm, maxBytes or key');
     else if (fields?.value !== undefined && fields.key === undefined) reader.addProblem('etcd', 'has a `value`, so it needs a `key`');
     return fields;
   },
   test(wanted, { cluster: { parts } }) {
-    const { quorum, members, available, leader, alarm, key, value } = wanted ?? {};
+    const { quorum, members, available, leader, alarm, maxBytes, key, value } = wanted ?? {};
     const view = viewEtcd(parts);
     const range = key === undefined ? undefined : stateOf(parts.machines.etcd)?.store.range(key, `${key}\0`);
     const stored = range?.ok === true ? range.value.items[0] : undefined;
+    const sizeBytes = maxBytes === undefined ? 0 : (stateOf(parts.machines.etcd)?.space.fileBytes ?? 0);
     const state = `etcd has ${counted(view.members.length, 'member')}, and ${view.reachable} can vote together.`;
     const problems = [
       ((quorum ?? view.hasQuorum) !== view.hasQuorum ||
@@ -41,6 +43,7 @@ export const etcd = defineCheck({
       alarm !== undefined &&
         (alarm === 'none' ? view.alarms.length > 0 : !view.alarms.includes(alarm)) &&
         `etcd has ${view.alarms.length === 0 ? 'no alarm' : `the alarm ${view.alarms.join(' and ')}`}.`,
+      maxBytes !== undefined && sizeBytes > maxBytes && `etcd's database file is still too large, at ${sizeBytes} bytes.`,
       key !== undefined && stored === undefined && `etcd has no key ${key}.`,
       value !== undefined &&
         stored?.value !== value &&
@@ -53,6 +56,7 @@ export const etcd = defineCheck({
       available !== undefined && `${available} that can vote together`,
       leader !== undefined && (leader === 'any' ? 'a leader' : `${leader} as the leader`),
       alarm !== undefined && (alarm === 'none' ? 'no alarm' : `the alarm ${alarm}`),
+      maxBytes !== undefined && `a database of at most ${maxBytes} bytes, after a compaction and a defragmentation`,
       key !== undefined && `the key ${key}${value === undefined ? '' : ` with the value ${value}`}`,
     ].filter((wish) => wish !== false);
     return problem === undefined ? verdictOf(true, state, 'a different state') : verdictOf(false, problem, listed(wishes, wishes.length));

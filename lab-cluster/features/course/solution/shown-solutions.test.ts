@@ -7,7 +7,8 @@ import { solutionParts } from './solution-parts.ts';
 
 const SCRIPTED_EDIT =
   /\b(?:sed|yq|perl)\b[^|]* (?:-[a-zA-Z]*i|--in-?place)\b|EDITOR=|\bvim? -c|\bsed .*\| *kubectl (?:apply|replace|create)/;
-const PATCH = /\bkubectl (?:-n \S+ )?patch\b/;
+/** A diff cannot remove a `claimRef`, because its lines hold a generated uid. */
+const PATCH = /\bkubectl (?:-n \S+ )?patch\b(?!.*claimRef\W+null)/;
 const lessons = courseNames().map((name) => ({ name, ...courseLesson(name) }));
 
 /** A patch is allowed if the task is about patching. */

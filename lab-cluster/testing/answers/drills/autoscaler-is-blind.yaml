@@ -8,3 +8,5 @@ wrong:
     kubectl delete hpa shop
     kubectl set resources deploy shop --limits=cpu=200m
     kubectl autoscale deploy shop --min=2 --max=6
+harmless:
+  "kubectl set resources: change --requests": The text names no request.
