@@ -57,7 +57,7 @@ export class Navigation {
     this.#hasStarted = true;
     this.#isBehind = home.isShown;
     this.open(() => this.#places.restore());
-    if (openLink !== undefined) this.open(() => this.#places.showOwnCluster().then(openLink));
+    if (openLink !== undefined) this.open(() => this.#startWithLink(openLink));
     else if (isExam) this.open(async () => this.showWork());
     else if (isEmbedded() && location.hash === '') this.#follow(hashOf({ page: 'step', step: course.steps[0]?.id ?? '' }));
     else this.#follow(address());
@@ -75,6 +75,13 @@ export class Navigation {
     this.#shell.home.hide();
     this.#shell.header.update({ isBusy: false });
     this.#updateSoon();
+  }
+
+  /** The user sees the earlier work behind the link's question, and stays there after Cancel. */
+  async #startWithLink(openLink: () => Promise<void>): Promise<void> {
+    await this.#places.showOwnCluster();
+    await openLink();
+    if (this.#places.isEmpty && this.#next === undefined && !hasLink()) this.#follow(this.#shell.address());
   }
 
   async #openAll(): Promise<void> {
