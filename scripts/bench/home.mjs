@@ -23,7 +23,10 @@ export async function measureHome({ quick, olderSite }) {
   };
   const timeAt = (url, measure) => visit((page) => page.goto(url, { waitUntil: 'commit' }).then(() => measure(page)));
   const bytesOf = async (site) => {
-    await visit((page) => drive.loadUntilUsable(page, site.url));
+    // With a fixed patience, a slow computer would get packs that it does not need.
+    const patienceMs = 1000 + 2 * (await timeAt(site.url, drive.usableMs));
+    site.sent.length = 0;
+    await visit((page) => drive.loadUntilUsable(page, site.url, patienceMs));
     return site.sent.reduce((sum, { bytes }) => sum + bytes.length, 0);
   };
   const roundOf = async (site) => ({

@@ -4,19 +4,18 @@ import type { Page, Route } from 'playwright-core';
 
 export { firstPod, newProfile, serveSite } from './first-pod.ts';
 
-/** A page that is not usable this long after a pack has come gets the next one. */
-const PATIENCE_MS = 3000;
 const START_BUTTON = 'main .button';
 
-/** Hands out the packs one by one, in the order of the requests. A release without Home is usable when lesson 1 offers Run. */
-export async function loadUntilUsable(page: Page, url: string): Promise<void> {
+/** Hands out the packs one by one, in the order of the requests. A page that is not usable after `patienceMs` gets the next one. */
+export async function loadUntilUsable(page: Page, url: string, patienceMs: number): Promise<void> {
   const waiting: Route[] = [];
   await page.route('**/packs/*', (route) => void waiting.push(route));
   await page.goto(url, { waitUntil: 'domcontentloaded' });
   const usable = usableMs(page).then(() => true);
-  while (!(await Promise.race([usable, sleep(PATIENCE_MS, false)]))) await waiting.shift()?.continue();
+  while (!(await Promise.race([usable, sleep(patienceMs, false)]))) await waiting.shift()?.continue();
 }
 
+/** A release without Home is usable when lesson 1 offers Run. */
 export function usableMs(page: Page): Promise<number> {
   return Promise.any([shownMs(page, 'home', START_BUTTON), shownMs(page, 'lesson', 'main[aria-busy=false] .run')]);
 }
