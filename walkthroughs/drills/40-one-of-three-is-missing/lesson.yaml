@@ -33,6 +33,9 @@ tasks:
         points: 2
         all:
           - running: kube-apiserver/control-plane-2
+          - object: pod/kube-apiserver-control-plane-2
+            namespace: kube-system
+            has: { spec: { containers: [{ command: [--advertise-address=10.0.0.11] }] } }
           - { object: endpointslice/kubernetes, where: size(object.endpoints) == 3 }
         wanted: three running API servers, each with its own address
     hints:
