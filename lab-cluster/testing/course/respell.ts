@@ -17,7 +17,7 @@ const RULES: readonly (readonly [RegExp, string])[] = [
   [/^ssh ([\w-]+) (?:sudo )?systemctl (?:re)?start kubelet/gm, 'ssh $1 "systemctl stop kubelet; systemctl start kubelet"'],
   [/kubelab machine ([\w-]+) off/g, 'kubelab fault apply switch-off $1'],
   // The text reaches the terminal through a file, a variable or a pipe.
-  [/^(curl [^|\n]*)$/gm, '$1 --output /tmp/page; cat /tmp/page'],
+  [/^(curl [^|\\\n]*)$/gm, '$1 --output /tmp/page; cat /tmp/page'],
   [/^(kubectl (?:get|describe|logs|top) [^|\\\n]*)$/gm, 'answer=$($1); echo "$answer"'],
   [/^((?:kubectl exec|etcdctl|kubelab (?:why|packet|fault)) [^|\\\n;]*)$/gm, '$1 | tee /tmp/answer'],
   // Other spellings.

@@ -90,8 +90,9 @@ tasks:
       - title: You have forwarded a port
         requested: any
         resource: pods/portforward
-      - title: A pod of web has answered
-        printed: "Hostname: web-"
+      - title: You have called a pod of web through it
+        printed: 'Hostname: web-|(?s:Forwarding from \S+ -> 80\n.*Handling connection)'
+        wanted: an answer through the forwarded port
     hints:
       - when: { printed: "does not have a service port" }
         say: Your computer's port comes first, and the Service's port second. Write `8080:80`.
