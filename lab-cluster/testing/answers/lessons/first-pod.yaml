@@ -1,7 +1,6 @@
 5:
   right:
     - kubectl apply -f cache.yaml || true; kubectl run cache --image=redis
-    - kubectl run cache --image=redis
   wrong:
     - kubectl run cache --image=redis:7.4
   harmless:
