@@ -21,3 +21,6 @@ right:
     kubectl config set-context <person> --user=<person> --namespace=<namespace> --cluster=$(kubectl config view --minify -o jsonpath='{.clusters[0].name}')
 wrong:
   - append: kubectl config use-context <person>
+harmless:
+  "kubectl config set-credentials: drop --embed-certs": A kubeconfig may also name the files.
+  "kubectl config set-context: drop --minify": The kubeconfig has only one cluster.
