@@ -77,7 +77,7 @@ async function sit(params: LabMethods['startExam']['params'], line: string): Pro
 }
 
 function handInOf(lab: HostedLab, step: string): string {
-  const { seed, tasks: sat } = lab.events('exam').at(-1)?.sitting as Sitting;
+  const { seed, tasks: sat } = lab.events('exam').at(-1)?.sitting ?? expect.unreachable();
   const parts = sat.map(({ name }, task) => {
     return { task: name, work: readWork(lab.events('exam').findLast(({ work }) => work?.task === task)?.work?.text ?? '') };
   });

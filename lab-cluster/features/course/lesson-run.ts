@@ -60,7 +60,7 @@ export function solvedRun(lesson: Lesson): SolvedRun {
 }
 
 /** Brings a cluster that has just started into the lesson's starting state. */
-export function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { solved: () => solvedRun(lesson) }): Progress {
+function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { solved: () => solvedRun(lesson) }): Progress {
   cluster.runUntil(ADD_ONS_READY_US);
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);

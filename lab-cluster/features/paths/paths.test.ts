@@ -50,7 +50,9 @@ const anyLearner = fc
   .map(([attempts, finished]) => learnerOf(attempts, finished));
 const forAll = <T>(values: fc.Arbitrary<T>, check: (value: T) => void): void =>
   fc.assert(
-    fc.property(values, (value) => void check(value)),
+    fc.property(values, (value) => {
+      check(value);
+    }),
     { seed: 1 },
   );
 

@@ -3,7 +3,6 @@ import { findKind } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { lastChange } from '../last-change.ts';
-import type { LessonTask } from '../lesson.ts';
 import type { Progress } from '../progress.ts';
 
 export interface Deletion {
