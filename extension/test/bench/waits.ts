@@ -1,10 +1,11 @@
 // Does what a learner waits for, in a new window, and measures each wait. It uses only what earlier versions have, too.
 import type { Locator, Page } from 'playwright-core';
-import { lessonPage, lessonText, typeInTerminal, unfold } from '../drive/lesson.ts';
+import { lessonPage, lessonText, stageOf, typeInTerminal, unfold } from '../drive/lesson.ts';
 import { type Sign, whenShown } from '../drive/stopwatch.ts';
 import { expandRow, openSideBar, retry, runCommand, treeRow, webview } from '../drive/workbench-actions.ts';
 
-const lesson = lessonText('lessons', 3);
+const LESSON = 3;
+const lesson = lessonText('lessons', LESSON);
 /** A learner reads between two actions. */
 const READ_MS = 3_000;
 /** The virtual hour passes in seconds. This stands for its real time, in which the spare clusters would follow. */
@@ -59,7 +60,8 @@ async function ownCluster(page: Page, watch: Watch): Promise<void> {
 async function startLesson(page: Page, watch: Watch): Promise<void> {
   await openSideBar(page, 'Lessons');
   await page.mouse.move(200, 900);
-  await expandRow(page, lesson.chapter);
+  // Earlier versions group the lessons by chapter.
+  await expandRow(page, new RegExp(`${stageOf(LESSON)}|${lesson.chapter}`));
   await watch.click('opening a lesson', treeRow(page, lesson.title), [onPage('Start lesson')]);
   const start = (await lessonPage(page)).getByRole('button', { name: 'Start lesson' });
   await watch.click('starting it', start, [onPage('Task 1 of'), nodes, { ...prompt, selector: `.part.editor ${prompt.selector}` }]);

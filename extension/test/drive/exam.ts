@@ -6,11 +6,11 @@ import type { Frame, Page } from 'playwright-core';
 import { parse } from 'yaml';
 import { drawExam, type ExamName, scoreOf, type Sitting, type TaskEntry } from '../../../lab-cluster/index.ts';
 import { createSitting } from '../../../lab-cluster/features/exam/exam-run.ts';
-import { axeFindings, press, untilTerminalHas, untilText } from './lesson.ts';
+import { homePage, inspectHome } from './home.ts';
+import { axeFindings, enterScript, press, untilTerminalHas, untilText } from './lesson.ts';
 import { reload } from './saved-cluster.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { runCommand, until, webview } from './workbench-actions.ts';
-import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 export interface ExamWish {
   readonly exam: ExamName;
@@ -26,7 +26,7 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
   const sitting = drawnSitting(exam, seed);
   const solved = isWhole ? [...sitting.tasks.keys()] : quickestTasks(sitting).slice(0, 3);
   const [first = 0, second = 0, ...others] = solved;
-  const solve = (page: Page, index: number): Promise<void> => type(page, runnable(sitting.tasks[index]?.solution ?? ''));
+  const solve = (page: Page, index: number): Promise<void> => type(page, sitting.tasks[index]?.solution ?? '');
   return [
     {
       name: `a ${exam} mock exam starts with its seed, and its terminal is the largest pane`,
@@ -95,10 +95,26 @@ async function end(context: StepContext, { exam = 'CKA', tasks }: Sitting, solve
   await context.page.getByRole('button', { name: 'End Exam' }).click();
   await frame.locator('.ring').waitFor({ timeout: SOLUTION_LIMIT_MS });
   await inspect(context, 'score');
-  await frame.getByRole('button', { name: 'Review my tasks' }).waitFor();
+  const [percent, summary] = [await frame.locator('.ring b').innerText(), await frame.locator('.result').innerText()];
+  await press(frame, 'Review my tasks');
+  const home = await homePage(context.page);
+  const missed: string[] = [];
+  for (const index of solved) missed.push(...(await missedGoals(home, index)).map((goal) => `${tasks[index]?.name}: ${goal}`));
+  assert.deepEqual(missed, []);
+  await untilText(home, 'You met every goal.');
+  await inspectHome(context, 'review');
   const graded = tasks.map((task, index) => ({ ...task, results: task.goals.map(() => ({ isMet: solved.includes(index), found: '' })) }));
-  assert.equal(await frame.locator('.ring b').innerText(), String(scoreOf(exam, graded).percent));
-  await untilText(frame, `You solved ${solved.length} of ${tasks.length} tasks`);
+  assert.equal(percent, String(scoreOf(exam, graded).percent));
+  assert.match(summary, new RegExp(`You solved ${solved.length} of ${tasks.length} tasks`));
+}
+
+/** The review opens at the first missed task, or at the list of tasks if there is none. */
+async function missedGoals(home: Frame, index: number): Promise<readonly string[]> {
+  await home.locator('.task-grid a, .review-overview a.entry').nth(index).click();
+  await home.locator(`.task-grid a[aria-current][aria-label^="Task ${index + 1},"]`).waitFor();
+  const goals = await home.locator('.review .goal').allTextContents();
+  assert.notEqual(goals.length, 0);
+  return goals.filter((goal) => !goal.includes('Met:')).map((goal) => goal.replace(/\s+/g, ' '));
 }
 
 /** The indexes of all tasks. A solution that waits takes real time, and comes last. */
@@ -140,13 +156,8 @@ async function pressKeys(page: Page, keys: readonly string[]): Promise<void> {
 
 let scripts = 0;
 
-/** In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input. */
 async function type(page: Page, script: string): Promise<void> {
-  await terminal(page).click();
-  for (const line of ['{', ...script.trimEnd().split('\n'), `}; echo "done" ${++scripts}`]) {
-    if (line !== '') await page.keyboard.insertText(line);
-    await page.keyboard.press('Enter');
-  }
+  await enterScript(page, script, `; echo "done" ${++scripts}`);
   await terminal(page).getByText(`done ${scripts}`).waitFor({ timeout: SOLUTION_LIMIT_MS });
 }
 

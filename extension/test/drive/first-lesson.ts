@@ -2,8 +2,9 @@
 import { clusterPage, pastBar, readyPods, returnToLive } from './cluster-page.ts';
 import { etcdLessons } from './etcd-lessons.ts';
 import { firstPages } from './first-pages.ts';
-import { startFirstLesson } from './home.ts';
+import { homePage, startFirstLesson } from './home.ts';
 import {
+  enterScript,
   inspect,
   lessonPage,
   lessonText,
@@ -17,7 +18,6 @@ import {
 } from './lesson.ts';
 import { type Step, takeScreenshots } from './step.ts';
 import { clickLens, closeTab, expandRow, openSideBar, runCommand, treeRow, typeOver } from './workbench-actions.ts';
-import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const first = lessonText('lessons', 1);
 const withFile = lessonText('lessons', 3);
@@ -32,6 +32,7 @@ export const firstLesson: readonly Step[] = [
       await runCommand(page, 'Welcome: Open Walkthrough...', 'Learn Kubernetes');
       await page.locator('.getting-started-step .step-title').getByText('Start the course').click();
       await page.locator('.getting-started-step').getByText('Open the Course').click();
+      await homePage(page);
       await openSideBar(page, 'Lessons');
       await treeRow(page, first.title).waitFor();
       await startFirstLesson(page);
@@ -193,7 +194,7 @@ export const firstLesson: readonly Step[] = [
       await press(frame, 'Try again');
       await frame.getByRole('timer').waitFor();
       await closeTab(page, 'Drill');
-      await typeInTerminal(page, `{\n${runnable(drill.tasks[0]?.solution ?? '').trimEnd()}\n}`);
+      await enterScript(page, drill.tasks[0]?.solution ?? '');
       await page.locator('.notification-toast').filter({ hasText: 'Drill passed' }).getByText('Show Result').click();
       await untilText(await lessonPage(page), /Drill passed: (\d+) of \1 points/);
       await press(await lessonPage(page), 'Back to my files');

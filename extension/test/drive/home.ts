@@ -72,7 +72,7 @@ export const home: readonly Step[] = [
   },
 ];
 
-function inspectHome(context: StepContext, name: string): Promise<void> {
+export function inspectHome(context: StepContext, name: string): Promise<void> {
   return takeScreenshots(context, `home-${name}`, async () => {
     const findings = await axeFindings(await homePage(context.page));
     if (findings.length > 0) throw new Error(`${name}:\n${findings.join('\n')}`);

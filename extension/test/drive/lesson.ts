@@ -4,6 +4,7 @@ import path from 'node:path';
 import axe from 'axe-core';
 import type { Frame, Page } from 'playwright-core';
 import { parse } from 'yaml';
+import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 import type { PathFile } from '../../../lab-cluster/features/paths/course-types.ts';
 import { untilDrawn } from './drawn.ts';
 import type { StepContext } from './step.ts';
@@ -31,7 +32,7 @@ export function lessonText(part: CoursePart, number: number): LessonText {
 }
 
 /** The group of a lesson in the Lessons view, while the learner has chosen no path. */
-function stageOf(number: number): string {
+export function stageOf(number: number): string {
   const name = readdirSync('walkthroughs/lessons').sort()[number - 1]?.replace(/^\d+-/, '');
   const { stages } = parse(readFileSync('walkthroughs/paths/works.yaml', 'utf8')) as PathFile;
   return stages.find(({ rows }) => rows.some(({ lesson }) => lesson === name))?.title ?? 'More lessons';
@@ -55,7 +56,7 @@ export async function startLesson(page: Page, part: CoursePart, number: number):
       await rows.last().locator('.monaco-tl-twistie.collapsed').click({ timeout });
     }
     // A lesson may have the title of its stage.
-    const row = page.locator(`.part.sidebar .monaco-list-row:not([aria-level="1"])[aria-label^="${title},"]`);
+    const row = page.locator(`.part.sidebar .monaco-list-row:not([aria-level="1"]):is([aria-label="${title}"], [aria-label^="${title},"])`);
     for (let turns = 0; turns < 20 && (await row.count()) === 0; turns++) await page.mouse.wheel(0, 200);
     await row.first().click({ timeout });
   });
@@ -88,6 +89,16 @@ export async function unfold(frame: Frame, title: string): Promise<void> {
 export async function typeInTerminal(page: Page, script: string): Promise<void> {
   await page.locator('.editor-group-container .xterm').click();
   await page.keyboard.type(`${script.trimEnd()}\n`);
+}
+
+/** Enters whole lines, because the script of a diff has thousands of characters. `ending` follows it on its last line. */
+export async function enterScript(page: Page, script: string, ending = ''): Promise<void> {
+  await page.locator('.editor-group-container .xterm-screen').click();
+  // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
+  for (const line of ['{', ...runnable(script).trimEnd().split('\n'), `}${ending}`]) {
+    if (line !== '') await page.keyboard.insertText(line);
+    await page.keyboard.press('Enter');
+  }
 }
 
 /** Waits until the terminal of the lesson has at least this size. */

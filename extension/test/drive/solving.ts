@@ -1,7 +1,6 @@
 // Solves any lesson or drill in VS Code: answers its questions, types its solutions, and inspects the page after each task.
-import { answer, type CoursePart, inspect, lessonPage, lessonText, press, startLesson, typeInTerminal } from './lesson.ts';
+import { answer, type CoursePart, enterScript, inspect, lessonPage, lessonText, press, startLesson } from './lesson.ts';
 import { changeTheme, type Step } from './step.ts';
-import { runnable } from '../../../lab-cluster/features/course/solution/runnable.ts';
 
 const themes = ['dark', 'light', 'contrast'] as const;
 
@@ -21,8 +20,7 @@ export function solving(part: CoursePart, number: number): Step {
       for (const [index, { question, solution = '' }] of tasks.entries()) {
         const right = question?.choices.findIndex((choice) => choice.right === true);
         if (right !== undefined) await answer(page, right);
-        // In braces, the shell reads all lines first. Otherwise a program such as ssh would take the next ones as its input.
-        if (solution !== '') await typeInTerminal(page, `{\n${runnable(solution).trimEnd()}\n}`);
+        if (solution !== '') await enterScript(page, solution);
         const isLast = index === tasks.length - 1;
         await (isLast ? frame.getByText(/^(?:Lesson|Drill) passed/) : frame.getByRole('button', { name: 'Next task' })).first().waitFor();
         await inspect(context, `${part}-${number}-${index + 1}`);

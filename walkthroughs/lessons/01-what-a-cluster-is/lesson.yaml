@@ -23,7 +23,7 @@ tasks:
     goals:
       - title: You have listed the nodes
         all:
-          - { requested: read, resource: nodes }
+          - { requested: read, resource: nodes, wanted: the list of nodes from kubectl }
           - { printed: 'node-\d', wanted: the name of a node }
     hints:
       - when: { printed: "command not found" }

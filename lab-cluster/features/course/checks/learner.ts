@@ -30,8 +30,8 @@ export const requested = defineCheck({
     );
     const holds = tries.some((deed) => (code === undefined ? deed.code < 400 : deed.code === code));
     if (holds) return verdictOf(true, `You sent such a request for ${resource}.`, 'no such request');
-    const wanted = `a request ${verb === 'any' ? 'for' : `to ${verb}`} ${resource}${name === undefined ? '' : ` ${name}`}`;
-    return verdictOf(false, failureText(tries.at(-1)), `${wanted} that ${code === undefined ? 'succeeds' : `gets the status ${code}`}`);
+    const request = `request ${verb === 'any' ? 'for' : `to ${verb}`} ${resource}${name === undefined ? '' : ` ${name}`}`;
+    return verdictOf(false, failureText(tries.at(-1)), code === undefined ? `a successful ${request}` : `status ${code} for a ${request}`);
   },
 });
 
