@@ -39,6 +39,14 @@ goals:
           namespace: <namespace>
           port: 80
           from: { object: pods, labels: app=<other>, namespace: <namespace> }
+      - object: networkpolicies
+        namespace: <namespace>
+        where: >-
+          object.spec.ingress.exists(rule, rule.from.exists(peer,
+          !has(peer.podSelector.matchLabels) && peer.podSelector.matchExpressions.all(e, e.operator == 'NotIn') ||
+          !has(peer.namespaceSelector.matchLabels) && peer.namespaceSelector.matchExpressions.all(e, e.operator == 'NotIn')))
+        count: 0
+        wanted: selectors that name what is allowed, because NotIn also matches new pods and namespaces
   - title: Only the port of the pods is open
     points: 1
     object: networkpolicy/<app>

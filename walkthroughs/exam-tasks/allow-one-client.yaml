@@ -72,6 +72,14 @@ goals:
           port: 6379
           from: { object: pods, labels: app=<other>, namespace: <second> }
       - { object: networkpolicy/<app>-access, namespace: <namespace>, has: { spec: { podSelector: { matchLabels: { app: <app> } } } } }
+      - object: networkpolicies
+        namespace: <namespace>
+        where: >-
+          object.spec.ingress.exists(rule, rule.from.exists(peer,
+          !has(peer.podSelector.matchLabels) && peer.podSelector.matchExpressions.all(e, e.operator == 'NotIn') ||
+          !has(peer.namespaceSelector.matchLabels) && peer.namespaceSelector.matchExpressions.all(e, e.operator == 'NotIn')))
+        count: 0
+        wanted: selectors that name what is allowed, because NotIn also matches new pods and namespaces
 solution: |
   kubectl -n <namespace> apply -f - <<'END'
   apiVersion: networking.k8s.io/v1

@@ -42,10 +42,9 @@ goals:
             mounts: { projected: { sources: [{ configMap: { name: proxy } }] } }
   - title: The Service answers through the proxy
     points: 3
-    request: http://<app>
-    from: pod/client
-    namespace: <namespace>
-    is: <token>
+    all:
+      - { object: service/<app>, namespace: <namespace>, has: { spec: { ports: [{ port: 80 }] } } }
+      - { request: http://<app>, from: pod/client, namespace: <namespace>, is: <token> }
   - title: The application's container is unchanged
     points: 0
     unchanged: deployment/<app>

@@ -32,7 +32,7 @@ goals:
     object: deployment/<app>
     namespace: <namespace>
     has: { spec: { minReadySeconds: <seconds>, revisionHistoryLimit: <history> } }
-  - title: The rollout is complete
+  - title: The rollout is complete, and used the new strategy
     points: 2
     all:
       - object: deployment/<app>
@@ -40,6 +40,13 @@ goals:
         has: { spec: { template: { spec: { containers: [{ image: httpd:2.4.63 }] } } } }
       - { object: deployment/<app>, namespace: <namespace>, has: { spec: { paused: false } } }
       - { object: deployment/<app>, namespace: <namespace>, has: { status: { replicas: 4, updatedReplicas: 4, readyReplicas: 4 } } }
+      # A ReplicaSet records replicas plus maxSurge whenever it is scaled. Recreate has no surge.
+      - run: |
+          kubectl -n <namespace> get replicasets -o jsonpath='{range .items[*]}{.spec.template.spec.containers[0].image} {.metadata.annotations.deployment\.kubernetes\.io/max-replicas}{"\n"}{end}' |
+            awk '/2.4.62/ && $2 > 4 { rolled = 1 } END { print (rolled ? "a rolling update" : "all at once"); exit !rolled }'
+        about: how the old pods were replaced
+        wanted: a rolling update
+        failed: The old pods were not replaced by a rolling update. Change the strategy before you roll out the new image.
 solution: |
   kubectl -n <namespace> edit deployment <app> <<'DIFF'
   -revisionHistoryLimit: 10

@@ -52,9 +52,12 @@ goals:
       - run: yq '.components[]' /opt/course/<app>/west/kustomization.yaml
         about: the components of west
         contains: ../requests
-      - run: cd /opt/course/<app>; for overlay in east west; do yq '.patches // [] | length' $overlay/kustomization.yaml; done
-        about: the numbers of patches that east and west still have themselves
-        is: [0, 0]
+      - run: yq '.patches // [] | length' /opt/course/<app>/east/kustomization.yaml
+        about: the number of patches in east/kustomization.yaml
+        is: 0
+      - run: yq '.patches // [] | length' /opt/course/<app>/west/kustomization.yaml
+        about: the number of patches in west/kustomization.yaml
+        is: 0
   - title: The overlay west has the request, and is applied
     points: 2
     all:

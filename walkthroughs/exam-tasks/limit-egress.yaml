@@ -69,6 +69,14 @@ goals:
         namespace: <namespace>
         where: "!('Ingress' in object.spec.policyTypes) || object.spec.ingress.exists(rule, size(rule) == 0)"
         wanted: only Egress in policyTypes, so that other pods can still connect to <app>
+      - object: networkpolicies
+        namespace: <namespace>
+        where: >-
+          object.spec.egress.exists(rule, rule.to.exists(peer,
+          !has(peer.podSelector.matchLabels) && peer.podSelector.matchExpressions.all(e, e.operator == 'NotIn') ||
+          !has(peer.namespaceSelector.matchLabels) && peer.namespaceSelector.matchExpressions.all(e, e.operator == 'NotIn')))
+        count: 0
+        wanted: selectors that name what is allowed, because NotIn also matches new pods and namespaces
   - title: Other pods are not restricted
     points: 0
     reach: service/<extra>

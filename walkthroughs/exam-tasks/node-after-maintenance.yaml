@@ -21,11 +21,18 @@ text: |
 
   Repair the node for good, so that the Deployment runs on it. Do not change the Deployment. `ssh NODE` opens a shell on a node.
 goals:
-  - title: The node is Ready
+  - title: The node is Ready, also after a reboot
     points: 3
     all:
       - { object: node/<node>, condition: Ready }
       - { unit: kubelet, node: <node>, active: true, enabled: true }
+      - run: |
+          ssh -n <node> 'systemctl cat kubelet | grep -q "^# /run/" || exit 0
+            cat /usr/lib/systemd/system/kubelet.service.d/*.conf /etc/systemd/system/kubelet.service.d/*.conf 2>/dev/null |
+              grep -o "^ExecStart=/[^ ]*" | tail -n 1 | cut -d= -f2 | xargs ls'
+        about: the program that the kubelet's unit starts after a reboot
+        wanted: a program that exists
+        failed: The repair of the kubelet's unit is in /run, which a reboot empties.
   - title: The Deployment runs there
     points: 2
     all:

@@ -28,7 +28,7 @@ text: |
   The Deployment `<app>` in the namespace `<namespace>` was scaled to `<replicas>` replicas, but still has one pod.
 
   1. Write the full path of the file with the mistake to `/opt/answers/file.txt`.
-  2. Repair the cause. Do not create pods yourself.
+  2. Repair the cause, and keep the other settings. Do not create pods yourself.
 
   `ssh NODE` opens a shell on a node.
 goals:
@@ -36,11 +36,18 @@ goals:
     points: 1
     file: /opt/answers/file.txt
     is: /etc/kubernetes/manifests/kube-controller-manager.yaml
-  - title: The Deployment has its pods
+  - title: The Deployment has its pods, and the other controllers still run
     points: 4
-    object: deployment/<app>
-    namespace: <namespace>
-    has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
+    all:
+      - object: deployment/<app>
+        namespace: <namespace>
+        has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }
+      - run: kubectl -n kube-system get pods -l component=kube-controller-manager -o yaml | grep -oE -e '--controllers.*' || true
+        about: the flag --controllers of the controller manager
+        contains: [bootstrapsigner, tokencleaner, "*"]
+      - run: kubectl -n kube-system get pods -l component=kube-controller-manager -o yaml | grep -oE -e '--service-account-private.*' || true
+        about: the flag --service-account-private-key-file of the controller manager
+        contains: /etc/kubernetes/pki/
 solution: |
   # If the controller manager fails, its last state or its log says why. If it runs, read its flag --controllers.
   kubectl -n kube-system describe pod kube-controller-manager-control-plane

@@ -60,7 +60,10 @@ function listDifference(items: readonly unknown[], parts: readonly unknown[], pa
   const part = parts.find((each) => !items.some((item) => matches(item, each)));
   const free = items.filter((item) => !parts.some((each) => matches(item, each)));
   const nearest = isPlainObject(part) ? nearestItem(free, part, matches) : undefined;
-  if (nearest !== undefined) return differenceOf(nearest, part, `${path}[${items.indexOf(nearest)}]`);
+  // Learners know a variable by its name, not by its position.
+  const variable = path.endsWith('.env') ? fieldOf(nearest, 'name') : undefined;
+  const place = typeof variable === 'string' ? variable : items.indexOf(nearest);
+  if (nearest !== undefined) return differenceOf(nearest, part, `${path}[${place}]`);
   const wanted = isPlainObject(part) ? `an item with ${shownValue(part)}` : shownValue(part);
   if (items.length === 0) return { path, wanted, actual: 'not set', text: `no ${path}, which must have ${wanted}` };
   const key = isPlainObject(part) ? (identityOf(part) ?? Object.keys(part)[0] ?? '') : '';

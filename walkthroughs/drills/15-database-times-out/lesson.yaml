@@ -28,6 +28,14 @@ tasks:
               has: { spec: { ingress: [{ from: [{ ipBlock: {} }] }] } }
               count: 0
               wanted: a rule with selectors instead of an ipBlock
+            - object: networkpolicies
+              namespace: data
+              where: >-
+                object.spec.ingress.exists(rule, rule.from.exists(peer,
+                !has(peer.podSelector.matchLabels) && peer.podSelector.matchExpressions.all(e, e.operator == 'NotIn') ||
+                !has(peer.namespaceSelector.matchLabels) && peer.namespaceSelector.matchExpressions.all(e, e.operator == 'NotIn')))
+              count: 0
+              wanted: selectors that name what is allowed, because NotIn also matches new pods and namespaces
         for: 1s
       - title: blog in shop does not
         points: 0

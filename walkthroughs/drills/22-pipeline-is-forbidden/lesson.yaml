@@ -53,6 +53,7 @@ tasks:
         all:
           - not: { can: patch, resource: deployments, as: system:serviceaccount:ci:default, namespace: shop }
           - not: { can: patch, resource: deployments, as: system:serviceaccount:shop:default, namespace: shop }
+          - not: { can: patch, resource: deployments, as: system:serviceaccount:shop:deployer, namespace: shop }
           - object: roles
             namespace: shop
             has: { rules: [{ apiGroups: ["*"] }] }

@@ -62,7 +62,9 @@ function expressionFlaw(candidate: KubeObject, where: string, words: Words, { ab
   const wanted = words.wanted ?? simpleWish(failed) ?? 'something else';
   if (candidate.kind === 'EndpointSlice' && failed.includes('object.endpoints')) {
     const { endpoints, metadata } = candidate as EndpointSlice;
-    const actual = counted((endpoints ?? []).filter(({ conditions }) => conditions?.ready === true).length, 'ready endpoint');
+    const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true);
+    const pods = failed.includes('targetRef') ? ready.flatMap(({ targetRef }) => targetRef?.name ?? []) : [];
+    const actual = `${counted(ready.length, 'ready endpoint')}${pods.length === 0 ? '' : ` (${listed(pods)})`}`;
     const miss = { about, wanted, actual, suspect: `services/${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` };
     return { text: contrast(`${about} has ${actual}`, miss), miss };
   }

@@ -71,7 +71,7 @@ function without(pattern: string | undefined, whole: string): string {
 /** Long texts are shortened, so they are shown from their first difference. */
 function linesMiss(actual: readonly string[], wanted: readonly string[]): Miss {
   const whole = { wanted: shownLines(wanted), actual: shownLines(actual) };
-  if (actual.length === 0 || !`${whole.wanted}${whole.actual}`.includes('…')) return whole;
+  if (actual.length === 0 || wanted.length === 0 || !`${whole.wanted}${whole.actual}`.includes('…')) return whole;
   const at = [...wanted, ''].findIndex((line, index) => line !== actual[index]);
   const [own = '', right = ''] = [actual[at], wanted[at]];
   const column = Math.max(0, `${right}\n`.split('').findIndex((letter, index) => letter !== own[index]) - CONTEXT_CHARACTERS);

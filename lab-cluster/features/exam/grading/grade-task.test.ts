@@ -38,6 +38,10 @@ test.each([
   [{ file, contains: ['node-1', 'node-2'] }, `${file} has "node-1, control-plane", but the goal needs text that contains "node-2".`],
   [{ file, lacks: 'plane' }, `${file} has "control-plane", but the goal needs text without "plane".`],
   [{ file, matches: '^node-2$', wanted: 'a worker' }, `${file} has "node-1, control-plane", but the goal needs a worker.`],
+  [
+    { run: `echo ${'a'.repeat(130)}`, is: '', about: 'the leftovers' },
+    `The grader looked at the leftovers, and found "${'a'.repeat(120)}…", but the goal needs an empty result.`,
+  ],
   [{ file: '/opt/answers/none' }, 'There is no file /opt/answers/none.'],
   [
     { file: '/opt/answers/empty', sameAs: 'kubectl get jobs -o name' },

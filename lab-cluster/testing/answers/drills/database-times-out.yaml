@@ -10,6 +10,9 @@ right:
       ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: shop } }, podSelector: { matchLabels: { app: api } } }] }]
     END
 wrong:
+  - |
+    kubectl -n data patch netpol db --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":6379}],"from":[{"namespaceSelector":{"matchLabels":{"team":"shop"}},"podSelector":{"matchExpressions":[{"key":"app","operator":"NotIn","values":["blog"]}]}}]}]}}'
+    kubectl label ns shop team=shop
   - replace: "name: shop\n"
     with: "name: shop\n+- podSelector: {}\n"
   - replace: "matchLabels:\n+      kubernetes.io/metadata.name: shop"
