@@ -41,7 +41,21 @@ export class SittingNotes {
   /** A practised task is one attempt. Each check renews it, until the task is solved. */
   async noteCheck(store: SittingStore): Promise<void> {
     const { sitting } = store;
-    if (sitting !== undefined && !this.#isSolved(sitting)) await this.#add(sitting, store);
+    if (sitting === undefined || this.#isSolved(sitting)) return;
+    if (this.#hasSeenSolution(sitting)) await this.#keepUnaided(attemptIdOf(sitting));
+    await this.#add(sitting, store);
+  }
+
+  /** Strength counts only results without the solution. If a check with its help replaced the miss, only successes would count. */
+  async #keepUnaided(id: string): Promise<void> {
+    const { attempts } = this.#progress;
+    const earlier = attempts.find(id);
+    if (earlier === undefined || earlier.results.some(({ usedSolution }) => usedSolution)) return;
+    await this.#progress.remember({ ...earlier, id: `0${id}` }, (await attempts.details(id)) ?? { work: {} });
+  }
+
+  #hasSeenSolution(sitting: Sitting): boolean {
+    return this.#memory.get(solutionKey) === attemptIdOf(sitting);
   }
 
   #isSolved(sitting: Sitting): boolean {
@@ -50,7 +64,7 @@ export class SittingNotes {
 
   async #add(sitting: Sitting, store: SittingStore): Promise<void> {
     const progress = this.#progress;
-    const attempt = attemptOf(sitting, { nowMs: Date.now(), usedSolution: this.#memory.get(solutionKey) === attemptIdOf(sitting) });
+    const attempt = attemptOf(sitting, { nowMs: Date.now(), usedSolution: this.#hasSeenSolution(sitting) });
     const { exam, results } = attempt;
     if (exam !== undefined)
       progress.note(examId(exam.name), { ...noRecord, isFinished: exam.isPassed, score: { points: exam.percent, maxPoints: 100 } });

@@ -64,6 +64,7 @@ test('an exam path requires the optional task, leads through a drill to an exam 
     expect(memory.attempts.flatMap(({ results }) => results)).toMatchObject([
       { step: 'lesson/brush', points: 2, maxPoints: 2, usedSolution: false },
       { step: 'drill/repair', points: 1, maxPoints: 5, hints: 1 },
+      { step: 'task/paint', points: 0, usedSolution: false },
       { step: 'task/paint', usedSolution: true },
     ]);
     expect(memory.stopped).toBeUndefined();
