@@ -60,3 +60,18 @@ test('lists the lessons in the order of the chosen path, and then the others', (
     '  nodes | open',
   ]);
 });
+
+test.each([
+  [{ isFinished: false, task: 1, doneTasks: [0] }, '1/2'],
+  [{ isFinished: true, task: 0, doneTasks: [0, 2] }, '1 skipped'],
+])('leaves an optional task out of the progress %j', (record, description) => {
+  const lesson = { ...pods, taskTitles: ['one', 'two', 'three'], optionalTasks: 1 };
+  const [chapter] = lessonRows({
+    entries: [lesson],
+    records: new Map([['pods', record]]),
+    path: undefined,
+    nextId: undefined,
+    running: undefined,
+  });
+  expect(chapter?.children?.[0]?.description).toBe(description);
+});

@@ -97,12 +97,13 @@ function finishedCount(entries: readonly CourseEntry[], records: Records): numbe
   return entries.filter(({ id }) => records.get(id)?.isFinished === true).length;
 }
 
-function entryRow(entry: Entry, isCurrent: boolean, { records, running }: RowFacts): LessonRow {
+function entryRow(entry: Entry, isCurrent: boolean, { records, path, running }: RowFacts): LessonRow {
   const { id, title, summary, exams, problems = 0 } = entry;
   const { isFinished, task, doneTasks, score } = records.get(id) ?? noRecord;
   const tasks = running?.entry.id === id && entry.kind === 'lesson' ? taskRows(running) : undefined;
-  const count = entry.taskTitles.length;
-  const skipped = isFinished ? count - (entry.optionalTasks ?? 0) - doneTasks.length : 0;
+  const required = entry.taskTitles.length - (entry.optionalTasks ?? 0);
+  const count = path?.exam === undefined && task < required ? required : entry.taskTitles.length;
+  const skipped = isFinished ? required - doneTasks.filter((done) => done < required).length : 0;
   const descriptions = [
     problems > 0 && counted(problems, 'problem'),
     score !== undefined && `${score.points}/${score.maxPoints} points`,
