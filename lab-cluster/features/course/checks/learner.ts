@@ -20,7 +20,7 @@ export const requested = defineCheck({
     const resource = [kind?.plural, ...subresource].join('/');
     return { verb: reader.choice('requested', VERBS), resource, name: reader.text('name'), code: reader.number('code', 100, 599) };
   },
-  test({ verb, resource, name, code }, { deeds }) {
+  test({ verb, resource, name, code }, { deeds }, words) {
     const requests = deeds.filter((deed) => deed.type === 'request');
     const tries = requests.filter(
       (deed) =>
@@ -31,7 +31,8 @@ export const requested = defineCheck({
     const holds = tries.some((deed) => (code === undefined ? deed.code < 400 : deed.code === code));
     if (holds) return verdictOf(true, `You sent such a request for ${resource}.`, 'no such request');
     const request = `request ${verb === 'any' ? 'for' : `to ${verb}`} ${resource}${name === undefined ? '' : ` ${name}`}`;
-    return verdictOf(false, failureText(tries.at(-1)), code === undefined ? `a successful ${request}` : `status ${code} for a ${request}`);
+    const wanted = words.wanted ?? (code === undefined ? `a successful ${request}` : `status ${code} for a ${request}`);
+    return verdictOf(false, failureText(tries.at(-1)), wanted);
   },
 });
 
