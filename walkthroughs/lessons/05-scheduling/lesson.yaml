@@ -112,6 +112,7 @@ tasks:
     goals:
       - title: You have seen the scheduler's reason
         printed: Insufficient cpu
+        wanted: the scheduler's event for the pod
     hints:
       - when: { printed: "StrategyType:" }
         say: You described the Deployment, which has done its job. The scheduler reports on the pod.

@@ -249,6 +249,7 @@ tasks:
         resource: secrets
       - title: You have decoded the password
         printed: tulip42
+        wanted: the password as plain text
     hints:
       - when: { printed: 'PASSWORD:\s+\d+ bytes' }
         say: "`describe` hides the values. Use `get` with `-o yaml`."

@@ -74,6 +74,7 @@ tasks:
     goals:
       - title: You have seen why the worker ended
         printed: "FATAL: order 4711"
+        wanted: the worker's last error
     hints:
       - when: { printed: "previous terminated container" }
         say: That container has never restarted. Ask the pod `worker`.

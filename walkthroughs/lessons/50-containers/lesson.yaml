@@ -125,6 +125,7 @@ tasks:
     goals:
       - title: You have read the reason in the log
         printed: superuser password is not specified
+        wanted: the error in the container's log
     hints:
       - when: { printed: "No such container" }
         say: Click **Run** first. Then use the container's name, which is `db`.
