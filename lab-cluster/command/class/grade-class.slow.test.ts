@@ -66,6 +66,12 @@ test('gives each other file a row with its reason and no points, and keeps names
   expect(others.filter((line) => /",,,,,"Th.*",,$/.test(line))).toHaveLength(10);
 });
 
+test('a mock exam without its missed task is not graded', async () => {
+  const exam = JSON.parse(sampleHandIn('exam'));
+  exam.parts.pop();
+  expect(await run(folderWith({ exam: JSON.stringify(exam) }))).toEqual({ code: 1, text: expect.stringContaining('too few tasks') });
+});
+
 test('takes a hand-in as the submission of a named lesson, and saves its cluster', async () => {
   const [session, junit] = [path.join(root, 'one.kubelab'), path.join(root, 'one.xml')];
   const words = [`${SAMPLE_ROOT}walkthroughs/drills/stopped`, '--submission', folderWith({ work: sampleHandIn('drill') })];

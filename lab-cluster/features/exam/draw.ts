@@ -12,7 +12,7 @@ export interface TaskEntry {
   readonly minutes: number;
 }
 
-const MIN_TASKS = 15;
+export const MIN_TASKS = 15;
 const MAX_TASKS = 20;
 /** A prepared candidate has some of the two hours left, to return to flagged tasks. */
 const MAX_MINUTES = 110;

@@ -1,6 +1,7 @@
 // Tests the grading of the kept hand-ins in a simulation that differs, and after edits of their files.
 import { expect, test } from 'vitest';
 import { marksIn, sampleHandIn, sampleLesson, sampleTask } from '../../testing/hand-in/samples.ts';
+import { START_RECORD } from '../exam/grading/unchanged-check.ts';
 import { exampleWork } from './example-work.ts';
 import { readWork } from './read-work.ts';
 import { forkWork } from './fork-work.ts';
@@ -70,6 +71,29 @@ test('a file cannot repair a hidden fault, or replace the programs of the grader
   const { desk, commands, cluster } = forkWork(work, sampleTask('wall'), { command: 0 });
   expect(Object.keys(files).map((path) => desk?.files[path]?.content)).toEqual([undefined, 'kept']);
   expect([commands.length, cluster.objectAt('configmaps/default/fence')?.kind]).toEqual([1, 'ConfigMap']);
+});
+
+test('the starting state for `unchanged` comes from the replay, not from the file', () => {
+  const wall = sampleTask('wall');
+  const goals = 'goals:\n  - { title: a, unchanged: configmap/fence }\n  - { title: b, unchanged: service/kubernetes }\n';
+  const handIn = JSON.parse(sampleHandIn('task'));
+  handIn.parts[0].work.files[START_RECORD] = { mode: 0o644, content: JSON.stringify({ 'configmaps/default/fence///': {} }) };
+  expect(marksIn(gradeHandIn(JSON.stringify(handIn), [{ ...wall, file: wall.file.replace('goals:\n', goals) }]))).toEqual(['0111']);
+});
+
+test('a drill that goes back to before its fault is not graded, and a lesson gets a note', () => {
+  const goingBack = (kind: 'lesson' | 'drill', begin: Run['begin']): string => {
+    const handIn = JSON.parse(sampleHandIn(kind));
+    const early = [1, 20e6, ''];
+    handIn.parts[0].work.runs.splice(1, Infinity, { begin, options: {}, from: early, entries: [], to: early });
+    return JSON.stringify(handIn);
+  };
+  const rewind = { type: 'rewind', run: 0, inputs: 0 } as const;
+  for (const begin of [rewind, { type: 'restore', revision: 100, atUs: 20e6 } as const])
+    expect(() => gradeHandIn(goingBack('drill', begin), [{ folder: sampleLesson('drills/stopped') }])).toThrow(
+      'before the drill was set up',
+    );
+  expect(gradeHandIn(goingBack('lesson', rewind), [{ folder }]).notes[0]).toContain('went back in time');
 });
 
 test('example learners solve a lesson, or stop at a mistake that has a hint', () => {

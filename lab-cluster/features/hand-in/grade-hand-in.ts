@@ -20,26 +20,32 @@ import { replayLesson } from './replay-lesson.ts';
 import { replayTask } from './replay-task.ts';
 import { durationMsOf, type Work, type WorkSource } from './work.ts';
 
-type Marked = Omit<Grade, 'notes'> & { readonly isExact: boolean };
+type Marked = Omit<Grade, 'notes'> & { readonly isExact: boolean; readonly undoesStart?: boolean };
 
 /** A mock exam has no command and no menu for these inputs. */
 const NOT_IN_EXAM = new Set(['fault', 'repair', 'backup', 'kill', 'restart', 'machine', 'controlPlane', 'worker', 'packet', 'traffic']);
 const MAX_SENTENCE = 400;
+const UNDONE_DRILL = 'The learner went back in time to before the drill was set up, which can remove its fault. Ask for a new attempt.';
+const UNDONE_LESSON = 'The learner went back in time into the starting state or a solution, so some goals may not be their own work.';
 
 /** `sources`: one for each part. Throws an error if the hand-in cannot be graded. */
 export function gradeHandIn(text: string, sources: readonly WorkSource[], options: Pick<ReplayOptions, 'nowMs'> = {}): Grade {
   const handIn = readHandIn(text);
   const [first] = sources;
   const marked = first && 'folder' in first ? markLesson(handIn, lessonOf(first.folder), options) : markTasks(handIn, sources, options);
-  const { isExact: _, tasks, ...grade } = marked;
-  return { ...grade, tasks: tasks.filter(({ goals }) => goals.length > 0), notes: notesOf(handIn, marked) };
+  const { isExact: _, undoesStart = false, tasks, ...grade } = marked;
+  const notes = [...(undoesStart ? [UNDONE_LESSON] : []), ...notesOf(handIn, marked)];
+  return { ...grade, tasks: tasks.filter(({ goals }) => goals.length > 0), notes };
 }
 
 function markLesson({ parts, hints }: HandIn, lesson: Lesson, options: ReplayOptions): Marked {
   const replays = parts.map(({ work }) => {
-    const { tasks, isExact } = replayLesson(work as Work, lesson, options);
-    return { tasks, isExact };
+    const { tasks, isExact, undoesStart } = replayLesson(work as Work, lesson, options);
+    return { tasks, isExact, undoesStart };
   });
+  const asksForIt = lesson.tasks.some(({ text, solution }) => /\brewind\b/i.test(`${text} ${solution}`));
+  const undoesStart = !asksForIt && replays.some((replay) => replay.undoesStart);
+  if (undoesStart && lesson.kind === 'drill') throw new Error(UNDONE_DRILL);
   const attempts = replays.map(({ tasks }) => tasks);
   const tasks = lesson.tasks.map((task, index): TaskGrade => {
     const part = countedAttempt(attempts, index);
@@ -57,7 +63,14 @@ function markLesson({ parts, hints }: HandIn, lesson: Lesson, options: ReplayOpt
   });
   const { points, maxPoints } = totalOf(tasks);
   const score = { points: lesson.kind === 'drill' ? Math.max(0, points - hints) : points, maxPoints };
-  return { title: lesson.title, kubernetes: [versionOf(lesson)], tasks, ...score, isExact: replays.every(({ isExact }) => isExact) };
+  return {
+    title: lesson.title,
+    kubernetes: [versionOf(lesson)],
+    tasks,
+    ...score,
+    undoesStart,
+    isExact: replays.every(({ isExact }) => isExact),
+  };
 }
 
 function markTasks({ step, seed, parts }: HandIn, sources: readonly WorkSource[], options: ReplayOptions): Marked {

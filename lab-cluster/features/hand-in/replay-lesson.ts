@@ -1,4 +1,5 @@
 // Repeats a learner's work in the reader's own copy of a lesson or drill, and tests its goals as the lab did.
+import type { ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { Lesson } from '../course/lesson.ts';
 import { LessonRun } from '../course/lesson-run.ts';
 import type { Progress } from '../course/progress.ts';
@@ -12,6 +13,8 @@ export interface ReplayedLesson extends LessonCluster {
   readonly tasks: readonly TaskMarks[];
   /** False: the history differs from the recorded one, so the actions were repeated at their times. */
   readonly isExact: boolean;
+  /** A rewind or a restore has undone a part of the state that the learner was given. */
+  readonly undoesStart: boolean;
 }
 
 /** In another history, a task may end this much later than it did for the learner. It covers the longest back-off of a container. */
@@ -31,6 +34,10 @@ class LessonReplay {
   /** For the tasks after one that the replay left unfinished: the goals that held at once. */
   readonly #free = new Map<number, readonly boolean[]>();
   #lastStart = 0;
+  #startRevision = 0;
+  /** Where the learner took over each cluster. A rewind keeps the options of its cluster. */
+  readonly #given = new WeakMap<ClusterOptions, { readonly eventCount: number; readonly inputs: number }>();
+  #undoesStart = false;
 
   constructor(lesson: Lesson, player: Player) {
     this.#lesson = lesson;
@@ -41,6 +48,7 @@ class LessonReplay {
     let present: LessonCluster | undefined;
     for (const [index, run] of runs.entries()) {
       const { progress, options } = (present = this.#begin(run, index, present));
+      this.#noteBegin(run, present);
       const onNote = (note: Note): void => this.#take(note, progress, stage);
       const stage: Stage = { cluster: progress.cluster, options, observe: () => progress.observe(), onNote };
       this.#before = this.#before.slice(0, progress.current);
@@ -50,7 +58,17 @@ class LessonReplay {
       this.#tasks = marksOf(progress.state(), this.#before, index).map((marks, task) => withoutFree(marks, this.#free.get(task)));
       if (this.#player.isOver) break;
     }
-    return { ...(present as LessonCluster), tasks: this.#tasks, isExact: this.#player.isExact };
+    return { ...(present as LessonCluster), tasks: this.#tasks, isExact: this.#player.isExact, undoesStart: this.#undoesStart };
+  }
+
+  /** It compares the replayed clusters, because the numbers in a file may be edited. */
+  #noteBegin({ begin }: Run, { progress: { cluster }, options }: LessonCluster): void {
+    const { eventCount, inputs, revision } = cluster;
+    const given = this.#given.get(options);
+    if (begin.type === 'start') this.#startRevision = revision;
+    if (begin.type === 'restore') this.#undoesStart ||= (options.resume?.etcd.revision ?? 0) < this.#startRevision;
+    else if (given !== undefined) this.#undoesStart ||= eventCount < given.eventCount || inputs.length < given.inputs;
+    else this.#given.set(options, { eventCount, inputs: inputs.length });
   }
 
   #begin({ begin, options, from }: Run, index: number, present: LessonCluster | undefined): LessonCluster {

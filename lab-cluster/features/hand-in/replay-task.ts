@@ -2,6 +2,7 @@
 import { lastingFaults } from '../../cluster/faults/lasting-faults.ts';
 import { copyUserFiles } from '../computer/user-files.ts';
 import { createDesk, type Desk, restartDesk, START_MS } from '../exam/desk.ts';
+import { START_RECORD } from '../exam/grading/unchanged-check.ts';
 import type { ExamTask } from '../exam/tasks/read-task.ts';
 import { type Samples, shellWith } from '../exam/tasks/task-start.ts';
 import { type ReplayOptions, withPlayer } from './player.ts';
@@ -19,6 +20,7 @@ export function replayTask(work: Work, task: ExamTask, samples: Samples, options
     const created = createDesk(task, samples, (work.runs[0]?.options.calendarMs ?? 0) + START_MS);
     if (created.problem !== undefined) throw new Error(`the task ${task.name} does not start (${created.problem})`);
     let { desk } = created;
+    const record = desk.files[START_RECORD];
     for (const [index, run] of work.runs.entries()) {
       if (index > 0) desk = restarted(desk);
       const { cluster, statuses } = desk;
@@ -33,6 +35,8 @@ export function replayTask(work: Work, task: ExamTask, samples: Samples, options
     }
     // The copy leaves out what a file puts into system folders, where it could replace the grader's programs.
     desk.files = copyUserFiles(shellWith(desk.cluster, player.translated(work.files ?? desk.files)).computer.files);
+    // `unchanged` compares with the start of this replay. The file's record may be edited, or made for the goals of another release.
+    if (record !== undefined) desk.files = { ...desk.files, [START_RECORD]: record };
     desk.history = commandsOf(work)
       .slice(0, options.command === undefined ? undefined : options.command + 1)
       .flatMap(({ line }) => line.split('\n'));

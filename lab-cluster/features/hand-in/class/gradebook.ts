@@ -3,7 +3,7 @@ import { hashText } from '../../../base/text/hash-text.ts';
 import { taggedJson } from '../../../cluster/time/session-json.ts';
 import type { LessonFolder } from '../../course/lesson.ts';
 import { EXAM_NAMES } from '../../exam/curricula.ts';
-import { drawExam, type TaskEntry } from '../../exam/draw.ts';
+import { drawExam, MIN_TASKS, type TaskEntry } from '../../exam/draw.ts';
 import { nameOf } from '../../paths/course-index.ts';
 import { type HandIn, readHandIn } from '../hand-in-file.ts';
 import { REPLAY_LIMITS } from '../replay-budget.ts';
@@ -37,6 +37,8 @@ interface Entry {
 }
 
 const MAX_LINE = 300;
+/** For all parts of a file together, because the other files may be waiting for its grader. */
+const MAX_FILE_SECONDS = 360;
 const CLASS_FULL = `The class is too large: it may have ${HAND_IN_LIMITS.files} hand-ins, with ${HAND_IN_LIMITS.classBytes >> 20} MiB in total.`;
 export const NO_ANSWER = 'The replay was stopped, because it does not end.';
 
@@ -111,8 +113,9 @@ export class Gradebook {
   async #grade(text: string, grader: Grader): Promise<Pick<ClassRow, 'step' | 'grade'>> {
     const [handIn, material] = [readHandIn(text), this.#material()];
     const { step, sources } = await sourcesOf(handIn, material);
-    const grade = await grader({ text, sources }, (REPLAY_LIMITS.seconds + 15 * sources.length) * 1000);
-    return { step, grade: { ...grade, notes: [...drawNotes(handIn, material), ...grade.notes] } };
+    const notes = drawNotes(handIn, material);
+    const grade = await grader({ text, sources }, Math.min(MAX_FILE_SECONDS, REPLAY_LIMITS.seconds + 15 * sources.length) * 1000);
+    return { step, grade: { ...grade, notes: [...notes, ...grade.notes] } };
   }
 }
 
@@ -131,12 +134,14 @@ async function sourcesOf({ step, parts }: HandIn, material: Material): Promise<{
   return { step: lesson.step, sources: parts.map(() => ({ folder })) };
 }
 
-/** The file lists its tasks, because a later release draws from other ones. So a learner could leave the hard ones out. */
+/** The file lists its tasks, because a later release draws from other ones. Throws an error if no release draws so few. */
 function drawNotes({ step, seed, parts }: HandIn, { tasks }: Material): readonly string[] {
   const exam = EXAM_NAMES.find((name) => step === `exam/${name}`);
   const drawn = exam && drawExam(exam, tasks, seed).map(({ name }) => name);
   if (drawn === undefined || (drawn.length === parts.length && parts.every(({ task = '' }) => drawn.includes(task)))) return [];
-  return [`The exam has other tasks than this version draws for seed ${seed}: ${parts.length} in the file, ${drawn.length} here.`];
+  const counts = `${parts.length} in the file, ${drawn.length} here`;
+  if (parts.length < Math.min(MIN_TASKS, drawn.length)) throw new Error(`The file has too few tasks for a mock exam: ${counts}.`);
+  return [`The exam’s tasks differ from those that this version draws for seed ${seed}: ${counts}.`];
 }
 
 /** Only graded files count, so that a damaged one displaces no other. */
