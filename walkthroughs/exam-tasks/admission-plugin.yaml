@@ -30,7 +30,7 @@ goals:
       - run: ssh -n control-plane sudo cat /etc/kubernetes/manifests/kube-apiserver.yaml | awk '!/^ *#/ && /enable-admission-plugins/'
         about: --enable-admission-plugins in the manifest of the API server
         contains: NodeRestriction
-  - title: The pod always pulls its image
+  - title: The pod was created after the change, so it always pulls its image
     points: 1
     object: pod/<app>
     namespace: <namespace>

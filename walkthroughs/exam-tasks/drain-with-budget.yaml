@@ -37,7 +37,7 @@ text: |
   1. One pod on it has no controller, and will be lost. Write its name to `/opt/answers/lost.txt`.
   2. Evict all pods except those of DaemonSets, and keep new pods away from the node.
 
-  The Deployment `<app>` in the namespace `<namespace>` must end with at least 2 ready pods. You may scale it, but do not change its
+  The Deployment `<app>` in the namespace `<namespace>` must end with at least 2 ready pods. You may scale it, but do not change or delete its
   PodDisruptionBudget.
 goals:
   - title: The file names the pod

@@ -32,7 +32,7 @@ goals:
       - run: ssh -n control-plane sudo etcdutl snapshot status /opt/backup/before-restore.db
         about: /opt/backup/before-restore.db on control-plane
         wanted: a snapshot of etcd
-      - run: ssh -n control-plane sudo grep -c /registry/configmaps/default/<other> /opt/backup/before-restore.db
+      - run: ssh -n control-plane sudo grep -q /registry/configmaps/default/<other> /opt/backup/before-restore.db
         about: the objects in before-restore.db
         wanted: the state from before the restore
         failed: before-restore.db has the earlier state. Save it before you restore the other snapshot.

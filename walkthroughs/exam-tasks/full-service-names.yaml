@@ -47,7 +47,7 @@ goals:
     points: 2
     all:
       - run: kubectl -n <namespace> exec deployment/<app> -- printenv BACKEND
-        about: BACKEND in the running container
+        about: BACKEND in the running container, which reads the ConfigMap only when it starts
         contains: <other>.<second>
       - { unchanged: deployment/<app>, namespace: <namespace>, only: [command, env.BACKEND.value] }
       - { logs: pods, namespace: <namespace>, labels: app=<app>, contains: <token> }

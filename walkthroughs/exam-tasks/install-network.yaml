@@ -42,7 +42,8 @@ goals:
         namespace: <namespace>
         port: 80
         from: { object: pods, labels: app=<app>, namespace: <namespace> }
-      - not:
+      - wanted: a network plugin that enforces the NetworkPolicy
+        not:
           reach: pods
           labels: app=<app>
           namespace: <namespace>

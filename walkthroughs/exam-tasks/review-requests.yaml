@@ -28,7 +28,7 @@ text: |
   Two CertificateSigningRequests whose names begin with `<app>` wait for a decision.
 
   1. Approve the one that asks only for the group `developers`, and deny the other.
-  2. Write the user name in the denied request to `/opt/answers/user.txt`.
+  2. The denied request asks for a user name. Write it to `/opt/answers/user.txt`.
   3. Write the issued certificate to `/opt/answers/user.crt`, in PEM format.
 goals:
   - title: Each request has its decision

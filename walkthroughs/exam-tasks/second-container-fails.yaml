@@ -29,7 +29,8 @@ text: |
   The pod of the Deployment `<app>` in the namespace `<namespace>` never has both containers ready.
 
   1. Write the log of the failing container to `/opt/answers/error.log`.
-  2. Repair the Deployment. `api` must answer on port `5678`, and `status` on port `<port>`. The image takes the option `-listen=:PORT`.
+  2. Repair the Deployment. `api` must answer on port `5678`, and `status` on port `<port>`. Both must keep the text that they serve.
+     The image takes the option `-listen=:PORT`.
 goals:
   - title: The file has the error
     points: 2
@@ -43,10 +44,10 @@ goals:
         about: the answer of the pod on port 5678
         is: api
       - run: ssh -n node-1 curl -sS -m 3 $(kubectl -n <namespace> get pods -l app=<app> -o jsonpath='{.items[0].status.podIP}'):<port>
-        about: the answer of the pod on port <port>
+        about: the text that status serves on port <port>, which its option -text sets
         is: <token>
 solution: |
-  # The container status has restarts, and its log says that its port is taken.
+  # The container named status has restarts, and its log says that its port is taken.
   kubectl -n <namespace> describe pods
   kubectl -n <namespace> logs deployment/<app> -c status > /opt/answers/error.log
   kubectl -n <namespace> edit deployment <app> <<'DIFF'

@@ -34,7 +34,8 @@ goals:
   - title: The other pod is gone, and its node works
     points: 2
     all:
-      - { object: pod/<other>-<peer>, namespace: <namespace>, count: 0 }
+      - not: { object: pod/<other>-<peer>, namespace: <namespace> }
+        wanted: its manifest moved out of the kubelet's staticPodPath
       - { unit: kubelet, node: <peer> }
       - run: ssh -n <peer> sudo crictl ps -q --name <other>
         about: the containers of <other> that still run on <peer>

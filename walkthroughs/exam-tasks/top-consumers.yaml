@@ -30,7 +30,7 @@ text: |
   2. Find the pod that uses the most memory in the whole cluster. Write `NAMESPACE/NAME` to `/opt/answers/memory.txt`.
   3. Write the name of the node that runs this second pod to `/opt/answers/node.txt`.
 goals:
-  - title: The file names the pod with the most CPU
+  - title: The file names the pod with the most CPU among those with the label
     points: 2
     file: /opt/answers/cpu.txt
     is: <app>
