@@ -88,7 +88,7 @@ tasks:
 
   - title: Ship a broken version
     text: |
-      Let visitors call the application. They come through a Service, which the lesson *Services* explains. The picture counts their requests:
+      Let visitors call the application. They come through a Service, which the lesson *Services* explains. The picture in the cluster view counts their requests:
 
       ```sh
       kubelab traffic start service/web
@@ -158,7 +158,7 @@ tasks:
       - say: Run `kubectl rollout undo deployment/web` once. A second undo would return to the broken version.
     solution: kubectl rollout undo deployment/web
     explanation: |
-      `undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more. kubectl warns because `undo` does not change what you last applied, so correct your file too.
+      `undo` copied the template of the previous ReplicaSet into the Deployment. That ReplicaSet still had three pods, so it needed only one more. kubectl warns because `undo` does not change what you last applied. If a mistake came from a file, correct that file too.
 
       `--to-revision=1` goes further back. To fill the column `CHANGE-CAUSE`, run `kubectl annotate deployment/web kubernetes.io/change-cause=TEXT`.
     trace: { object: pods, labels: app=web }

@@ -78,7 +78,7 @@ tasks:
 
   - title: Visit the shop
     text: |
-      A browser sends the site's name in the header `Host`. No DNS server knows `shop.example`, so call the address and set the header yourself:
+      A browser sends the site's name in the header `Host`. No DNS server knows `shop.example`, so call the address of your Ingress, and set the header yourself:
 
       ```sh
       curl -sS -H 'Host: shop.example' 198.51.100.1
@@ -202,7 +202,7 @@ tasks:
       kubectl create ingress blog --rule='blog.example/*=blog:80'
       sleep 3
       curl -sS -H 'Host: blog.example' 198.51.100.1
-    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address. An Ingress without a class gets the default one, and `--class=nginx` names it in the command.
+    explanation: One controller combines the rules of all its Ingresses. Three applications now share one load balancer and one address. An Ingress without a class gets the default one, if the cluster has one. To be sure, add `--class=nginx` to the command.
 
   - title: Serve it over HTTPS
     optional: true

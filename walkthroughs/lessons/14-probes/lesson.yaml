@@ -94,7 +94,7 @@ tasks:
 
   - title: Break it again
     text: |
-      Delete the page `/usr/share/nginx/html/index.html` in one pod again.
+      Delete the page `/usr/share/nginx/html/index.html` in one pod again. The up arrow key in the terminal brings back your earlier command.
 
       The kubelet acts after three failures in a row, so wait ten seconds. Watch the pod, or list the pods and look at the columns `READY` and `RESTARTS`.
     question:

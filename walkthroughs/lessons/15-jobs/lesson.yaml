@@ -101,7 +101,7 @@ tasks:
     explanation: |
       The controller waited 10 s before the first retry and 20 s before the second. Then it marked the Job as `Failed`. The pods stay, because their logs tell you what went wrong.
 
-      `activeDeadlineSeconds` limits a Job's total time in the same way.
+      `activeDeadlineSeconds` in the Job's own `spec` limits its total time. After that time, the Job fails, and its running pods are deleted.
     trace: { object: job/import }
 
   - title: Repeat it on a schedule

@@ -14,7 +14,7 @@ tasks:
     text: |
       A **request** is what the scheduler reserves for a container. A **limit** is the most that its node lets it use. `100m` is a tenth of a CPU, and `Mi` means MiB.
 
-      The cache needs 150 MiB of memory, and has a limit of 100. After your answer it is applied.
+      The cache needs 150 MiB of memory, and has a limit of 100. After your answer, `cache.yaml` is applied for you.
     question:
       ask: What happens to its container?
       choices:

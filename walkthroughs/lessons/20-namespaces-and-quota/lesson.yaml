@@ -143,7 +143,7 @@ tasks:
       sleep 2; kubectl run web -n test --image=nginx:1.27
       ```
 
-      A **LimitRange** fills in what is missing. Save this as `limits.yaml`, apply it in `test`, and create the pod again:
+      A **LimitRange** fills in what is missing. Open a new file with `touch limits.yaml; code limits.yaml`, and paste this. Apply it in `test`, and create the pod again:
 
       ```yaml
       apiVersion: v1

@@ -151,7 +151,7 @@ tasks:
 
       Here the API server is a pod, which the kubelet runs from a file on the node `control-plane`. Log in with `ssh control-plane`, and run `sudo vi /etc/kubernetes/manifests/kube-apiserver.yaml`. Add the plugin to `--enable-admission-plugins`, after a comma. Save, and leave with `exit`.
 
-      The API server restarts, which can take a minute. When `kubectl get --raw /readyz` says `ok` again, create a pod:
+      The old API server may answer for a little longer, so wait a minute. When `kubectl get --raw /readyz` then says `ok`, create a pod:
 
       ```sh
       kubectl run fresh --image=nginx:1.27

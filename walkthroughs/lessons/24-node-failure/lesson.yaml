@@ -130,7 +130,7 @@ tasks:
         where: object.spec.nodeName != 'node-2'
         condition: Ready
         count: 3
-        wanted: 3 ready pods of web on other nodes than node-2
+        wanted: 3 ready pods of web on nodes other than node-2
     hints:
       - when: { printed: cannot delete DaemonSet-managed Pods }
         say: The pod of kube-proxy belongs on every node, and can stay. Add `--ignore-daemonsets`.

@@ -123,14 +123,14 @@ tasks:
     text: |
       The image of the pod `status` has one program and no shell, so `kubectl exec` has nothing to run.
 
-      `kubectl debug` adds an **ephemeral container** with another image to a running pod. With `--target`, it sees the processes of that container:
+      `kubectl debug` adds an **ephemeral container** with another image to a running pod. `--target` names the container whose processes it may see, and `ps` lists them:
 
       ```sh
       kubectl debug status -it --profile=general \
         --image=busybox:1.37 --target=status -- ps
       ```
 
-      The program serves a page that only its own pod can reach. Its arguments show the address. Run the command again with `wget -qO- ADDRESS:PORT` in place of `ps`.
+      The program serves a page that only its own pod can reach. Its line in that list has the address and the port. Run the command again with `wget -qO- ADDRESS:PORT` in place of `ps`.
     goals:
       - title: The pod status has an ephemeral container
         object: pod/status

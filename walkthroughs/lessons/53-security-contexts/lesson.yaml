@@ -117,14 +117,14 @@ tasks:
       +fsGroup: 2000
       DIFF
       kubectl apply -f notes.yaml
-    explanation: Before the container started, the kubelet gave the disk's files to that group, and let the group write to them. Containers with different users can share files in the same way. `fsGroup` has no effect on a `hostPath` volume.
+    explanation: Before the container started, the kubelet gave the disk's files to that group, and let the group write to them. Containers with different users can share files in the same way. `fsGroup` has no effect on a `hostPath` or `nfs` volume.
     trace: { object: pods, labels: app=notes }
 
   - title: Drop the capabilities
     open: notes.yaml
     reveal: allowPrivilegeEscalation
     text: |
-      Linux splits the powers of root into **capabilities**, such as `CHOWN` for changing the owner of a file. A program like `sudo` could still win some of them back.
+      Linux splits the powers of root into **capabilities**, such as `CHOWN` for changing the owner of a file. Your user has none of them, but could still gain some through a program like `sudo`.
 
       In the container's `securityContext`, set `allowPrivilegeEscalation` to `false`. Add these lines below it, and click **Apply**:
 
@@ -154,7 +154,7 @@ tasks:
       +    drop: [ALL]
       DIFF
       kubectl apply -f notes.yaml
-    explanation: "Most programs need no capability. If yours does, drop all and name that one, as in `add: [NET_BIND_SERVICE]`. The pod's `seccompProfile` also blocks risky calls to the kernel."
+    explanation: "Most programs need no capability. If yours does, drop all and name that one, as in `add: [NET_BIND_SERVICE]`. A user other than root gets it only if the program's file has that capability, too. The pod's `seccompProfile` also blocks risky calls to the kernel."
 
   - title: Make the image read-only
     open: notes.yaml

@@ -44,7 +44,7 @@ tasks:
     open: claim.yaml
     reveal: accessModes
     text: |
-      A claim binds to a volume that has the same class, enough space, and its **access mode**:
+      A PersistentVolumeClaim (PVC) binds to a volume that has the same class, enough space, and its **access mode**:
 
       - `ReadWriteOnce`: one node at a time
       - `ReadWriteOncePod`: one pod at a time

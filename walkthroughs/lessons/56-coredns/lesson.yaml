@@ -28,7 +28,7 @@ tasks:
         mistake: kubectl get configmap coredns -o yaml
       - say: Run `kubectl get configmap coredns -n kube-system -o yaml`.
     solution: kubectl get configmap coredns -n kube-system -o yaml
-    explanation: "`kubernetes` answers for Services, in each domain that follows the word. `forward` passes all other names to the DNS server of the node. On a real cluster, save this output in a file before you change anything."
+    explanation: "`kubernetes` answers for Services, in the domains on its line, such as `cluster.local`. `forward` passes all other names to the DNS server of the node. On a real cluster, save this output in a file before you change anything."
 
   - title: Rewrite a name
     text: |

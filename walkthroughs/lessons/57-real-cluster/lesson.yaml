@@ -121,7 +121,7 @@ tasks:
       kubectl port-forward service/web 8080:80
       ```
 
-      With minikube, the first line is `minikube start`. To clean up, run `kind delete cluster` or `minikube delete`.
+      Then open `localhost:8080` in your browser. With minikube, the first line is `minikube start`. To clean up, run `kind delete cluster` or `minikube delete`.
     question:
       ask: You build your own image `shop:1` with Docker, and name it in `app.yaml`. Does it start on kind?
       choices:
@@ -135,7 +135,7 @@ tasks:
 
       - There is no Undo, no skipping ahead and no `kubelab why`. Use `kubectl describe`, `kubectl logs` and `kubectl events`.
       - Images take longer to download. Those that begin with `lab/` exist only in this course.
-      - Both tools start with a single node.
+      - By default, both tools start a single node.
 review:
   - Your manifests and kubectl commands work on a real cluster, too.
   - Check the current context before you change anything.
