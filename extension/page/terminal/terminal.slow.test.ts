@@ -1,6 +1,7 @@
 // Tests the terminal of the web app in Chromium: its height, the keys of bash, and a shell that outlives its tab.
 import { expect, test } from 'vitest';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
+import { LESSON_1 } from '../../test/page/window.ts';
 
 const { openPage } = usePage();
 
@@ -8,7 +9,7 @@ test(
   'the terminal of a lesson has 14 rows and the keys of bash, and neither Ctrl+W nor its close button loses work',
   needsPage,
   async () => {
-    const tab = await openPage();
+    const tab = await openPage(LESSON_1);
     const { page } = tab;
     await tab.type('word=kept; echo one two');
     await tab.untilTerminalShows(/two\s*one\stwo.*\$/);
