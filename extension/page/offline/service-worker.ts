@@ -21,7 +21,7 @@ const { scope } = self.registration;
 const cacheName = `kubelab ${scope}`;
 const indexUrl = `${scope}index.html`;
 
-self.addEventListener('install', (event) => event.waitUntil(saveSite()));
+self.addEventListener('install', (event) => event.waitUntil(saveSite().catch(freeFullStorage)));
 // The browser activates a new release when the last tab of the earlier one has closed. Until then, those tabs find their packs.
 self.addEventListener('activate', (event) => event.waitUntil(Promise.all([self.clients.claim(), removeEarlierPacks()])));
 self.addEventListener('fetch', (event) => {
@@ -43,6 +43,12 @@ async function saveSite(): Promise<void> {
   if (!Object.keys(kubelabPacks).every((name) => html.includes(name))) throw new Error('index.html belongs to another release.');
   // Some servers redirect index.html to its folder, and a browser does not navigate to a response that was redirected.
   await cache.put(indexUrl, new Response(html, { headers: response.headers }));
+}
+
+/** The copy shares its quota with the learner's files and progress, which matter more. */
+async function freeFullStorage(error: unknown): Promise<never> {
+  if (error instanceof DOMException && error.name === 'QuotaExceededError') await caches.delete(cacheName);
+  throw error;
 }
 
 async function removeEarlierPacks(): Promise<void> {

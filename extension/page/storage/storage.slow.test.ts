@@ -8,6 +8,8 @@ import { needsPage, usePage } from '../../test/page/page-tests.ts';
 
 const { openPage, profile, site } = usePage();
 const LESSON_2 = '#lesson=lessons/first-pod';
+/** The copy for offline use would take a part of the quota, at a moment that a test cannot choose. */
+const NO_OFFLINE_COPY = { serviceWorkers: 'block' } as const;
 
 async function exportProgress(tab: PageTab): Promise<Records> {
   const { name, text } = await downloaded(tab, () => runCommand(tab, 'Export Course Progress'));
@@ -84,7 +86,7 @@ test('says that the storage is blocked, and works in memory', needsPage, async (
 
 test('says that the storage is full, and saves all changes when there is room again', needsPage, async () => {
   const { url } = await site();
-  const tab = new PageTab(await (await profile()).newPage());
+  const tab = new PageTab(await (await profile(NO_OFFLINE_COPY)).newPage());
   const browser = await (await profile()).newCDPSession(tab.page);
   await browser.send('Storage.overrideQuotaForOrigin', { origin: new URL(url).origin, quotaSize: 3_000_000 });
   await tab.page.goto(`${url}#playground`);
@@ -102,7 +104,7 @@ test('says that the storage is full, and saves all changes when there is room ag
 
 test('a deletion makes room for a change that did not fit', needsPage, async () => {
   const { url } = await site();
-  const context = await profile();
+  const context = await profile(NO_OFFLINE_COPY);
   const tab = new PageTab(await context.newPage());
   const browser = await context.newCDPSession(tab.page);
   const { origin } = new URL(url);
