@@ -30,8 +30,11 @@ export function partOf(change: Change, files: Readonly<Record<string, string>>):
 
 /** Undefined unless the file describes the object, and each edit replaces a value that stands in it. */
 function editedFile(text: string, { before, edits }: ObjectChange): string | undefined {
+  const namespace = ['metadata', 'namespace'];
   const document = parseAllDocuments(text).find((each) =>
-    [['kind'], ['metadata', 'name']].every((path) => each.getIn(path) === fieldAt(before, path)),
+    [['kind'], ['metadata', 'name'], ...(each.hasIn(namespace) ? [namespace] : [])].every(
+      (path) => each.getIn(path) === fieldAt(before, path),
+    ),
   );
   const places = edits.flatMap(({ path, from, to }) => {
     const node = document?.getIn(path, true);
