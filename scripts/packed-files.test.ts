@@ -7,8 +7,8 @@ import { root } from './tidy/sources.ts';
 
 test.each([
   ['.vscodeignore', '!dist/', /^(extension|serve)\//],
-  // Of the cluster's bundles, only those of exams and of folders in the editor are not for the command.
-  ['.npmignore', '!/dist/', /^(extension\/|host\/(exams|folders)\.)/],
+  // Of the cluster's bundles, only those of exams, reviews and folders in the editor are not for the command.
+  ['.npmignore', '!/dist/', /^(extension\/|host\/(exams|review|folders)\.)/],
 ])('%s lets each lazy bundle in', (list, start, others) => {
   const lines = readFileSync(path.join(root, list), 'utf8').split(/\r?\n/);
   expect(lazyBundles.map(({ file }) => file).filter((file) => !others.test(file) && !lines.includes(start + file))).toEqual([]);

@@ -125,8 +125,7 @@ test('a command that is in no palette, picker or menu has a CodeLens, a row or a
     .at(-1)
     ?.filter((command) => command.menus === undefined);
   const lost = unlisted?.map(({ id }) => id).filter((id) => !callers.some((text) => text.includes(id.replace('kubelab.', ''))));
-  // This is an older id for what a row of the Lessons view does.
-  expect(lost).toEqual(['kubelab.openLessonText']);
+  expect(lost).toEqual([]);
 });
 
 test('every released id is registered, and takes its arguments without a picker', () =>

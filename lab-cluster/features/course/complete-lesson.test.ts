@@ -6,8 +6,8 @@ const at = (marked: string) => completeLesson(marked.replace('¦', ''), marked.i
 const TASK = 'title: A\ntasks:\n  - title: B\n';
 
 test.each([
-  ['title: A\nsummary: B\nta¦\n', 'field', 'chapter cluster exams kind minutes picture review start tasks taught'],
-  [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints open picture question reveal solution taught text trace'],
+  ['title: A\nsummary: B\nta¦\n', 'field', 'chapter cluster docs exams kind lesson minutes picture problem review start tasks taught'],
+  [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints needs open optional picture question reveal solution taught text trace'],
   [`${TASK}    hints:\n      - sa¦y: C\n`, 'field', 'mistake say when'],
   [`${TASK}    question: { ask: C, ¦ }\n`, 'field', 'choices outcome pause'],
   [`${TASK}    taught: [api, k¦]\n`, 'value', 'you kubectl api etcd controllers scheduler cloud kubelet runtime proxy pod balancer client'],

@@ -1,3 +1,4 @@
+// Tests which mutants a solution gets.
 import { expect, test } from 'vitest';
 import { readAnswers } from './kept-answers.ts';
 import { mutantsOf } from './mutants.ts';

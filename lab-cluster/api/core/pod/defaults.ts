@@ -3,7 +3,7 @@
 import { type Editable, writable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import { readImageTag } from './image-reference.ts';
-import { setEarlyPodRequests } from './pod-level-defaults.ts';
+import { setEarlyPodRequests } from './pod-level/defaults.ts';
 import type { Container, LifecycleHandler, Probe } from './spec/container.ts';
 import type { PodSpec } from './spec/pod-spec.ts';
 import type { Volume } from './spec/volume.ts';

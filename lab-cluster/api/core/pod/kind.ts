@@ -8,7 +8,7 @@ import type { Release } from '../../shared/releases/release.ts';
 import { warningsOfAppArmor } from './app-armor-annotations.ts';
 import { setPodDefaults } from './defaults.ts';
 import { withoutDisabledStatus } from './disabled-fields.ts';
-import { withPodResources, withStoredResources } from './pod-level-defaults.ts';
+import { withPodResources, withStoredResources } from './pod-level/defaults.ts';
 import { preparePod } from './prepare-for-create.ts';
 import { printedReadiness, printedRestarts, printedStatus } from './printed-status.ts';
 import { replaceSpec, resizedSpec, withEphemeral } from './subresource-changes.ts';

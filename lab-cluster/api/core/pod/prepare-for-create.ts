@@ -6,7 +6,7 @@ import { type Editable, writable } from '../../shared/object/writable.ts';
 import type { Release } from '../../shared/releases/release.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '../../shared/selectors/label-selector.ts';
 import { applyAppArmorAnnotations } from './app-armor-annotations.ts';
-import { withPodResources } from './pod-level-defaults.ts';
+import { withPodResources } from './pod-level/defaults.ts';
 import { qosClassOf } from './pod-resources.ts';
 import type { PodAffinity, PodAffinityTerm } from './spec/affinity.ts';
 import type { Pod } from './types.ts';

@@ -1,3 +1,4 @@
+// Tests that the diffs of a solution run as edits.
 import { describe, expect, test } from 'vitest';
 import { lessonOf } from '../../../testing/course/course.ts';
 import { runCommand } from '../../../unix/testing.ts';

@@ -1,7 +1,7 @@
 // Builds the pod that a workload would get, with the requests and limits that the API server adds.
 import type { LimitRange } from '../../../../api/core/limit-range/kind.ts';
 import { setLimitDefaults } from '../../../../api/core/limit-range/limits.ts';
-import { setEarlyPodRequests, withPodResources } from '../../../../api/core/pod/pod-level-defaults.ts';
+import { setEarlyPodRequests, withPodResources } from '../../../../api/core/pod/pod-level/defaults.ts';
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { resourcesBeforeAdmission } from '../../manifest-object.ts';

@@ -1,9 +1,9 @@
 // Default values for a pod's own `resources`. Models defaultPodRequests, and DefaultPodLevelResources of pkg/api/pod.
-import { writable } from '../../shared/object/writable.ts';
-import { milliValue, spellMilli } from '../../shared/quantities/quantity.ts';
-import type { Release } from '../../shared/releases/release.ts';
-import { containerRequests, containerTotals } from './pod-resources.ts';
-import type { PodSpec } from './spec/pod-spec.ts';
+import { writable } from '../../../shared/object/writable.ts';
+import { milliValue, spellMilli } from '../../../shared/quantities/quantity.ts';
+import type { Release } from '../../../shared/releases/release.ts';
+import { containerRequests, containerTotals } from '../pod-resources.ts';
+import type { PodSpec } from '../spec/pod-spec.ts';
 
 const GATE = 'PodLevelResourcesFixDefaulting';
 

@@ -1,8 +1,8 @@
 // Tests the defaults of a pod's own resources.
 import { expect, test } from 'vitest';
-import { releaseNamed } from '../../shared/releases/release.ts';
-import { pods } from './kind.ts';
-import type { Pod } from './types.ts';
+import { releaseNamed } from '../../../shared/releases/release.ts';
+import { pods } from '../kind.ts';
+import type { Pod } from '../types.ts';
 
 const releaseOf = (minor: string) => releaseNamed(minor) ?? expect.unreachable();
 
