@@ -22,7 +22,7 @@ export function missingWords(goal: Check): readonly string[] {
 }
 
 function needsWanted({ key, fields }: Check): boolean {
-  if (key === 'printed') return plainTextOf(fields as string) === undefined;
+  if (key === 'printed') return true;
   const { where, together, expected, matches = expected?.matches } = (isPlainObject(fields) ? fields : {}) as Fields;
   if (together !== undefined || (matches !== undefined && plainTextOf(matches) === undefined)) return true;
   if (where !== undefined) return conditionsOf(where).some((condition) => simpleWish(condition) === undefined);

@@ -81,6 +81,7 @@ tasks:
     goals:
       - title: You have seen the events of hello
         printed: Successfully assigned default/hello
+        wanted: the events of hello
     hints:
       - when: { printed: "doesn't have a resource type" }
         say: "kubectl needs the kind before the name: `pod hello`."

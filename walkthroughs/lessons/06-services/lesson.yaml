@@ -145,7 +145,7 @@ tasks:
           why: A Service has no process of its own. No machine has its address.
     goals:
       - title: You have followed a packet to a pod
-        any: [{ printed: rewrites the destination }, { sent: answered }]
+        any: [{ printed: rewrites the destination, wanted: the path of a packet to a pod }, { sent: answered }]
     hints:
       - when: { printed: only inside the cluster }
         say: A cluster IP works only inside the cluster. Add `--from pod/client`.

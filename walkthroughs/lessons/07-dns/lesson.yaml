@@ -73,6 +73,7 @@ tasks:
     goals:
       - title: A pod of cart has answered
         printed: "Hostname: cart-"
+        wanted: an answer from a pod of cart
     hints:
       - when: { printed: "resolve host: shop" }
         say: The Service comes first in the name, and then its namespace.
@@ -139,6 +140,7 @@ tasks:
         wanted: a call that cannot resolve the name
       - title: The call by address has worked
         printed: "Hostname: web-"
+        wanted: an answer from a pod of web
     hints:
       - when: { all: [{ printed: "not found|no objects passed" }, { object: pods, namespace: kube-system, labels: k8s-app=kube-dns }] }
         say: kubectl looked in the namespace `default`. Add `-n kube-system`.
@@ -188,6 +190,7 @@ tasks:
         wanted: the full name of cart as its externalName
       - title: A pod of cart has answered
         printed: "Hostname: cart-"
+        wanted: an answer from a pod of cart
     hints:
       - when: { object: service/basket, where: "!object.spec.externalName.startsWith('cart.shop.svc.cluster.local')" }
         say: The search list does not apply to the target. Delete the Service, and create it with `cart.shop.svc.cluster.local`.

@@ -81,6 +81,7 @@ tasks:
     goals:
       - title: A pod has answered
         printed: "Hostname: web-"
+        wanted: an answer from a pod of web
     hints:
       - when: { printed: "port 80 after" }
         say: Port 80 belongs to the cluster IP. On a node, call the node port 30080.

@@ -148,6 +148,7 @@ tasks:
     goals:
       - title: You have followed a packet from outside
         printed: who has
+        wanted: the path of a packet from outside
     hints:
       - say: Click **Run**, and read the first line.
     solution: kubelab packet service/web | grep Router

@@ -99,6 +99,7 @@ tasks:
     goals:
       - title: A pod of shop has answered
         printed: "Hostname: shop-"
+        wanted: an answer from a pod of shop
     hints:
       - when: { printed: "Could not resolve host" }
         say: No DNS server knows that name. Call the address, and put the name into the header.
@@ -131,6 +132,7 @@ tasks:
         wanted: a second path, /cart, that leads to the Service cart
       - title: A pod of cart has answered
         printed: "Hostname: cart-"
+        wanted: an answer from a pod of cart
     hints:
       - when: { object: ingress/site, where: "object.spec.rules.all(r, r.http.paths.all(p, p.path != '/'))" }
         say: You replaced the shop's path. Keep it, and add `/cart` as a second item of `paths`.
@@ -182,6 +184,7 @@ tasks:
         wanted: a rule for shop.example that leads to the Service shop
       - title: A pod of blog has answered
         printed: "Hostname: blog-"
+        wanted: an answer from a pod of blog
     hints:
       - when:
           {
@@ -241,6 +244,7 @@ tasks:
         has: { spec: { tls: [{ hosts: [shop.example], secretName: shop-tls }] } }
       - title: A pod of shop has answered
         printed: "Hostname: shop-"
+        wanted: an answer from a pod of shop
     hints:
       - when: { all: [{ object: ingress/site, where: has(object.spec.tls) }, { object: secret/shop-tls, count: 0 }] }
         say: The Secret is missing, so the controller uses a placeholder certificate. Run the first two commands.

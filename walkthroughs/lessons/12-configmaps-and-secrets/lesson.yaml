@@ -54,6 +54,7 @@ tasks:
         contains: file=blue
       - title: You have read its log
         printed: file=blue
+        wanted: the log of the pod
     hints:
       - when:
           { all: [{ object: configmaps, where: "object.metadata.name != 'kube-root-ca.crt'" }, { object: configmap/settings, count: 0 }] }

@@ -40,6 +40,7 @@ tasks:
     goals:
       - title: A pod answers with an error
         printed: 403 Forbidden
+        wanted: the error from a pod
     hints:
       - when: { all: [{ printed: "No such file" }, { not: { requested: any, resource: pods/exec } }] }
         say: That file is in the pod, not on your computer. Run the whole command, with `kubectl exec`.

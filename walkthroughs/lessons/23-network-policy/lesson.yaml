@@ -19,6 +19,7 @@ tasks:
     goals:
       - title: The database has answered
         printed: PONG
+        wanted: an answer from the database
     hints:
       - say: "Run `kubectl exec blog -- redis-cli -h db ping`."
     solution: kubectl exec blog -- redis-cli -h db ping
@@ -139,6 +140,7 @@ tasks:
     goals:
       - title: The database has answered
         printed: PONG
+        wanted: an answer from the database
       - title: api reaches the DNS server
         reach: service/kube-dns
         namespace: kube-system

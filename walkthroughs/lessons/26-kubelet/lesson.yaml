@@ -55,6 +55,7 @@ tasks:
         wanted: the processes of the pod app
       - title: You have seen its limit in bytes
         printed: "^67108864"
+        wanted: the limit in bytes
     hints:
       - say: Click **Run** beside the commands.
     solution: |

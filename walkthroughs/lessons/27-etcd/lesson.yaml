@@ -29,6 +29,7 @@ tasks:
     goals:
       - title: You have seen the keys of the pods
         printed: "^/registry/pods/default/web-"
+        wanted: the keys of the pods
     hints:
       - when: { printed: "unknown flag: --(all-)?namespace|unknown shorthand flag" }
         say: etcd does not know about namespaces or kinds. Both are only parts of a key, so use `--prefix`.

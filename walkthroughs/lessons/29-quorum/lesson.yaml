@@ -34,6 +34,7 @@ tasks:
         object: configmap/today
       - title: kubectl has confirmed the write
         printed: "configmap/today created"
+        wanted: the confirmation of the write
     hints:
       - when: { etcd: { quorum: false } }
         say: More than one member is stopped, which is the next task. Start all but `etcd-1`, with `kubelab component NAME start`.

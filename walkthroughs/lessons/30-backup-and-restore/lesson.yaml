@@ -25,6 +25,7 @@ tasks:
     goals:
       - title: You have seen the paths
         printed: 'pki/etcd/server\.key'
+        wanted: the paths of etcd's certificate and key
     hints:
       - when: { printed: "No such file" }
         say: The manifest is only on the node `control-plane`. Begin the command with `ssh control-plane`.
@@ -48,6 +49,7 @@ tasks:
     goals:
       - title: The snapshot is in /opt/backup.db
         printed: 'Snapshot saved at /opt/backup\.db'
+        wanted: the confirmation of the snapshot
     hints:
       - when: { printed: "Snapshot saved at" }
         say: That works, but the next tasks expect the file `/opt/backup.db` on the node.

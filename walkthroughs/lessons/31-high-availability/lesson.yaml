@@ -47,7 +47,7 @@ tasks:
         all:
           - printed: 'control-plane(-\d)?_\w+-'
             wanted: the holder of the Lease kube-scheduler
-          - any: [{ requested: read, resource: leases, name: kube-scheduler }, { printed: kube-scheduler }]
+          - any: [{ requested: read, resource: leases, name: kube-scheduler }, { printed: kube-scheduler, wanted: the scheduler's Lease }]
     hints:
       - when: { printed: "NotFound|No resources found" }
         say: The Leases of the control plane are in the namespace `kube-system`. Add `-n kube-system`.

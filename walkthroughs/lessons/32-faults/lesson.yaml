@@ -20,6 +20,7 @@ tasks:
     goals:
       - title: You have read the forecast
         printed: "^If node-1 is switched off"
+        wanted: the forecast for node-1
     hints:
       - when: { fault: any }
         say: "`apply` has caused the fault already. Click **Undo**, and use `forecast`."

@@ -113,6 +113,7 @@ tasks:
         has: { spec: { replicas: 1 } }
       - title: The API server has rejected 9
         printed: 'less than or equal to 5\b'
+        wanted: the error for the value 9
     hints:
       - when: { object: websites.lab.example/shop, where: "object.spec.replicas != 1" }
         say: The shop has another number now. Check `maximum` and `default` in the CRD, and patch `replicas` back to 1.
@@ -164,6 +165,7 @@ tasks:
         wanted: a rule on domain that compares self with oldSelf
       - title: The API server has rejected another domain
         printed: 'spec\.domain: Invalid value'
+        wanted: the error for another domain
     hints:
       - when:
           object: crd/websites.lab.example

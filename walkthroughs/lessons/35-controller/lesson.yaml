@@ -40,6 +40,7 @@ tasks:
         where: object.status.readyReplicas >= 1
       - title: A second pass has changed nothing
         printed: "shop unchanged"
+        wanted: a pass that changes nothing
     hints:
       - when: { printed: "resource name may not be empty" }
         say: The script needs the name of a Website. Put `shop` after it.
@@ -228,6 +229,7 @@ tasks:
     goals:
       - title: The controller has seen a change
         printed: "changed: website"
+        wanted: the change that the controller saw
       - title: The Website shop asks for 5 pods, and reports 5
         object: websites.lab.example/shop
         has: { spec: { replicas: 5 }, status: { ready: 5 } }

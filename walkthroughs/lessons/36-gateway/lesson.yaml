@@ -80,6 +80,7 @@ tasks:
     goals:
       - title: A pod of shop-v1 has answered
         printed: "Hostname: shop-v1-"
+        wanted: an answer from a pod of shop-v1
     hints:
       - when: { printed: "500 Internal" }
         say: The route names a Service or port that does not exist. The Service `shop-v1` has the port 80. `kubelab why httproute/shop` names the cause.
@@ -177,6 +178,7 @@ tasks:
         has: { spec: { rules: [{ backendRefs: [{ name: shop-v1 }] }] } }
       - title: A pod of shop-v2 has answered
         printed: "Hostname: shop-v2-"
+        wanted: an answer from a pod of shop-v2
     hints:
       - when: { printed: "must be of type string" }
         say: YAML reads a bare `yes` as true. Put it into quotes.
@@ -217,6 +219,7 @@ tasks:
         has: { status: { parents: [{ conditions: [{ type: Accepted, status: "True" }] }] } }
       - title: A pod of blog has answered
         printed: "Hostname: blog-"
+        wanted: an answer from a pod of blog
     hints:
       - when: { object: httproutes.gateway.networking.k8s.io/blog }
         say: In your namespace the route is accepted, but the Service `blog` is not there. Delete this copy, and change the Gateway instead.
@@ -287,6 +290,7 @@ tasks:
         wanted: a rule that sends the PathPrefix /beta to shop-v2
       - title: A pod of shop-v2 has answered
         printed: "Hostname: shop-v2-"
+        wanted: an answer from a pod of shop-v2
     hints:
       - when: { object: httproutes.gateway.networking.k8s.io, has: { spec: { rules: [{ matches: [{ path: { type: Exact } }] }] } } }
         say: "`Exact` matches only `/beta` itself. `PathPrefix` also matches `/beta/cart`."

@@ -138,6 +138,7 @@ tasks:
         wanted: an ephemeral container from kubectl debug
       - title: You have seen the page
         printed: "^17 orders are open"
+        wanted: the page
     hints:
       - when: { printed: "executable file not found" }
         say: This image has no such program. Use `kubectl debug` with the image `busybox:1.37`.

@@ -149,6 +149,7 @@ tasks:
     goals:
       - title: kubeadm has upgraded the node's configuration
         printed: "configuration for this node was successfully upgraded"
+        wanted: the result of the upgrade
       - title: You have moved the pods of web away from node-1
         once:
           all:

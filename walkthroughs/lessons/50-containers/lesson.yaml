@@ -20,6 +20,7 @@ tasks:
     goals:
       - title: The container has greeted you
         printed: Hello from Docker
+        wanted: the greeting of the container
     hints:
       - when: { printed: "pull access denied" }
         say: No image has that name. Write `hello-world`, with a hyphen.
@@ -64,6 +65,7 @@ tasks:
     goals:
       - title: nginx has sent its page
         printed: Welcome to nginx
+        wanted: the page of nginx
     hints:
       - when: { printed: "port 80 after" }
         say: Port 80 is inside the container. On your computer, call port 8080.

@@ -281,6 +281,11 @@ describe('checks of what the learner did', () => {
     expect(verdict(fields, { deeds })).toBe(expected);
   });
 
+  test('a miss does not give away the text', () => {
+    const world = { deeds } as unknown as World;
+    expect(testCheck(checkOf('printed: three'), world).miss).toEqual({ wanted: 'the output that the task asks for', actual: 'not shown' });
+  });
+
   test('a text that is not earned does not count', () => {
     expect(verdict('printed: one', { deeds: [...deeds], isEarned: () => false })).toMatch(
       /^- The terminal has shown the text, but it did not come from/,

@@ -3,7 +3,7 @@ import { defineCheck } from '../check.ts';
 import { verdictOf } from '../misses/shown.ts';
 import type { Deed } from '../deeds.ts';
 import { namedKind, unknownKind } from '../selection.ts';
-import { plainTextOf, readPattern } from '../pattern.ts';
+import { readPattern } from '../pattern.ts';
 import { isShown } from '../text-origin.ts';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'read', 'any'] as const;
@@ -51,9 +51,8 @@ export const printed = defineCheck({
     const known = verdicts.get(deeds) ?? new Map<string, { readonly isShown: boolean; isEarned?: boolean }>();
     const found = known.get(pattern) ?? { isShown: isShown(pattern, deeds) };
     verdicts.set(deeds, known.set(pattern, found));
-    const plain = plainTextOf(pattern);
-    const wanted = words.wanted ?? (plain === undefined ? 'the output that the task asks for' : `"${plain}"`);
-    // The text itself is often the answer that the learner must find, so the sentence has only the author's words.
+    // The text itself is often the answer that the learner must find, so a miss has only the author's words.
+    const wanted = words.wanted ?? 'the output that the task asks for';
     if (!found.isShown) return verdictOf(false, `The terminal has not shown ${words.wanted ?? 'it'} yet.`, wanted, { actual: 'not shown' });
     if (isEarned === undefined || (found.isEarned ??= isEarned(pattern))) return { holds: true, text: 'The terminal has shown it.' };
     return verdictOf(false, 'The terminal has shown the text, but it did not come from the cluster.', wanted);
