@@ -27,7 +27,7 @@ export function absentKubelet(source: WhySource, name: string): Absence | undefi
       because: `${kubelet} does not start: ${error}`,
       repair: removedFlagRepair(error, name) ?? `Correct the file, or restore it: kubelab machine ${name} reset-kubelet`,
     };
-  if (source.isStopped(`kubelet/${name}`)) return { because: `you killed ${kubelet}`, repair };
+  if (source.isStopped(`kubelet/${name}`)) return { because: `${kubelet} is stopped`, repair };
   const trouble = source.kubeletTrouble?.(name);
   if (trouble !== undefined)
     return {

@@ -208,11 +208,11 @@ describe('why does nothing happen after the user killed a component', () => {
     const node = (cluster.objectAt(pod) as Pod).spec.nodeName ?? '';
     cluster.apply({ type: 'kill', process: `kubelet/${node}` });
     run(60);
-    expect(why(`nodes/${node}`).text).toBe(`Node ${node} is NotReady: you killed the kubelet on ${node}.`);
-    expect(why(pod).text).toContain(`is not ready: you killed the kubelet on ${node}.`);
+    expect(why(`nodes/${node}`).text).toBe(`Node ${node} is NotReady: the kubelet on ${node} is stopped.`);
+    expect(why(pod).text).toContain(`is not ready: the kubelet on ${node} is stopped.`);
     request('DELETE', `/api/v1/namespaces/default/${pod.replace('pods/default', 'pods')}`);
     expect(why(pod)).toMatchObject({
-      text: expect.stringContaining('stays Terminating: you killed the kubelet'),
+      text: expect.stringContaining(`stays Terminating: the kubelet on ${node} is stopped`),
       next: expect.stringContaining('--force'),
     });
     cluster.apply({ type: 'restart', process: `kubelet/${node}` });
