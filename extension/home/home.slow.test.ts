@@ -118,6 +118,14 @@ test('shows a teacher’s path, leaves a broken one out, and says that an addres
   });
 });
 
+test('reports the path that exceeds the limit of a workspace', () => {
+  const files = Object.fromEntries(Array.from({ length: 21 }, (_, at) => [`week-${10 + at}.path.yaml`, pathText('drill: repair')]));
+  return withUser({ ...options, files }, async (user) => {
+    expect((await homeAt(user, '#/')).course.paths.slice(2)).toHaveLength(20);
+    expect(user.window.languages.api.getDiagnostics(user.uri('week-30.path.yaml'))[0]?.message).toContain('at most 20 paths');
+  });
+});
+
 test('the last exam of an earlier release is listed, outlasts a write of another window, and moves with the progress', async () => {
   const begun = createSitting({ exam: 'CKA', seed: 5, tasks: [{ name: 'paint', file: smallTasks.paint }] }, 1000);
   const tasks = begun.tasks.map((task) => ({ ...task, results: task.goals.map(() => ({ isMet: true, found: '' })) }));

@@ -9,6 +9,9 @@ import type { LessonWorker } from './lesson-worker.ts';
 
 export const pathSuffix = '.path.yaml';
 const maxPaths = 20;
+/** Files beyond `maxPaths` are found too, so that they can show why they are left out. */
+const maxFiles = 500;
+const tooMany = `a workspace may have at most ${maxPaths} paths, so this one is left out; remove a path`;
 
 export interface WorkspacePath {
   readonly file: vscode.Uri;
@@ -19,7 +22,7 @@ export interface WorkspacePath {
 
 /** `course`: all steps, and the paths whose names are taken. */
 export async function readWorkspacePaths(worker: LessonWorker, course: () => CourseIndex): Promise<readonly WorkspacePath[]> {
-  const files = (await host.findFiles(`**/*${pathSuffix}`, '**/node_modules/**', maxPaths)).filter(hasPath);
+  const files = (await host.findFiles(`**/*${pathSuffix}`, '**/node_modules/**', maxFiles)).filter(hasPath);
   if (files.length === 0) return [];
   const { steps, paths } = course();
   const names = new Set(paths.map(({ name }) => name));
@@ -29,6 +32,10 @@ export async function readWorkspacePaths(worker: LessonWorker, course: () => Cou
     const text = typed?.getText() ?? (await host.files.readManifest(host.pathOf(file))) ?? '';
     // Descriptions of HTTP APIs use such file names too.
     if (!/^stages:|^[\s-]+rows:/m.test(text)) continue;
+    if (found.length >= maxPaths) {
+      found.push({ file, text, problems: [tooMany] });
+      continue;
+    }
     const read = await worker
       .call('readPath', { fileName: posix.basename(file.path), content: text, steps: steps.map(({ id }) => id) })
       .catch((error: unknown) => ({ problems: [textOf(error)] }));
