@@ -77,3 +77,14 @@ test('each task has its own cluster and files, which continue in another worker 
   await updated.lab.ask('actInExam', { action: 'end' });
   expect(updated.sitting().tasks.map(({ problem }) => problem)).toEqual([undefined, 'its saved cluster is damaged']);
 });
+
+test('an edit of the record of the start does not hide a change', async () => {
+  const file = `{title: T, items: [cka/logs], lesson: l, text: t, solution: s, explanation: e, settle: 1s,
+    start: kubectl create configmap a --from-literal=colour=red, goals: [{title: G, unchanged: configmap/a}]}`;
+  const exam = await sit({ from: { exam: 'CKA', seed: 3, tasks: [{ name: 'a', file }] } });
+  await exam.type(`k patch cm a -p '{"data":{"colour":"blue"}}'; sed -i s/red/blue/ /var/tmp/.start.json`);
+  exam.lab.platform.sleptMs += TWO_HOURS_MS;
+  await expect(exam.lab.ask('actInExam', { action: 'show', task: 0 })).rejects.toThrow('the exam has ended');
+  for (let turn = 0; turn < 4; turn++) await exam.lab.platform.advance(500);
+  expect(exam.sitting().tasks[0]?.results?.[0]?.found).toContain('changed from red to blue');
+});

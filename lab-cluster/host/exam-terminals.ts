@@ -2,6 +2,7 @@
 import { latestOutput, screenAfter } from '../base/text/alternate-screen.ts';
 import type { LiveComputer } from '../features/computer/live-computer.ts';
 import { copyUserFiles, writeUserFiles } from '../features/computer/user-files.ts';
+import { START_RECORD } from '../features/exam/grading/start-record.ts';
 import type { Desk } from '../features/exam/desk.ts';
 import type { TerminalChange, TerminalOptions } from '../index.ts';
 import type { Lab } from './lab.ts';
@@ -70,7 +71,11 @@ export class ExamTerminals {
   }
 
   copyToDesk(): void {
-    if (this.#seat !== undefined) this.#seat.desk.files = copyUserFiles(this.#seat.computer.computer.files);
+    if (this.#seat === undefined) return;
+    const { desk, computer } = this.#seat;
+    // The grader trusts this record, so the candidate's changes to it are dropped.
+    const record = desk.files[START_RECORD];
+    desk.files = { ...copyUserFiles(computer.computer.files), ...(record && { [START_RECORD]: record }) };
   }
 
   #createSeat(desk: Desk, prompt: string): Seat {

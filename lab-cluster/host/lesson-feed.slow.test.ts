@@ -186,3 +186,18 @@ tasks: [{ title: A, goals: [{ title: G, object: cm/a }] }]`;
     'terminal: A drill hides',
   ]);
 });
+
+test('a drill can be rewound, but not to before its fault', async () => {
+  const lab = new HostedLab();
+  const text = `{title: T, kind: drill, start: kubectl create configmap fault,
+    tasks: [{ title: A, goals: [{ title: G, object: cm/fault, count: 0 }], solution: kubectl delete cm fault }]}`;
+  await lab.call('startLesson', { folder: { 'lesson.yaml': text } }, 1);
+  const fault = await lab.call('api', { method: 'GET', path: '/api/v1/namespaces/default/configmaps/fault' });
+  const revision = Number(/resourceVersion\D+(\d+)/.exec(JSON.stringify(fault))?.[1]) - 1;
+  for (const method of ['rewind', 'restore'] as const) await expect(lab.ask(method, { revision })).rejects.toThrow('before its start');
+  await create(lab, 'other');
+  const later = lab.state.revision;
+  await create(lab, 'web');
+  await lab.ask('rewind', { revision: later });
+  expect([await exists(lab, `${DEPLOYMENTS}/web`), progressOf(lab)?.current]).toEqual([false, 0]);
+});

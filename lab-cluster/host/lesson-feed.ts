@@ -1,5 +1,6 @@
 // Sends the learner's progress in the running lesson whenever it changes, and says when the cluster must wait for an answer.
 import { LessonRecorder, type LessonRecording } from '../features/hand-in/record/lesson-recorder.ts';
+import { asksForRewind } from '../features/hand-in/asks-for-rewind.ts';
 import type { Begin } from '../features/hand-in/work.ts';
 import type { LabMessage } from './lab-messages.ts';
 import type { Cluster, ClusterOptions, Progress } from '../index.ts';
@@ -13,6 +14,8 @@ export class LessonFeed implements LabFeature {
   #progress: Progress | undefined;
   #recorder: LessonRecorder | undefined;
   #loss: Loss | undefined;
+  /** Unknown after a reload. */
+  #drillStart: Pick<Cluster, 'eventCount' | 'revision'> | undefined;
   #sent = '';
   /** The task for whose question the cluster has paused. The user may continue it without an answer. */
   #pausedFor: number | undefined;
@@ -39,6 +42,7 @@ export class LessonFeed implements LabFeature {
     this.#recorder?.stop();
     this.#recorder = undefined;
     this.#loss = undefined;
+    this.#drillStart = undefined;
     this.#sent = '';
     this.#pausedFor = undefined;
   }
@@ -51,6 +55,17 @@ export class LessonFeed implements LabFeature {
   /** Records the learner's work from here on. */
   record(begin: Begin, earlier: LessonRecording | undefined): void {
     this.#recorder = new LessonRecorder(this.progress, this.#lab.options, begin, earlier);
+    const { lesson, cluster } = this.progress;
+    if (begin.type === 'start' && lesson.kind === 'drill' && !asksForRewind(lesson))
+      this.#drillStart = { eventCount: cluster.eventCount, revision: cluster.revision };
+  }
+
+  /** Throws an error if this cluster is from before the start of an open drill. The grader of hand-ins rejects such work too. */
+  expectAfterDrillStart({ eventCount }: Cluster, { resume }: ClusterOptions): void {
+    const start = this.#drillStart;
+    if (start === undefined || !this.progress.cluster.faults.hidesCauses) return;
+    if (resume === undefined ? eventCount < start.eventCount : resume.etcd.revision < start.revision)
+      throw new Error('a drill cannot go back to before its start, because that could remove its fault: choose a later point');
   }
 
   onMessage(message: LabMessage): void {

@@ -19,6 +19,7 @@ import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
 import { arriveAtSaved, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
 import { Keeper } from './keeper.ts';
+import { LessonFeed } from './lesson-feed.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
@@ -145,6 +146,8 @@ export class TimeTravel implements LabFeature {
       pace.set({ paused: true });
       const arrival = await build().finally(() => this.#lab.cluster === cluster && pace.set({ paused }));
       if (this.#lab.cluster !== cluster) throw new Error('another cluster was started in the meantime');
+      if (cause !== 'new keys' && cause !== 'renewal')
+        this.#lab.feature(LessonFeed).expectAfterDrillStart(arrival.cluster, arrival.options);
       const left = cause === undefined ? undefined : this.#markLeft(cause);
       this.#lab.replaceCluster(arrival.cluster, arrival.options);
       return left && this.bookmarks.rows.find(({ id }) => id === left.id);

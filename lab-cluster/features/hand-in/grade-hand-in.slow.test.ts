@@ -1,7 +1,7 @@
 // Tests the grading of the kept hand-ins in a simulation that differs, and after edits of their files.
 import { expect, test } from 'vitest';
 import { marksIn, sampleHandIn, sampleLesson, sampleTask } from '../../testing/hand-in/samples.ts';
-import { START_RECORD } from '../exam/grading/unchanged-check.ts';
+import { START_RECORD } from '../exam/grading/start-record.ts';
 import { exampleWork } from './example-work.ts';
 import { readWork } from './read-work.ts';
 import { forkWork } from './fork-work.ts';

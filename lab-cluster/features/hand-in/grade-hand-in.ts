@@ -16,6 +16,7 @@ import { countedAttempt } from './lesson-marks.ts';
 import type { ReplayOptions } from './player.ts';
 import { expectField } from './read-work.ts';
 import { REPLAY_LIMITS } from './replay-budget.ts';
+import { asksForRewind } from './asks-for-rewind.ts';
 import { replayLesson } from './replay-lesson.ts';
 import { replayTask } from './replay-task.ts';
 import { durationMsOf, type Work, type WorkSource } from './work.ts';
@@ -43,8 +44,7 @@ function markLesson({ parts, hints }: HandIn, lesson: Lesson, options: ReplayOpt
     const { tasks, isExact, undoesStart } = replayLesson(work as Work, lesson, options);
     return { tasks, isExact, undoesStart };
   });
-  const asksForIt = lesson.tasks.some(({ text, solution }) => /\brewind\b/i.test(`${text} ${solution}`));
-  const undoesStart = !asksForIt && replays.some((replay) => replay.undoesStart);
+  const undoesStart = !asksForRewind(lesson) && replays.some((replay) => replay.undoesStart);
   if (undoesStart && lesson.kind === 'drill') throw new Error(UNDONE_DRILL);
   const attempts = replays.map(({ tasks }) => tasks);
   const tasks = lesson.tasks.map((task, index): TaskGrade => {

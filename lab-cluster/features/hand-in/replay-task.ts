@@ -2,7 +2,7 @@
 import { lastingFaults } from '../../cluster/faults/lasting-faults.ts';
 import { copyUserFiles } from '../computer/user-files.ts';
 import { createDesk, type Desk, restartDesk, START_MS } from '../exam/desk.ts';
-import { START_RECORD } from '../exam/grading/unchanged-check.ts';
+import { START_RECORD } from '../exam/grading/start-record.ts';
 import type { ExamTask } from '../exam/tasks/read-task.ts';
 import { type Samples, shellWith } from '../exam/tasks/task-start.ts';
 import { type ReplayOptions, withPlayer } from './player.ts';

@@ -9,6 +9,7 @@ import type { Goal } from '../../course/lesson.ts';
 import { shownLines, shownValue } from '../../course/misses/shown.ts';
 import { inCluster, readSelection, type Selection, selected } from '../../course/selection.ts';
 import type { ExamWorld } from './exam-world.ts';
+import { START_RECORD } from './start-record.ts';
 
 interface UnchangedObjects {
   readonly selection: Selection;
@@ -19,8 +20,6 @@ interface UnchangedObjects {
 type UnchangedCheck = UnchangedObjects | { readonly path: string };
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The record is one of the candidate's files, so it is saved and restored with them. */
-export const START_RECORD = '/var/tmp/.start.json';
 /** `kubectl rollout restart` writes this annotation, and changes no setting. */
 const RESTART = 'kubectl.kubernetes.io/restartedAt';
 const SAME: Verdict = { holds: true, text: 'Nothing has changed.', miss: { wanted: 'a change', actual: 'no change' } };

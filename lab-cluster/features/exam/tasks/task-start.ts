@@ -6,7 +6,8 @@ import { ScriptRunner } from '../../computer/script-runner.ts';
 import { copyUserFiles, type UserFiles, writeUserFiles } from '../../computer/user-files.ts';
 import { ADD_ONS_READY_US, failureOf, optionsOf, strict, WAIT_LIMIT_US } from '../../course/lesson-run.ts';
 import { quoted } from '../../course/submission.ts';
-import { recordStart, START_RECORD } from '../grading/unchanged-check.ts';
+import { START_RECORD } from '../grading/start-record.ts';
+import { recordStart } from '../grading/unchanged-check.ts';
 import type { ExamTask } from './read-task.ts';
 
 /** The manifests of `walkthroughs/samples/`, by their paths there. */
