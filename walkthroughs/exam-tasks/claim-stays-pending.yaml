@@ -51,7 +51,7 @@ goals:
     points: 3
     object: pvc/<app>
     namespace: <namespace>
-    has: { spec: { volumeName: <colour> }, status: { phase: Bound } }
+    has: { spec: { storageClassName: fast, volumeName: <colour> }, status: { phase: Bound } }
   - title: The pod runs
     points: 1
     object: deployment/<app>

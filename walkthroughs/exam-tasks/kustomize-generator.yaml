@@ -30,9 +30,13 @@ goals:
   - title: The container has the variable from a generated ConfigMap
     points: 2
     all:
+      - object: deployment/<app>
+        namespace: <namespace>
+        where: object.spec.template.spec.containers[0].envFrom.exists(e, !has(e.prefix) || e.prefix == '')
+        wanted: envFrom without a prefix, so that the variable is named THEME
       - run: kubectl -n <namespace> exec deployment/<app> -- printenv THEME
         is: <colour>
-        about: THEME in the container
+        about: the variable THEME in the container
       - object: deployment/<app>
         namespace: <namespace>
         where: object.spec.template.spec.containers[0].envFrom.exists(e, e.configMapRef.name.matches('^<app>-settings-[a-z0-9]{10}$'))

@@ -4,6 +4,7 @@ import { valueAt } from '../../clients/kubectl/values.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { ROUTE_PLURALS } from '../../cluster/observe/requests/request-ends.ts';
 import type { ProxyChoice } from '../../unix/network.ts';
+import { nearestTo, type Rule, rulesOf } from '../exam/grading/route-rules.ts';
 import type { Stop } from './review-types.ts';
 
 export interface Place {
@@ -12,8 +13,6 @@ export interface Place {
   /** These are shown only if the two clusters differ in them. */
   readonly more: readonly string[];
 }
-
-type Rule = Readonly<Record<'host' | 'type' | 'path' | 'headers' | 'backend', string>>;
 
 export function comparedStops(wanted: Place | undefined, yours: Place | undefined): readonly [Stop, Stop] | undefined {
   const stopOf = ({ title, main, more }: Place, other: Place): Stop => ({
@@ -45,47 +44,8 @@ export function routePlace(
   if (route === undefined) return undefined;
   const title = `${route.kind} ${route.key.split('/')[1]}`;
   const spec = valueAt(cluster.objectAt(`${ROUTE_PLURALS[route.kind]}/${route.key}`), ['spec']);
-  const shared = (path: string): number => `${path}\n`.split('').findIndex((letter, index) => letter !== asked.path[index]);
   const isChosen = ({ backend }: Rule): number => Number(` ${backend}`.includes(` ${asked.service?.split('/')[1]}:`));
-  const [rule] = (route.kind === 'Ingress' ? ingressRules(spec) : routeRules(spec)).toSorted(
-    (a, b) => isChosen(b) - isChosen(a) || Number(b.host === asked.host) - Number(a.host === asked.host) || shared(b.path) - shared(a.path),
-  );
+  const [rule] = rulesOf(route.kind, spec).toSorted((a, b) => isChosen(b) - isChosen(a) || nearestTo(asked)(a, b));
   if (rule === undefined) return { title, main: [spec === undefined ? 'does not exist' : 'no rules'], more: [] };
   return { title, main: [rule.type, rule.path], more: [rule.host || 'any host', rule.headers || 'any headers', `→ ${rule.backend}`] };
-}
-
-function ingressRules(spec: unknown): readonly Rule[] {
-  return listAt(spec, 'rules').flatMap((rule) =>
-    listAt(rule, 'http.paths').map((each) => ({
-      host: wordAt(rule, 'host'),
-      type: wordAt(each, 'pathType'),
-      path: wordAt(each, 'path'),
-      headers: '',
-      backend: `${wordAt(each, 'backend.service.name')}:${wordAt(each, 'backend.service.port.number') || wordAt(each, 'backend.service.port.name')}`,
-    })),
-  );
-}
-
-function routeRules(spec: unknown): readonly Rule[] {
-  const pairs = (items: readonly unknown[], second: string): string =>
-    items.map((each) => `${wordAt(each, 'name')}:${wordAt(each, second)}`).join(' ');
-  return listAt(spec, 'rules').flatMap((rule) =>
-    (listAt(rule, 'matches').length === 0 ? [{}] : listAt(rule, 'matches')).map((match) => ({
-      host: listAt(spec, 'hostnames').join(' '),
-      type: wordAt(match, 'path.type') || 'PathPrefix',
-      path: wordAt(match, 'path.value') || '/',
-      headers: pairs(listAt(match, 'headers'), 'value'),
-      backend: pairs(listAt(rule, 'backendRefs'), 'port'),
-    })),
-  );
-}
-
-function listAt(value: unknown, path: string): readonly unknown[] {
-  const found = valueAt(value, path.split('.'));
-  return Array.isArray(found) ? found : [];
-}
-
-function wordAt(value: unknown, path: string): string {
-  const found = valueAt(value, path.split('.'));
-  return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
 }

@@ -52,6 +52,7 @@ test('follows a request to the wrong rule, and finds its line and the command th
     solution: `${writeRoute('PathPrefix')}; ${apply}`,
   });
   const review = reviewOf(task, writeRoute('Exact', { harmless: 'label' }), apply, 'kubectl create configmap harmless');
+  expect(review.findings.goals[0]?.found).toContain('The nearest one is Exact /teal in HTTPRoute web. Exact matches only');
   const stops = (text: string) => [
     {
       title: 'HTTPRoute web',

@@ -52,7 +52,14 @@ export function textMiss(text: string, expected: Expected, { run }: ExamWorld, w
   const wanted = [is, said?.stdout].find((each) => each !== undefined && comparable(each).join('\n') !== comparable(text).join('\n'));
   if (wanted !== undefined) return linesMiss(comparable(text), comparable(wanted));
   const absent = contains.find((part) => !text.includes(part));
-  if (absent !== undefined) return { wanted: `text that contains ${shownLines([absent])}`, actual };
+  if (absent !== undefined) {
+    const [part, { length }] = [shownLines([absent]), linesOf(text)];
+    // The beginning of a long text does not show what it lacks.
+    return {
+      wanted: `text that contains ${part}`,
+      actual: length > 1 && actual.endsWith('…"') ? `${length} lines without ${part}` : actual,
+    };
+  }
   const present = lacks.find((part) => text.includes(part));
   if (present !== undefined) {
     const line = linesOf(text).find((each) => each.includes(present));

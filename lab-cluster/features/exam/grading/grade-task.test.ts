@@ -10,6 +10,8 @@ printf 'node-1\\n\\n  control-plane  \\n' > nodes
 touch empty
 kubectl create deployment web --image=nginx:1.27
 kubectl create service nodeport web --tcp=80 --node-port=30080
+kubectl expose deployment web --name=local --port=80 --type=NodePort
+kubectl patch service local -p '{"spec":{"externalTrafficPolicy":"Local","ports":[{"port":80,"nodePort":30081}]}}'
 kubectl run client --image=busybox:1.36 -- sleep 1d
 kubectl config set-context --current --namespace=elsewhere
 ssh node-1 'echo tuned > /etc/note'`;
@@ -54,6 +56,10 @@ test.each([
     { run: 'grep -c elsewhere .kube/config', is: 2, about: 'the count' },
     'The grader looked at the count, and found "1", but the goal needs "2".',
   ],
+  [
+    { run: 'seq 99', contains: 'x', about: 'the list' },
+    'The grader looked at the list, and found 99 lines without "x", but the goal needs text that contains "x".',
+  ],
   [{ run: 'false', failed: 'Swap is on.' }, 'Swap is on.'],
   [{ request: 'http://web', from: 'deployment/web', contains: 'nginx' }, ''],
   [{ request: 'http://web/none', from: 'pod/client', status: 404 }, ''],
@@ -70,6 +76,11 @@ test.each([
   [{ unit: 'kubelet', node: 'node-1', active: false }, 'kubelet on node-1 is active, but it must be stopped.'],
 ])('%j finds "%s"', (goal, found) => {
   expect(gradeTask(taskOf([goal]), desk)).toMatchObject([{ isMet: found === '', found }]);
+});
+
+test('names the traffic policy that makes a node drop a request', () => {
+  const [goal] = gradeTask(taskOf([{ request: 'http://web:30081', via: 'node/control-plane' }]), desk);
+  expect(goal?.found).toContain('externalTrafficPolicy Local');
 });
 
 test('a goal that holds only at the first look is not met', () => {

@@ -67,7 +67,7 @@ export const request = defineCheck<RequestCheck>({
     const response = send(check, world as ExamWorld);
     const end = from ?? check.via;
     const own = end && `${end.definition ?? end.plural}/${end.namespace === '' ? '' : `${end.namespace}/`}${end.name}`;
-    const { end: place = '', suspect = own } = failureSince(world.cluster, startUs);
+    const { end: place = '', suspect = own } = failureSince(world.cluster, startUs, url);
     if (typeof response === 'string')
       return { holds: false, text: response, miss: { about, wanted, actual: 'it cannot be sent', suspect } };
     const { code, actual, body } = response;
