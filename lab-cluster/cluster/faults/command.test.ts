@@ -98,7 +98,7 @@ test('a goal of a lesson tells whether a fault is active or repaired', () => {
     testCheck({ key: 'fault', fields: { name, target, state } }, { cluster: own.cluster, marks: new Map() } as World);
   expect(verdict('unplug', 'node-3', 'repaired')).toMatchObject({ holds: false, text: 'The cluster has had no fault unplug on node-3.' });
   run('kubelab machine node-3 unplug');
-  expect(verdict('unplug', 'node-3', 'active')).toEqual({ holds: true, text: 'Active: node-3 is unplugged.' });
+  expect(verdict('unplug', 'node-3', 'active')).toMatchObject({ holds: true, text: 'Active: node-3 is unplugged.' });
   expect([verdict('unplug', 'node-1', 'active').holds, verdict('any', undefined, 'repaired').holds]).toEqual([false, false]);
   run('kubelab fault repair unplug node-3');
   expect([verdict('unplug', 'node-3', 'repaired').holds, verdict('any', undefined, 'repaired').holds]).toEqual([true, true]);

@@ -92,9 +92,12 @@ test('a lesson whose solution writes a status accepts that', () => {
   expect(run.solve()).toBeUndefined();
 });
 
-test('saved attempts fit a task that has got one more goal', () => {
+test('saved attempts fit a task that has one more goal, at its end or its start', () => {
   const { progress } = startHeadless(lessonWith(READY));
   const goals = [READY, { running: 'etcd' }].map((goal) => ({ title: 'G', ...goal }));
   expect(loadAttempts(lessonWith({}, { goals }), progress.save())?.[0]?.goals).toHaveLength(2);
-  expect(loadAttempts(lessonWith({}, { goals: goals.toReversed() }), progress.save())).toBeUndefined();
+  expect(loadAttempts(lessonWith({}, { goals: goals.toReversed() }), progress.save())?.[0]?.goals).toMatchObject([
+    { found: '' },
+    { found: expect.stringContaining('Deployment web') },
+  ]);
 });
