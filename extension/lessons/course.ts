@@ -344,12 +344,13 @@ export class Course implements vscode.Disposable {
     this.#runningChanged();
   }
 
-  /** Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept. */
+  /** Asks first if the cluster has something that the user made outside a lesson, unless that cluster is kept or a replayed copy. */
   async #mayReplaceCluster(subject: string): Promise<boolean> {
     if (this.exams.running === 'exam') throw new Error(EXAM_RUNS);
     await this.exams.leavePractice();
     if (this.teacher.isRecording) throw new Error(IS_RECORDING);
     const { lab, keeper } = this.#services;
+    if (keeper.running?.link?.isCopy === true) return true;
     const hasOwnWork = this.#running?.hasOwnObjects ?? (!keeper.keepsOwnCluster && (lab.state?.newest ?? 0) !== 0);
     const detail = `${subject} needs a new cluster. The objects that you have created in this one will be lost. Your files are kept.`;
     return !hasOwnWork || this.#services.confirm({ message: 'Replace your cluster?', detail, action: 'Replace Cluster' });

@@ -87,7 +87,7 @@ export class Links implements LinkSupport {
         files.write(texts),
       );
       if (outcome === undefined) return false;
-      const text = `This cluster is a copy, so no mark changes.${outcome.isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
+      const text = `This cluster is a copy. Changes here do not affect the marks.${outcome.isExact ? '' : ' Its replay differed, and pods may have other names.'}`;
       this.#app.log('', '# A replayed cluster', ...outcome.commands.map((line) => `$ ${printable(line)}`));
       await this.#show(files, { files: texts, commands: outcome.commands }, { text, isWarning: false });
       return true;

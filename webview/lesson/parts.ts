@@ -85,7 +85,7 @@ export function goalList(
     return html`<li class=${isMet ? 'is-met' : ''}>${mark}
       <span><span class="screen-reader">${isMet ? 'Met: ' : 'Not met: '}</span>${inline(title)}
         ${isMet || detail === '' ? nothing : html`<span class="found">${withPathBreaks(detail)}</span>`}
-        ${isCompared ? comparison(miss, isFinal ? 'Yours' : 'Now') : nothing}</span>
+        ${isCompared ? comparison(isTold ? { wanted: miss.wanted, actual: miss.actual } : miss, isFinal ? 'Yours' : 'Now') : nothing}</span>
       ${showsPoints ? html`<span class="muted points">${worth}</span>` : nothing}
     </li>`;
   })}</ul>`;

@@ -112,6 +112,7 @@ export class Places {
 
   async mayLeaveLink(): Promise<boolean> {
     const { keeper, confirm } = this.#app();
+    if (keeper.running?.link?.isCopy === true) return true;
     const detail = 'Opening this address stops the cluster of the link. Its objects will be lost.';
     return keeper.linkFolder === undefined || confirm({ message: 'Leave the link’s cluster?', detail, action: 'Open It' });
   }
