@@ -121,5 +121,8 @@ progress::-webkit-progress-value{background:var(--ok)}
 @media (max-height:500px){
   .page:has(>.segments){padding-top:6px;line-height:1.38}
   .segments~h1{font-size:1.2em;margin:0 0 4px}
+  .page:has(>.problem){line-height:1.3}
+  .problem{margin:0 0 4px;font-size:.93em}
+  .page .problem p{margin-bottom:4px}
 }
 `);

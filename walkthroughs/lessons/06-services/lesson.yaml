@@ -49,8 +49,6 @@ tasks:
       kubectl apply -f service.yaml
     explanation: |
       The API server gave the Service a **cluster IP**, an address that works inside the cluster. Requests to its `port` 80 go to the `targetPort` 8080 of a selected pod. The picture draws a line from the Service to the pods that it selects. `kubectl get services` shows its address.
-
-      `kubectl expose deployment web --port=80 --target-port=8080` creates the same Service without a file, and `--name` gives it another name.
     trace: { object: service/web }
 
   - title: Call the Service
@@ -204,3 +202,4 @@ review:
   - A controller lists the addresses of these pods in EndpointSlices.
   - kube-proxy turns the lists into rules on every node. The kernel picks a pod for each connection.
   - Clients call `port`, and the pods listen on `targetPort`.
+  - "`kubectl expose deployment web --port=80 --target-port=8080` creates such a Service without a file, and `--name` gives it another name."
