@@ -1,5 +1,6 @@
 // The network as a program in a pod sees it: names, connections and listening ports.
 import type { Task } from '../base/sim/sim.ts';
+import type { DownloadRequest, DownloadResult } from './download-types.ts';
 import type { Attempt, Bytes, OpenFile } from './open-file.ts';
 
 export type Protocol = 'tcp' | 'udp';
@@ -29,6 +30,8 @@ export interface Network {
   readonly sockets: readonly SocketFacts[];
   /** The kernel's packet rules as text. Absent in a network that has none. */
   readonly rules?: (format: RuleFormat) => Bytes;
+  /** Present only in the network of the user's computer. Programs call `download` of download.ts. */
+  readonly download?: (request: DownloadRequest, pid: number) => Task<DownloadResult>;
   /** Present in the network of a machine itself. */
   readonly layout?: (() => NetworkLayout) | undefined;
 }

@@ -1,5 +1,5 @@
 // The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
-// simulation.
+// simulation: a download is a request to the computer's owner.
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
@@ -7,6 +7,7 @@ import { answerPublicName } from '../../components/network/internet/public-names
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
+import type { DownloadResult } from '../../unix/download-types.ts';
 import type { Connection, DnsReply, Listener, Network, Protocol, SocketFacts } from '../../unix/network.ts';
 import type { Attempt, Bytes } from '../../unix/open-file.ts';
 import { connectEnds } from '../../unix/sockets/connection.ts';
@@ -18,12 +19,14 @@ const CONNECT_MS = 127_000;
 
 export class ComputerNetwork implements Network {
   readonly addresses = [INTERNET_CLIENT];
+  readonly download: NonNullable<Network['download']>;
   readonly #own = new NetworkNamespace(INTERNET_CLIENT);
   readonly #sim: Sim;
   readonly #link: ComputerLink;
   readonly #open: ComputerLink['visit'];
 
-  constructor(sim: Sim, link: ComputerLink, open: ComputerLink['visit']) {
+  constructor(sim: Sim, link: ComputerLink, open: ComputerLink['visit'], download: Network['download'] = refuseDownload) {
+    this.download = download;
     this.#open = open;
     this.#sim = sim;
     this.#link = link;
@@ -74,6 +77,10 @@ export class ComputerNetwork implements Network {
     this.#sim.spawn(joinConnection(session, CONNECTION_STREAM, far));
     return { ok: true, value: near };
   }
+}
+
+function* refuseDownload(): Task<DownloadResult> {
+  return { ok: false, reason: 'off', sentence: 'Exams, links, grading and the scripts of lessons never download from the real internet.' };
 }
 
 function isOwn(address: Bytes): boolean {

@@ -13,6 +13,7 @@ import type { Files } from '../../unix/files/files.ts';
 import { ProcessFiles } from '../../unix/files/process-files.ts';
 import type { Volume } from '../../unix/files/volume.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
+import type { Network } from '../../unix/network.ts';
 import type { Bytes, Process } from '../../unix/program.ts';
 import { ContainerSystem } from '../../unix/system/container-system.ts';
 import { startInit } from '../../unix/system/init.ts';
@@ -35,6 +36,8 @@ export interface ComputerOptions {
   readonly afterCpu?: (act: () => void) => Timer;
   /** Called before each program runs. The builtins of the shell are no programs. */
   readonly onProgram?: (process: Process) => void;
+  /** Without it, programs cannot download. */
+  readonly download?: Network['download'];
 }
 
 export const HOME = '/root';
@@ -104,6 +107,7 @@ export class Computer {
         sim,
         link,
         reportingConnections(link, () => this.system),
+        options.download,
       ),
       volume: this.#volume,
       programs: programsOf([...usual, ...own].map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram))),

@@ -7,7 +7,7 @@ import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Attempt } from '../../unix/files/files.ts';
 import { contentFile } from '../../unix/files/open-regular-file.ts';
 import type { Bytes, OpenFile } from '../../unix/program.ts';
-import type { Computer } from './computer.ts';
+import type { Computer, ComputerOptions } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { createDirectLink } from './direct-link.ts';
 import { loadComputer } from './load-computer.ts';
@@ -37,6 +37,8 @@ export interface ScriptRunnerOptions {
   readonly link?: ComputerLink;
   /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
   readonly canWait?: true;
+  /** Only for scripts that the user runs, as in `kubelab shell`. */
+  readonly download?: ComputerOptions['download'];
 }
 
 export const WORKSPACE = '/workspace';
@@ -57,7 +59,16 @@ export class ScriptRunner {
 
   constructor(
     cluster: Cluster,
-    { files = {}, afterStep, onOutput, onBytes, reasonToStop, canWait, link = createDirectLink(cluster) }: ScriptRunnerOptions = {},
+    {
+      files = {},
+      afterStep,
+      onOutput,
+      onBytes,
+      reasonToStop,
+      canWait,
+      download,
+      link = createDirectLink(cluster),
+    }: ScriptRunnerOptions = {},
   ) {
     this.#cluster = cluster;
     this.#afterStep = afterStep;
@@ -65,7 +76,7 @@ export class ScriptRunner {
     this.#onBytes = onBytes;
     this.#reasonToStop = reasonToStop;
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
-    this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link);
+    this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, { download });
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
     this.#computer.makeFolders(WORKSPACE);

@@ -1,0 +1,11 @@
+// How a program asks for a file of the real internet. Only the network of the user's computer passes such a request on.
+import type { Task } from '../base/sim/sim.ts';
+import type { DownloadRequest, DownloadResult } from './download-types.ts';
+import type { Process } from './program.ts';
+
+/** Ask the simulated internet first. */
+export function* download(process: Process, request: DownloadRequest): Task<DownloadResult> {
+  const { network } = process.system;
+  if (network.download !== undefined) return yield* network.download(request, process.pid);
+  return { ok: false, reason: 'off', sentence: 'Pods, containers and nodes never reach the real internet.' };
+}
