@@ -5,6 +5,8 @@ import path from 'node:path';
 import { root } from './paths.mjs';
 
 const UNIX_PROGRAMS = 'unix/(archive|compress|javascript|python|servers|shell|text|tools)';
+/** Each bundle has its own copy of the command tree, which has no state, so that the start does not load it. */
+const COMMAND_TREE = /^lab-cluster\/(base\/text\/commands\/(?!command-error)|unix\/command-program)/;
 
 export const lazyBundles = [
   lazyBundle({
@@ -262,7 +264,8 @@ function lazyBundle(part) {
       build.onStart(() => shared.clear());
       build.onResolve({ filter: /./ }, ({ path: name, resolveDir, kind }) => {
         const module = name.startsWith('.') ? path.relative(root, path.join(resolveDir, name)).replaceAll(path.sep, '/') : name;
-        if (kind === 'entry-point' || ownModules.test(module) || module.includes('node_modules/')) return undefined;
+        if (kind === 'entry-point' || ownModules.test(module) || COMMAND_TREE.test(module) || module.includes('node_modules/'))
+          return undefined;
         shared.add(module);
         return { path: module, namespace: 'shared' };
       });

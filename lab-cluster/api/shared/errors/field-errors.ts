@@ -1,5 +1,6 @@
 // Creates and prints field errors in Kubernetes' words: `spec.replicas: Invalid value: -1: must be greater than or equal to 0`.
 // Models staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go.
+import { goQuote } from '../../../base/text/go-quote.ts';
 import { goFloat } from '../go/go-float.ts';
 import { aggregate } from './aggregate.ts';
 
@@ -83,13 +84,7 @@ function printValue(value: unknown): string {
   return (JSON.stringify(value) ?? 'null').replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
-/** Models Go's `%q` for the characters that occur in practice. */
-export function goQuote(text: string): string {
-  // The first alternative skips escaped backslashes of the text itself, so that they do not start an escape sequence.
-  return JSON.stringify(text).replace(/\\\\|\\u00([0-9a-f]{2})/g, (all, code?: string) =>
-    code === undefined ? all : code === '07' ? '\\a' : code === '0b' ? '\\v' : `\\x${code}`,
-  );
-}
+export { goQuote };
 
 /** Models Go's `%q` for a list. */
 export function goList(list: readonly string[]): string {
