@@ -2,10 +2,9 @@
 // the phase that needs the program tries again, and reports it.
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer } from './lib/code-server-install.mjs';
-import { ensurePackages } from './lib/packages.mjs';
 import { ensureWebkit } from './lib/webkit.mjs';
 import { prepareWine } from './lib/wine.mjs';
 
 const say = (line) => console.log(line);
-const steps = [ensurePackages, ensureChromium, ...(codeServerObstacle() === '' ? [installCodeServer] : []), prepareWine, ensureWebkit];
+const steps = [ensureChromium, ...(codeServerObstacle() === '' ? [installCodeServer] : []), prepareWine, ensureWebkit];
 for (const step of steps) await step(say).catch((error) => say(error.message));

@@ -17,7 +17,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
     article,
     `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#lesson=lessons/first-pod"></iframe>`,
   );
-  const tab = await openPage(pathToFileURL(article).href);
+  const tab = await openPage(pathToFileURL(article).href, { reducedMotion: 'no-preference' });
   const page = tab.page.frameLocator('iframe');
   const panel = (name: string) => page.frameLocator(`iframe[data-view="kubelab.${name}"]`);
   const run = async (...options: RegExp[]): Promise<void> => {

@@ -47,9 +47,9 @@ export async function serveSite(folder = PAGE_FOLDER, caching = 'max-age=600'): 
   };
 }
 
-/** A browser profile with empty storage. Its tabs share that storage. */
+/** A browser profile with empty storage. Its tabs share that storage. Animations are off, because they cost CPU time. */
 export async function newProfile(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
-  const profile = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options });
+  const profile = await browser.newContext({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', ...options });
   profile.setDefaultTimeout(TIMEOUT_MS);
   return profile;
 }

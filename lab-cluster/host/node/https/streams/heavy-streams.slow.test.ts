@@ -6,7 +6,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { Exec, KubeConfig, PortForward } from '@kubernetes/client-node';
 import { PassThrough, Writable } from 'node:stream';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findKubectl, runKubectl } from '../../../../testing/clients/kubectl.ts';
 import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
 import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
@@ -68,7 +68,9 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     },
   );
 
-  test('exec ends when the kubelet is killed, and the next command is refused', needs({ [`kubectl ${version}`]: binary }), async () => {
+  // On a busy computer, kubectl 1.30 may create its streams after the refusal has come. It then discards it, and hangs.
+  const racing = { ...needs({ [`kubectl ${version}`]: binary }), retry: version === '1.30' ? 2 : 0 };
+  test('exec ends when the kubelet is killed, and the next command is refused', racing, async () => {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
     const child = spawn(binary ?? '', ['exec', '-i', 'victim', '--', 'cat'], { env });
@@ -80,12 +82,14 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     const pod = lab.cluster?.objectAt('pods/default/victim') as { spec?: { nodeName?: string } } | undefined;
     const kubelet = `kubelet/${pod?.spec?.nodeName}`;
     await lab.call('kill', { process: kubelet });
+    onTestFinished(async () => {
+      await lab.call('restart', { process: kubelet });
+      await lab.call('skip', { ms: 10_000 });
+    });
     // Like a real one, kubectl takes the end of the streams for a success.
     expect(await ended).toBe(0);
     const refused = await runKubectl(binary ?? '', ['exec', 'victim', '--', 'echo'], options());
     expect(refused).toMatchObject({ code: 1, err: expect.stringMatching(/dial tcp 10\.0\.1\.\d:10250: connect: connection refused/) });
-    await lab.call('restart', { process: kubelet });
-    await lab.call('skip', { ms: 10_000 });
   });
 });
 

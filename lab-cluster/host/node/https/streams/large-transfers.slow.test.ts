@@ -11,6 +11,7 @@ import { findKubectl, type Ran, runKubectl } from '../../../../testing/clients/k
 import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
 import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { needs } from '../../../../testing/skip.ts';
+import { sliceOf } from '../../../../testing/slice.ts';
 
 const LARGE_BYTES = 100 * 1024 * 1024;
 const PAGES = '/usr/share/nginx/html';
@@ -32,7 +33,8 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
+// 1.27 uses SPDY, and the later ones WebSocket.
+describe.each(['1.27', ...sliceOf('large transfers', ['1.30', '1.33', '1.34'])])('kubectl %s', (version) => {
   const binary = findKubectl(version) ?? '';
   const isMissing = binary === '';
   const options = (): { kubeconfig: string; cacheDir: string } => ({
