@@ -54,7 +54,7 @@ export type {
 } from './features/rehearsal/rehearsal-types.ts';
 export type { FailingInstant, Finding, Progress as RehearsalProgress, ProvenRepair, Remark } from './features/rehearsal/rehearsal-types.ts';
 export type { RehearsalOrder, RehearsedFiles } from './features/rehearsal/callers/rehearse-files.ts';
-export { bootToIdle } from './cluster/boot-to-idle.ts';
+export { bootToIdle, bootWithAddons } from './cluster/boot-to-idle.ts';
 export { ClusterApi } from './cluster/inputs/cluster-api.ts';
 export { bootLimitUs, createBootCheck } from './cluster/observe/boot-check.ts';
 export type { ContainerProcesses } from './components/node/runtime/container-processes.ts';

@@ -30,7 +30,7 @@ async function workerOf(app: App, argument: unknown): Promise<string | undefined
   if (typeof argument === 'string' && parseNodeId(argument) === undefined) return argument;
   if (argument !== undefined && argument !== null && argument !== nodesId) return (await objectTarget(app, argument, title))?.name;
   // A machine that has not joined has no Node.
-  const { components } = await app.lab.call('picture', { cursor: { at: 'live' } });
-  const workers = [...new Set(components.map(({ host }) => host))].filter((host) => host.startsWith('node-'));
+  const { machines = [] } = await app.lab.call('picture', { cursor: { at: 'live' } });
+  const workers = machines.flatMap(({ name, role }) => (role === 'worker' ? name : []));
   return vscode.window.showQuickPick(workers, { title, placeHolder: 'Which worker node? Its disk will be deleted.' });
 }

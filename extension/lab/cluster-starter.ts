@@ -145,6 +145,8 @@ function onBug(lab: LabClient, report: (bug: string) => void): vscode.Disposable
 
 /** Says which settings the kept cluster does not have. Returns true if the user wants a new cluster instead. */
 async function offerReset(kept: LabOptions, wanted: LabOptions, release: WantedRelease | undefined): Promise<boolean> {
+  // The flags of minikube or kind have chosen that cluster.
+  if (kept.local !== undefined) return false;
   const keptValues = new Map(Object.entries(kept));
   const others = Object.entries(wanted).filter(
     ([name, value]) => !['speed', 'timeOfDay', 'historyMegabytes'].includes(name) && keptValues.get(name) !== value,

@@ -257,6 +257,7 @@ export class Terminals implements vscode.Disposable {
   async #answer(question: TerminalQuestion, open: OpenTerminal | undefined): Promise<TerminalAnswer> {
     const { extension, columns } = this.#services;
     if (question.type === 'sync') return this.#files.sync(question);
+    if (question.type === 'show') return show(question.service);
     if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
     if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path))) {
       await editFile(vscode.Uri.joinPath(vscode.Uri.parse(question.folder), question.path), await columns.forFiles());
@@ -274,6 +275,14 @@ export class Terminals implements vscode.Disposable {
   #isLesson(folder: vscode.Uri | undefined): boolean {
     return folder !== undefined && hasPath(folder) && isInside(lessonsFolder(globalStorage(this.#services.extension)), host.pathOf(folder));
   }
+}
+
+/** Only a host with ports can show a Service in the browser. */
+async function show(service: object | undefined): Promise<TerminalAnswer> {
+  if (service === undefined) await vscode.commands.executeCommand('kubelab.openClusterView');
+  else if (!host.hasPorts || !vscode.workspace.isTrusted) return {};
+  else await vscode.commands.executeCommand('kubelab.openService', { plural: 'services', ...service });
+  return { report: [] };
 }
 
 function nameOf(folder: vscode.Uri): string {

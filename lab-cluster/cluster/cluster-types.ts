@@ -32,6 +32,7 @@ import type { Extent, SavedState } from './saved/saved-state.ts';
 import type { TrafficOrder } from './traffic/traffic-types.ts';
 import type { AnyVisit } from './inputs/visits.ts';
 import type { WorkerChange } from './wiring/worker-changes.ts';
+import type { LocalCluster } from './presets/local-cluster.ts';
 
 export interface ClusterOptions extends ClusterKeys {
   /** The release that is installed, such as `1.36`. Default: 1.34.9. A saved cluster keeps its own, and its gates. */
@@ -52,6 +53,8 @@ export interface ClusterOptions extends ClusterKeys {
   readonly timing?: Timing;
   /** The name of a preset in `cluster/presets/`. Default: `managed`. */
   readonly preset?: string;
+  /** A cluster of minikube or kind. It overrides the preset, the numbers of machines and the runtime. */
+  readonly local?: LocalCluster;
   /** The number of etcd members on machines of their own: 1, 3 or 5. Default: as the preset says. */
   readonly etcdMembers?: number;
   /** The size above which etcd raises the alarm NOSPACE, unless a static pod has --quota-backend-bytes. Default: 2 GiB. */

@@ -60,6 +60,7 @@ import { program } from './wiring/startup-times.ts';
 import type { Addon } from '../components/addons/addon.ts';
 import { kubeadmObjects } from './presets/kubeadm-objects.ts';
 import { emptyEtcd } from './wiring/machine-roles.ts';
+import { localPreset, withLocalShape } from './presets/local-preset.ts';
 
 const DEFAULT_WORKERS = 3;
 
@@ -68,10 +69,14 @@ const DEFAULT_WORKERS = 3;
  * every step of `boot()` is done.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
+  return assemble(withLocalShape(options));
+}
+
+function assemble(options: ClusterOptions): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf(options, starts);
   const release = installedRelease(kernel);
-  const preset = presetOf(options);
+  const preset = options.local === undefined ? presetOf(options) : localPreset(options.local);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   const signing = signingOf(options);
   fillDisks(kernel, machines, options, signing);

@@ -37,7 +37,7 @@ export async function runSession({ cluster, files }: ShellStart, screen: Screen,
       else if (message.event === 'state' && message.state.failure !== '') fail(clusterStopped(message.state.failure));
     },
     platform,
-    { createSecret },
+    { createSecret, waitsForAddons: true },
   );
   const calls: LabCalls = new LabCalls((call) => void host.receive(call));
   if ((await calls.call('start', { ...cluster, speed: 1, timeOfDay: true })).phase === 'failed') return ended;

@@ -5,7 +5,7 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { bootToIdle, checkedWarnings, choiceIn, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
+import { bootWithAddons, checkedWarnings, choiceIn, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
@@ -49,10 +49,11 @@ function readScript(file: string): string {
 }
 
 async function runScript(script: string, start: ShellStart, streams: ShellStreams): Promise<number> {
-  const cluster = createCluster({ ...start.cluster, ...historyLimits() });
-  if (!bootToIdle(cluster)) throw new Error('the cluster did not start');
+  const clusterOptions = { ...start.cluster, ...historyLimits() };
+  const cluster = bootWithAddons(createCluster(clusterOptions));
   const runner = new ScriptRunner(cluster, {
     canWait: true,
+    clusterOptions,
     onBytes: (stream, bytes) => streams.write(stream, bytes),
     reasonToStop: () => (streams.isClosed() ? 'has lost the reader of its output' : undefined),
   });

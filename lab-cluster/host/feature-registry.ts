@@ -20,6 +20,7 @@ import { TerminalFeed } from './terminal-feed.ts';
 import { TimeTravel } from './time-travel.ts';
 import { VerdictFeed } from './verdict-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
+import { ClusterReplacement } from './cluster-replacement.ts';
 
 export const features: readonly FeatureClass[] = [
   Backlog,
@@ -40,6 +41,7 @@ export const features: readonly FeatureClass[] = [
   SessionFeed,
   LocalPorts,
   TerminalFeed,
+  ClusterReplacement,
   Spares,
   SmallClusterHolder,
 ];

@@ -10,6 +10,8 @@ import type { UserFiles } from './user-files.ts';
 export interface LabExtras {
   /** The state leaves out the progress of a start, if nobody shows it. */
   readonly hidesBoot?: boolean;
+  /** A new cluster runs on until its add-ons are ready. Its date is then ahead of the real one, so this is for hosts without real clients. */
+  readonly waitsForAddons?: boolean;
   /** Starts an HTTPS server. Absent in browsers. */
   readonly serve?: Serve;
   /** Listens on a port of this computer. Absent in browsers. */

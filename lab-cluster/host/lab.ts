@@ -138,6 +138,7 @@ export class Lab {
       ...(options.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: options.etcdQuotaBytes }),
       ...(options.podLimit === undefined ? {} : { podLimit: options.podLimit }),
       ...(options.preset === undefined ? {} : { preset: options.preset }),
+      ...(options.local === undefined ? {} : { local: options.local }),
       ...(options.runtime === undefined ? {} : { runtime: options.runtime }),
       ...(options.images === undefined ? {} : { images: options.images }),
       ...this.#features.reduce<ClusterOptions>((all, feature) => ({ ...all, ...feature.clusterOptions?.() }), {}),

@@ -9,6 +9,8 @@ import { createTerminalLink } from './terminal-link.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { LessonFeed } from './lesson-feed.ts';
+import type { ClusterOwner } from '../features/computer/computer-link.ts';
+import { waitForAddons } from '../cluster/boot-to-idle.ts';
 
 const SLICE_MS = 8;
 const MAX_TURNS = 200;
@@ -28,6 +30,8 @@ interface OnlyComputer {
 }
 
 export class TerminalFeed implements LabFeature {
+  /** A feature that depends on this one sets it. */
+  owner: ClusterOwner | undefined;
   readonly #lab: Lab;
   /** By the key of the lesson's folder, or `OWN`. */
   readonly #computers = new Map<string, LiveComputer>();
@@ -44,6 +48,11 @@ export class TerminalFeed implements LabFeature {
 
   constructor(lab: Lab) {
     this.#lab = lab;
+  }
+
+  /** True during an exam, and while its work is reviewed. */
+  get hasOnlyComputer(): boolean {
+    return this.#only !== undefined;
   }
 
   /** The files of all computers, by their keys. An exam saves its own. */
@@ -71,6 +80,10 @@ export class TerminalFeed implements LabFeature {
     if (this.#only === undefined) this.use((computer) => computer.resetKubeconfig());
   }
 
+  afterBoot(cluster: Cluster): void {
+    if (this.#lab.extras.waitsForAddons === true) waitForAddons(cluster);
+  }
+
   afterChange(): void {
     this.update();
   }
@@ -94,7 +107,7 @@ export class TerminalFeed implements LabFeature {
   /** `note` sees each change of a terminal before the editor does. */
   createComputer(note?: (terminal: number, change: TerminalChange) => void): LiveComputer {
     return new (loadComputer().LiveComputer)({
-      link: createTerminalLink(this.#lab),
+      link: createTerminalLink(this.#lab, () => this.owner),
       post: (terminal, change) => {
         note?.(terminal, change);
         this.#lab.post({ event: 'terminal', terminal, change });

@@ -4,12 +4,15 @@ import { type ClientMessage, CONNECTION_STREAM, type RealForward, type SessionLi
 import type { Lab } from './lab.ts';
 import { LocalPorts } from './local-ports.ts';
 
-export function createTerminalLink(lab: Lab): ComputerLink {
+export function createTerminalLink(lab: Lab, owner: () => ComputerLink['owner']): ComputerLink {
   const { gateway } = lab;
   const afterChange = (): void => lab.afterChange();
   return {
     get cluster() {
       return lab.cluster;
+    },
+    get owner() {
+      return owner();
     },
     get dateMs() {
       return gateway.dateMs;

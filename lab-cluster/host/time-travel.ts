@@ -30,7 +30,7 @@ const SLICE_MS = 40;
 const RESTART_LIMIT_US = 30_000_000;
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
-type Cause = 'fork' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal';
+type Cause = 'fork' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
 
 export class TimeTravel implements LabFeature {
   readonly #lab: Lab;
@@ -273,7 +273,7 @@ export class TimeTravel implements LabFeature {
     const isSame = ({ isHere, timeUs, revision, recording }: Bookmark): boolean =>
       isHere && timeUs === mark.timeUs && revision === mark.revision && recording?.inputs.length === mark.recording?.inputs.length;
     const numbers = this.bookmarks.all.map((each) =>
-      Number(/^Before (?:fork|restore|return|opening|new keys|renewal) (\d+)$/.exec(each.name)?.[1] ?? 0),
+      Number(/^Before (?:fork|restore|return|opening|new keys|renewal|new cluster) (\d+)$/.exec(each.name)?.[1] ?? 0),
     );
     const name = `Before ${cause} ${Math.max(0, ...numbers) + 1}`;
     return this.bookmarks.all.find(isSame) ?? this.bookmarks.add({ ...mark, name, isFork: true });

@@ -153,7 +153,7 @@ function computePlace(component: string): Place {
   }
   // The instances of a component share a place.
   const first = processes[head];
-  if (first !== undefined && tail.startsWith('control-plane')) {
+  if (first !== undefined && tail.includes('control-plane')) {
     const title = `${first.title} on ${tail}`;
     return { key: head, kind: first.kind, node: '', title };
   }
@@ -177,7 +177,12 @@ function computePlace(component: string): Place {
 }
 
 /** Controllers that run in pods. An operator has the name of its workload. */
-const operators: Readonly<Record<string, string>> = { operator: '', 'metallb-controller': 'MetalLB', 'gateway-controller': 'Gateway' };
+const operators: Readonly<Record<string, string>> = {
+  operator: '',
+  'metallb-controller': 'MetalLB',
+  'gateway-controller': 'Gateway',
+  'storage-provisioner': 'Storage',
+};
 
 function guestPlace(head: string, name: string): Place | undefined {
   const key = `${head}/${name}`;

@@ -77,8 +77,6 @@ describe('on the computer', () => {
     ['curl -s https://$R/v2/_catalog', 'Warning: kubelab does not simulate HTTP requests to registry.lab.example'],
     ['docker run --rm=maybe x', 'invalid argument "maybe" for "--rm" flag'],
     ['docker tag a', "docker: 'docker tag' requires 2 arguments"],
-    ['docker login -u a -p b', 'kubelab cannot reach docker.io'],
-    ['build a/b busybox; docker push -q a/b', 'kubelab cannot push to docker.io'],
   ])('"%s" is refused', (script, start) => {
     expect(run(script).slice(0, start.length)).toBe(start);
   });

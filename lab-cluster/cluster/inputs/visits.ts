@@ -27,8 +27,8 @@ export interface Visit {
   readonly service: string;
   /** The port of the Service. */
   readonly port: number;
-  /** The address that clients outside the cluster use, and its port: those of the load balancer, or of a node. */
-  readonly to: { readonly address: string; readonly port: number };
+  /** The address that clients outside the cluster use, and its port: those of the load balancer, or of a node. `via`: the node that the computer has a route through. */
+  readonly to: { readonly address: string; readonly port: number; readonly via?: string };
 }
 
 /** A program in the simulated shell knows only the address. */
@@ -82,7 +82,7 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const { to } = visit;
   if (siteAt(to.address) !== undefined) return yield* visitSite(sim, sources, exchange, to);
   const title = `Request to ${targetOf(visit)} from this computer`;
-  const request = { title, from: { kind: 'internet' }, to: to.address, port: to.port, protocol: 'tcp' } as const;
+  const request = { title, from: { kind: 'internet' }, to: to.address, via: to.via, port: to.port, protocol: 'tcp' } as const;
   const network = clusterNetwork(sources);
   const { walk, delivery } = routePacket(network, request, sim.rng);
   const sent = yield* sendRecorded(

@@ -21,7 +21,7 @@ export function planOrder(parts: Parts, sent: PacketOrder): Planned {
   const options = { from: senderOf(parts, sent), ...(sent.port === undefined ? {} : { port: sent.port }) };
   return plural === 'pods'
     ? planPodRequest(object as Pod, options)
-    : planRequest(object as Service, { ...options, nodeAddresses: nodeAddresses(parts) });
+    : planRequest(fromOutside(parts, object as Service), { ...options, nodeAddresses: nodeAddresses(parts) });
 }
 
 /** A pod with `hostNetwork` sends as its node does. */
@@ -38,7 +38,7 @@ export function outsidePorts(parts: Parts): readonly Visit[] {
   const addresses = nodeAddresses(parts);
   return parts.store.listAt<Service>('services').flatMap((service) =>
     (service.spec.ports ?? []).flatMap(({ port }) => {
-      const planned = planRequest(service, { port, nodeAddresses: answeringNodes(parts, service) ?? addresses });
+      const planned = planRequest(fromOutside(parts, service), { port, nodeAddresses: answeringNodes(parts, service) ?? addresses });
       if (!planned.ok || planned.request.protocol !== 'tcp') return [];
       return [{ service: keyOf(service), port, to: { address: planned.request.to, port: planned.request.port } }];
     }),
@@ -50,10 +50,23 @@ function answeringNodes({ store, machines }: Parts, service: Service): readonly 
   if (service.spec.externalTrafficPolicy !== 'Local') return undefined;
   const { subsets = [] } = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined) ?? {};
   const names = new Set(subsets.flatMap(({ addresses = [] }) => addresses.map(({ nodeName }) => nodeName)));
-  const nodes = machines.workers.filter(({ name }) => names.has(name));
+  const nodes = entryNodes(machines).filter(({ name }) => names.has(name));
   return nodes.length === 0 ? undefined : nodes.map(({ address }) => address);
 }
 
 function nodeAddresses({ machines }: Parts): readonly string[] {
-  return machines.workers.map(({ address }) => address);
+  return entryNodes(machines).map(({ address }) => address);
+}
+
+/** A cluster of minikube or kind may have no workers. */
+function entryNodes({ local, nodes, workers }: Parts['machines']): Parts['machines']['nodes'] {
+  return local === undefined ? workers : nodes;
+}
+
+/** Like `minikube service`, clients use the node port of a LoadBalancer. The address that a tunnel gives works only in the terminal. */
+function fromOutside({ machines }: Parts, service: Service): Service {
+  const { spec, status } = service;
+  if (machines.local?.tool !== 'minikube' || spec.type !== 'LoadBalancer') return service;
+  const address = status.loadBalancer.ingress?.[0]?.ip ?? spec.clusterIP;
+  return address === spec.clusterIP ? { ...service, spec: { ...spec, type: 'NodePort' } } : service;
 }

@@ -37,7 +37,7 @@ function spokenScheme(
     if (`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` !== service) continue;
     const port = ports?.find((each) => (each.name ?? '') === (name ?? ''))?.port ?? 0;
     for (const { addresses, nodeName } of endpoints) {
-      const machine = machines.workers.find((each) => each.name === nodeName);
+      const machine = machines.nodes.find((each) => each.name === nodeName);
       if (machine === undefined) continue;
       const program = containersAt(machine, addresses[0] ?? '').find((each) => each.program.ports.includes(port))?.program;
       if (program?.tlsPorts?.includes(port) === true) return 'https';

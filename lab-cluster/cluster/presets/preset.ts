@@ -3,6 +3,7 @@ import type { Release } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import type { KubeletOptions } from '../../components/node/kubelet/options.ts';
 import type { Machine } from '../../base/sim/machine.ts';
+import type { LocalCluster } from './local-cluster.ts';
 
 export interface Preset {
   readonly name: string;
@@ -20,6 +21,8 @@ export interface Preset {
   readonly controlPlaneNodes?: number;
   /** The number of etcd members on machines of their own. Absent: each machine of the control plane has one. */
   readonly etcdMembers?: number;
+  /** minikube or kind has made the cluster, and names its nodes. */
+  readonly local?: LocalCluster;
 }
 
 /** The node on a machine of the control plane. */

@@ -65,6 +65,7 @@ export function loadRoles(machines: Machines, text: string | undefined): void {
 }
 
 /** The nodes that were made for the control plane, whatever they run now. */
-function ownMachines({ nodes }: Machines): Machines['nodes'] {
-  return nodes.filter(({ name }) => !name.startsWith('node-'));
+function ownMachines({ nodes, workers }: Machines): Machines['nodes'] {
+  const others = new Set(workers);
+  return nodes.filter((machine) => !others.has(machine));
 }

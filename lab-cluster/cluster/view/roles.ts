@@ -116,6 +116,11 @@ const processes: Readonly<Record<string, Role>> = {
     port: 'The clerk who hands out the port’s own gate numbers.',
     office: 'The person who hands out the company’s own phone numbers.',
   },
+  'storage-provisioner': {
+    plain: 'The storage provisioner of minikube or kind makes a folder on a node for each claim, and a PersistentVolume for it.',
+    port: 'The worker who clears a corner of the quay for each new load.',
+    office: 'The person who frees a shelf for each team that asks for one.',
+  },
   'metallb-speaker': {
     plain: 'MetalLB’s speaker tells the network that its node receives the requests for the address of a Service.',
     port: 'The flag at a quay that tells trucks where to deliver.',

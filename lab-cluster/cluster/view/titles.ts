@@ -18,6 +18,7 @@ const PROCESSES: Readonly<Record<string, string>> = {
   'gateway-controller': 'Gateway controller',
   'metallb-controller': 'MetalLB controller',
   'metallb-speaker': 'MetalLB speaker',
+  'storage-provisioner': 'Storage provisioner',
   operator: 'Simulated operator',
   router: 'Router',
   'api-load-balancer': 'API load balancer',
@@ -33,7 +34,14 @@ const PROCESSES: Readonly<Record<string, string>> = {
 };
 
 /** Their processes have the names of pods, all others those of nodes. */
-const IN_PODS: ReadonlySet<string> = new Set(['coredns', 'metrics-server', 'gateway-controller', 'metallb-controller', 'operator']);
+const IN_PODS: ReadonlySet<string> = new Set([
+  'coredns',
+  'metrics-server',
+  'gateway-controller',
+  'metallb-controller',
+  'storage-provisioner',
+  'operator',
+]);
 
 const CONTROLLERS: Readonly<Record<string, string>> = {
   replicaset: 'ReplicaSet',

@@ -26,6 +26,7 @@ import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
 import type { ContainerProgram, ContainerPrograms } from './component-host.ts';
 import type { ControlPlanePrograms } from './control-plane-programs.ts';
 import { podNetwork } from './pod-network.ts';
+import { runFolderProvisioner } from '../../components/node/folder-provisioner.ts';
 
 const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
@@ -80,8 +81,20 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
       startExampleDriver(sim, createClient(sim, transport, { name: 'dra-example-kubeletplugin', user }), container);
     },
   },
+  'storage-provisioner': folderProvisioner({ provisioner: 'k8s.io/minikube-hostpath' }),
+  'local-path-provisioner': folderProvisioner({ provisioner: 'rancher.io/local-path', nodes: sources.machines.nodes }),
   ...networkPlugins,
 });
+
+function folderProvisioner(options: Omit<Parameters<typeof runFolderProvisioner>[1], 'client'>): ContainerProgram {
+  return {
+    processName: ({ config }) => `storage-provisioner/${config.podName}`,
+    run(sim, container) {
+      const { transport, user } = podOptions(sim, container);
+      sim.spawn(runFolderProvisioner(sim, { ...options, client: createClient(sim, transport, { name: 'storage-provisioner', user }) }));
+    },
+  };
+}
 
 const onEachNode = (name: string, run: (sim: Sim, host: PluginHost) => void): ContainerProgram => ({
   processName: (_, machine) => `${name}/${machine.name}`,

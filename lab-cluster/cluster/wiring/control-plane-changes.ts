@@ -31,6 +31,8 @@ export function changeControlPlane(
 }
 
 export function refusalOf(sources: NetworkSources, { change, node }: ControlPlaneChange): string | undefined {
+  if (sources.machines.local !== undefined)
+    return `a cluster of ${sources.machines.local.tool} keeps the control-plane nodes that it was created with`;
   if (sources.machines.loadBalancer === undefined)
     return 'this cluster has no load balancer in front of its API server. Start one with the preset stacked or external';
   if (sources.kernel.isRunning(INSTALLER)) return 'another control-plane node is being added or removed. Try again in a few seconds';

@@ -4,6 +4,7 @@ import { ROUTER_ADDRESS } from '../../components/network/router.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import type { Preset } from '../presets/preset.ts';
+import { type LocalCluster, localNodeName, localNodeNumber } from '../presets/local-cluster.ts';
 
 export interface Machines {
   /** The simulated computer of the user. kubectl runs here. */
@@ -27,7 +28,9 @@ export interface Machines {
   readonly internet: Machine;
   /** The machines have only their packages at first, and users build the cluster with kubeadm. */
   readonly isBare: boolean;
-  /** Adds a worker while the cluster runs. `name` is `node-` and a number. */
+  /** Present if minikube or kind has made the cluster. */
+  readonly local: LocalCluster | undefined;
+  /** Adds a worker while the cluster runs. `name` comes from `workerName`. */
   readonly addWorker: (name: string) => Machine;
   /** Adds a control-plane node while the cluster runs. `name` comes from `controlPlaneName`. */
   readonly addControlPlane: (name: string) => Machine;
@@ -45,21 +48,21 @@ export const JOINS_ETCD = 'etcd/joins';
 export const LOAD_BALANCER_ADDRESS = '10.0.0.9';
 
 export function createMachines(kernel: Kernel, count: number, preset: Preset): Machines {
-  const { controlPlaneNodes, etcdMembers, hasCloud } = preset;
+  const { controlPlaneNodes, etcdMembers, hasCloud, local } = preset;
   const laptop = kernel.machine('laptop', '203.0.113.50');
   const controlPlanes: Machine[] = [];
   const etcd: Machine[] = [];
   const workers: Machine[] = [];
   const nodes: Machine[] = [];
   const addControlPlane = (name: string): Machine => {
-    const machine = kernel.machine(name, `10.0.0.${9 + controlPlaneNumber(name)}`);
+    const machine = kernel.machine(name, `10.0.0.${9 + (local ? localNodeNumber(local, name) : controlPlaneNumber(name))}`);
     controlPlanes.push(machine);
     if (etcdMembers === undefined) etcd.push(machine);
     if (preset.controlPlane !== undefined) nodes.push(machine);
     return machine;
   };
   const addWorker = (name: string): Machine => {
-    const machine = kernel.machine(name, addressOf(name));
+    const machine = kernel.machine(name, addressOf(local ? localNodeNumber(local, name) : Number(name.slice(name.lastIndexOf('-') + 1))));
     for (const list of [workers, nodes]) list.push(machine);
     return machine;
   };
@@ -75,10 +78,11 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     for (const list of [controlPlanes, etcd, workers, nodes]) if (list.includes(machine)) list.splice(list.indexOf(machine), 1);
     kernel.remove(machine);
   };
-  for (let number = 1; number <= (controlPlaneNodes ?? 1); number++) addControlPlane(controlPlaneName(number));
+  for (let number = 1; number <= (controlPlaneNodes ?? 1); number++)
+    addControlPlane(local ? localNodeName(local, CONTROL_PLANE, number) : controlPlaneName(number));
   const cloud = kernel.machine('cloud', '192.0.2.10');
   const internet = kernel.machine('internet', MACHINE_DNS);
-  for (let number = 1; number <= count; number++) addWorker(`node-${number}`);
+  for (let number = 1; number <= count; number++) addWorker(workerName(local, number));
   for (let index = 0; index < (etcdMembers ?? 0); index++) addEtcd(`etcd-${index}`);
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
@@ -88,6 +92,7 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
       return controlPlanes[0] as Machine;
     },
     isBare: preset.isBare === true,
+    local,
     laptop,
     controlPlanes,
     loadBalancer,
@@ -105,6 +110,10 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
   };
 }
 
+export function workerName(local: LocalCluster | undefined, number: number): string {
+  return local ? localNodeName(local, 'worker', number) : `node-${number}`;
+}
+
 /** `control-plane`, `control-plane-2` and so on. */
 export function controlPlaneName(number: number): string {
   return number === 1 ? CONTROL_PLANE : `${CONTROL_PLANE}-${number}`;
@@ -115,7 +124,9 @@ function controlPlaneNumber(name: string): number {
 }
 
 /** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
-export function memberName({ name }: Pick<Machine, 'name'>): string {
+export function memberName({ name, address = '' }: { readonly name: string; readonly address?: string }): string {
+  // A control-plane node of minikube or kind can have any name.
+  if (/^10\.0\.0\.1\d$/.test(address)) return `etcd-${address.slice(-1)}`;
   // kubeadm can make a worker a control plane: node-1 then has etcd-11.
   if (name.startsWith('node-')) return `etcd-${10 + Number(name.slice('node-'.length))}`;
   return name.startsWith(CONTROL_PLANE) ? `etcd-${controlPlaneNumber(name) - 1}` : name;
@@ -127,7 +138,7 @@ export function instanceName({ loadBalancer }: Machines, component: string, mach
 }
 
 /** Up to 250 nodes share a /24 network: node-1 has 10.0.1.1, node-251 has 10.0.2.1. */
-function addressOf(name: string): string {
-  const index = Number(name.slice(name.lastIndexOf('-') + 1)) - 1;
+function addressOf(number: number): string {
+  const index = number - 1;
   return `10.0.${1 + Math.floor(index / 250)}.${1 + (index % 250)}`;
 }

@@ -48,6 +48,7 @@ import { setSurroundings } from '../../components/kubeadm/installed/surroundings
 import { hostReader } from '../../components/node/host-reader.ts';
 import type { ComponentName } from '../../components/node/images/image-definition.ts';
 import { surroundingsFor } from './machine-roles.ts';
+import { localNode } from '../presets/local-cluster.ts';
 
 const DEFAULT_CPUS = 4;
 
@@ -83,7 +84,7 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
   setMemberNodes(machine, (member) => machines.etcd.find((each) => memberName(each) === member && machines.nodes.includes(each)));
   installFiles(machine, () => filesOfInstallation({ machine, machines, preset, signing }));
   setSurroundings(machine, surroundingsFor(sources, machine, software.nodeCpus ?? DEFAULT_CPUS));
-  const controlPlane = machines.isBare || machine.name.startsWith('node-') ? undefined : preset.controlPlane;
+  const controlPlane = machines.isBare || machines.workers.includes(machine) ? undefined : preset.controlPlane;
   if (controlPlane !== undefined) writeFiles(machine, controlPlane, machines.etcd);
   const node: Node = { sources, machine, software, controlPlane };
   const systemd: SystemdOptions = {
@@ -110,8 +111,9 @@ function startAgents({ sources: { kernel, machines }, machine, software: { addon
   const start = (name: 'kube-proxy' | 'network-agent', run: (sim: Sim) => void): void =>
     kernel.start(machine, { name: `${name}/${nodeName}`, run: program(name, run) }, cause);
   if (addons.length === 0) start('kube-proxy', (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) }));
+  const hasEnforcer = (): boolean => machines.local?.ignoresPolicies !== true || kernel.isRunning(`calico-node/${nodeName}`);
   start('network-agent', (sim) =>
-    startPolicyAgent(sim, { nodeName, transport: createNetTransport(sim), isEnforcing: () => enforcesPolicies(machine) }),
+    startPolicyAgent(sim, { nodeName, transport: createNetTransport(sim), isEnforcing: () => hasEnforcer() && enforcesPolicies(machine) }),
   );
 }
 
@@ -171,6 +173,7 @@ function kubeletDaemon({ sources, machine, software, controlPlane }: Node): Daem
         ),
       runtimeAddress: runtimeAddress(nodeName),
       ...rented,
+      ...(preset.local && { labels: localNode(preset.local, nodeName)?.labels ?? {} }),
       capacity,
       ...(role && { taints: role.taints }),
     });

@@ -10,6 +10,7 @@ import { knownOrders, ordersOf } from '../../components/cloud/fleet.ts';
 import { ADMIN } from '../inputs/kubectl-process.ts';
 import type { NetworkSources } from './cluster-network.ts';
 import { type InstallerTools, removeMachine } from './installer.ts';
+import { workerName } from './machines.ts';
 
 /** `node` is the name of the new worker, or of the one to remove. */
 export interface WorkerChange {
@@ -56,7 +57,7 @@ export function applyWorkerChange(tools: InstallerTools, admin: Sim, input: Work
 }
 
 function nextName({ machines }: NetworkSources): string {
-  return `node-${knownOrders(machines.cloud)?.next ?? machines.workers.length + 1}`;
+  return workerName(machines.local, knownOrders(machines.cloud)?.next ?? machines.workers.length + 1);
 }
 
 function refusalOf(sources: NetworkSources, { change, node }: WorkerChange): string | undefined {
@@ -67,9 +68,9 @@ function refusalOf(sources: NetworkSources, { change, node }: WorkerChange): str
   }
   if (controlPlanes.some(({ name }) => name === node)) return `${node} is a part of the control plane`;
   const names = workers.map(({ name }) => name);
-  if (names.includes(node)) return names.length === 1 ? `${node} is the last worker` : undefined;
+  if (names.includes(node)) return names.length === 1 && sources.machines.local === undefined ? `${node} is the last worker` : undefined;
   const near = nearestName(node, names);
-  return `no worker is named "${node}". ${near === undefined ? `The cluster has ${names.slice(0, 10).join(', ')}` : `Did you mean ${near}?`}`;
+  return `no worker is named "${node}". ${near === undefined ? `The cluster has ${names.slice(0, 10).join(', ') || 'none'}` : `Did you mean ${near}?`}`;
 }
 
 function* deleteNode(sim: Sim, { name }: Machine, cause: Context): Task<void> {

@@ -71,6 +71,8 @@ export type PacketSender =
   | { readonly kind: 'node'; readonly node: string; readonly pod?: string };
 
 export interface PacketRequest {
+  /** The address of the node through which a client outside the cluster has a route, as with `minikube tunnel`. */
+  readonly via?: string | undefined;
   readonly title: string;
   readonly from: PacketSender;
   /** An address, or, for pods, a name that is resolved first. */

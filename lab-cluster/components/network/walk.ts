@@ -84,8 +84,9 @@ class Walk {
     const balancer = balancers.find(({ ip }) => ip === packet.destination);
     if (balancer !== undefined) return this.#throughBalancer(balancer, packet);
     const router = routerOf(this.#network);
-    if (router !== undefined) return this.#throughRouter(router, packet);
-    const node = this.#machineAt(packet.destination);
+    const { via } = this.#request;
+    if (router !== undefined && via === undefined) return this.#throughRouter(router, packet);
+    const node = this.#machineAt(via ?? packet.destination);
     if (node !== undefined) {
       notes.name(node.address, `machine ${node.name}`, 'the machines’ network');
       return this.#atNode(node, packet, undefined);

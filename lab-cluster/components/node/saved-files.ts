@@ -70,7 +70,7 @@ export function writeEntries(volume: Volume, saved: SavedFiles): void {
   }
 }
 
-function removeTree(files: Files, path: Bytes): void {
+export function removeTree(files: Files, path: Bytes): void {
   if (files.remove(path).ok) return;
   const names = files.list(path);
   for (const name of names.ok ? names.value : []) removeTree(files, `${path}/${name}`);

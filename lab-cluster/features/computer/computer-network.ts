@@ -2,7 +2,7 @@
 // simulation: a download is a request to the computer's owner.
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
-import { type AnyVisit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
+import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
 import { answerPublicName } from '../../components/network/internet/public-names.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
@@ -12,7 +12,8 @@ import type { Connection, DnsReply, Listener, Network, Protocol, SocketFacts } f
 import type { Attempt, Bytes } from '../../unix/open-file.ts';
 import { connectEnds } from '../../unix/sockets/connection.ts';
 import { NetworkNamespace } from '../../unix/sockets/network-namespace.ts';
-import type { ComputerLink } from './computer-link.ts';
+import { type ComputerLink, machinesOf } from './computer-link.ts';
+import { localNode } from '../../cluster/presets/local-cluster.ts';
 
 /** How long Linux tries to connect. */
 const CONNECT_MS = 127_000;
@@ -20,6 +21,8 @@ const CONNECT_MS = 127_000;
 export class ComputerNetwork implements Network {
   readonly addresses = [INTERNET_CLIENT];
   readonly download: NonNullable<Network['download']>;
+  /** While `minikube tunnel` runs, it says where connections go. All addresses of the computer come as 127.0.0.1. */
+  tunnel: ((address: string, port: number) => Visit['to'] | undefined) | undefined;
   readonly #own = new NetworkNamespace(INTERNET_CLIENT);
   readonly #sim: Sim;
   readonly #link: ComputerLink;
@@ -44,17 +47,22 @@ export class ComputerNetwork implements Network {
     return this.#own.udp.listen([port]);
   }
 
-  /** The names of the simulated internet resolve. */
+  /** The names of the nodes and of the simulated internet resolve. */
   *lookUp(name: Bytes, type: string): Task<DnsReply> {
+    const node = machinesOf(this.#link)?.nodes.find((each) => each.name === name.toLowerCase().replace(/\.$/, ''));
+    if (node !== undefined) return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: node.address }] : [] };
     return answerPublicName({ name, type });
   }
 
   /** Simplified: only TCP reaches the cluster. */
   *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
     const to = `${address}:${port}`;
-    if (!isOwn(address)) return protocol === 'tcp' ? yield* this.#visit({ to: { address, port } }, to) : { ok: false, error: 'ETIMEDOUT' };
+    if (!isOwn(address))
+      return protocol === 'tcp'
+        ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? { address, port } }, to)
+        : { ok: false, error: 'ETIMEDOUT' };
     const own = protocol === 'udp' ? this.#own.udp : this.#own;
-    const service = protocol === 'udp' || own.isListening(port) ? undefined : this.#link.serviceAt?.(port);
+    const service = protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
     if (service !== undefined) return yield* this.#visit(service, to);
     return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
   }
@@ -63,6 +71,17 @@ export class ComputerNetwork implements Network {
     const { kernel, machines } = this.#link.cluster.parts;
     const isUp = machines.nodes.some((node) => node.address === address && kernel.isOn(node) && kernel.isPlugged(node));
     return isOwn(address) || isUp ? [address] : 'silent';
+  }
+
+  /** Where minikube or kind leads a port of the computer. */
+  #mapped(port: number): AnyVisit | undefined {
+    const { nodes = [], local } = machinesOf(this.#link) ?? {};
+    for (const { name, address } of nodes) {
+      const mapping = localNode(local, name)?.ports?.find(({ hostPort }) => hostPort === port);
+      if (mapping !== undefined) return { to: { address, port: mapping.containerPort } };
+    }
+    const to = this.tunnel?.('127.0.0.1', port);
+    return to && { to };
   }
 
   *#visit(visit: AnyVisit, to: Bytes): Task<Attempt<Connection>> {

@@ -6,15 +6,17 @@ import { type ComputerLink, handshakeOfComputer, withUser } from './computer-lin
 
 const lastNumbers = new WeakMap<Cluster, number>();
 
-export function createDirectLink(cluster: Cluster): ComputerLink {
+/** `current`: for a caller that may replace the cluster. A stream stays with the cluster in which it began. */
+export function createDirectLink(first: Cluster, current = (): Cluster => first): ComputerLink {
   // Other clients count their streams from 1 upwards. A rewound cluster has used the numbers of its logged inputs.
-  const newNumber = (): number => {
+  const newNumber = (cluster: Cluster): number => {
     const number = Math.max(lastNumbers.get(cluster) ?? 0, cluster.inputs.length) + 1;
     lastNumbers.set(cluster, number);
     return -number;
   };
   const begin = (inputOf: (session: number) => Input, receiver: SessionReceiver): SessionLink => {
-    const session = newNumber();
+    const cluster = current();
+    const session = newNumber(cluster);
     cluster.apply(inputOf(session), (output) => {
       if (output.type === 'api') receiver.opened(output.fault ?? output.response);
       else if (output.type === 'message') receiver.message(output.message);
@@ -26,19 +28,22 @@ export function createDirectLink(cluster: Cluster): ComputerLink {
     };
   };
   return {
-    cluster,
+    get cluster() {
+      return current();
+    },
     get dateMs() {
-      return cluster.dateMs;
+      return current().dateMs;
     },
     get release() {
-      return presentRelease(cluster.parts);
+      return presentRelease(current().parts);
     },
-    handshake: (credentials) => handshakeOfComputer({ cluster, dateMs: cluster.dateMs }, credentials),
+    handshake: (credentials) => handshakeOfComputer({ cluster: current(), dateMs: current().dateMs }, credentials),
     send(request, done) {
-      cluster.apply({ type: 'api', request }, (output) => output.type === 'api' && done(output.fault ?? output.response));
+      current().apply({ type: 'api', request }, (output) => output.type === 'api' && done(output.fault ?? output.response));
     },
     open(request, receiver) {
-      const stream = newNumber();
+      const cluster = current();
+      const stream = newNumber(cluster);
       cluster.apply({ type: 'open', stream, request: { ...withUser(request), canStream: true } }, (output) => {
         if (output.type === 'api') receiver.opened(output.fault ?? output.response);
         else if (output.type === 'frame') receiver.frame(output.frame);
@@ -51,17 +56,18 @@ export function createDirectLink(cluster: Cluster): ComputerLink {
     visit: (visit, receiver) => begin((session) => ({ type: 'visit', session, visit }), receiver),
     login: (login, receiver) => begin((session) => ({ type: 'login', session, login }), receiver),
     etcd(start, receive) {
-      const call = newNumber();
+      const cluster = current();
+      const call = newNumber(cluster);
       cluster.apply({ type: 'etcd', call, start }, (output) => output.type === 'etcd' && receive(output.event));
       return {
         send: (step) => cluster.apply({ type: 'etcd', call, step }),
         close: () => cluster.apply({ type: 'etcd', call, step: 'close' }),
       };
     },
-    act: (action, done) => cluster.act(action, done),
+    act: (action, done) => current().act(action, done),
     applyFault(fault) {
       let isChanged = false;
-      cluster.apply(fault, (output) => (isChanged = output.type === 'process' && output.changed));
+      current().apply(fault, (output) => (isChanged = output.type === 'process' && output.changed));
       return isChanged;
     },
   };

@@ -1,5 +1,5 @@
 // Runs shell scripts of the user's computer against a cluster, as fast as both can run.
-import type { Cluster } from '../../cluster/cluster-types.ts';
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Task } from '../../base/sim/sim.ts';
@@ -8,10 +8,12 @@ import type { Attempt } from '../../unix/files/files.ts';
 import { contentFile } from '../../unix/files/open-regular-file.ts';
 import type { Bytes, OpenFile } from '../../unix/program.ts';
 import type { Computer, ComputerOptions } from './computer.ts';
-import type { ComputerLink } from './computer-link.ts';
+import type { ClusterOwner, ComputerLink } from './computer-link.ts';
 import { createDirectLink } from './direct-link.ts';
 import { loadComputer } from './load-computer.ts';
 import type { FileUpdate } from './terminal-messages.ts';
+import { bootWithAddons } from '../../cluster/boot-to-idle.ts';
+import { createCluster } from '../../cluster/create-cluster.ts';
 
 export interface ScriptResult {
   readonly stdout: string;
@@ -37,6 +39,8 @@ export interface ScriptRunnerOptions {
   readonly link?: ComputerLink;
   /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
   readonly canWait?: true;
+  /** Those of the cluster. With them and `canWait`, minikube and kind may replace it. */
+  readonly clusterOptions?: ClusterOptions;
   /** Only for scripts that the user runs, as in `kubelab shell`. */
   readonly download?: ComputerOptions['download'];
 }
@@ -47,7 +51,9 @@ const LIMIT_MS = 1_800_000;
 const MAX_OUTPUT_BYTES = 8_000_000;
 
 export class ScriptRunner {
-  readonly #cluster: Cluster;
+  #cluster: Cluster;
+  /** How far the computer's clock is ahead, after another cluster has replaced the first. */
+  #aheadUs = 0;
   readonly #kernel: Kernel;
   readonly #computer: Computer;
   /** The work for which programs wait. */
@@ -67,7 +73,8 @@ export class ScriptRunner {
       reasonToStop,
       canWait,
       download,
-      link = createDirectLink(cluster),
+      clusterOptions,
+      link = createDirectLink(cluster, () => this.#cluster),
     }: ScriptRunnerOptions = {},
   ) {
     this.#cluster = cluster;
@@ -75,6 +82,7 @@ export class ScriptRunner {
     this.#onOutput = onOutput;
     this.#onBytes = onBytes;
     this.#reasonToStop = reasonToStop;
+    if (clusterOptions !== undefined) Object.assign(link, { owner: this.#ownerOf(clusterOptions) });
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
     this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, { download });
     this.#kernel = this.#computer.kernel;
@@ -163,7 +171,7 @@ export class ScriptRunner {
     });
     invariant(started.ok, () => 'the shell did not start');
     this.#kernel.settle();
-    const endUs = this.#cluster.nowUs + limitMs * 1000;
+    const endUs = this.#cluster.nowUs + this.#aheadUs + limitMs * 1000;
     let reason: string | undefined;
     while (exitCode === undefined && reason === undefined) {
       reason = written.output.length > MAX_OUTPUT_BYTES ? 'printed more than 8 MB' : this.#reasonToStop?.();
@@ -187,19 +195,37 @@ export class ScriptRunner {
     return result;
   }
 
+  #ownerOf(first: ClusterOptions): ClusterOwner {
+    const owner = {
+      options: first,
+      replace: async (options: ClusterOptions): Promise<undefined> => {
+        const old = this.#cluster;
+        this.#cluster = bootWithAddons(createCluster({ ...options, calendarMs: Math.round(old.dateMs) }));
+        this.#aheadUs = this.#kernel.nowUs - this.#cluster.nowUs;
+        this.#computer.followDate();
+        owner.options = options;
+        // Background jobs, such as a port-forward, lose their connections.
+        const { controlPlanes, workers } = old.parts.machines;
+        for (const { name } of [...controlPlanes, ...workers]) old.apply({ type: 'machine', machine: name, change: 'switchOff' });
+        old.runUntil(old.nowUs + 1_000_000);
+      },
+    };
+    return owner;
+  }
+
   /** The cluster may have run on its own since the last script. */
   #catchUp(): void {
-    this.#kernel.runUntil(this.#cluster.nowUs);
+    this.#kernel.runUntil(this.#cluster.nowUs + this.#aheadUs);
     this.#computer.followDate();
   }
 
   /** Runs the next event of the computer or the cluster. Both clocks show the same time. */
   #step(endUs: number): boolean {
     const ownUs = this.#kernel.nextUs() ?? Number.POSITIVE_INFINITY;
-    const clusterUs = this.#cluster.nextUs() ?? Number.POSITIVE_INFINITY;
+    const clusterUs = (this.#cluster.nextUs() ?? Number.POSITIVE_INFINITY) + this.#aheadUs;
     if (Math.min(ownUs, clusterUs) > endUs) return false;
     if (ownUs < clusterUs) {
-      if (ownUs > this.#cluster.nowUs) this.#cluster.runUntil(ownUs);
+      if (ownUs - this.#aheadUs > this.#cluster.nowUs) this.#cluster.runUntil(ownUs - this.#aheadUs);
       return this.#kernel.step();
     }
     if (clusterUs > this.#kernel.nowUs) this.#kernel.advanceTo(clusterUs);

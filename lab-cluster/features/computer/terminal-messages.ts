@@ -68,6 +68,8 @@ export type TerminalQuestion =
     }
   /** Undo the last command that has changed real files of this computer's folders. */
   | { readonly type: 'undo' }
+  /** Open the cluster view, or a Service in the browser. The answer has a `report` if the host can do that. */
+  | { readonly type: 'show'; readonly service?: { readonly namespace: string; readonly name: string } }
   /** Open a file of a shared folder, and answer when its tab is closed. If only the terminal has the file, edit a copy of `content`. */
   | { readonly type: 'editFile'; readonly folder: string; readonly path: string; readonly content: Bytes }
   /** The same for any other file. The answer has its new content. */

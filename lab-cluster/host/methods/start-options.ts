@@ -3,6 +3,7 @@ import { isGateSwitches, VERSION_WORDS, versionIn } from '../../api/shared/relea
 import type { GateSwitches } from '../../api/shared/releases/release.ts';
 import { type ImageDefinition, isRuntimeName, MAX_POD_LIMIT, presetNamed, presets, type RuntimeName, runtimeNames } from '../../index.ts';
 import { check, flag, isMap, isText, numberFrom, optional, type ParamsOf, speed, whole, wholeFrom, workers } from './checks.ts';
+import { isLocalCluster, type LocalCluster } from '../../cluster/presets/local-cluster.ts';
 
 const images = check<readonly ImageDefinition[]>(
   'a list of images',
@@ -41,6 +42,7 @@ export const params = {
   /** False: the API server does not compact etcd. */
   compaction: optional(flag),
   preset: optional(preset),
+  local: optional(check<LocalCluster>('the description of a cluster of minikube or kind', isLocalCluster)),
   /** The container runtime of the workers. */
   runtime: optional(runtime),
   /** The user's own container images, as `readImageText` returns them. */

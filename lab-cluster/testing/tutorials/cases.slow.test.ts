@@ -3,15 +3,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { bootToIdle, createCluster, ScriptRunner } from '../../index.ts';
+import { bootWithAddons, createCluster, ScriptRunner } from '../../index.ts';
 
 const FOLDER = path.join(import.meta.dirname, 'cases');
 
 test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.sh')))('the case %s passes', async (name) => {
   const script = readFileSync(path.join(FOLDER, name), 'utf8');
-  const cluster = createCluster({ preset: /^# Preset: (\S+)/m.exec(script)?.[1] ?? 'managed' });
-  expect(bootToIdle(cluster)).toBe(true);
-  const { output, exitCode } = await new ScriptRunner(cluster, { canWait: true }).runWaiting(script);
+  const clusterOptions = { preset: /^# Preset: (\S+)/m.exec(script)?.[1] ?? 'managed' };
+  const cluster = bootWithAddons(createCluster(clusterOptions));
+  const { output, exitCode } = await new ScriptRunner(cluster, { canWait: true, clusterOptions }).runWaiting(script);
   expect(output.trimEnd().split('\n').at(-1), output).toBe('PASS');
   expect(exitCode).toBe(0);
 });

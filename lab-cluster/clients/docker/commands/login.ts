@@ -19,7 +19,10 @@ export const login: DockerCommand = {
   *run(call) {
     const { tool, host, catalogue } = call;
     if (serverOf(call) !== REGISTRY_HOST)
-      throw new EngineError(`kubelab cannot reach ${serverOf(call)}. Its only registry is ${REGISTRY_HOST}. Type no real password here`);
+      return yield* say(
+        call,
+        `kubelab: a login to ${serverOf(call)} is not simulated, and "${tool} push" needs none. Type no real password here.`,
+      );
     needCluster(call);
     if (hasFlag(call, 'password-stdin') && !call.flags.has('username'))
       throw new EngineError('Must provide --username with --password-stdin');

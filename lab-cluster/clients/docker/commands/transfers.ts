@@ -1,4 +1,4 @@
-// `pull` and `push`: images between the computer and a registry. Only the simulated registry takes images.
+// `pull` and `push`: images between the computer and a registry. The simulated registry takes every push.
 import type { Task } from '../../../base/sim/sim.ts';
 import type { BuiltImage } from '../../../components/node/images/built/built-image.ts';
 import { allLayers, manifestOf } from '../../../components/node/images/built/image-documents.ts';
@@ -55,7 +55,7 @@ function copyLines(image: BuiltImage): readonly string[] {
 
 export const push: DockerCommand = {
   names: ['push', 'image push'],
-  summary: `Send an image to ${REGISTRY_HOST}`,
+  summary: 'Send an image to the simulated registry',
   operands: 'NAME[:TAG] [DESTINATION]',
   flags: ['q|quiet'],
   *run(call) {
@@ -70,7 +70,7 @@ export const push: DockerCommand = {
       yield* say(call, ...(/:[^/]*$/.test(word) ? [] : ['Using default tag: latest']), `The push refers to repository [${repository}]`);
     if (found === undefined)
       throw new EngineError(`An image does not exist locally with the tag: ${store.shown(repository)}`, `${word}: image not known`);
-    if (!isOnRegistry(reference) || reference.digest !== '') throw unreachable(call, word, reference);
+    if (reference.digest !== '') throw new EngineError('cannot push a digest reference');
     needCluster(call);
     const problem = catalogue.registry.accessProblem(reference, loginsFor(call, reference));
     if (problem !== undefined) throw denied(call, reference, problem);
@@ -78,6 +78,7 @@ export const push: DockerCommand = {
     const earlier = catalogue.registry.find(reference);
     if (!host.change({ type: 'registry', change: 'push', name: full, image }))
       throw new EngineError('denied: the simulated registry is full');
+    if (!isOnRegistry(reference)) yield* warn(call, simulatedPush(reference));
     if (tool === 'podman') yield* warn(call, ...(isTalking ? copyLines(image) : []));
     if (tool === 'podman') return 0;
     const had = new Set((earlier === undefined ? [] : allLayers(earlier)).map(({ digest }) => digest));
@@ -94,11 +95,14 @@ export function needCluster({ host }: Call): void {
     throw new EngineError(`${REGISTRY_HOST} belongs to the simulated cluster, and none runs. Start one first`);
 }
 
-function unreachable({ tool }: Call, word: string, { repository, tag }: ImageReference): EngineError {
-  const name = `${REGISTRY_HOST}/${PUBLIC_PROJECT}/${repository.replace(/^.*\//, '')}:${tag || 'latest'}`;
-  return new EngineError(
-    `kubelab cannot push to ${repository.replace(/\/.*/, '')}. Its only registry is ${REGISTRY_HOST}:\n  ${tool} tag ${word} ${name}\n  ${tool} push ${name}`,
-  );
+/** Simplified: the registry stands in for all others, and asks for no login under their names. */
+function simulatedPush({ repository }: ImageReference): string {
+  const host = repository.replace(/\/.*/, '');
+  const isOfficial = repository.startsWith('docker.io/library/');
+  const difference = isOfficial
+    ? 'A real client cannot push to docker.io without your account in the name, as in USER/IMAGE.'
+    : 'A real registry may need a login.';
+  return `kubelab: the simulated registry took this push in place of ${host}, so nothing left your computer. ${difference}`;
 }
 
 function denied({ tool }: Call, reference: ImageReference, problem: AccessProblem): EngineError {

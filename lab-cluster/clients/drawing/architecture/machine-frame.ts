@@ -27,9 +27,10 @@ export const STATUS_LOOKS: Readonly<Record<Status['tone'], TextLook>> = {
 export const HATCH =
   '<defs><pattern id="ka-hatch" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect class="kf-badHalo" width="3" height="8" opacity=".1"/></pattern></defs>';
 
-/** `control-plane-2`, `cp-2`, `2` */
+/** `control-plane-2`, `cp-2`, `2`. The nodes of minikube and kind first lose the name of their cluster. */
 export function machineNames(name: string): readonly string[] {
-  return [name, name.replace('control-plane', 'cp'), ...(/\d+$/.exec(name) ?? [])];
+  const short = /-((?:control-plane|worker|m\d)\d*)$/.exec(name)?.slice(1) ?? [];
+  return [name, ...short, (short[0] ?? name).replace('control-plane', 'cp'), ...(/\d+$/.exec(name) ?? [])];
 }
 
 export function podCount(count: number): string {

@@ -23,6 +23,7 @@ const WITHOUT: Readonly<Record<string, Prediction>> = {
   'metrics-server': { text: '"kubectl top" fails, and HorizontalPodAutoscalers stop scaling.' },
   'gateway-controller': { text: 'Gateway proxies keep their routes, but get no updates.', concerns: ['traffic'] },
   'metallb-controller': { text: 'New Services of type LoadBalancer get no address.', concerns: ['traffic'] },
+  'storage-provisioner': { text: 'New claims get no volume.', concerns: ['storage'] },
   cloud: { text: "The provider's API does not answer: no new load balancers, disks or machines.", concerns: ['traffic', 'storage'] },
   router: { text: 'The router accepts no BGP sessions, so it learns no routes to load balancers.', concerns: ['traffic'] },
 };

@@ -24,6 +24,8 @@ const DOWNLOADS: readonly (readonly [string, () => string])[] = [
     () => metricsServer.objects.map((each) => yamlText(each)).join('---\n'),
   ],
   [`${INGRESS}/cloud/deploy.yaml`, ingressNginx],
+  [`${INGRESS}/kind/deploy.yaml`, () => ingressOnNode('localhost')],
+  ['kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml', () => ingressOnNode('localhost')],
   [`${INGRESS}/baremetal/deploy.yaml`, () => ingressNginx().replace('type: LoadBalancer', 'type: NodePort')],
   [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, metalLb],
   [`github.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install.yaml`, () => textOf('crds')],
@@ -46,6 +48,8 @@ export const downloads = {
   calico: (): string => textOf('calico'),
   /** What a rehearsal installs for routes that come without a controller. */
   ingressController: (): string => textOf('ingress-nginx'),
+  /** For the add-on of minikube. */
+  ingressOnNode,
   gatewayKinds: (): string => textOf('crds'),
   gatewayController: (): string => textOf('controller'),
 };
@@ -74,6 +78,25 @@ function ingressNginx(): string {
     /^ {8}app.kubernetes.io\/name: .*\n/m,
     '$&        app.kubernetes.io/component: controller\n',
   );
+}
+
+/**
+ * The controller listens on the ports 80 and 443 of its node, and also serves Ingresses without a class.
+ * Simplified: it prefers a node with the label ingress-ready, and then the control plane. Real versions need that label, or take any node.
+ */
+function ingressOnNode(address: string): string {
+  const role = 'node-role.kubernetes.io/control-plane';
+  const preferred = (key: string, weight: number): object => ({ weight, preference: { matchExpressions: [{ key, operator: 'Exists' }] } });
+  const placement = yamlText({
+    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preferred('ingress-ready', 100), preferred(role, 50)] } },
+    tolerations: [{ key: role, effect: 'NoSchedule' }],
+  });
+  return ingressNginx()
+    .replace('type: LoadBalancer', 'type: NodePort')
+    .replace('spec:\n  selector:\n    matchLabels:', 'spec:\n  strategy:\n    type: Recreate\n  selector:\n    matchLabels:')
+    .replace(/^( +)containerPort: (\d+)$/gm, '$&\n$1hostPort: $2')
+    .replace(/^( +- )--publish-service=.*/m, `$1--publish-status-address=${address}\n$1--watch-ingress-without-class=true`)
+    .replace(/^ {6}containers:/m, `${placement.replace(/^(?=.)/gm, '      ')}$&`);
 }
 
 /** The sample is the last version with a ConfigMap. This one reads custom resources. */

@@ -18,9 +18,11 @@ export const COMPONENTS = [
   'kube-controller-manager',
   'kube-proxy',
   'kube-scheduler',
+  'local-path-provisioner',
   'metallb-controller',
   'metallb-speaker',
   'metrics-server',
+  'storage-provisioner',
   'tigera-operator',
 ] as const;
 /** An image is an `operator` if its file has that section. */

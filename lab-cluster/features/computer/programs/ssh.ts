@@ -1,7 +1,7 @@
 // The programs `ssh`, `scp` and `crictl` of the simulated shell, which run commands on a node.
 import { toText } from '../../../unix/bytes.ts';
 import { defineTool, type Tool } from '../../../unix/tool.ts';
-import type { ComputerLink } from '../computer-link.ts';
+import { type ComputerLink, machinesOf } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
 import { runSshClient } from '../../../clients/ssh/clients.ts';
 import { runOnNode, shellWord } from '../../../clients/ssh/ssh.ts';
@@ -35,13 +35,15 @@ export function createCrictl(link: ComputerLink): Tool {
         yield* process.complain('crictl: --node needs the name of a node\n');
         return 1;
       }
+      const machines = machinesOf(link);
+      const usual = machines?.local === undefined ? DEFAULT_NODE : machines.controlPlane.name;
       if (chosen === undefined && process.descriptors.get(2)?.isTerminal === true)
-        yield* process.complain(`crictl runs on ${DEFAULT_NODE}. Choose another node with: crictl --node NAME\n`);
+        yield* process.complain(`crictl runs on ${usual}. Choose another node with: crictl --node NAME\n`);
       const command = ['crictl', ...words.map(shellWord)].join(' ');
       const stdin = words.includes('exec') && words.some((word) => /^-t?it?$/.test(word));
       const tty = stdin && process.descriptors.get(0)?.isTerminal === true;
       return yield* runOnNode(process, (login, receiver) => link.login(login, receiver), {
-        host: chosen ?? DEFAULT_NODE,
+        host: chosen ?? usual,
         command,
         stdin,
         tty,

@@ -92,7 +92,12 @@ class Controller {
     const { clock } = process.system;
     const startS = clock.calendar.dateUs(clock.nowUs) / 1_000_000;
     this.#fake = fakeCertificate(certificateDate(startS), certificateDate(startS + YEAR_S));
-    this.#status = new StatusWriter(this.#api, optionValue(argv, 'publish-service') ?? '', clock);
+    this.#status = new StatusWriter(
+      this.#api,
+      optionValue(argv, 'publish-service') ?? '',
+      clock,
+      optionValue(argv, 'publish-status-address'),
+    );
   }
 
   *keepStatus(process: Process): Task<number> {

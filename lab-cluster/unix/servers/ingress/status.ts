@@ -2,6 +2,7 @@
 import type { Now, Task } from '../../../base/sim/sim.ts';
 import type { ApiClient } from './api-client.ts';
 import { type Address, type IngressObject, type IngressState, keyOf, type ServiceObject } from './objects.ts';
+import { isIpv4 } from '../../../base/text/ip.ts';
 
 const COMPONENT = 'nginx-ingress-controller';
 
@@ -9,18 +10,21 @@ export class StatusWriter {
   readonly #api: ApiClient;
   /** --publish-service: the Service whose address clients use. */
   readonly #service: string;
+  /** --publish-status-address: these take the place of the Service's address. */
+  readonly #fixed: readonly Address[] | undefined;
   readonly #clock: Now;
   /** The Ingresses that have an event, by uid. */
   readonly #known = new Set<string>();
 
-  constructor(api: ApiClient, service: string, clock: Now) {
+  constructor(api: ApiClient, service: string, clock: Now, fixed: string | undefined) {
+    this.#fixed = fixed?.split(',').map((each) => (isIpv4(each) ? { ip: each } : { hostname: each }));
     this.#api = api;
     this.#service = service;
     this.#clock = clock;
   }
 
   *write({ ingresses, services }: IngressState): Task<void> {
-    const addresses = addressesOf(services.get(this.#service));
+    const addresses = this.#fixed ?? addressesOf(services.get(this.#service));
     for (const ingress of ingresses) {
       yield* this.#announce(ingress);
       if (JSON.stringify(ingress.status?.loadBalancer?.ingress ?? []) === JSON.stringify(addresses)) continue;

@@ -1,0 +1,25 @@
+// The clusters of minikube and kind. Both tools run kubeadm, so these are its presets with other names and with local storage.
+import { kindStorage, minikubeStorage } from '../../components/addons/local-storage.ts';
+import type { ClusterOptions } from '../cluster-types.ts';
+import { kubeadm } from './kubeadm.ts';
+import type { LocalCluster } from './local-cluster.ts';
+import type { Preset } from './preset.ts';
+import { stacked } from './stacked.ts';
+
+export function localPreset(local: LocalCluster): Preset {
+  const { tool, controlPlanes, workers } = local;
+  const base = controlPlanes.length === 1 ? kubeadm : { ...stacked, controlPlaneNodes: controlPlanes.length };
+  const runsWorkloads = tool === 'minikube' || controlPlanes.length + workers.length === 1;
+  return {
+    ...base,
+    local,
+    addons: (release) => [...base.addons(release), tool === 'kind' ? kindStorage() : minikubeStorage()],
+    ...(runsWorkloads && base.controlPlane && { controlPlane: { ...base.controlPlane, taints: [] } }),
+  };
+}
+
+/** The options that apply. The given ones keep the user's settings, for the time after `minikube delete`. */
+export function withLocalShape(options: ClusterOptions): ClusterOptions {
+  const { local } = options;
+  return local === undefined ? options : { ...options, workers: local.workers.length, runtime: local.runtime, standby: false };
+}
