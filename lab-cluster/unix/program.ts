@@ -48,6 +48,8 @@ export interface Process extends Credentials {
   work(steps: number): Task<void>;
   /** Uses this much CPU time, in few events: for programs whose computations are not simulated. */
   compute(ms: number): Task<void>;
+  /** Makes the container's metrics count at least this much CPU time for the process. It does not wait for that time. */
+  countAtLeast(us: number): void;
   /** Waits. Ends early when a signal arrives that the process handles. */
   sleep(ms: number): Task<void>;
   /** Reads up to `maxBytes` bytes of standard input. `''`: the end, or no standard input. */

@@ -57,6 +57,12 @@ export interface HttpServer {
   readonly plainPorts?: readonly number[];
 }
 
+/**
+ * Simplified: a busy loop starts programs ten times more slowly than a real one (`unix/system/cpu.ts`), and so sends a tenth of the
+ * requests. A connection of wget or curl therefore counts like ten, which gives the server its real share of the loop's CPU time.
+ */
+const LOOP_CLIENTS = { userAgent: /^(?:Wget|curl)\b/, cpuUs: 1000 };
+
 /** Answers requests until a side closes the connection. */
 export function* serveHttp(worker: Process, connection: Connection, server: HttpServer): Task<void> {
   const port = Number(connection.local.slice(connection.local.lastIndexOf(':') + 1));
@@ -76,6 +82,7 @@ export function* serveHttp(worker: Process, connection: Connection, server: Http
     const request = parseRequest(head, body, connection, port);
     yield* worker.work(20 + (body.length >> 10));
     const response = hello.isRefused ? plainToHttpsPort : yield* server.handle(request, worker);
+    if (LOOP_CLIENTS.userAgent.test(headerOf(head.headers, 'user-agent') ?? '')) worker.countAtLeast(LOOP_CLIENTS.cpuUs);
     if (response === undefined) return;
     const keepsOpen = version === '1.1' && !hello.isRefused && wantsMore(head);
     const sent = yield* connection.write(toBytes(worker, server, response, { keepsOpen, hasBody: request.method !== 'HEAD' }));

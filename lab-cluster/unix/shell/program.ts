@@ -40,6 +40,7 @@ function* start(shell: Shell): Task<number> {
   const [path, ...rest] = operands;
   if (path !== undefined && !letters.has('s')) {
     shell.name = path;
+    shell.sources = [path];
     shell.arguments = rest;
     shell.commandName = path;
     return yield* runFile(shell, path);

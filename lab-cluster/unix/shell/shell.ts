@@ -38,6 +38,8 @@ export interface ShellFunction {
   /** When its source was read. An alias that was made later does not count in it. */
   readonly readAt: number;
   readonly firstLine: number;
+  /** The file that defined it. */
+  readonly source: Bytes;
 }
 
 export interface Alias {
@@ -123,6 +125,8 @@ export class Shell {
   /** How many commands run inside of others. */
   depth = 0;
   functionNames: readonly Bytes[] = [];
+  /** `BASH_SOURCE`: the file of each running script and function, the innermost first. */
+  sources: readonly Bytes[] = [];
   skip: Skip | undefined;
   /** Line ends before the current command, and the number of the first line. */
   line = 0;
@@ -182,6 +186,7 @@ export class Shell {
     this.lastBackground = parent.lastBackground;
     this.loopDepth = parent.loopDepth;
     this.functionNames = parent.functionNames;
+    this.sources = parent.sources;
     this.startLetters = parent.startLetters;
     this.line = parent.line;
     this.firstLine = parent.firstLine;

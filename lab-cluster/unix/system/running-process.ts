@@ -192,6 +192,12 @@ export class RunningProcess implements Process, ShownProcess {
     }
   }
 
+  countAtLeast(us: number): void {
+    if (us <= this.cpuUs) return;
+    this.#host.cpu.count(us - this.cpuUs);
+    this.cpuUs = us;
+  }
+
   *sleep(ms: number): Task<void> {
     if (this.#owedUs >= SLICE_US) yield* this.#waitForCpu();
     const { clock } = this.#host.sim;

@@ -36,7 +36,7 @@ function versionOf({ environment }: Process): Bytes {
   return environment.get('MONGO_VERSION') ?? VERSION;
 }
 
-/** A request has the user, the password, the name of the database and the text. */
+/** A request has the user, the password, the name of the database and the text. The word `file` follows the text of a script. */
 function* serve(worker: Process, connection: Connection, store: DocumentStore): Task<void> {
   const reader = new RespReader(connection);
   for (;;) {
@@ -49,12 +49,14 @@ function* serve(worker: Process, connection: Connection, store: DocumentStore): 
       );
       return;
     }
-    const [user = '', password = '', database = '', text = ''] = words;
+    const [user = '', password = '', database = '', text = '', origin] = words;
     yield* worker.work(50);
     const owner = worker.environment.get('MONGO_INITDB_ROOT_USERNAME');
     const isKnown = owner === undefined || (user === owner && password === worker.environment.get('MONGO_INITDB_ROOT_PASSWORD'));
     const reply =
-      user !== '' && !isKnown ? { error: 'MongoServerError: Authentication failed.' } : run({ worker, store, database, isKnown }, text);
+      user !== '' && !isKnown
+        ? { error: 'MongoServerError: Authentication failed.' }
+        : run({ worker, store, database, isKnown }, text, origin);
     if (!(yield* connection.write(encodeReply(reply))).ok) return;
   }
 }
@@ -71,12 +73,16 @@ interface Request {
 const ASSERTION = /^if \(!(.{1,500})\) \{ throw new Error\(["'](.{0,500})["']\);? \}$/;
 
 /** The output of all statements. A limit of the simulation is sent as a status, so that the client can tell it from an error. */
-function run(request: Request, text: Bytes): Reply {
+function run(request: Request, text: Bytes, origin: Bytes | undefined): Reply {
   try {
     const [, condition, message] = ASSERTION.exec(text) ?? [];
     if (condition !== undefined) return holds(request, condition) ? '' : { error: `Error: ${message}` };
     return parseShell(text)
-      .map((steps) => runSteps(request, steps))
+      .map((steps) => {
+        const result = runSteps(request, steps);
+        // A script shows only what it prints.
+        return origin !== 'file' || steps[0]?.name.startsWith('print') === true ? result : '';
+      })
       .filter((line) => line !== '')
       .join('\n');
   } catch (error) {

@@ -108,16 +108,16 @@ function* runFile(shell: Shell, [name, path, ...rest]: readonly Bytes[], place: 
     .find((candidate) => files.facts(candidate).ok && files.mayAccess(candidate, 'read'));
   const content = files.readFile(found ?? path);
   if (!content.ok) throw new ShellError(`can't open '${path}': ${errorText(content.error)}`);
-  const { arguments: outer, commandName, firstLine, line } = shell;
+  const { arguments: outer, commandName, firstLine, line, sources } = shell;
   if (rest.length > 0) shell.arguments = rest;
-  Object.assign(shell, { commandName: name === undefined ? undefined : path, firstLine: 1 });
+  Object.assign(shell, { commandName: name === undefined ? undefined : path, firstLine: 1, sources: [found ?? path, ...sources] });
   shell.sourceDepth++;
   try {
     const status = yield* runLines(shell, parse(content.value, shell.dialect), place === 'last' ? 'plain' : place);
     if (shell.skip?.kind === 'return') shell.skip = undefined;
     return status;
   } finally {
-    Object.assign(shell, { commandName, firstLine, line });
+    Object.assign(shell, { commandName, firstLine, line, sources });
     shell.sourceDepth--;
     if (rest.length > 0) shell.arguments = outer;
   }

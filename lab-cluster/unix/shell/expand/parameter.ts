@@ -71,6 +71,7 @@ function* readValue(shell: Shell, { name, index, operation }: Parameter, words: 
 
 function readElements(shell: Shell, name: Bytes): readonly Bytes[] {
   if (name === 'PIPESTATUS') return shell.pipeStatus.map(String);
+  if (name === 'BASH_SOURCE' && shell.dialect === 'bash') return shell.sources;
   if (name === 'FUNCNAME') return shell.functionNames.toReversed();
   return shell.variables.entries(name).map(([, element]) => element);
 }
@@ -79,7 +80,7 @@ function* readIndexed(shell: Shell, name: Bytes, index: Word, words: WordExpande
   const value = shell.variables.find(name)?.value;
   if (typeof value === 'object' && value.isAssociative) return value.elements.get(yield* words.expandText(shell, index));
   const number = Number(yield* words.expandArithmetic(shell, index));
-  if (name === 'PIPESTATUS' || name === 'FUNCNAME' || number < 0) return readElements(shell, name).at(number);
+  if (name === 'PIPESTATUS' || name === 'FUNCNAME' || name === 'BASH_SOURCE' || number < 0) return readElements(shell, name).at(number);
   return shell.variables.getElement(name, String(number));
 }
 
@@ -96,6 +97,8 @@ function readSingle(shell: Shell, name: Bytes): Bytes | undefined {
       return shell.lastBackground === undefined ? undefined : String(shell.lastBackground);
     case '-':
       return optionLetters(shell);
+    case 'BASH_SOURCE':
+      return readElements(shell, name)[0];
     default:
       return shell.variables.get(name);
   }

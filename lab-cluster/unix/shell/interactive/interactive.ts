@@ -56,7 +56,7 @@ function* runTyped(shell: Shell, script: Script): Task<void> {
     else if (error.status === 130) yield* shell.process.complain('\n');
     shell.status = shell.statusOf(error);
   }
-  Object.assign(shell, { skip: undefined, loopDepth: 0, depth: 0, functionNames: [] });
+  Object.assign(shell, { skip: undefined, loopDepth: 0, depth: 0, functionNames: [], sources: [] });
 }
 
 function* reportJobs(shell: Shell): Task<void> {

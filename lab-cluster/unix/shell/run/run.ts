@@ -68,7 +68,12 @@ function start(shell: Shell, command: Command, place: Place): Task<number> {
     case 'case':
       return runCase(shell, command, place);
     case 'function':
-      shell.functions.set(command.name, { body: command.body, readAt: shell.linesRead, firstLine: shell.firstLine });
+      shell.functions.set(command.name, {
+        body: command.body,
+        readAt: shell.linesRead,
+        firstLine: shell.firstLine,
+        source: shell.sources[0] ?? 'main',
+      });
       return finished(0);
     case 'arithmetic':
       return runArithmetic(shell, command);

@@ -112,10 +112,16 @@ export function runTarget(shell: Shell, target: Target, argv: readonly Bytes[], 
   return runProgram(shell, argv, place);
 }
 
-function* callFunction(shell: Shell, { body, readAt, firstLine }: ShellFunction, argv: readonly Bytes[], place: Place): Task<number> {
-  const { arguments: outer, functionNames, loopDepth, linesRead, firstLine: outerFirst, line } = shell;
+function* callFunction(
+  shell: Shell,
+  { body, readAt, firstLine, source }: ShellFunction,
+  argv: readonly Bytes[],
+  place: Place,
+): Task<number> {
+  const { arguments: outer, functionNames, sources, loopDepth, linesRead, firstLine: outerFirst, line } = shell;
   shell.arguments = argv.slice(1);
   shell.functionNames = [...functionNames, argv[0] ?? ''];
+  shell.sources = [source, ...sources];
   // In ash, `break` in a function leaves the loop that calls it.
   if (shell.dialect === 'bash') shell.loopDepth = 0;
   shell.linesRead = readAt;
@@ -127,7 +133,7 @@ function* callFunction(shell: Shell, { body, readAt, firstLine }: ShellFunction,
     return status;
   } finally {
     shell.variables.leaveFunction();
-    Object.assign(shell, { arguments: outer, functionNames, loopDepth, linesRead, firstLine: outerFirst, line });
+    Object.assign(shell, { arguments: outer, functionNames, sources, loopDepth, linesRead, firstLine: outerFirst, line });
   }
 }
 

@@ -13,6 +13,7 @@ import { defineTool } from '../../tool.ts';
 const long = {
   authenticationDatabase: 'D',
   eval: 'e',
+  file: 'f',
   host: 'h',
   norc: 'n',
   password: 'p',
@@ -33,12 +34,14 @@ export const mongosh = defineTool({
   names: ['mongosh', 'mongo'],
   folder: '/usr/bin',
   *run(process) {
-    const options = parseOptions(process.argv, { letters: 'D:e:h:np:P:qu:V', long });
+    const options = parseOptions(process.argv, { letters: 'D:e:f:h:np:P:qu:V', long });
     if (options.has('V')) {
       yield* process.print('2.5.8\n');
       return 0;
     }
-    const [operand = ''] = options.operands;
+    const paths = [...options.operands];
+    const operand = /\.(?:js|mongodb)$/.test(paths[0] ?? '') ? '' : (paths.shift() ?? '');
+    paths.push(...options.values('f'));
     const url = /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?[^/?]*(?:\/([\w-]*))?/.exec(operand) ?? [];
     const [givenHost = '127.0.0.1', givenPort] = (options.value('h') ?? url[3] ?? '127.0.0.1').split(':');
     const port = Number(options.value('P') ?? givenPort ?? url[4] ?? MONGO_PORT);
@@ -50,12 +53,13 @@ export const mongosh = defineTool({
       yield* process.complain(`MongoNetworkError: ${code}${opened === undefined ? '' : ` (${errorText(opened.error)})`}\n`);
       return 1;
     }
-    const database = url[5] || (url.length === 0 && operand !== '' && !operand.endsWith('.js') ? operand : 'test');
+    const database = url[5] || (url.length === 0 && operand !== '' ? operand : 'test');
     const login = [options.value('u') ?? url[1] ?? '', options.value('p') ?? url[2] ?? ''] as const;
     const client = new Client(process, opened.value, { login, database });
     const script = options.value('e');
-    if (script !== undefined) return Number(!(yield* client.run(script)));
-    return yield* client.converse();
+    if (script !== undefined && !(yield* client.run(script))) return 1;
+    for (const path of paths) if (!(yield* client.runFile(path))) return 1;
+    return script === undefined && paths.length === 0 ? yield* client.converse() : 0;
   },
 });
 
@@ -78,8 +82,15 @@ class Client {
     this.#database = database;
   }
 
+  *runFile(path: Bytes): Task<boolean> {
+    const content = this.#process.files.readFile(path);
+    if (content.ok) return yield* this.run(content.value, 'file');
+    yield* this.#process.complain(`Error: ${content.error}: ${errorText(content.error).toLowerCase()}, open '${path}'\n`);
+    return false;
+  }
+
   /** False: the server reported an error. */
-  *run(text: Bytes): Task<boolean> {
+  *run(text: Bytes, origin?: 'file'): Task<boolean> {
     const typed = text.trim().replace(/;$/, '');
     const [, next] = /^use\s+([\w-]+)$/.exec(typed) ?? [];
     if (next !== undefined) {
@@ -88,7 +99,9 @@ class Client {
       return true;
     }
     const command = COMMANDS[typed];
-    yield* this.#connection.write(encodeReply([...this.#login, this.#database, command ?? typed]));
+    yield* this.#connection.write(
+      encodeReply([...this.#login, this.#database, command ?? typed, ...(origin === undefined ? [] : [origin])]),
+    );
     const answer = yield* this.#reader.reply();
     const reply: Reply = answer === undefined ? { error: 'MongoNetworkError: connection closed' } : answer.reply;
     if (typeof reply === 'object' && ('error' in reply || 'status' in reply)) {
