@@ -82,7 +82,7 @@ function enterFolder(files: Readonly<Record<string, string>>, { copies = {} }: P
 }
 
 function openTerminal(files: Readonly<Record<string, string>>, { options = {}, script = '' }: PageSetup): ScriptRunner {
-  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), { files });
+  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), { files, hasStartTime: true });
   const { exitCode, output } = terminal.run(`set -e\n${script}\nsleep 40`);
   expect(exitCode, output).toBe(0);
   return terminal;

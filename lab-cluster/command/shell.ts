@@ -53,6 +53,7 @@ async function runScript(script: string, start: ShellStart, streams: ShellStream
   const cluster = bootWithAddons(createCluster(clusterOptions));
   const runner = new ScriptRunner(cluster, {
     canWait: true,
+    hasStartTime: true,
     clusterOptions,
     onBytes: (stream, bytes) => streams.write(stream, bytes),
     reasonToStop: () => (streams.isClosed() ? 'has lost the reader of its output' : undefined),

@@ -1,5 +1,5 @@
 // Tests how a fast run treats a server on this computer that has not replied yet, and how far the clock runs ahead for clients.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
 import { Pace } from './pace.ts';
 
@@ -71,4 +71,36 @@ test('a fast run goes on while a client waits', () => {
   const { pace, passedUsAt } = heldRun();
   pace.addWaitingClient();
   expect(passedUsAt(100)).toBe(1_000_000);
+});
+
+test('runs ahead without real time, and keeps the lead', () => {
+  const { pace, passedUsAt } = paced();
+  const done = vi.fn();
+  pace.set({ paused: false });
+  pace.runAhead(50_000, done);
+  expect(passedUsAt(0)).toBe(50_000);
+  pace.runAhead(50_000, done);
+  expect(passedUsAt(0)).toBe(100_000);
+  expect(done).toHaveBeenCalledTimes(2);
+});
+
+test.each([{ paused: true }, { paused: false, speed: 0.1 }] as const)('does not run ahead with %o', (change) => {
+  const { pace, passedUsAt } = paced();
+  const done = vi.fn();
+  pace.set(change);
+  pace.runAhead(50_000, done);
+  expect(done).toHaveBeenCalledOnce();
+  expect(passedUsAt(0)).toBe(0);
+});
+
+test('stops running ahead at a breakpoint, and lets the caller continue', () => {
+  const { pace, passedUsAt } = paced();
+  const done = vi.fn();
+  pace.set({ paused: false });
+  pace.afterEvent = () => true;
+  cluster.apply({ type: 'api', request: { method: 'GET', path: '/version' } });
+  pace.runAhead(50_000, done);
+  expect(passedUsAt(100)).toBeLessThan(50_000);
+  expect(pace.paused).toBe(true);
+  expect(done).toHaveBeenCalledOnce();
 });

@@ -28,6 +28,8 @@ const SETTLE_US = 2_000;
 /** For this long, a fast run stops its clock while a server on this computer has not replied. A server that hangs delays it no further. */
 const PATIENCE_MS = 5_000;
 const REPLY_POLL_MS = 5;
+/** A busy cluster keeps a caller of `runAhead` waiting for at most this real time. */
+const LEAD_LIMIT_MS = 250;
 
 /** Runs one cluster. While the cluster is paused or has no events, there is no timer. */
 export class Pace {
@@ -57,6 +59,8 @@ export class Pace {
   #waiting = 0;
   /** The instant up to which the clock may run ahead for them. */
   #aheadUs = 0;
+  /** The callers of `runAhead`, in the order of their calls. */
+  readonly #leads: { readonly untilUs: number; readonly limitMs: number; readonly done: () => void }[] = [];
 
   /** `followsDate`: the date in the cluster follows the real one. */
   constructor(cluster: Cluster, platform: Platform, onSlice: () => void, onBug: (error: unknown) => void, followsDate = false) {
@@ -122,6 +126,13 @@ export class Pace {
     };
   }
 
+  /** Lets virtual time pass without waiting for it. None passes while the cluster is paused or in slow motion, or after a breakpoint. */
+  runAhead(us: number, done: () => void): void {
+    if (!this.#canRunAhead) return done();
+    this.#leads.push({ untilUs: this.#cluster.nowUs + us, limitMs: this.#platform.nowMs() + LEAD_LIMIT_MS, done });
+    this.wake();
+  }
+
   /** Brings the clock to the instant that belongs to the present real time. Call this before an input. */
   catchUp(): void {
     if (this.#paused || this.#fastRun !== undefined) return;
@@ -138,6 +149,7 @@ export class Pace {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
     if (this.#fastRun !== undefined) return this.#schedule(this.#isHeld() ? REPLY_POLL_MS : 0);
+    if (this.#leads.length > 0) return this.#schedule(0);
     if (this.#paused) return;
     const next = this.#cluster.nextUs();
     if (next === undefined) return;
@@ -165,6 +177,7 @@ export class Pace {
     const fastRun = this.#fastRun;
     this.#fastRun = undefined;
     fastRun?.done();
+    this.#endLeads();
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
   }
@@ -174,6 +187,7 @@ export class Pace {
       this.#cancelTimer = undefined;
       try {
         this.#slice();
+        this.#endLeads();
       } catch (error) {
         this.stop();
         this.#onBug(error);
@@ -190,6 +204,21 @@ export class Pace {
     return this.awaitsReply?.() === true && this.#platform.nowMs() < this.#fastRun.patientUntilMs;
   }
 
+  get #canRunAhead(): boolean {
+    if (this.#paused || this.#fastRun !== undefined || this.staysOnTime) return false;
+    return this.#speed === 'max' ? !this.#cluster.idle : this.#speed >= 1;
+  }
+
+  #endLeads(): void {
+    if (this.#leads.length === 0) return;
+    const { nowUs } = this.#cluster;
+    if (nowUs > this.#targetUs()) this.#anchor();
+    for (const lead of this.#leads.splice(0)) {
+      if (this.#canRunAhead && nowUs < lead.untilUs && this.#platform.nowMs() < lead.limitMs) this.#leads.push(lead);
+      else lead.done();
+    }
+  }
+
   #aheadLimitUs(): number {
     if (this.#speed === 'max' || this.#speed < 1) return 0;
     return this.staysOnTime ? Math.min(this.#aheadUs, this.#targetUs() + AHEAD_US) : this.#aheadUs;
@@ -201,7 +230,8 @@ export class Pace {
     const cluster = this.#cluster;
     if (fastRun === undefined && this.#paused) return;
     if (fastRun === undefined) this.#skipMissedTime();
-    const targetUs = fastRun !== undefined ? fastRun.untilUs : this.#speed === 'max' ? Number.POSITIVE_INFINITY : this.#targetUs();
+    const pacedUs = this.#speed === 'max' ? Number.POSITIVE_INFINITY : Math.max(this.#targetUs(), this.#leads[0]?.untilUs ?? 0);
+    const targetUs = fastRun?.untilUs ?? pacedUs;
     for (let events = 1; ; events++) {
       if (fastRun === undefined ? this.#speed === 'max' && cluster.idle : fastRun.stop(cluster)) break;
       if (this.#isHeld()) return;

@@ -39,6 +39,11 @@ export function createTerminalLink(lab: Lab, owner: () => ComputerLink['owner'])
       return isChanged;
     },
     waitFor: (work, answer) => void lab.letOthersRun().then(work).then(answer).then(afterChange),
+    passTime(us, done) {
+      const pace = lab.current()?.pace;
+      if (pace === undefined) done();
+      else pace.runAhead(us, done);
+    },
     serviceAt: (port) => lab.feature(LocalPorts).open?.services.visitAt(port),
     forwardRealPort: (forward, opened) => forwardRealPort(lab, forward, opened),
   };

@@ -37,6 +37,8 @@ export interface ComputerLink extends ClusterLink {
   applyFault(fault: FaultInput | ControlPlaneChange | WorkerChange | RegistryChange): boolean;
   /** Runs work that needs promises, outside all events. `work` never rejects. Absent if the computer's owner cannot wait. */
   readonly waitFor?: <Result>(work: () => Promise<Result>, done: (result: Result) => void) => void;
+  /** Lets the cluster run while a program starts. Without it, programs start at once. */
+  readonly passTime?: (us: number, done: () => void) => void;
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
   /** Absent if no program may replace the cluster, as in the scripts of a lesson. */

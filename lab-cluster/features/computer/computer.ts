@@ -28,6 +28,7 @@ import { createKustomize } from './programs/kustomize.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 import { type SavedDisk, saveDisk } from './saved-disk.ts';
+import { withStartTime } from './start-time.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -81,7 +82,7 @@ export class Computer {
     const sim = startProcess(this.kernel);
     const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
     const own = [
-      announcingImages(createKubectl(link), link),
+      withStartTime(announcingImages(createKubectl(link), link), link),
       announcingImages(createHelm(link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
       createKustomize(link),

@@ -39,6 +39,11 @@ export interface ScriptRunnerOptions {
   readonly link?: ComputerLink;
   /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
   readonly canWait?: true;
+  /**
+   * kubectl takes time to start, as in a terminal. Simplified: it takes none in the scripts of lessons, exam tasks and links, because
+   * hand-ins and links replay exactly only from the state that those scripts have always made.
+   */
+  readonly hasStartTime?: boolean;
   /** Those of the cluster. With them and `canWait`, minikube and kind may replace it. */
   readonly clusterOptions?: ClusterOptions;
   /** Only for scripts that the user runs, as in `kubelab shell`. */
@@ -72,6 +77,7 @@ export class ScriptRunner {
       onBytes,
       reasonToStop,
       canWait,
+      hasStartTime = false,
       download,
       clusterOptions,
       link = createDirectLink(cluster, () => this.#cluster),
@@ -84,6 +90,8 @@ export class ScriptRunner {
     this.#reasonToStop = reasonToStop;
     if (clusterOptions !== undefined) Object.assign(link, { owner: this.#ownerOf(clusterOptions) });
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
+    const passTime: ComputerLink['passTime'] = (us, done) => void this.#computer.system.after(us / 1000, done);
+    if (hasStartTime) Object.assign(link, { passTime });
     this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, { download });
     this.#kernel = this.#computer.kernel;
     this.#catchUp();

@@ -95,12 +95,13 @@ export class LessonRun {
   #afterStep: (() => void) | undefined;
 
   /** `files`: those of the learner. Without `budget`, only simulated time limits a script. */
-  constructor(progress: Progress, files: Files, budget?: WorkBudget) {
+  constructor(progress: Progress, files: Files, budget?: WorkBudget, { hasStartTime = false } = {}) {
     this.#budget = budget;
     this.progress = progress;
     this.#files = files;
     this.#runner = new ScriptRunner(progress.cluster, {
       files,
+      hasStartTime,
       afterStep: () => {
         progress.observe();
         this.#afterStep?.();

@@ -11,7 +11,7 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.sh')))('the case 
   const script = readFileSync(path.join(FOLDER, name), 'utf8');
   const clusterOptions = { preset: /^# Preset: (\S+)/m.exec(script)?.[1] ?? 'managed' };
   const cluster = bootWithAddons(createCluster(clusterOptions));
-  const { output, exitCode } = await new ScriptRunner(cluster, { canWait: true, clusterOptions }).runWaiting(script);
+  const { output, exitCode } = await new ScriptRunner(cluster, { canWait: true, hasStartTime: true, clusterOptions }).runWaiting(script);
   expect(output.trimEnd().split('\n').at(-1), output).toBe('PASS');
   expect(exitCode).toBe(0);
 });
