@@ -40,8 +40,7 @@ export const tar = defineTool({
     options: {
       letters: LETTERS,
       long: LONG,
-      // The first word has its letters with or without a dash.
-      prepare: ([first = '', ...rest]) => (first === '' || first.startsWith('-') ? [first, ...rest] : [`-${first}`, ...rest]),
+      prepare: withDashes,
     },
     gnuErrorCode: 2,
     usage: 'c|x|t [-zahmvokO] [-f TARFILE] [-C DIR] [FILE]...',
@@ -55,6 +54,13 @@ export const tar = defineTool({
     },
   }),
 });
+
+/** A first word without a dash has only letters. Their values follow in order, as in `tar Cxzf /usr/local a.tgz`. */
+function withDashes([first = '', ...rest]: readonly Bytes[]): readonly Bytes[] {
+  if (first === '' || first.startsWith('-')) return [first, ...rest];
+  const options = first.split('').flatMap((letter) => [`-${letter}`, ...rest.splice(0, LETTERS.includes(`${letter}:`) ? 1 : 0)]);
+  return [...options, ...rest];
+}
 
 function* create(io: ToolIo, archive: Bytes, options: Options): Task<number> {
   if (options.operands.length === 0) throw new ToolFailure('empty archive');

@@ -1,5 +1,6 @@
 // Lists a tar archive, or creates the files in it.
 import type { Task } from '../../../base/sim/sim.ts';
+import { UNPACK_LIMITS } from '../../archive/folder-archive.ts';
 import type { TarEntry } from '../../archive/tar-header.ts';
 import { TarReader, type TarStep } from '../../archive/tar-reader.ts';
 import { decompress, GZIP_START } from '../../compress/gzip-format.ts';
@@ -10,6 +11,7 @@ import type { Bytes, OpenFile } from '../../program.ts';
 import { compilePattern, matches } from '../../shell/expand/pattern.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
+import { limitError } from '../../unsimulated.ts';
 import { modeText } from './mode-text.ts';
 import { readBytes } from './open-input.ts';
 import { folderName, joinPath } from './paths.ts';
@@ -74,11 +76,15 @@ function* openArchive(io: ToolIo, input: OpenFile): Task<() => Task<Bytes>> {
     };
   }
   const parts = decompress(start + (yield* io.readAll(input)));
+  const { megabytes } = UNPACK_LIMITS;
+  let leftBytes = megabytes * 2 ** 20;
   return function* () {
     try {
       for (;;) {
         const part = parts.next();
         if (part.done === true) return '';
+        leftBytes -= part.value.length;
+        if (leftBytes < 0) throw limitError(`archives that unpack to more than ${megabytes} MB`, (message) => new ToolFailure(message));
         yield* io.process.work(1 + (part.value.length >> 8));
         if (part.value !== '') return part.value;
       }
@@ -117,6 +123,8 @@ function createEntry(io: ToolIo, entry: TarEntry, content: Bytes, request: Unpac
   const { files } = io.process;
   const path = targetOf(entry.name, request);
   if (path === '' || entry.type === 'other') return;
+  requireInside(io, folderName(path), entry, request);
+  if (entry.type === 'hard link') requireInside(io, targetOf(entry.target, request), entry, request);
   const old = files.linkFacts(path);
   if (entry.type === 'folder' && old.ok && old.value.type === 'folder') return;
   if (old.ok && (entry.type === 'folder' || request.keepsExisting)) {
@@ -128,6 +136,15 @@ function createEntry(io: ToolIo, entry: TarEntry, content: Bytes, request: Unpac
   if (!made.ok)
     throw new ToolFailure(`can't create ${entry.type === 'folder' ? 'directory' : 'file'} '${entry.name}': ${errorText(made.error)}`);
   restoreFacts(io, path, entry, request);
+}
+
+/** Simplified: a real tar follows a link that was there before. Here, an earlier archive cannot prepare a way out for the next. */
+function requireInside({ process: { files } }: ToolIo, path: Bytes, { name }: TarEntry, { folder }: UnpackRequest): void {
+  let existing = path;
+  while (!files.linkFacts(existing).ok && existing !== folderName(existing)) existing = folderName(existing);
+  const [real, top] = [files.resolve(existing), files.resolve(folder)];
+  if (real.ok && top.ok && !joinPath(real.value, '').startsWith(joinPath(top.value, '')))
+    throw new ToolFailure(`can't extract '${name}': a link leads out of '${folder}', and kubelab unpacks only inside the folder`);
 }
 
 function createNew(io: ToolIo, path: Bytes, entry: TarEntry, content: Bytes, request: UnpackRequest): Attempt<void> {
@@ -142,6 +159,7 @@ function restoreFacts(io: ToolIo, path: Bytes, entry: TarEntry, request: UnpackR
   const { files } = io.process;
   if (path === '') return;
   const target = entry.type === 'link' ? 'link' : 'file';
+  if (target === 'file') requireInside(io, path, entry, request);
   if (request.keepsOwner) files.changeOwner(path, { uid: entry.uid, gid: entry.gid }, target);
   if (target === 'file') files.changeMode(path, entry.mode);
   if (request.keepsTimes) files.changeTimes(path, { accessedAt: entry.modifiedAt, modifiedAt: entry.modifiedAt }, target);
