@@ -2,7 +2,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import type { CarriedRequest, Connection } from '../network.ts';
 import type { Bytes, Process } from '../program.ts';
-import { acceptTls, type CertificateOf, type TlsUse } from '../sockets/tls.ts';
+import { acceptTls, type TlsServer, type TlsUse } from '../sockets/tls.ts';
 import { continueHealth, type HealthCheck, HTTP2_START } from './grpc-health.ts';
 import { formatHead, type Head, headerOf, type Headers, MessageReader } from './message.ts';
 import { decodePath } from './paths.ts';
@@ -34,7 +34,7 @@ export interface HttpResponse {
 /** Undefined: the server closes the connection without an answer. */
 export type HttpHandler = (request: HttpRequest, worker: Process) => Task<HttpResponse | undefined>;
 
-export interface HttpServer {
+export interface HttpServer extends TlsServer {
   readonly handle: HttpHandler;
   /** The headers that begin each response: `Server`. */
   readonly headers?: Headers;
@@ -50,8 +50,6 @@ export interface HttpServer {
   readonly tlsPorts?: readonly number[];
   /** The ports are also those of a gRPC server that tells its health. */
   readonly grpcHealth?: HealthCheck;
-  /** Finds the certificate for a server name. Without it, clients see none. */
-  readonly certificateOf?: CertificateOf;
   /** Other ports accept HTTPS too, except the `plainPorts`. */
   readonly acceptsTls?: boolean;
   readonly plainPorts?: readonly number[];
@@ -66,7 +64,7 @@ const LOOP_CLIENTS = { userAgent: /^(?:Wget|curl)\b/, cpuUs: 1000 };
 /** Answers requests until a side closes the connection. */
 export function* serveHttp(worker: Process, connection: Connection, server: HttpServer): Task<void> {
   const port = Number(connection.local.slice(connection.local.lastIndexOf(':') + 1));
-  const hello = yield* acceptTls(connection, tlsUse(server, port), server.certificateOf);
+  const hello = yield* acceptTls(connection, tlsUse(server, port), server);
   const reader = new MessageReader(connection, hello.received);
   const { version = '1.1' } = server;
   for (;;) {

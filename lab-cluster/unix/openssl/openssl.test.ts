@@ -36,7 +36,8 @@ test('the same simulation makes the same keys, and each is another', () => {
 });
 
 test.each([
-  ['s_client -connect a:443', 'the command s_client'],
+  ['s_server', 'the command s_server'],
+  ['s_client -starttls smtp', 'the option -starttls of s_client'],
   ['genrsa -aes256', 'the option -aes256 of genrsa'],
   ['genrsa 100000', 'RSA keys of 100000 bits'],
   ['genpkey -algorithm ed25519', 'other keys than RSA'],

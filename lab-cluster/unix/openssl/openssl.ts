@@ -7,6 +7,7 @@ import { base64, digestCommand, rand } from './byte-commands.ts';
 import { Call, type Command, notSimulated, optionList } from './command.ts';
 import { ec, ecparam, genpkey, genrsa, pkey, rsa } from './key-commands.ts';
 import { req } from './req.ts';
+import { sClient } from './s-client.ts';
 import { verify } from './verify.ts';
 import { x509 } from './x509.ts';
 import { recordError } from '../unsimulated.ts';
@@ -28,6 +29,7 @@ const COMMANDS: ReadonlyMap<string, Command> = new Map(
       rand,
       req,
       rsa,
+      s_client: sClient,
     },
     ...{ sha1: digestCommand('sha1'), sha256: digestCommand('sha256'), verify, version, x509 },
   }),

@@ -18,6 +18,13 @@ interface Store {
   readonly dateMs: number;
 }
 
+export interface ChainProblem {
+  readonly subject: Bytes;
+  readonly depth: number;
+  readonly code: number;
+  readonly text: Bytes;
+}
+
 const MAX_DEPTH = 10;
 const RSA_SIGNATURES = '1.2.840.113549.1.1.';
 
@@ -32,7 +39,8 @@ export const verify: Command = {
     for (const path of call.operands.length === 0 ? [undefined] : call.operands) {
       try {
         const problems = problemsOf(yield* loadCertificate(call, path, 'certificate file'), store);
-        if (problems.length > 0) fail(`${problems.join('')}error ${path ?? 'stdin'}: verification failed`);
+        const lines = problems.map(({ subject, depth, code, text }) => `${subject}\nerror ${code} at ${depth} depth lookup: ${text}\n`);
+        if (lines.length > 0) fail(`${lines.join('')}error ${path ?? 'stdin'}: verification failed`);
         yield* call.process.print(`${path ?? 'stdin'}: OK\n`);
       } catch (error) {
         if (!(error instanceof ToolFailure)) throw error;
@@ -44,7 +52,7 @@ export const verify: Command = {
   },
 };
 
-function* loadAll(call: Call, paths: readonly Bytes[]): Task<readonly Certificate[]> {
+export function* loadAll(call: Call, paths: readonly Bytes[]): Task<readonly Certificate[]> {
   const all: (readonly Certificate[])[] = [];
   for (const path of paths) {
     const found = certificatesOf(blocksOf((yield* call.read(path)) ?? ''));
@@ -53,9 +61,13 @@ function* loadAll(call: Call, paths: readonly Bytes[]): Task<readonly Certificat
   return all.flat();
 }
 
-function problemsOf(leaf: Certificate, { trusted, others, dateMs }: Store): readonly Bytes[] {
-  const problem = (certificate: Certificate, depth: number, code: number, text: Bytes): Bytes =>
-    `${printName(certificate.subject)}\nerror ${code} at ${depth} depth lookup: ${text}\n`;
+export function problemsOf(leaf: Certificate, { trusted, others, dateMs }: Store): readonly ChainProblem[] {
+  const problem = (certificate: Certificate, depth: number, code: number, text: Bytes): ChainProblem => ({
+    subject: printName(certificate.subject),
+    depth,
+    code,
+    text,
+  });
   const chain = [leaf];
   let top = leaf;
   while (!mayHaveIssued(top, top)) {
@@ -73,7 +85,7 @@ function problemsOf(leaf: Certificate, { trusted, others, dateMs }: Store): read
         ? problem(top, 0, 18, 'self-signed certificate')
         : problem(top, chain.length - 1, 19, 'self-signed certificate in certificate chain'),
     ];
-  const problems: Bytes[] = [];
+  const problems: ChainProblem[] = [];
   for (const [depth, certificate] of [...chain.entries()].toReversed()) {
     const issuer = chain[depth + 1];
     const add = (code: number, text: Bytes): number => problems.push(problem(certificate, depth, code, text));

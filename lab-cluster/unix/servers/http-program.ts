@@ -5,10 +5,10 @@ import type { Headers } from '../http/message.ts';
 import { type HttpHandler, serveHttp } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';
 import { isLoopback } from '../sockets/loopback.ts';
-import type { CertificateOf } from '../sockets/tls.ts';
+import type { TlsServer } from '../sockets/tls.ts';
 import { type ServerLoop, serveConnections } from '../sockets/serve-connections.ts';
 
-export interface HttpProgram {
+export interface HttpProgram extends TlsServer {
   readonly ports: readonly number[];
   /** The address at which it listens, with or without a port. All addresses without it. */
   readonly address?: Bytes | undefined;
@@ -21,7 +21,6 @@ export interface HttpProgram {
   readonly tlsPorts?: readonly number[];
   readonly acceptsTls?: boolean;
   readonly plainPorts?: readonly number[];
-  readonly certificateOf?: CertificateOf;
   readonly headers?: Headers;
   readonly headerOrder?: readonly string[];
   readonly reasons?: Readonly<Record<number, string>>;

@@ -8,6 +8,7 @@ test('reads owner, issuer, dates and names', () => {
   expect(certificate).toEqual({
     subject: 'C=DE; O=Example; CN=tls.example',
     issuer: 'C=DE; O=Example; CN=tls.example',
+    pem: expect.stringContaining('-----BEGIN CERTIFICATE-----\nMIIB7TCC'),
     start: 'Dec 24 05:01:37 2026 GMT',
     expire: 'Dec 21 05:01:37 2036 GMT',
     names: ['tls.example', '*.tls.example', '10.0.0.1'],

@@ -17,17 +17,24 @@ export interface Certificate {
   readonly chainIssuers?: readonly string[];
   /** The whole chain in PEM, if the server has read it from a file. The API server verifies it. */
   readonly chain?: string;
+  /** The certificates from which it was read, for clients that print them. */
+  readonly pem?: string;
   /** All clients know its issuer, as those of public sites. */
   readonly isPublic?: boolean;
   /** Only a server that asks for a client's certificate has this. `standIns`: texts that count as its authority. */
   readonly mutual?: { readonly pem: string; readonly authority: string; readonly standIns: readonly string[] };
 }
 
+/** A handshake must fit into one record. */
+const MAX_PEM_BYTES = 16_384;
+
 /** The first certificate of a PEM text. Undefined if there is none. */
 export function readCertificate(pem: Bytes): Certificate | undefined {
-  const [first, ...further] = (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(readBlock);
+  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  const [first, ...further] = blocks.map(readBlock);
   const chainIssuers = further.flatMap((each) => each?.issuer ?? []);
-  return first === undefined || chainIssuers.length === 0 ? first : { ...first, chainIssuers };
+  const whole = `${blocks.join('\n')}\n`;
+  return first && { ...first, ...(chainIssuers.length > 0 && { chainIssuers }), ...(whole.length <= MAX_PEM_BYTES && { pem: whole }) };
 }
 
 function readBlock(pem: Bytes): Certificate | undefined {

@@ -61,6 +61,7 @@ export const ingressController = defineServer({
         // Simplified: the port of the webhook shows no certificate.
         return local.endsWith(`:${WEBHOOK_PORT}`) ? undefined : yield* controller.certificateOf(process, host);
       },
+      tlsVersionsOf: (_host, { local }) => (local.endsWith(`:${TLS_PORT}`) ? controller.tlsVersions : undefined),
       reasons: nginxReasons,
       handle: (request, worker) => controller.answer(request, worker),
     });
@@ -176,6 +177,10 @@ class Controller {
   *certificateOf(process: Process, host: string): Task<Certificate> {
     yield* this.#refresh(process);
     return certificateFor(this.#state, host.toLowerCase()) ?? this.#fake;
+  }
+
+  get tlsVersions(): readonly string[] | undefined {
+    return this.#state.settings.tlsVersions;
   }
 
   #turn(name: string): number {

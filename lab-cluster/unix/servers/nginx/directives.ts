@@ -41,6 +41,7 @@ const simulated: Readonly<Record<string, readonly Block[]>> = {
   port_in_redirect: everywhere,
   ssl_certificate: ['http', 'server'],
   ssl_certificate_key: ['http', 'server'],
+  ssl_protocols: ['http', 'server'],
   try_files: ['server', 'location'],
   types: everywhere,
   upstream: ['http'],
@@ -54,7 +55,7 @@ const onlyInMain = /^(?:user|worker_processes|worker_rlimit_\w+|pid|daemon|maste
 
 /** What nginx has but the lab does not simulate. A warning says so. */
 const notSimulated =
-  /^(?:auth_\w+|geo|split_clients|fastcgi_\w+|uwsgi_\w+|grpc_\w+|sub_filter\w*|mirror\w*|stream|mail|js_\w+|dav_\w+|secure_link\w*|limit_except|ssi\w*|scgi_\w+|memcached_\w+|gunzip\w*|slice|satisfy|valid_referers|recursive_error_pages|disable_symlinks|add_trailer|mp4\w*|userid\w*)$/;
+  /^(?:auth_\w+|ssl_verify_client|ssl_reject_handshake|geo|split_clients|fastcgi_\w+|uwsgi_\w+|grpc_\w+|sub_filter\w*|mirror\w*|stream|mail|js_\w+|dav_\w+|secure_link\w*|limit_except|ssi\w*|scgi_\w+|memcached_\w+|gunzip\w*|slice|satisfy|valid_referers|recursive_error_pages|disable_symlinks|add_trailer|mp4\w*|userid\w*)$/;
 
 /** Throws an error for an unknown or misplaced directive. Returns those that are not simulated. */
 export function checkDirectives(directives: readonly Directive[], block: Block = 'main'): readonly string[] {

@@ -2,6 +2,7 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { parseUrl } from '../../http/url.ts';
 import type { Bytes, Process } from '../../program.ts';
+import { type Certificate, readCertificate } from '../../sockets/certificate.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
 import { lookUpHost } from '../../sockets/resolver.ts';
 import { checkFormats, openLogs } from './access-log.ts';
@@ -10,6 +11,7 @@ import { checkDirectives } from './directives.ts';
 import { readMaps, type VariableMap } from './maps.ts';
 import { RequestLimits } from './request-limits.ts';
 import { Scope, toRegExp } from './scope.ts';
+import { readProtocols } from './tls-versions.ts';
 
 export interface VirtualServer {
   readonly scope: Scope;
@@ -18,6 +20,8 @@ export interface VirtualServer {
   readonly name: Bytes;
   readonly isDefault: boolean;
   readonly isTls: boolean;
+  readonly tlsVersions: readonly string[];
+  readonly certificate: Certificate | undefined;
 }
 
 export interface WebConfiguration {
@@ -70,7 +74,8 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
   };
 }
 
-function virtualServer({ files }: Process, { block = [] }: Directive, http: Scope): VirtualServer {
+function virtualServer(process: Process, { block = [] }: Directive, http: Scope): VirtualServer {
+  const { files } = process;
   const scope = new Scope(block, http);
   const listens = scope.own('listen');
   const names = scope.own('server_name').flatMap(({ values }) => values);
@@ -85,7 +90,9 @@ function virtualServer({ files }: Process, { block = [] }: Directive, http: Scop
   }
   const ports = listens.length === 0 ? [80] : [...new Set(listens.map(portOf))];
   const isDefault = listens.some(({ values }) => values.includes('default_server'));
-  return { scope, ports, names, name: names[0] ?? '', isDefault, isTls };
+  const pem = isTls ? files.readFile(scope.value('ssl_certificate') ?? '') : undefined;
+  const certificate = pem?.ok === true ? readCertificate(pem.value) : undefined;
+  return { scope, ports, names, name: names[0] ?? '', isDefault, isTls, certificate, tlsVersions: readProtocols(process, scope) };
 }
 
 /** `80`, `*:80`, `0.0.0.0:80`, `[::]:80`, `localhost` */

@@ -1,5 +1,6 @@
 // nginx: the web server and proxy, with the configuration and files of its container.
 import type { Task } from '../../../base/sim/sim.ts';
+import { finished } from '../../../base/sim/task.ts';
 import { type HttpRequest, type HttpResponse, serveHttp } from '../../http/server.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { serveConnections } from '../../sockets/serve-connections.ts';
@@ -13,6 +14,7 @@ import { loadConfiguration, type WebConfiguration } from './load.ts';
 import { nginxFiles } from './pages.ts';
 import { nginxReasons } from './reasons.ts';
 import { fillTemplates } from './templates.ts';
+import { nameForProtocols } from './tls-versions.ts';
 import { nginxVersion } from './variables.ts';
 
 const HEADER_ORDER = [
@@ -94,12 +96,15 @@ function* serve(process: Process, first: WebConfiguration, path: Bytes): Task<nu
       if (isOld) configuration = (yield* load(worker, path, false)) ?? configuration;
       isOld = false;
       const { tlsPorts } = configuration;
+      const port = Number(connection.local.replace(/^.*:/, ''));
       yield* serveHttp(worker, connection, {
         headers: [['Server', `nginx/${nginxVersion(process)}`]],
         headerOrder: HEADER_ORDER,
         namesKeepAlive: true,
         reasons: nginxReasons,
         tlsPorts,
+        certificateOf: (name) => finished(configuration.serverFor(port, name).certificate),
+        tlsVersionsOf: (name) => configuration.serverFor(port, nameForProtocols(process, name)).tlsVersions,
         handle,
       });
     },

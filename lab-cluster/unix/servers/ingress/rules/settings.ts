@@ -10,6 +10,7 @@ export interface Settings {
   readonly validatesAnnotations: boolean;
   readonly allowsOtherNamespaces: boolean;
   readonly sendsHsts: boolean;
+  readonly tlsVersions: readonly string[] | undefined;
   /** The annotations that apply where an Ingress has none of its own. */
   readonly defaults: Readonly<Record<string, string>>;
 }
@@ -41,6 +42,7 @@ export const simulatedKeys: ReadonlySet<string> = new Set([
   'strict-validate-path-type',
   'allow-cross-namespace-resources',
   'hsts',
+  'ssl-protocols',
 ]);
 
 export function settingsOf({ release = '', argv = [], data = {} }: Installation): Settings {
@@ -57,6 +59,7 @@ export function settingsOf({ release = '', argv = [], data = {} }: Installation)
     validatesAnnotations,
     allowsOtherNamespaces: flag('allow-cross-namespace-resources', !isSince(12)),
     sendsHsts: flag('hsts', true),
+    tlsVersions: data['ssl-protocols']?.split(/\s+/),
     defaults: Object.fromEntries(DEFAULT_KEYS.flatMap((key) => (data[key] === undefined ? [] : [[PREFIX + key, data[key]]]))),
   };
 }

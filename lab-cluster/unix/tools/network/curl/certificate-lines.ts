@@ -17,7 +17,7 @@ export function problemOf(
   const isTrusted =
     authorities === undefined ? certificate?.isPublic === true : certificate === undefined || isIssuedByOneOf(authorities, certificate);
   if (isTrusted) {
-    if (certificate === undefined || isCertificateFor(certificate, host.toLowerCase())) return undefined;
+    if (certificate === undefined || isCertificateFor(withCommonName(certificate), host.toLowerCase())) return undefined;
     const text = `SSL: no alternative certificate subject name matches target host name '${host}'`;
     return { text, result: 'SSL certificate verify ok.' };
   }
@@ -25,6 +25,12 @@ export function problemOf(
   const why = isOwn ? 'self-signed certificate' : 'unable to get local issuer certificate';
   const result = `SSL certificate verify result: ${why} (${isOwn ? 18 : 20}), continuing anyway.`;
   return { text: `SSL certificate problem: ${why}`, result };
+}
+
+/** Unlike Go, curl accepts the common name of a certificate that has no other names. */
+function withCommonName(certificate: Certificate): Certificate {
+  const name = /(?:^|; )CN=([^;]*)/.exec(certificate.subject)?.[1];
+  return certificate.names.length > 0 || name === undefined ? certificate : { ...certificate, names: [name] };
 }
 
 export function describeCertificate({ subject, issuer, start, expire }: Certificate, problem: CertificateProblem | undefined): string {

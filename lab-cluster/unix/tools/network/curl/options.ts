@@ -4,6 +4,7 @@ import { headerOf, type Headers } from '../../../http/message.ts';
 import { encodePath } from '../../../http/paths.ts';
 import { hostWithPort, type Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
+import { TLS_VERSIONS } from '../../../sockets/tls.ts';
 import { multipart } from './multipart.ts';
 import { type Options, parseOptions } from '../../../text/options.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
@@ -33,8 +34,12 @@ const LONG: Readonly<Record<string, string>> = {
   key: 'λ',
   'max-redirs': 'κ',
   'no-buffer': 'N',
-  'tlsv1.2': '1',
-  'tlsv1.3': '1',
+  tlsv1: '1',
+  'tlsv1.0': '1',
+  'tlsv1.1': 'π',
+  'tlsv1.2': 'ρ',
+  'tlsv1.3': 'σ',
+  'tls-max': 'τ',
   'upload-file': 'T',
   head: 'I',
   header: 'H',
@@ -68,12 +73,16 @@ const LONG: Readonly<Record<string, string>> = {
   'write-out': 'w',
 };
 
-const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
+const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:πρστ:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
 
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
 /** Those that take a number: times, --retry and --max-redirs. */
 const NUMBERS = 'γm%+,κ';
+
+/** The options for the oldest version, and the values of --tls-max, in the order of `TLS_VERSIONS`. */
+const TLS_MINIMUMS = '1πρσ';
+const TLS_MAXIMUMS = ['1.0', '1.1', '1.2', '1.3', 'default'];
 
 export class CurlOptions {
   readonly urls: readonly Bytes[];
@@ -87,6 +96,7 @@ export class CurlOptions {
     this.#boundary = `${'-'.repeat(24)}${Array.from({ length: 22 }, () => ALPHABET.charAt(process.system.rng.below(ALPHABET.length))).join('')}`;
     this.#given = parseOptions(process.argv, { letters: LETTERS, long: LONG });
     if (this.#numberError !== undefined) throw new ToolFailure(this.#numberError, 2);
+    if (!TLS_MAXIMUMS.includes(this.value('τ') ?? 'default')) throw new ToolFailure('option --tls-max: is badly used here', 2);
     this.urls = [...this.#given.values('~'), ...this.#given.operands];
   }
 
@@ -115,6 +125,13 @@ export class CurlOptions {
     const names = Object.keys(LONG).filter((name) => LONG[name] === wrong.letter);
     const typed = this.#process.argv.find((word) => names.some((name) => word === `--${name}`)) ?? `-${wrong.letter}`;
     return `option ${typed}: expected a proper numerical parameter`;
+  }
+
+  /** Undefined if no option limits them. `--tlsv1.2` means 1.2 or newer. */
+  get tlsVersions(): readonly string[] | undefined {
+    const oldest = this.#given.given.findLast(({ letter }) => TLS_MINIMUMS.includes(letter))?.letter;
+    if (oldest === undefined && !this.has('τ')) return undefined;
+    return TLS_VERSIONS.slice(TLS_MINIMUMS.indexOf(oldest ?? '1'), TLS_MAXIMUMS.indexOf(this.value('τ') ?? 'default') + 1);
   }
 
   get method(): Bytes {

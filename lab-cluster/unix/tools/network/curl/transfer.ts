@@ -10,7 +10,7 @@ import { withDeadline } from '../../../sockets/deadline.ts';
 import { openConnection, type OpenConnection } from '../../../sockets/descriptors.ts';
 import { isLoopback } from '../../../sockets/loopback.ts';
 import { resolveHost } from '../../../sockets/resolver.ts';
-import { askForCertificate, CLIENT_PAIR_HEADER } from '../../../sockets/tls.ts';
+import { cipherOf, CLIENT_PAIR_HEADER, HANDSHAKE_ERRORS, shakeHands, TLS_VERSIONS } from '../../../sockets/tls.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import { relay } from '../relay.ts';
 import { readAuthorities } from './authorities.ts';
@@ -181,13 +181,18 @@ export class Transfer {
     const file = this.#options.has('k') ? undefined : this.#options.value('α');
     const authorities = file === undefined ? undefined : readAuthorities(this.#process, file);
     const pair = readClientPair(this.#process, this.#options.value('E'), this.#options.value('λ'));
-    const begun = yield* askForCertificate(connection, isIpv4(host) ? '' : host);
-    if (begun === undefined) {
+    const versions = this.#options.tlsVersions;
+    if (versions?.length === 0) throw new ToolFailure('CURL_SSLVERSION_MAX incompatible with CURL_SSLVERSION', 35);
+    const begun = yield* shakeHands(connection, isIpv4(host) ? '' : host, versions);
+    if (!begun.ok) {
       close();
-      throw new ToolFailure('TLS connect error: error:0A00010B:SSL routines::wrong version number', 35);
+      const newest = (versions ?? TLS_VERSIONS).at(-1);
+      if (begun.why === 'version')
+        yield* this.#tell(`* ${newest} (OUT), TLS handshake, Client hello (1):\n* ${newest} (IN), TLS alert, protocol version (582):\n`);
+      throw new ToolFailure(`TLS connect error: ${HANDSHAKE_ERRORS[begun.why]}`, 35);
     }
     yield* this.#tell(
-      '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384 / X25519 / id-ecPublicKey\n* ALPN: server accepted http/1.1\n',
+      `* SSL connection using ${begun.version} / ${cipherOf(begun.version)} / X25519 / id-ecPublicKey\n* ALPN: server accepted http/1.1\n`,
     );
     const { certificate } = begun;
     if (authorities !== undefined && certificate === undefined)
