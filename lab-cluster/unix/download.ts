@@ -3,9 +3,12 @@ import type { Task } from '../base/sim/sim.ts';
 import type { DownloadRequest, DownloadResult } from './download-types.ts';
 import type { Process } from './program.ts';
 
+export const ONLY_THE_COMPUTER =
+  'Nodes, pods and containers never reach the real internet. Download the file at the prompt of your computer, and copy it with scp or kubectl cp.';
+
 /** Ask the simulated internet first. */
 export function* download(process: Process, request: DownloadRequest): Task<DownloadResult> {
   const { network } = process.system;
   if (network.download !== undefined) return yield* network.download(request, process.pid);
-  return { ok: false, reason: 'off', sentence: 'Pods, containers and nodes never reach the real internet.' };
+  return { ok: false, reason: 'off', sentence: ONLY_THE_COMPUTER };
 }

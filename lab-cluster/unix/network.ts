@@ -32,6 +32,8 @@ export interface Network {
   readonly rules?: (format: RuleFormat) => Bytes;
   /** Present only in the network of the user's computer. Programs call `download` of download.ts. */
   readonly download?: (request: DownloadRequest, pid: number) => Task<DownloadResult>;
+  /** Present with `download`: whether the address is that of a simulated site without this page. */
+  readonly lacksPage?: (address: Bytes, port: number, path: Bytes) => boolean;
   /** Present in the network of a machine itself. */
   readonly layout?: (() => NetworkLayout) | undefined;
 }

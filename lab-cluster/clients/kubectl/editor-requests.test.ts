@@ -145,6 +145,6 @@ test('builds a kustomization from texts, and reads nothing from the internet', (
   };
   expect(kustomizeFiles(files, 'a')).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: a-b\n');
   expect(() => kustomizeFiles({ 'kustomization.yaml': 'resources: [https://a.test]' }, '')).toThrow(
-    'the simulation has no internet access',
+    'only kubectl and kustomize in the terminal download it',
   );
 });

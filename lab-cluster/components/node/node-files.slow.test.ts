@@ -65,5 +65,5 @@ test('a node needs a network plugin, of which only Calico enforces policies, and
   const flag = '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]';
   run(`kubectl patch deploy metrics-server -n kube-system --type=json -p '${flag}'; sleep 70`);
   expect(run('kubectl top nodes')).toMatch(/^node-1 +\d+m/m);
-  expect(run('kubectl apply -f https://example.com/app.yaml')).toContain('kubelab has no internet access');
+  expect(run('kubectl apply -f https://example.com/app.yaml')).toContain('never download from the real internet');
 });

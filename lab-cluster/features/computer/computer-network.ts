@@ -3,6 +3,7 @@
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
+import { lacksPage } from '../../components/network/internet/internet.ts';
 import { answerPublicName } from '../../components/network/internet/public-names.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
@@ -23,6 +24,7 @@ export class ComputerNetwork implements Network {
   readonly download: NonNullable<Network['download']>;
   /** While `minikube tunnel` runs, it says where connections go. All addresses of the computer come as 127.0.0.1. */
   tunnel: ((address: string, port: number) => Visit['to'] | undefined) | undefined;
+  readonly lacksPage = lacksPage;
   readonly #own = new NetworkNamespace(INTERNET_CLIENT);
   readonly #sim: Sim;
   readonly #link: ComputerLink;

@@ -23,6 +23,7 @@ import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { announceImages, announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
+import { git } from './programs/git.ts';
 import { createHelm } from './programs/helm.ts';
 import { createKustomize } from './programs/kustomize.ts';
 import { createKubelab } from './programs/kubelab.ts';
@@ -90,6 +91,7 @@ export class Computer {
       announcingImages(createSsh(link), link),
       createCrictl(link),
       ...createEtcdTools(link),
+      git,
       sudo,
       ...(options.tools ?? []),
     ];

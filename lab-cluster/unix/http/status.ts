@@ -29,6 +29,9 @@ const reasons: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
+/** The reason of a 404 from a simulated site. The real site may have the page. */
+export const NOT_IN_SIMULATED_INTERNET = 'Not Found in the simulated internet of kubelab';
+
 export function reasonOf(status: number): string {
   return reasons[status] ?? '';
 }

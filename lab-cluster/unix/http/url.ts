@@ -39,6 +39,11 @@ export function resolveLocation(from: Url, location: Bytes): Bytes {
   return `${origin}${path.slice(0, path.lastIndexOf('/') + 1)}${location}`;
 }
 
+/** For messages, because a URL can contain a password. */
+export function withoutLogin(url: string): string {
+  return url.replace(/\/\/[^/]*@/, '//');
+}
+
 /** As in the header `Host`. */
 export function hostWithPort({ scheme, host, port }: Url): Bytes {
   return port === (scheme === 'https' ? 443 : 80) ? host : `${host}:${port}`;

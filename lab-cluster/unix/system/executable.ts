@@ -2,6 +2,7 @@
 import type { Attempt, Errno } from '../files/files.ts';
 import type { ProcessFiles } from '../files/process-files.ts';
 import type { Bytes, Program, Toolkit } from '../program.ts';
+import { insteadOfBinary, isRealBinary } from './real-binary.ts';
 
 export interface Executable {
   readonly program: Program;
@@ -76,6 +77,7 @@ function load(
     if (program === undefined) return { ok: false, error: 'ENOEXEC' };
     return { ok: true, value: { program, argv, path, toolkit: isGnu ? 'gnu' : 'busybox' } };
   }
+  if (isRealBinary(content)) return { ok: true, value: { program: insteadOfBinary(path, programs), argv, path, toolkit: 'gnu' } };
   if (!content.startsWith('#!')) return { ok: false, error: 'ENOEXEC' };
   if (interpreters >= MAX_INTERPRETERS) return { ok: false, error: 'ELOOP' };
   const [, interpreter, argument] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(content) ?? [];

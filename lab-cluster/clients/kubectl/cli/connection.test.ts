@@ -182,11 +182,6 @@ test.each([
 });
 
 test.each([
-  [
-    'get -f https://a.test/b',
-    'unable to read URL "https://a.test/b": kubelab has no internet access, and only stand-ins for the manifests of Flannel, Calico, metrics-server, ingress-nginx, MetalLB, ' +
-      'the Gateway API and local-path. Download the file in your browser, and save it in the workspace',
-  ],
   [`patch --local -f a.json --type=json -p '{}'`, 'a JSON patch must be a list of operations'],
   [`patch --local -f a.json --type=merge -p '[]'`, 'a merge patch must be a map of fields'],
   ['label --local -f b.json a=b', `unable to decode "b.json": Object 'Kind' is missing in '{}'`],

@@ -1,9 +1,12 @@
-// Reads the objects that `-f` names: files, folders, standard input, and the URLs of the simulated internet.
+// Reads the objects that `-f` names: files, folders, standard input, and URLs.
 // Models cli-runtime/pkg/resource/visitor.go.
 import type { Task } from '../../../base/sim/sim.ts';
 import { decodeText, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
+import { download } from '../../../unix/download.ts';
+import { reasonOf } from '../../../unix/http/status.ts';
+import { withoutLogin } from '../../../unix/http/url.ts';
 import type { Bytes } from '../../../unix/program.ts';
 import { isMap, type JsonMap } from '../values.ts';
 import { readDocument } from '../yaml-documents.ts';
@@ -18,10 +21,6 @@ export interface ManifestFile {
   readonly text: string;
 }
 
-const NO_INTERNET =
-  'kubelab has no internet access, and only stand-ins for the manifests of Flannel, Calico, metrics-server, ingress-nginx, MetalLB, ' +
-  'the Gateway API and local-path. Download the file in your browser, and save it in the workspace';
-
 /** Fails if a path does not exist. */
 export function* readManifestFiles(
   ctx: Context,
@@ -33,9 +32,9 @@ export function* readManifestFiles(
   for (const path of paths) {
     if (path === '-') files.push(yield* decoded(ctx, 'STDIN', yield* ctx.readInputBytes()));
     else if (/^https?:\/\//.test(path)) {
-      const text = loadDownloads().find(path);
-      if (text === undefined) errors.push(new KubectlError(`unable to read URL "${path}": ${NO_INTERNET}`));
-      else files.push({ source: path, text });
+      const file = yield* readUrl(ctx, path);
+      if (file instanceof KubectlError) errors.push(file);
+      else files.push(file);
     } else if (!ctx.process.files.facts(toBytes(path)).ok) errors.push(new KubectlError(`the path "${path}" does not exist`));
     else {
       const sources = isFolder(ctx, path) ? filesIn(ctx, path, options.recursive === true ? Number.POSITIVE_INFINITY : 0) : [path];
@@ -46,6 +45,18 @@ export function* readManifestFiles(
     errors.push(new KubectlError(`error reading [${paths.join(' ')}]: recognized file extensions are [.json .yaml .yml]`));
   failIfAny(errors);
   return files;
+}
+
+/** The stand-ins for add-ons come first, because the programs in the real manifests are not simulated. */
+function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> {
+  const text = loadDownloads().find(url);
+  if (text !== undefined) return { source: url, text };
+  const response = yield* download(ctx.process, { url });
+  const failure = `unable to read URL "${withoutLogin(url)}"`;
+  if (!response.ok) return new KubectlError(`${failure}: ${response.sentence}`);
+  const { status, body } = response;
+  if (status !== 200) return new KubectlError(`${failure}, server reported ${status} ${reasonOf(status)}, status code=${status}`);
+  return yield* decoded(ctx, url, body);
 }
 
 /** Simplified: kubectl replaces invalid bytes without a warning. */

@@ -19,7 +19,7 @@ export const VERSIONS = { '5.7': 'v5.7.1', '5.8': 'v5.8.1' } as const;
 /** Throws a BuildFailure. */
 export function build(ctx: Context, path: string): readonly Resource[] {
   requireFolder(ctx, path);
-  const folder: Folder = { ctx, path };
+  const folder: Folder = { ctx, path, repository: ctx.options.repository };
   const file = readKustomization(folder);
   const all = nothingAccumulated();
   accumulate(folder, file, all, { namespace: '', buildMetadata: file.buildMetadata ?? [] });

@@ -6,7 +6,17 @@ import { attempt, BuildFailure, fail } from './failure.ts';
 import type { Additions } from './reading/additions.ts';
 import type { Resource } from './resources.ts';
 
+/** Where the files of a build show a remote base or file. `root` is the folder of its repository. */
+export interface RemotePlace {
+  readonly root: string;
+  readonly path: string;
+}
+
 export interface BuildOptions {
+  /** For commands that can download. An entry without a place is left out. */
+  readonly placeOf?: (address: string) => RemotePlace | undefined;
+  /** The folder of the repository, if the kustomization at the top is remote. */
+  readonly repository?: string | undefined;
   /** kubectl contains kustomize 5.7 up to its release 1.35. Default: 5.8. */
   readonly version?: '5.7' | '5.8';
   /** Like `--load-restrictor LoadRestrictionsNone`. */

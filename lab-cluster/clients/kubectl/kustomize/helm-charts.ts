@@ -62,7 +62,7 @@ function entryOf(folder: Folder, chart: HelmChart, shared: Shared): ChartEntry {
   if (folder.ctx.files.names(path) === undefined) {
     if (!repo) fail(`no repo specified for pull, no chart found at '${path}'`);
     refuse(
-      `cannot pull the chart '${name}': the simulation has no internet access. Unpack the chart into '${path}'.`,
+      `cannot pull the chart '${name}': downloads for helmCharts are not simulated. Unpack the chart into '${path}', for example with helm pull --untar.`,
       spotOf(chart, 'repo'),
     );
   }

@@ -35,12 +35,33 @@ const DOWNLOADS: readonly (readonly [string, () => string])[] = [
   ),
 ];
 
+/** A pattern for a kustomization's folder on GitHub, and the manifest with the same objects. */
+const OVERLAYS: readonly (readonly [RegExp, string])[] = [
+  [
+    /^(?:kubernetes-sigs\/gateway-api\/config\/crd|nginx(?:inc)?\/nginx-gateway-fabric\/config\/crd\/gateway-api\/standard)$/,
+    'github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml',
+  ],
+  [
+    /^(kubernetes-sigs\/metrics-server)\/manifests\/(?:base|(?:overlays\/)?release)$/,
+    'github.com/$1/releases/latest/download/components.yaml',
+  ],
+  [/^(flannel-io\/flannel)\/Documentation\/kustomization\/kube-flannel$/, `${RAW}/$1/HEAD/Documentation/kube-flannel.yml`],
+  [/^(kubernetes\/ingress-nginx)\/(deploy\/static\/provider\/\w+)$/, `${RAW}/$1/HEAD/$2/deploy.yaml`],
+  [/^(metallb\/metallb)\/config\/native$/, `${RAW}/$1/HEAD/config/manifests/metallb-native.yaml`],
+  [/^(rancher\/local-path-provisioner)\/deploy$/, `${RAW}/$1/HEAD/deploy/local-path-storage.yaml`],
+];
+
 export const downloads = {
   /** Undefined if the simulated internet has no file at this URL. */
   find(url: string): string | undefined {
     const place = url.replace(/^https?:\/\/|[?#].*$/g, '');
     const make = DOWNLOADS.find(([pattern]) => new RegExp(`^${pattern.replaceAll('.', '\\.')}$`).test(place))?.[1];
     return make && `${NOTICE}${make()}`;
+  },
+  /** `folder`: `OWNER/REPOSITORY/PATH` on GitHub. */
+  findOverlay(folder: string): string | undefined {
+    const overlay = OVERLAYS.find(([pattern]) => pattern.test(folder));
+    return overlay && downloads.find(folder.replace(...overlay));
   },
   /** `address` has no scheme. */
   findArchive: etcdRelease,

@@ -3,6 +3,7 @@
 import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../../../unix/http/server.ts';
+import { NOT_IN_SIMULATED_INTERNET } from '../../../unix/http/status.ts';
 import { runHttpServer } from '../../../unix/servers/http-program.ts';
 import { type Certificate, certificateDate } from '../../../unix/sockets/certificate.ts';
 import { closeSockets, setStartServer } from '../../../unix/sockets/machine-sockets.ts';
@@ -42,13 +43,18 @@ export function startInternet(sim: Sim): void {
           certificateOf: () => showCertificate(sim, site),
           headers: [['Server', 'kubelab']],
           // wget shows no body of an error.
-          reasons: { 404: 'Not Found in the simulated internet of kubelab' },
+          reasons: { 404: NOT_IN_SIMULATED_INTERNET },
           *handle(request) {
             return answer(site, request);
           },
         }),
     });
   });
+}
+
+export function lacksPage(address: string, port: number, path: string): boolean {
+  const site = siteAt(address);
+  return site !== undefined && answer(site, { path, port, target: path }).status === 404;
 }
 
 function* showCertificate({ clock }: Sim, { name, address }: Site): Task<Certificate> {
@@ -64,14 +70,14 @@ function* showCertificate({ clock }: Sim, { name, address }: Site): Task<Certifi
 }
 
 /** A download of any other real file than those in `downloads/` gets 404, so that it fails instead of giving wrong content. */
-function answer({ name, movedTo, pages }: Site, { path, port, target }: HttpRequest): HttpResponse {
+function answer({ name, movedTo, pages }: Site, { path, port, target }: Pick<HttpRequest, 'path' | 'port' | 'target'>): HttpResponse {
   const origin = port === HTTPS_PORT ? movedTo?.https : movedTo?.http;
   if (origin !== undefined) {
     return { ...textResponse('', 301), headers: [['Location', `${origin}${target}`]] };
   }
   const manifest = /\.ya?ml$/.test(path) ? loadDownloads().find(`${name}${path}`) : undefined;
   if (manifest !== undefined) return textResponse(toBytes(manifest));
-  if (/\.ya?ml$/.test(path)) return textResponse(`404: kubelab has no stand-in for this manifest. Download it in your browser.\n`, 404);
+  if (/\.ya?ml$/.test(path)) return textResponse(`404: kubelab has no stand-in for this manifest.\n`, 404);
   if (name === 'pkgs.k8s.io' && /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(path))
     return textResponse(repositoryKeyText(REPOSITORY_KEY));
   if (name === 'download.docker.com' && /^\/linux\/(?:debian|ubuntu)\/gpg$/.test(path)) return textResponse(repositoryKeyText(DOCKER_KEY));

@@ -14,17 +14,32 @@ import { parseCount, parseDecimal } from '../../text/numbers.ts';
 import type { Options } from '../../text/options.ts';
 import { UsageFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
+import { makeParents } from '../shared/make-parents.ts';
+import { explainOnNode, realDownload } from './real-download.ts';
 import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
 const EXIT_CODES = { general: 1, file: 3, network: 4, server: 8 } as const;
 const MAX_REDIRECTS = 20;
 const MAX_PAUSE_S = 10;
+const NOT_IN_DOWNLOADS = ['header', 'user-agent', 'no-check-certificate'] as const;
 
 export const runGnuWget = textTool({
   options: {
-    letters: 'cqSO:o:P:T:t:U:Y:H:kd:sNvbR46',
-    long: { ...WGET_OPTIONS, 'connect-timeout': 'T', 'read-timeout': 'T', 'no-verbose': 'b', 'retry-connrefused': 'R', verbose: 'v' },
-    prepare: (words) => words.map((word) => (word === '-nv' ? '--no-verbose' : word)),
+    letters: 'cqSO:o:P:T:t:U:Y:H:kd:sNvbR46αβγ:δ',
+    long: {
+      ...WGET_OPTIONS,
+      'connect-timeout': 'T',
+      'read-timeout': 'T',
+      'no-verbose': 'b',
+      'retry-connrefused': 'R',
+      verbose: 'v',
+      timestamping: 'N',
+      'no-clobber': 'α',
+      'show-progress': 'β',
+      progress: 'γ',
+      'https-only': 'δ',
+    },
+    prepare: (words) => words.map((word) => (word === '-nv' ? '--no-verbose' : word === '-nc' ? '--no-clobber' : word)),
   },
   usage: '[OPTION]... [URL]...',
   errorCode: 2,
@@ -48,6 +63,10 @@ class Download {
 
   *run(text: Bytes): Task<number> {
     if (this.#options.has('s')) yield* this.#note('Spider mode enabled. Check if remote file exists.\n');
+    const first = parseUrl(text);
+    const path = this.#options.value('O') ?? (first === undefined ? '' : this.#freePath(first));
+    if (this.#options.has('α') && this.#process.files.facts(path).ok)
+      return yield* this.#report(`File '${path}' already there; not retrieving.\n`, Number(this.#options.has('O')));
     for (let redirects = 0, next = text; redirects <= MAX_REDIRECTS; redirects++) {
       const url = parseUrl(next);
       if (url === undefined) return yield* this.#report(`${next}: Invalid host name.\n`, EXIT_CODES.general);
@@ -55,7 +74,7 @@ class Download {
       const response = yield* this.#tryAll(url);
       if (response === undefined) return EXIT_CODES.network;
       const location = headerOf(response.headers, 'location');
-      if (response.status < 300 || response.status > 399 || location === undefined) return yield* this.#finish(url, response);
+      if (response.status < 300 || response.status > 399 || location === undefined) return yield* this.#finish(url, path, response);
       yield* this.#note(`Location: ${location} [following]\n`);
       next = resolveLocation(url, location);
     }
@@ -66,7 +85,9 @@ class Download {
     const given = this.#options.value('t') ?? '20';
     const tries = given === 'inf' ? Number.POSITIVE_INFINITY : parseCount(given) || Number.POSITIVE_INFINITY;
     yield* this.#note(`--${this.#now}--  ${textOf(url)}\n`);
-    const address = yield* this.#resolve(url.host);
+    const real = yield* this.#download(url);
+    if (real !== undefined) return real === 'failed' ? undefined : real;
+    const address = yield* this.#resolve(url);
     if (address === undefined) return undefined;
     for (let count = 1; ; count++) {
       const outcome = yield* this.#get(url, address);
@@ -78,7 +99,18 @@ class Download {
     }
   }
 
-  *#resolve(host: Bytes): Task<Bytes | undefined> {
+  *#download(url: Url): Task<ClientResponse | 'failed' | undefined> {
+    const { method, body } = wgetRequest(url, this.#options, '');
+    const ignored = NOT_IN_DOWNLOADS.filter((name) => this.#options.has(WGET_OPTIONS[name])).map((name) => `--${name}`);
+    const response = yield* realDownload(this.#process, { url, method, hasBody: body !== undefined, followsRedirects: true, ignored });
+    if (typeof response !== 'object') return response;
+    yield* this.#note('HTTP request sent, awaiting response... ');
+    yield* this.#showStatus(response);
+    return response;
+  }
+
+  *#resolve(url: Url): Task<Bytes | undefined> {
+    const { host } = url;
     if (isIpv4(host)) return host;
     yield* this.#note(`Resolving ${host} (${host})... `);
     const found = yield* resolveHost(this.#process, host);
@@ -88,6 +120,7 @@ class Download {
     }
     yield* this.#note(`failed: ${found.why === 'unknown' ? 'Name or service not known' : 'Temporary failure in name resolution'}.\n`);
     yield* this.#report(`wget: unable to resolve host address '${host}'\n`, EXIT_CODES.network);
+    yield* explainOnNode(this.#process, url);
     return undefined;
   }
 
@@ -115,13 +148,17 @@ class Download {
       yield* this.#note(reply === undefined ? 'Read error (Connection timed out) in headers.\n' : 'No data received.\n');
       return 'retry';
     }
-    const { head, status, reason } = reply.response;
-    yield* this.#note(this.#options.has('S') ? '\n' : `${status} ${reason}\n`);
-    if (this.#options.has('S')) yield* process.complain(`${head.trimEnd().replaceAll('\r', '').replace(/^/gm, '  ')}\n`);
+    yield* this.#showStatus(reply.response);
+    yield* explainOnNode(process, url, reply.response);
     return reply.response;
   }
 
-  *#finish(url: Url, { status, reason, headers, body, isComplete }: ClientResponse): Task<number> {
+  *#showStatus({ head, status, reason }: ClientResponse): Task<void> {
+    yield* this.#note(this.#options.has('S') ? '\n' : `${status} ${reason}\n`);
+    if (this.#options.has('S')) yield* this.#process.complain(`${head.trimEnd().replaceAll('\r', '').replace(/^/gm, '  ')}\n`);
+  }
+
+  *#finish(url: Url, path: Bytes, { status, reason, headers, body, isComplete }: ClientResponse): Task<number> {
     const isSpider = this.#options.has('s');
     if (status >= 300) {
       const why = isSpider ? 'Remote file does not exist -- broken link!!!' : `${this.#now} ERROR ${status}: ${reason}.`;
@@ -135,10 +172,10 @@ class Download {
       yield* this.#note(`Remote file exists${links}.\n\n`);
       return 0;
     }
-    const path = this.#options.value('O') ?? this.#freePath(url);
     yield* this.#note(`Saving to: '${path === '-' ? 'STDOUT' : path}'\n\n`);
     if (path === '-') yield* this.#process.print(body);
     else {
+      if (!this.#options.has('O')) makeParents(this.#process.files, path);
       const written = this.#process.files.writeFile(path, body);
       if (!written.ok) return yield* this.#report(`${path}: ${errorText(written.error)}\n`, EXIT_CODES.file);
     }
@@ -154,7 +191,8 @@ class Download {
     const folder = this.#options.value('P');
     const first = folder === undefined ? fileNameOf(url) : `${folder}/${fileNameOf(url)}`;
     let path = first;
-    for (let number = 1; !this.#options.has('N') && this.#process.files.facts(path).ok; number++) path = `${first}.${number}`;
+    const keepsName = ['N', 'c', 'α'].some((letter) => this.#options.has(letter));
+    for (let number = 1; !keepsName && this.#process.files.facts(path).ok; number++) path = `${first}.${number}`;
     return path;
   }
 

@@ -12,6 +12,7 @@ import { compilePattern, matches } from '../../shell/expand/pattern.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 import { limitError } from '../../unsimulated.ts';
+import { makeParents } from './make-parents.ts';
 import { modeText } from './mode-text.ts';
 import { readBytes } from './open-input.ts';
 import { folderName, joinPath } from './paths.ts';
@@ -130,7 +131,7 @@ function createEntry(io: ToolIo, entry: TarEntry, content: Bytes, request: Unpac
   if (old.ok && (entry.type === 'folder' || request.keepsExisting)) {
     throw new ToolFailure(`can't ${entry.type === 'folder' ? 'create directory' : 'open'} '${entry.name.replace(/\/$/, '')}': File exists`);
   }
-  makeParents(io, path);
+  makeParents(files, path);
   if (old.ok) files.remove(path);
   const made = createNew(io, path, entry, content, request);
   if (!made.ok)
@@ -163,11 +164,4 @@ function restoreFacts(io: ToolIo, path: Bytes, entry: TarEntry, request: UnpackR
   if (request.keepsOwner) files.changeOwner(path, { uid: entry.uid, gid: entry.gid }, target);
   if (target === 'file') files.changeMode(path, entry.mode);
   if (request.keepsTimes) files.changeTimes(path, { accessedAt: entry.modifiedAt, modifiedAt: entry.modifiedAt }, target);
-}
-
-function makeParents(io: ToolIo, path: Bytes): void {
-  const parent = folderName(path);
-  if (io.process.files.facts(parent).ok) return;
-  makeParents(io, parent);
-  io.process.files.makeFolder(parent);
 }

@@ -6,6 +6,7 @@ import type { CommandLine, Flags } from '../../cli/flags.ts';
 import { isEqual } from '../../values.ts';
 import { cut } from '../../write/flag-values.ts';
 import { partsOf } from '../changes/images.ts';
+import { isRemote } from '../reading/folder.ts';
 import type { ImageChange } from '../reading/kustomization-types.ts';
 import type { Edit } from './edited-file.ts';
 
@@ -41,7 +42,7 @@ function addPaths(noun: 'resource' | 'base' | 'component'): EditCommand {
     usage: 'PATH...',
     edit({ args }, files) {
       if (args.length === 0) fail(`must specify a ${noun} file`);
-      const absent = args.find((path) => files.text(path) === undefined && files.names(path) === undefined);
+      const absent = args.find((path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined);
       if (absent !== undefined) fail(`${absent} has no match: must build at directory: not a valid directory`);
       return (file) => ({ [field]: [...new Set([...(file[field] ?? []), ...args.filter((path) => path !== 'kustomization.yaml')])] });
     },

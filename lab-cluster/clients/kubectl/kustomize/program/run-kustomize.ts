@@ -8,12 +8,14 @@ import { type Flags, parseFlags } from '../../cli/flags.ts';
 import { VERSIONS } from '../build.ts';
 import type { ChartRenderer } from '../chart-renderer.ts';
 import { attempt, BuildFailure } from '../failure.ts';
+import { isRemote } from '../reading/folder.ts';
 import { KUSTOMIZATION_NAMES } from '../reading/kustomization.ts';
 import { objectsIn } from '../reading/objects.ts';
 import { buildFlags } from './build-flags.ts';
 import { buildFolder } from './build-folder.ts';
 import { editCommands, pairsOf } from './edit-commands.ts';
 import { editKustomization } from './edited-file.ts';
+import type { StandIns } from './remote-files.ts';
 
 const createFlags = {
   autodetect: { type: 'boolean', help: 'List the manifests of this folder.' },
@@ -34,9 +36,9 @@ const USAGES = [
   'version',
 ];
 
-export function* runKustomize(process: Process, renderChart: ChartRenderer): Task<number> {
+export function* runKustomize(process: Process, renderChart: ChartRenderer, standIns: StandIns): Task<number> {
   try {
-    yield* process.print(toBytes(yield* run(process, process.argv.slice(1).map(toText), renderChart)));
+    yield* process.print(toBytes(yield* run(process, process.argv.slice(1).map(toText), renderChart, standIns)));
     return 0;
   } catch (error) {
     const { message } = error instanceof BuildFailure ? error : caught(error);
@@ -45,7 +47,7 @@ export function* runKustomize(process: Process, renderChart: ChartRenderer): Tas
   }
 }
 
-function* run(process: Process, words: readonly string[], renderChart: ChartRenderer): Task<string> {
+function* run(process: Process, words: readonly string[], renderChart: ChartRenderer, standIns: StandIns): Task<string> {
   const [command = 'help', ...rest] = words;
   if (command === 'help' || words.includes('--help') || words.includes('-h')) return helpOn(words);
   if (command === 'version') return parseFlags({}, rest) && `${VERSIONS['5.8']}\n`;
@@ -53,7 +55,7 @@ function* run(process: Process, words: readonly string[], renderChart: ChartRend
   if (command === 'build') {
     const { args, flags } = parseFlags(buildFlags, rest);
     if (args.length > 1) fail('specify one path to kustomization.yaml');
-    const built = yield* buildFolder(process, args[0] ?? '.', { ...flags, renderChart });
+    const built = yield* buildFolder(process, args[0] ?? '.', { ...flags, renderChart }, standIns);
     return built.ok ? built.text : fail(built.problem);
   }
   const edit = command === 'edit' ? editCommands.find(({ name }) => `${rest.join(' ')} `.startsWith(`${name} `)) : undefined;
@@ -75,7 +77,7 @@ function create(process: Process, words: readonly string[]): string {
   const { flags } = parseFlags(createFlags, words);
   const files = sourceFilesOf(process);
   if (KUSTOMIZATION_NAMES.some((name) => files.text(name) !== undefined)) fail('kustomization file already exists');
-  const absent = flags.resources.find((path) => files.text(path) === undefined && files.names(path) === undefined);
+  const absent = flags.resources.find((path) => !isRemote(path) && files.text(path) === undefined && files.names(path) === undefined);
   if (absent !== undefined) fail(`${absent} has no match: must build at directory: not a valid directory`);
   const isManifest = (path: string): boolean => {
     const text = files.text(path);

@@ -1,9 +1,10 @@
 // The folder of one kustomization, and the rules for the files and folders that it may name.
 import { isUtf16 } from '../../../../base/text/file-text.ts';
+import { withoutLogin } from '../../../../unix/http/url.ts';
 import { isBelow } from '../../../rendering/is-below.ts';
 import { utf8OnlyText } from '../../../rendering/utf8-only.ts';
 import { splitDocuments } from '../../yaml-text.ts';
-import type { Context } from '../context.ts';
+import type { Context, RemotePlace } from '../context.ts';
 import { fail, refuse } from '../failure.ts';
 import { type Source, type Spot, startOf } from '../tree/nodes.ts';
 
@@ -13,6 +14,8 @@ export interface Folder {
   /** The folder whose kustomization names this one, and its entry there. */
   readonly parent?: Folder;
   readonly entry?: Spot;
+  /** The top folder of the downloaded repository that contains it. */
+  readonly repository?: string | undefined;
 }
 
 const REMOTE = /^(?:(?:git::)?(?:https?|ssh|git|file|oci):\/\/|[\w.-]+@[\w.-]+[:/]|github\.com[:/])/i;
@@ -40,16 +43,21 @@ function pathOfEntry({ ctx, path }: Folder, entry: string): string {
 }
 
 /** Whether the folder contains the file, and not only a link to it. */
-export function isOwnFile({ ctx, path: folder }: Folder, path: string): boolean {
+export function isOwnFile({ ctx, path: folder, repository }: Folder, path: string): boolean {
   const real = ctx.files.realPath?.(path);
-  return ctx.options.readsAnyFile === true || (real === undefined ? isBelow(path, folder) : isBelow(real, realPathOf(ctx, folder)));
+  if (ctx.options.readsAnyFile === true && repository === undefined) return true;
+  return real === undefined ? isBelow(path, folder) : isBelow(real, realPathOf(ctx, folder));
 }
 
-function refuseRemote(entry: string): void {
-  // A URL can contain a password.
-  const shown = entry.replace(/\/\/[^/]*@/, '//');
-  if (REMOTE.test(entry))
-    refuse(`cannot read '${shown}': the simulation has no internet access. Copy it into a folder, and name that folder.`);
+export function isRemote(entry: string): boolean {
+  return REMOTE.test(entry);
+}
+
+/** Undefined for a local entry. */
+function remotePlace({ options }: Context, entry: string): RemotePlace | undefined {
+  if (!isRemote(entry)) return undefined;
+  const advice = 'only kubectl and kustomize in the terminal download it. Copy it into a folder, and name that folder.';
+  return options.placeOf?.(entry) ?? refuse(`cannot read '${withoutLogin(entry)}': ${advice}`);
 }
 
 export function isFolder(folder: Folder, entry: string): boolean {
@@ -58,7 +66,8 @@ export function isFolder(folder: Folder, entry: string): boolean {
 
 /** The path of a file that the kustomization may read. */
 export function allowedPath(folder: Folder, entry: string): string {
-  refuseRemote(entry);
+  const remote = remotePlace(folder.ctx, entry);
+  if (remote !== undefined) return remote.path;
   const { files } = folder.ctx;
   const path = pathOfEntry(folder, entry);
   if (isOwnFile(folder, path)) return path;
@@ -103,17 +112,22 @@ export function requireFolder(ctx: Context, path: string): void {
 
 /** The folder of a base or a component. */
 export function openFolder(parent: Folder, entry: string, spot: Spot): Folder {
-  refuseRemote(entry);
+  const remote = remotePlace(parent.ctx, entry);
   if (entry === '') fail('new root cannot be empty');
   if (entry.startsWith('/')) fail(`new root '${entry}' cannot be absolute`);
   const { ctx } = parent;
-  const path = pathOfEntry(parent, entry);
+  const path = remote?.path ?? pathOfEntry(parent, entry);
+  const repository = remote?.root ?? parent.repository;
   requireFolder(ctx, path);
   const real = realPathOf(ctx, path);
+  if (repository !== undefined && !isBelow(real, repository))
+    fail(
+      `security; bases in kustomizations found in cloned git repos must be within the repo, but base '${real}' is outside '${repository}'`,
+    );
   for (let above: Folder | undefined = parent; above !== undefined; above = above.parent)
     if (isBelow(realPathOf(ctx, above.path), real)) fail(`cycle detected: candidate root '${real}' contains visited root '${above.path}'`);
   ctx.countFolder();
-  return { ctx, path, parent, entry: spot };
+  return { ctx, path, parent, entry: spot, repository };
 }
 
 /** The path from the folder at the top of the build. */

@@ -6,6 +6,7 @@ import { parseUrl, resolveLocation, type Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import { defineTool } from '../../../tool.ts';
+import { makeParents } from '../../shared/make-parents.ts';
 import { CURL_VERSION, CurlOptions } from './options.ts';
 import { Transfer, type Transferred } from './transfer.ts';
 import { expandUrl } from './url-patterns.ts';
@@ -57,6 +58,8 @@ class Download {
   #last: Transferred | undefined;
   #redirects = 0;
   #url: Bytes = '';
+  /** The last part of the first URL, under which -O saves. */
+  #remoteName: Bytes = '';
   #method: Bytes;
 
   constructor(process: Process, options: CurlOptions, index: number) {
@@ -121,6 +124,7 @@ class Download {
 
   *#follow(text: Bytes): Task<void> {
     let url = this.#parse(text);
+    this.#remoteName = url.target.replace(/\?.*/s, '').replace(/^.*\//s, '');
     const file = this.#options.value('T');
     // An address that ends with a slash gets the name of the file.
     if (file !== undefined && url.target.endsWith('/')) url = { ...url, target: url.target + file.replace(/^.*\//s, '') };
@@ -132,9 +136,11 @@ class Download {
     const most = Number(this.#options.value('κ') ?? MAX_REDIRECTS);
     const transfer = new Transfer(this.#process, this.#options);
     if (url.scheme === 'telnet') return yield* transfer.talk(url);
+    let heads = '';
     for (;;) {
       this.#last = yield* transfer.run(url, this.#method, data);
       const { status, headers, head } = this.#last.response;
+      heads += head;
       const location = headerOf(headers, 'location');
       if (!this.#options.has('L') || location === undefined || status < 300 || status > 399) break;
       if (this.#options.has('i') || this.#options.has('I')) yield* this.#write(head);
@@ -147,6 +153,7 @@ class Download {
       }
     }
     transfer.end();
+    if (this.#options.has('D')) yield* this.#save(this.#options.value('D'), heads);
     yield* this.#finish(this.#last);
   }
 
@@ -155,6 +162,7 @@ class Download {
     const url = parseUrl(text);
     if (url === undefined) throw new ToolFailure('URL rejected: No host part in the URL', 3);
     if (!['http', 'https', 'telnet'].includes(url.scheme)) throw new ToolFailure(`Protocol "${url.scheme}" not supported`, 1);
+    if (!this.#options.allowsProtocol(url.scheme)) throw new ToolFailure(`Protocol "${url.scheme}" is disabled`, 1);
     this.#url = `${url.scheme}://${text.replace(/^\w+:\/\//, '').replace(/^([^/?#]+)$/, '$1/')}`;
     return url;
   }
@@ -170,17 +178,26 @@ class Download {
   }
 
   *#write(bytes: Bytes): Task<void> {
-    const { files, descriptors } = this.#process;
-    const path = this.#options.has('O') ? this.#url.replace(/[?#].*/s, '').replace(/^.*\//s, '') : this.#options.values('o')[this.#index];
+    const isTerminal = this.#process.descriptors.get(1)?.isTerminal === true;
+    const path = this.#options.has('O') ? this.#remoteName : this.#options.values('o')[this.#index];
     const isQuiet = ['s', 'ι', '#'].some((letter) => this.#options.has(letter)) || this.#options.has('v');
-    if (!isQuiet && (path !== undefined || descriptors.get(1)?.isTerminal !== true)) {
+    if (!isQuiet && (path !== undefined || !isTerminal)) {
       yield* this.#process.complain(progressTable(bytes.length, this.#seconds));
     }
     if (path === '') throw new ToolFailure('Remote file name has no length', 23);
+    if (path === undefined && isTerminal && bytes.slice(0, 2000).includes('\0'))
+      throw new ToolFailure('Binary output can mess up your terminal. Save it with "--output FILE", or print it with "--output -".', 23);
+    const folder = path === undefined || path === '-' ? undefined : this.#options.value('υ');
+    yield* this.#save(folder === undefined ? path : `${folder}/${path}`, bytes);
+  }
+
+  *#save(path: Bytes | undefined, bytes: Bytes): Task<void> {
+    const { files } = this.#process;
     if (path === undefined || path === '-') {
       yield* this.#process.print(bytes);
       return;
     }
+    if (this.#options.has('ν')) makeParents(files, path);
     const written = files.writeFile(path, bytes);
     if (!written.ok) {
       yield* this.#process.complain(`Warning: Failed to open the file ${path}: ${errorText(written.error)}\n`);

@@ -53,9 +53,13 @@ const LONG: Readonly<Record<string, string>> = {
   'max-time': 'm',
   'no-progress-meter': 'ι',
   output: 'o',
+  'output-dir': 'υ',
+  'dump-header': 'D',
+  proto: 'φ',
   'progress-bar': '#',
   referer: 'e',
   'remote-name': 'O',
+  'remote-name-all': 'O',
   request: 'X',
   resolve: '!',
   retry: '%',
@@ -73,7 +77,7 @@ const LONG: Readonly<Record<string, string>> = {
   'write-out': 'w',
 };
 
-const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:πρστ:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
+const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:πρστ:υ:φ:D:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
 
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
@@ -83,6 +87,9 @@ const NUMBERS = 'γm%+,κ';
 /** The options for the oldest version, and the values of --tls-max, in the order of `TLS_VERSIONS`. */
 const TLS_MINIMUMS = '1πρσ';
 const TLS_MAXIMUMS = ['1.0', '1.1', '1.2', '1.3', 'default'];
+
+/** Headers, credentials and settings of TLS, none of which reach a real server. */
+const NOT_IN_DOWNLOADS = ['header', 'user', 'cookie', 'user-agent', 'referer', 'cert', 'cacert', 'insecure', 'tls-max', 'tlsv1.3'];
 
 export class CurlOptions {
   readonly urls: readonly Bytes[];
@@ -132,6 +139,19 @@ export class CurlOptions {
     const oldest = this.#given.given.findLast(({ letter }) => TLS_MINIMUMS.includes(letter))?.letter;
     if (oldest === undefined && !this.has('τ')) return undefined;
     return TLS_VERSIONS.slice(TLS_MINIMUMS.indexOf(oldest ?? '1'), TLS_MAXIMUMS.indexOf(this.value('τ') ?? 'default') + 1);
+  }
+
+  get ignoredInDownloads(): readonly string[] {
+    return [...NOT_IN_DOWNLOADS.filter((name) => this.has(LONG[name] ?? '')).map((name) => `--${name}`), ...(this.has('J') ? ['-J'] : [])];
+  }
+
+  /** By `--proto`, whose entries add (`+`), remove (`-`) or replace (`=`) protocols. */
+  allowsProtocol(scheme: Bytes): boolean {
+    const isNamed = (entry: Bytes): boolean => ['all', scheme].includes(entry.replace(/^[-+=]/, '').toLowerCase());
+    const last = this.value('φ')
+      ?.split(',')
+      .findLast((entry) => entry.startsWith('=') || isNamed(entry));
+    return last === undefined || (isNamed(last) && !last.startsWith('-'));
   }
 
   get method(): Bytes {

@@ -12,6 +12,7 @@ import { isLoopback } from '../../../sockets/loopback.ts';
 import { resolveHost } from '../../../sockets/resolver.ts';
 import { cipherOf, CLIENT_PAIR_HEADER, HANDSHAKE_ERRORS, shakeHands, TLS_VERSIONS } from '../../../sockets/tls.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
+import { explainOnNode, realDownload } from '../real-download.ts';
 import { relay } from '../relay.ts';
 import { readAuthorities } from './authorities.ts';
 import { readClientPair, verifiedProblem } from './mutual-tls.ts';
@@ -67,6 +68,17 @@ export class Transfer {
   }
 
   *run(url: Url, method: Bytes, body: Bytes | undefined): Task<Transferred> {
+    const options = this.#options;
+    const wanted = { url, method, hasBody: body !== undefined, followsRedirects: options.has('L'), ignored: options.ignoredInDownloads };
+    const response = options.addressOf(url) === undefined ? yield* realDownload(this.#process, wanted) : undefined;
+    if (response === undefined) return yield* this.#request(url, method, body);
+    if (response === 'failed') throw new ToolFailure('Failure when receiving data from the peer', 56);
+    yield* this.#tell(`* Downloaded from the real ${url.host}, without the details of the connection\n${lines('< ', response.head)}`);
+    const times = { namelookup: 0, connect: 0, appconnect: 0, pretransfer: 0, starttransfer: this.#seconds };
+    return { response, address: '', local: '', times, sentHeadBytes: 0, sentBodyBytes: 0 };
+  }
+
+  *#request(url: Url, method: Bytes, body: Bytes | undefined): Task<Transferred> {
     const connected = yield* this.#connect(url);
     const { address, opened, times } = connected;
     const { connection, close } = opened;
@@ -94,6 +106,7 @@ export class Transfer {
         reply.why === 'empty' ? 52 : 1,
       );
     const { response } = reply;
+    yield* explainOnNode(this.#process, url, response);
     yield* this.#tell(lines('< ', response.head));
     if (response.body !== '') yield* this.#tellData('{', response.body.length);
     const isKept = response.version === '1.1' && headerOf(response.headers, 'connection')?.toLowerCase() !== 'close' && response.isComplete;
@@ -139,7 +152,7 @@ export class Transfer {
     const given = this.#options.addressOf(url);
     if (given !== undefined)
       yield* this.#tell(`* Added ${host}:${port}:${given} to DNS cache\n* Hostname ${host} was found in DNS cache\n`);
-    const address = given ?? (yield* this.#resolve(host, port));
+    const address = given ?? (yield* this.#resolve(url));
     const namelookup = this.#seconds;
     yield* this.#tell(`*   Trying ${address}:${port}...\n`);
     this.#checkInterface(address);
@@ -167,10 +180,12 @@ export class Transfer {
     if (!isLoopback(address)) throw new ToolFailure(`Failed to connect to ${address} from ${name}: Could not connect to server`, 7);
   }
 
-  *#resolve(host: Bytes, port: number): Task<Bytes> {
+  *#resolve(url: Url): Task<Bytes> {
+    const { host, port } = url;
     const found = yield* resolveHost(this.#process, host);
     if (!found.ok && WITHOUT_HTTP.test(host))
       yield* this.#process.notSimulated(`HTTP requests to ${host}. Use docker, podman or helm`, 'Warning: ');
+    if (!found.ok) yield* explainOnNode(this.#process, url);
     if (!found.ok) throw new ToolFailure(`Could not resolve host: ${host}`, 6);
     if (!isIpv4(host)) yield* this.#tell(`* Host ${host}:${port} was resolved.\n* IPv6: (none)\n* IPv4: ${found.address}\n`);
     return found.address;
