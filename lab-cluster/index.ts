@@ -151,7 +151,17 @@ export type { TimedCommand } from './features/hand-in/work.ts';
 export type { Findings, Repair, ReviewedGoal } from './features/review/review-types.ts';
 export { drawExam, type TaskEntry } from './features/exam/draw.ts';
 export { type ExamScore, PASS_PERCENT, pointsOf, scoreOf } from './features/exam/score.ts';
-export { EXAM_MINUTES, isFinished, isGraded, isSitting, leftMsOf, MAX_SEED, type SatTask, type Sitting } from './features/exam/sitting.ts';
+export {
+  EXAM_MINUTES,
+  isFinished,
+  isGraded,
+  isSitting,
+  leftMsOf,
+  MAX_SEED,
+  MIN_NEW_SEED,
+  type SatTask,
+  type Sitting,
+} from './features/exam/sitting.ts';
 export { selectorText } from './api/shared/selectors/selector.ts';
 export { CONTROL_PLANE_NODES } from './cluster/saved/saved-control-plane.ts';
 export { objectOf } from './cluster/inputs/kubectl-process.ts';

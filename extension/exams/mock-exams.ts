@@ -4,7 +4,7 @@ import { host } from '#host';
 import { globalStorage, shippedPath, workspaceStorage } from '../host/places.ts';
 import type { LabMethods } from '../../lab-cluster/host/protocol.ts';
 import { nextStep } from '../../lab-cluster/features/paths/path-state.ts';
-import { drawExam, type ExamName, isFinished, MAX_SEED, type TaskEntry } from '../../lab-cluster/index.ts';
+import { drawExam, type ExamName, isFinished, MAX_SEED, MIN_NEW_SEED, type TaskEntry } from '../../lab-cluster/index.ts';
 import type { ExamPage, FromExamPage } from '../../webview/exam/protocol.ts';
 import { textOf } from '../lab/errors.ts';
 import type { Catalog } from '../lessons/catalog.ts';
@@ -403,5 +403,5 @@ export class MockExams implements vscode.Disposable {
 }
 
 function newSeed(): number {
-  return 1 + Math.floor(Math.random() * MAX_SEED);
+  return MIN_NEW_SEED + Math.floor(Math.random() * (MAX_SEED + 1 - MIN_NEW_SEED));
 }

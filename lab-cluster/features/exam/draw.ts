@@ -16,11 +16,18 @@ export const MIN_TASKS = 15;
 const MAX_TASKS = 20;
 /** A prepared candidate has some of the two hours left, to return to flagged tasks. */
 const MAX_MINUTES = 110;
+/** The lowest seed that can draw a task. A new task would otherwise change the exams whose seeds teachers have handed out. */
+const FIRST_SEEDS = new Map([
+  ['cert-manager-definitions', 1_000_000],
+  ['chart-without-crds', 1_000_000],
+  ['docker-adapter', 1_000_000],
+  ['tls-versions', 1_000_000],
+]);
 
 /** The same seed and the same entries give the same tasks in the same order. */
 export function drawExam(exam: ExamName, entries: readonly TaskEntry[], seed: number): readonly TaskEntry[] {
   const rng = createRng(seed, `exam ${exam}`);
-  const sorted = entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const sorted = entries.filter(({ name }) => seed >= (FIRST_SEEDS.get(name) ?? 0)).sort((a, b) => (a.name < b.name ? -1 : 1));
   const domains = curricula[exam];
   const queues = domains.map((domain) => {
     const members = sorted.filter(({ items }) => domainOf(exam, items) === domain);

@@ -5,7 +5,9 @@ import type { ExamTask } from './tasks/read-task.ts';
 
 export const SITTING_FORMAT = 1;
 export const EXAM_MINUTES = 120;
-export const MAX_SEED = 999_999;
+/** Lower seeds were released with fewer tasks. See `FIRST_SEEDS` in draw.ts. */
+export const MIN_NEW_SEED = 1_000_000;
+export const MAX_SEED = 1_999_999;
 
 export interface SatTask extends Pick<ExamTask, 'name' | 'title' | 'lesson' | 'minutes' | 'text' | 'solution' | 'explanation'> {
   /** The text of its file, so that an update of the course does not change a running exam. */

@@ -265,7 +265,10 @@ tasks:
       sleep 3
       curl -sS --cacert tls.crt https://shop.example \
         --resolve shop.example:443:198.51.100.1
-    explanation: The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule.
+    explanation: |
+      The controller chose the certificate by the host name, and passed the request to the pod as plain HTTP. The Secret must be in the namespace of the Ingress. With `kubectl create ingress`, add `,tls=shop-tls` to the rule.
+
+      A server also decides which TLS versions it accepts. In nginx, `ssl_protocols TLSv1.3;` allows only the newest, so `curl --tls-max 1.2` fails.
     trace: { object: ingress/site }
 review:
   - An Ingress routes HTTP requests to Services, by host and path.

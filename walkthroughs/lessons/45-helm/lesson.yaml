@@ -182,7 +182,7 @@ tasks:
     explanation: |
       Helm deleted the objects of the last revision, and the history. It never deletes the CRDs of a chart's `crds` folder, or the claims that a StatefulSet has made.
 
-      `helm install --skip-crds` leaves that folder out, and `helm template` prints it only with `--include-crds`.
+      `helm install --skip-crds` leaves that folder out, and `helm template` prints it only with `--include-crds`. Many charts keep their CRDs among the templates instead. Then a value switches them off, and `helm show values` tells you which.
 review:
   - A chart is a package of templates and default values. A release is one installation of it.
   - An upgrade with new values forgets the earlier ones, so keep them in a file.

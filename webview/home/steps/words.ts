@@ -13,7 +13,7 @@ export function pathProgress({ done, steps, minutesLeft }: PathState): string {
   return `${done} of ${counted(steps.length, 'step')}${minutesLeft === 0 ? '' : ` · ${roughTime(minutesLeft)} left`}`;
 }
 
-/** `57 lessons, 40 drills and 134 exam tasks` */
+/** `57 lessons, 40 drills and 138 exam tasks` */
 export function courseSize({ steps }: CourseIndex): string {
   const counts = Object.entries(KIND_TITLES).flatMap(([kind, title]) => {
     const { length } = steps.filter((step) => step.kind === kind);

@@ -1,6 +1,7 @@
 // The manifests of well-known add-ons, by their usual URLs. Each is a short stand-in, and the same for every version in the URL.
 import { yamlText } from '../../../api/shared/yaml/yaml-text.ts';
 import { metricsServer } from '../../addons/metrics-server.ts';
+import { releasedPackage } from '../../client/package-file.ts';
 import { etcdRelease } from './etcd-release.ts';
 import { manifests } from '../generated/manifests.ts';
 
@@ -64,7 +65,7 @@ export const downloads = {
     return overlay && downloads.find(folder.replace(...overlay));
   },
   /** `address` has no scheme. */
-  findArchive: etcdRelease,
+  findArchive: (address: string): string | undefined => etcdRelease(address) ?? releasedPackage(address),
   /** The objects that run Calico on each node. */
   calico: (): string => textOf('calico'),
   /** What a rehearsal installs for routes that come without a controller. */

@@ -81,7 +81,7 @@ function answer({ name, movedTo, pages }: Site, { path, port, target }: Pick<Htt
   if (name === 'pkgs.k8s.io' && /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(path))
     return textResponse(repositoryKeyText(REPOSITORY_KEY));
   if (name === 'download.docker.com' && /^\/linux\/(?:debian|ubuntu)\/gpg$/.test(path)) return textResponse(repositoryKeyText(DOCKER_KEY));
-  const archive = path.endsWith('.tar.gz') ? loadDownloads().findArchive(`${name}${path}`) : undefined;
+  const archive = /\.(?:tar\.gz|deb)$/.test(path) ? loadDownloads().findArchive(`${name}${path}`) : undefined;
   if (archive !== undefined) return textResponse(archive, 200, 'application/octet-stream');
   if (!pages.includes(path)) return textResponse(`404: kubelab simulates only the home page of ${name}\n`, 404);
   return textResponse(homePage(name), 200, 'text/html; charset=utf-8');

@@ -10,6 +10,8 @@ export interface Package {
   /** Those in the repository of a minor. Without it, Debian's own repository has the package. */
   readonly versionsIn?: (table: MinorTable) => readonly string[];
   readonly depends?: string;
+  /** Its project publishes package files, so dpkg also accepts other versions. */
+  readonly hasOwnReleases?: true;
   /** Which of a machine's installed files belong to it. */
   readonly paths: RegExp;
 }
@@ -53,6 +55,7 @@ export const PACKAGES: readonly Package[] = [
     name: 'cri-dockerd',
     description: 'Lets the kubelet use Docker Engine',
     versions: ['0.3.20~3-0~debian-bookworm'],
+    hasOwnReleases: true,
     paths: /^\/usr\/.*\/cri-docker/,
   },
   {

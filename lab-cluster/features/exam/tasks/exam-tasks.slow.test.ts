@@ -6,11 +6,13 @@ import { COURSE_FOLDER, courseNames } from '../../../testing/course/course.ts';
 import { problemsOfTask, samplesIn, taskFilesIn } from '../../../testing/exam/exam-tasks.ts';
 import { smallTasks } from '../../../testing/exam/small-tasks.ts';
 import { curricula, domainOf, EXAM_NAMES } from '../curricula.ts';
-import type { TaskEntry } from '../draw.ts';
+import { drawExam, type TaskEntry } from '../draw.ts';
+import { MIN_NEW_SEED } from '../sitting.ts';
 import { readTask } from './read-task.ts';
 
 const SAMPLE = 4;
 const files = Object.entries(taskFilesIn(COURSE_FOLDER));
+const entries = files.map(([name, text]) => ({ minutes: 6, ...(parse(text) as object), name }) as TaskEntry);
 const rng = createRng(1, 'exam tasks');
 const sample = Array.from({ length: SAMPLE }, (_, part) => files[Math.floor(((part + rng.unit()) * files.length) / SAMPLE)] ?? ['', '']);
 
@@ -42,8 +44,13 @@ test('the check finds a goal that a list of all names meets', () => {
   ]);
 });
 
+test('released seeds draw from their 134 tasks, and new seeds from all', () => {
+  const countFrom = (first: number): number =>
+    new Set(EXAM_NAMES.flatMap((exam) => Array.from({ length: 200 }, (_, at) => drawExam(exam, entries, first + at)).flat())).size;
+  expect([countFrom(999_800), countFrom(MIN_NEW_SEED)]).toEqual([134, entries.length]);
+});
+
 test.each(EXAM_NAMES)('the course has enough tasks for every domain of a %s', (exam) => {
-  const entries = files.map(([name, text]) => ({ minutes: 6, ...(parse(text) as object), name }) as TaskEntry);
   const scarce = curricula[exam].filter(
     (domain) => entries.filter(({ items }) => domainOf(exam, items) === domain).length < Math.ceil((20 * domain.weight) / 100),
   );

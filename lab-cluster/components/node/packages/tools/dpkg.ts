@@ -2,13 +2,12 @@
 import type { Task } from '../../../../base/sim/sim.ts';
 import { errorText } from '../../../../unix/files/error-text.ts';
 import type { Bytes } from '../../../../unix/open-file.ts';
+import { PACKAGE_FILE_START } from '../../../client/package-file.ts';
 import { packageNamed } from '../catalogue.ts';
 import { stanzaOf, statusText } from '../installed-packages.ts';
 import { applyChanges, type Change, choose } from './changes.ts';
 import { fieldOf, fits } from './database.ts';
 import { type Action, type PackageCall, refuse, say } from './tool.ts';
-
-const ARCHIVE = '!<arch>\ndebian-binary\n';
 
 export const download: Action = function* (call) {
   for (const word of call.operands) {
@@ -19,7 +18,7 @@ export const download: Action = function* (call) {
       version,
     } = chosen;
     const path = `${name}_${version}_amd64.deb`;
-    const written = call.process.files.writeFile(path, `${ARCHIVE}${stanzaOf({ name, version })}`);
+    const written = call.process.files.writeFile(path, `${PACKAGE_FILE_START}${stanzaOf({ name, version })}`);
     if (!written.ok) return yield* refuse(call, [`E: Could not open file ${path}: ${errorText(written.error)}`]);
     yield* say(call, `Get:1 ${name} ${version}`);
   }
@@ -34,7 +33,9 @@ export const installFiles: Action = function* (call) {
     const file = call.process.files.readFile(path);
     if (!file.ok) return yield* refuse(call, [`dpkg: error: cannot access archive '${path}': ${errorText(file.error)}`], 2);
     const [found, version] = [packageNamed(fieldOf(file.value, 'Package')), fieldOf(file.value, 'Version')];
-    if (!file.value.startsWith(ARCHIVE) || found?.versions.includes(version) !== true)
+    if (/^!<arch>\ndebian-binary[ /]/.test(file.value))
+      return yield* refuse(call, [`dpkg: '${path}' is a real package, and its programs are not simulated. Try apt-get install.`], 1);
+    if (!file.value.startsWith(PACKAGE_FILE_START) || found === undefined || !(found.hasOwnReleases ?? found.versions.includes(version)))
       return yield* refuse(
         call,
         [`dpkg-deb: error: '${path}' is not a Debian format archive`, 'Errors were encountered while processing:', ` ${path}`],
