@@ -32,3 +32,6 @@ export type DownloadResult = Downloaded | NotDownloaded;
 
 /** For code with promises. It never rejects. */
 export type Download = (request: DownloadRequest) => Promise<DownloadResult>;
+
+/** Work that yields its requests, so that both a program and code with promises can run it. */
+export type Fetching<T> = Generator<DownloadRequest, T, DownloadResult>;

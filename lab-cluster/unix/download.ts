@@ -1,6 +1,6 @@
 // How a program asks for a file of the real internet. Only the network of the user's computer passes such a request on.
 import type { Task } from '../base/sim/sim.ts';
-import type { DownloadRequest, DownloadResult } from './download-types.ts';
+import type { DownloadRequest, DownloadResult, Fetching } from './download-types.ts';
 import type { Process } from './program.ts';
 
 export const ONLY_THE_COMPUTER =
@@ -11,4 +11,10 @@ export function* download(process: Process, request: DownloadRequest): Task<Down
   const { network } = process.system;
   if (network.download !== undefined) return yield* network.download(request, process.pid);
   return { ok: false, reason: 'off', sentence: ONLY_THE_COMPUTER };
+}
+
+export function* runFetching<T>(process: Process, work: Fetching<T>): Task<T> {
+  let step = work.next();
+  while (step.done !== true) step = work.next(yield* download(process, step.value));
+  return step.value;
 }

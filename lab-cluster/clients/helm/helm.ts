@@ -4,12 +4,14 @@ import { runHelm, runHelmOnNode } from './cli/run-helm.ts';
 import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
 import { createTextRenderer } from './render-text.ts';
+import { missingArchives } from './repository/remote/missing-archives.ts';
 
 export const helm = {
   runHelm,
   runHelmOnNode,
   renderChartEntry,
   previewChart,
+  missingArchives,
   createTextRenderer,
   installOrUpgrade,
   diffRelease,

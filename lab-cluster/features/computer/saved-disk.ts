@@ -16,11 +16,14 @@ const MAX_BYTES = 4 * 1024 * 1024;
 const ENTRY_BYTES = 40;
 /** The installed programs always come back, so that `rm -rf /` does not last. */
 const INSTALLED = /^\/(?:s?bin|lib|dev|usr(?!\/local\/))(?:\/|$)/;
+/** The index of a chart repository can exceed 20 MB, and helm downloads a missing one again. */
+const CACHED = /\/helm\/repository\/[^/]+-index\.yaml$/;
 
 /** `shared`: the folders that mirror real ones. The editor has their files. */
 export function saveDisk(volume: Volume, base: Volume, shared: readonly Bytes[]): SavedDisk {
   const own = entriesOf(volume, base).filter(
-    ([path, , , , , type]) => type !== 'deleted' && !INSTALLED.test(path) && !shared.some((folder) => `${path}/`.startsWith(`${folder}/`)),
+    ([path, , , , , type]) =>
+      type !== 'deleted' && !INSTALLED.test(path) && !CACHED.test(path) && !shared.some((folder) => `${path}/`.startsWith(`${folder}/`)),
   );
   let room = MAX_BYTES;
   const bySize = own.toSorted((a, b) => a[6].length - b[6].length);

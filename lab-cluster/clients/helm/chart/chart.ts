@@ -56,6 +56,8 @@ export interface Chart {
   readonly values: GoMap;
   /** The charts in `charts/`. */
   readonly dependencies: readonly Chart[];
+  /** Only in a project: the dependencies that `charts/` lacks, as Chart.yaml has them. */
+  readonly unresolved?: readonly Dependency[];
 }
 
 export type LoadedChart =

@@ -50,6 +50,7 @@ export function loadRequested(files: SourceFiles, { chart: path, preparation }: 
       metadata: dependencies === undefined ? metadata : { ...metadata, dependencies },
       templates: chart.templates.map((file) => (preparation.skipped?.includes(file.path) ? { ...file, text: '' } : file)),
       dependencies: subcharts,
+      unresolved: absent,
     };
   };
   try {

@@ -82,10 +82,15 @@ export class HelmContext {
 
   /** Also creates the folders above the file. */
   writeFile(path: string, content: string | Uint8Array): void {
+    this.writeBytes(path, typeof content === 'string' ? toBytes(content) : fromByteArray(content));
+  }
+
+  /** The same for a content with one character for each byte. */
+  writeBytes(path: string, bytes: string): void {
     const { files } = this.process;
     const whole = toBytes(path);
     for (let at = whole.indexOf('/', 1); at > 0; at = whole.indexOf('/', at + 1)) files.makeFolder(whole.slice(0, at));
-    const written = files.writeFile(whole, typeof content === 'string' ? toBytes(content) : fromByteArray(content));
+    const written = files.writeFile(whole, bytes);
     if (!written.ok) fail(pathProblem('open', path, written.error));
   }
 }

@@ -7,13 +7,15 @@ import type { FlagValues } from '../../kubectl/cli/flags.ts';
 import type { Chart } from '../chart/chart.ts';
 import type { HelmContext } from '../cli/context.ts';
 import type { HelmFlag, HelmFlags } from '../cli/flags.ts';
+import { parseConstraint } from '../functions/semver/constraint.ts';
 import { logLine } from '../release/release-client.ts';
 import { updateDependencies } from '../repository/fetch-dependencies.ts';
-import { archiveNameOf, chartsAt, fetchProblem, findChart, LAB_REPOSITORY, unreachableText } from '../repository/lab-repository.ts';
 import { exists, readLocalChart } from '../repository/local-charts.ts';
+import { ChartDownloader, fetchChart, type FetchedChart, type Offer } from '../repository/remote/chart-downloader.ts';
+import { downloaderOf, fetched } from '../repository/remote/command-downloads.ts';
 import { readRepositories } from '../repository/repositories-file.ts';
 
-const NO_LOGIN = 'the simulated repository needs no login and no settings for TLS, and others cannot be reached';
+const NO_LOGIN = 'kubelab downloads only public charts over verified HTTPS. Get other charts with a real helm';
 export const NO_SIGNATURES = 'this helm neither signs charts nor checks signatures';
 
 function login<const Type extends 'string' | 'boolean'>(type: Type, help: string): HelmFlag & { readonly type: Type } {
@@ -64,7 +66,7 @@ export function* locateChart(
   const name = typed.trim();
   if (flags.repo !== '' || !exists(ctx, name)) {
     if (flags.repo === '' && /^[./]/.test(name)) fail(`path ${quoted(name)} not found`);
-    return yield* downloadChart(ctx, name, flags);
+    return (yield* downloadChart(ctx, name, flags)).chart;
   }
   const chart = yield* readLocalChart(ctx, name);
   if (!updatesDependencies || missingDependencies(chart).length === 0) return chart;
@@ -78,29 +80,37 @@ export function missingDependencies({ metadata, dependencies }: Chart): readonly
     .filter((name) => !dependencies.some((subchart) => subchart.metadata.name === name));
 }
 
-export function* downloadChart(ctx: HelmContext, reference: string, { devel, repo, version }: ChartChoice): Task<Chart> {
+export function* downloadChart(ctx: HelmContext, reference: string, { devel, repo, version }: ChartChoice): Task<FetchedChart> {
   const range = version.trim() || (devel ? '>0.0.0-0' : '');
-  if (repo === '' && reference.includes('://'))
-    return (
-      chartsAt(LAB_REPOSITORY)?.find((chart) => reference === `${LAB_REPOSITORY}/${archiveNameOf(chart)}`) ?? fail(fetchProblem(reference))
-    );
-  const chart =
-    repo === '' ? fromAddedRepository(ctx, reference, range) : findChart(chartsAt(repo) ?? fail(unreachableText(repo)), reference, range);
-  if (typeof chart === 'string')
-    return fail(`chart ${quoted(reference)}${range && ` version ${quoted(range)}`} not found in ${repo} repository`);
-  const { name, version: selected } = chart.metadata;
+  const isUrl = repo === '' && reference.includes('://');
+  const offer = isUrl
+    ? undefined
+    : yield* repo === '' ? fromAddedRepository(ctx, reference, range) : fromRepository(ctx, repo, reference, range);
+  const found = yield* fetched(ctx, offer?.fetch() ?? fetchChart(reference, range));
   const fallback = 'unable to find exact version requested; falling back to closest available version';
-  if (range !== '' && range !== selected)
-    yield* ctx.complain(`${logLine('WARN', fallback, { chart: name, requested: range, selected })}\n`);
-  return chart;
+  if (offer !== undefined && range !== '' && range !== offer.version)
+    yield* ctx.complain(`${logLine('WARN', fallback, { chart: found.chart.metadata.name, requested: range, selected: offer.version })}\n`);
+  if (found.report !== undefined) yield* ctx.complain(found.report);
+  return found;
 }
 
-function fromAddedRepository(ctx: HelmContext, reference: string, range: string): Chart {
+function* fromRepository(ctx: HelmContext, repository: string, name: string, range: string): Task<Offer> {
+  const downloader = new ChartDownloader();
+  yield* fetched(ctx, downloader.refresh(repository));
+  const offer = yield* fetched(ctx, downloader.offer({ name, version: range, repository }));
+  if (typeof offer !== 'string') return offer;
+  return fail(`chart ${quoted(name)}${range && ` version ${quoted(range)}`} not found in ${repository} repository`);
+}
+
+function* fromAddedRepository(ctx: HelmContext, reference: string, range: string): Task<Offer> {
   const slash = reference.indexOf('/');
   if (slash < 0) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
   const [repository, name] = [reference.slice(0, slash), reference.slice(slash + 1)];
   const { url } = readRepositories(ctx).find((each) => each.name === repository) ?? fail(`repo ${repository} not found`);
-  const chart = findChart(chartsAt(url) ?? fail(unreachableText(url)), name, range);
-  if (typeof chart !== 'string') return chart;
-  return fail(`chart ${quoted(name)} matching ${range} not found in ${repository} index. (try 'helm repo update'): ${chart}`);
+  const offer = yield* fetched(ctx, downloaderOf(ctx).offer({ name, version: range, repository: url }));
+  if (typeof offer !== 'string') return offer;
+  const constraint = parseConstraint(range || '*');
+  const noVersion = typeof constraint === 'string' ? constraint : `no chart version found for ${name}-${range}`;
+  const reason = offer === 'no chart' ? 'no chart name found' : noVersion;
+  return fail(`chart ${quoted(name)} matching ${range} not found in ${repository} index. (try 'helm repo update'): ${reason}`);
 }

@@ -2,12 +2,14 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { decodeUtf8Only } from '../../../base/text/file-text.ts';
 import { stringOfBytes } from '../../../base/text/utf8.ts';
+import { runFetching } from '../../../unix/download.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
 import { readBytes } from '../../kubectl/cli/files.ts';
 import type { FlagValues } from '../../kubectl/cli/flags.ts';
 import type { HelmContext } from '../cli/context.ts';
 import type { HelmFlags } from '../cli/flags.ts';
 import { exists } from '../repository/local-charts.ts';
+import { bodyAt } from '../repository/remote/fetching.ts';
 import { readUserValues, type UserValues } from '../values/user-values.ts';
 import { ValuesError, type ValuesFile } from '../values/values-file.ts';
 
@@ -17,24 +19,33 @@ export const valueFlags = {
   'set-json': { type: 'array', help: `Like --set, but each value is JSON: 'ports=[80,443]'. A whole JSON object also works.` },
   'set-literal': { type: 'array', help: 'One value that is a text, in which commas and backslashes mean nothing.' },
   'set-string': { type: 'array', help: 'Like --set, but numbers, true, false and null stay texts.' },
-  values: { type: 'strings', short: 'f', help: 'A YAML file with values, or - for standard input. Of several files, the last one wins.' },
+  values: {
+    type: 'strings',
+    short: 'f',
+    help: 'A YAML file or URL with values, or - for standard input. Of several files, the last one wins.',
+  },
 } as const satisfies HelmFlags;
 
 export function* valuesOfFlags(ctx: HelmContext, flags: FlagValues<typeof valueFlags>): Task<UserValues> {
   const files: ValuesFile[] = [];
   for (const name of flags.values) {
-    if (/^(?:https?|oci):\/\//.test(name))
-      fail(`cannot fetch ${name}: kubelab has no connection to the internet. Download the file in your browser.`);
-    const bytes = name === '-' ? yield* ctx.kube.readInputBytes() : readBytes(ctx.process, name);
+    const bytes = yield* bytesOf(ctx, name);
     files.push({ name, path: ctx.absolute(name), text: decodeUtf8Only(bytes) });
   }
-  const input = flags['set-file'].some((text) => /=-(?:,|$)/.test(text)) ? stringOfBytes(yield* ctx.kube.readInputBytes()) : undefined;
+  const awaited = new Map<string, string>();
+  for (const name of new Set(flags['set-file'].join().match(/(?<==)(?:-|https?:\/\/[^,]*)(?=,|$)/g)))
+    awaited.set(name, stringOfBytes(yield* bytesOf(ctx, name)));
   const readFile = (name: string): string | undefined =>
-    name === '-' ? input : exists(ctx, name) ? stringOfBytes(readBytes(ctx.process, name)) : undefined;
+    awaited.get(name) ?? (exists(ctx, name) ? stringOfBytes(readBytes(ctx.process, name)) : undefined);
   try {
     return readUserValues({ files, flags, readFile });
   } catch (error) {
     if (error instanceof ValuesError) fail(error.message);
     throw error;
   }
+}
+
+function* bytesOf(ctx: HelmContext, name: string): Task<string> {
+  if (/^(?:https?|oci):\/\//.test(name)) return yield* runFetching(ctx.process, bodyAt(name));
+  return name === '-' ? yield* ctx.kube.readInputBytes() : readBytes(ctx.process, name);
 }

@@ -32,14 +32,20 @@ export function readLock(chart: Chart): ChartLock | undefined {
   };
 }
 
-/** The fields of each dependency must be in the order of Helm's type. */
 export function lockOf(wanted: readonly Dependency[], locked: readonly Dependency[]): ChartLock {
-  const one = (dependency: Dependency): string =>
-    `{${Object.entries(dependency)
-      .map(([key, value]) => `"${key}":${jsonText(value, 0)}`)
-      .join()}}`;
-  const json = `[${[wanted, locked].map((list) => `[${list.map(one).join()}]`).join()}]`;
-  return { digest: `sha256:${hexOf(sha256(json))}`, dependencies: locked };
+  return { digest: `sha256:${hexOf(sha256(`[${listJson(wanted)},${listJson(locked)}]`))}`, dependencies: locked };
+}
+
+/** Helm 2 hashed only requirements.yaml, and old charts still have such locks. */
+export function isLockOfHelm2({ metadata }: Chart, { digest }: ChartLock): boolean {
+  return metadata.apiVersion === 'v1' && digest === `sha256:${hexOf(sha256(`{"dependencies":${listJson(metadata.dependencies ?? [])}}`))}`;
+}
+
+/** The fields of each dependency must be in the order of Helm's type. */
+function listJson(list: readonly Dependency[]): string {
+  const fieldsOf = (dependency: Dependency): readonly string[] =>
+    Object.entries(dependency).map(([key, value]) => `"${key}":${jsonText(value, 0)}`);
+  return `[${list.map((each) => `{${fieldsOf(each).join()}}`).join()}]`;
 }
 
 export function lockText(lock: ChartLock, dateMs: number): string {

@@ -8,11 +8,15 @@ import type { Chart, Dependency } from '../chart/chart.ts';
 import { loadChart } from '../chart/load-chart.ts';
 import type { HelmContext } from '../cli/context.ts';
 import { parseConstraint } from '../functions/semver/constraint.ts';
-import { lockNameOf, lockOf, lockText, readLock } from './chart-lock.ts';
-import { archiveNameOf, chartsAt, hasVersionIn, isSameUrl, NO_INTERNET, unreachableText } from './lab-repository.ts';
+import { isInRange } from '../render/version-range.ts';
+import { isLockOfHelm2, lockNameOf, lockOf, lockText, readLock } from './chart-lock.ts';
+import { archiveNameOf, isSameUrl } from './lab-repository.ts';
 import { exists, isFolder, joinPath, readLocalChart } from './local-charts.ts';
 import { packChart } from './pack-chart.ts';
-import { readRepositories, type Repository } from './repositories-file.ts';
+import type { ChartDownloader, Offer } from './remote/chart-downloader.ts';
+import { downloaderOf, fetched, refreshAll, UPDATE_ENDS, UPDATE_STARTS } from './remote/command-downloads.ts';
+import { explained } from './remote/fetching.ts';
+import { readRepositories } from './repositories-file.ts';
 
 export interface FetchOptions {
   readonly skipsRefresh?: boolean;
@@ -24,11 +28,14 @@ export function* updateDependencies(ctx: HelmContext, folder: string, options: F
   const wanted = withUrls(ctx, chart.metadata.dependencies ?? []);
   if (wanted.length === 0) return;
   const say = (text: string): Task<void> => ctx.print(options.isQuiet === true ? '' : text);
-  const unmanaged = unmanagedUrls(ctx, wanted).filter((url) => chartsAt(url) !== undefined);
-  if (unmanaged.length > 0 && options.skipsRefresh !== true)
-    yield* say(`Getting updates for unmanaged Helm repositories...\n${unmanaged.map((url) => updateLine({ name: url, url })).join('')}`);
-  if (options.skipsRefresh !== true) yield* say(refreshText(readRepositories(ctx)));
-  const found = yield* resolve(ctx, folder, wanted);
+  const downloader = downloaderOf(ctx);
+  const unmanaged = unmanagedUrls(ctx, wanted).map((url) => ({ name: url, url }));
+  if (unmanaged.length > 0 && options.skipsRefresh !== true) {
+    yield* say('Getting updates for unmanaged Helm repositories...\n');
+    yield* refreshAll(ctx, downloader, unmanaged, say);
+  }
+  if (options.skipsRefresh !== true) yield* refreshAdded(ctx, downloader, say);
+  const found = yield* resolve(ctx, downloader, folder, wanted);
   yield* save(ctx, folder, found, say);
   const lock = lockOf(
     wanted,
@@ -41,37 +48,32 @@ export function* buildDependencies(ctx: HelmContext, folder: string, options: Fe
   const chart = yield* readFolder(ctx, folder);
   const lock = readLock(chart);
   if (lock === undefined) return yield* updateDependencies(ctx, folder, options);
-  if (lockOf(withUrls(ctx, chart.metadata.dependencies ?? []), lock.dependencies).digest !== lock.digest) {
+  if (lockOf(withUrls(ctx, chart.metadata.dependencies ?? []), lock.dependencies).digest !== lock.digest && !isLockOfHelm2(chart, lock)) {
     const source = chart.metadata.apiVersion === 'v1' ? 'requirements.yaml' : 'Chart.yaml';
     fail(
       `the lock file (${lockNameOf(chart)}) is out of sync with the dependencies file (${source}). ` +
         "Please update the dependencies with 'helm dependency update'",
     );
   }
-  const found = yield* resolve(ctx, folder, lock.dependencies);
   const unmanaged = unmanagedUrls(ctx, lock.dependencies);
   if (unmanaged.length > 0) fail(`no repository definition for ${unmanaged.join(', ')}. Please add the missing repos via 'helm repo add'`);
-  if (options.skipsRefresh !== true) yield* ctx.print(refreshText(readRepositories(ctx)));
-  yield* save(ctx, folder, found, (text) => ctx.print(text));
+  const downloader = downloaderOf(ctx);
+  const say = (text: string): Task<void> => ctx.print(text);
+  if (options.skipsRefresh !== true) yield* refreshAdded(ctx, downloader, say);
+  yield* save(ctx, folder, yield* resolve(ctx, downloader, folder, lock.dependencies), say);
 }
 
-/** What `helm repo update` prints. */
-export function refreshText(repositories: readonly Repository[]): string {
-  if (repositories.length === 0) return '';
-  return `Hang tight while we grab the latest from your chart repositories...\n${repositories.map(updateLine).join('')}${
-    repositories.every(({ url }) => chartsAt(url) !== undefined) ? 'Update Complete. ⎈Happy Helming!⎈\n' : ''
-  }`;
-}
-
-function updateLine({ name, url }: Repository): string {
-  if (chartsAt(url) !== undefined) return `...Successfully got an update from the ${quoted(name)} chart repository\n`;
-  return `...Unable to get an update from the ${quoted(name)} chart repository (${url}):\n\t${NO_INTERNET.split('\n')[0]}\n`;
+function* refreshAdded(ctx: HelmContext, downloader: ChartDownloader, say: (text: string) => Task<void>): Task<void> {
+  const repositories = readRepositories(ctx);
+  if (repositories.length === 0) return;
+  yield* say(UPDATE_STARTS);
+  yield* refreshAll(ctx, downloader, repositories, say);
+  yield* say(UPDATE_ENDS);
 }
 
 interface Found {
   readonly locked: Dependency;
-  /** Undefined for a folder that is in `charts/` already. */
-  readonly chart: Chart | undefined;
+  readonly offer: Offer;
 }
 
 function* readFolder(ctx: HelmContext, folder: string): Task<Chart> {
@@ -103,16 +105,20 @@ function unmanagedUrls(ctx: HelmContext, dependencies: readonly Dependency[]): r
   return [...new Set(urls)].filter((url) => !known.some((repository) => isSameUrl(repository.url, url)));
 }
 
-function* resolve(ctx: HelmContext, folder: string, dependencies: readonly Dependency[]): Task<readonly Found[]> {
+function* resolve(
+  ctx: HelmContext,
+  downloader: ChartDownloader,
+  folder: string,
+  dependencies: readonly Dependency[],
+): Task<readonly Found[]> {
   const found: Found[] = [];
   const missing: string[] = [];
   for (const { name, version = '', repository } of dependencies) {
     const constraint = parseConstraint(version);
     if (typeof constraint === 'string') fail(`dependency ${quoted(name)} has an invalid version/constraint format: ${constraint}`);
-    const chart = (yield* candidates(ctx, folder, { name, repository })).find((candidate) => hasVersionIn(candidate, version));
-    if (chart === undefined) missing.push(`${quoted(name)} (repository ${quoted(repository)}, version ${quoted(version)})`);
-    else if (repository === '') found.push({ locked: { name, version, repository }, chart: undefined });
-    else found.push({ locked: { name, version: chart.metadata.version, repository }, chart });
+    const offer = yield* offerOf(ctx, downloader, folder, { name, version, repository });
+    if (offer === 'no version') missing.push(`${quoted(name)} (repository ${quoted(repository)}, version ${quoted(version)})`);
+    else found.push({ locked: { name, version: repository === '' ? version : offer.version, repository }, offer });
   }
   if (missing.length === 0) return found;
   return fail(
@@ -121,36 +127,43 @@ function* resolve(ctx: HelmContext, folder: string, dependencies: readonly Depen
   );
 }
 
-function* candidates(ctx: HelmContext, folder: string, { name, repository }: Dependency): Task<readonly Chart[]> {
-  if (repository === '' || repository.startsWith('file://')) {
-    const written = repository === '' ? `charts/${name}` : repository.slice('file://'.length);
-    const path = written.startsWith('/') ? written : joinPath(folder, written);
-    return isFolder(ctx, path) ? [yield* readLocalChart(ctx, path)] : fail(`directory ${path} not found`);
+function* offerOf(ctx: HelmContext, downloader: ChartDownloader, folder: string, wanted: Dependency): Task<Offer | 'no version'> {
+  const { name, version = '', repository } = wanted;
+  if (repository !== '' && !repository.startsWith('file://')) {
+    const offer = yield* fetched(ctx, explained(`could not download ${name} into ${joinPath(folder, 'charts')}`, downloader.offer(wanted)));
+    return offer === 'no chart' ? fail(`${name} chart not found in repo ${repository}`) : offer;
   }
-  const offered =
-    chartsAt(repository) ?? fail(`could not download ${name} into ${joinPath(folder, 'charts')}: ${unreachableText(repository)}`);
-  const versions = offered.filter(({ metadata }) => metadata.name === name);
-  return versions.length > 0 ? versions : fail(`${name} chart not found in repo ${repository}`);
+  const written = repository === '' ? `charts/${name}` : repository.slice('file://'.length);
+  const path = written.startsWith('/') ? written : joinPath(folder, written);
+  const chart = isFolder(ctx, path) ? yield* readLocalChart(ctx, path) : fail(`directory ${path} not found`);
+  if (!isInRange(chart.metadata.version, version)) return 'no version';
+  return {
+    version: chart.metadata.version,
+    *fetch() {
+      return { chart, fileName: archiveNameOf(chart) };
+    },
+  };
 }
 
+/** `charts/` changes only after all downloads have succeeded. */
 function* save(ctx: HelmContext, folder: string, found: readonly Found[], say: (text: string) => Task<void>): Task<void> {
   const target = joinPath(folder, 'charts');
-  const saved = new Set<string>();
+  const [saved, seen] = [new Map<string, Uint8Array>(), new Set<string>()];
   yield* say(`Saving ${found.length} charts\n`);
-  for (const {
-    locked: { name, repository },
-    chart,
-  } of found) {
-    if (chart === undefined) {
+  for (const { locked, offer } of found) {
+    const { name, repository } = locked;
+    if (repository === '') {
       yield* say(`Dependency ${name} did not declare a repository. Assuming it exists in the charts directory\n`);
       continue;
     }
-    const archive = archiveNameOf(chart);
-    if (!repository.startsWith('file://'))
-      yield* say(`${saved.has(archive) ? 'Already downloaded' : 'Downloading'} ${name} from repo ${repository}\n`);
-    ctx.writeFile(`${target}/${archive}`, packChart(chart, ctx.dateMs));
-    saved.add(archive);
+    const isNew = seen.size < seen.add(JSON.stringify(locked)).size;
+    if (!repository.startsWith('file://')) yield* say(`${isNew ? 'Downloading' : 'Already downloaded'} ${name} from repo ${repository}\n`);
+    if (!isNew) continue;
+    const { chart, fileName, archive, report } = yield* fetched(ctx, explained(`could not download ${name}`, offer.fetch()));
+    if (report !== undefined) yield* ctx.complain(report);
+    saved.set(fileName, archive ?? packChart(chart, ctx.dateMs));
   }
+  for (const [name, archive] of saved) ctx.writeFile(`${target}/${name}`, archive);
   yield* say('Deleting outdated charts\n');
   for (const name of ctx.files.names(ctx.absolute(target)) ?? []) {
     const path = `${target}/${name}`;

@@ -31,6 +31,14 @@ export function repositoriesPath(ctx: HelmContext): string {
   return ctx.globals['repository-config'] || ctx.variable('HELM_REPOSITORY_CONFIG') || `${helmFolder(ctx, 'CONFIG')}/repositories.yaml`;
 }
 
+export function indexFolder(ctx: HelmContext): string {
+  return ctx.globals['repository-cache'] || ctx.variable('HELM_REPOSITORY_CACHE') || `${helmFolder(ctx, 'CACHE')}/repository`;
+}
+
+export function indexPath(ctx: HelmContext, repository: string): string {
+  return `${indexFolder(ctx)}/${repository}-index.yaml`;
+}
+
 export function readRepositories(ctx: HelmContext): readonly Repository[] {
   const path = repositoriesPath(ctx);
   const read = readYaml(ctx.files.text(ctx.absolute(path)) ?? '');

@@ -4,8 +4,8 @@ import { printable } from '../../../base/text/printable.ts';
 import { sourceFilesOf } from '../../../clients/kubectl/cli/files.ts';
 import { unknownNameHint } from '../../../clients/manifests/warnings/switches.ts';
 import { configFlags } from '../../../clients/project/config/config-flags.ts';
-import { loadProject } from '../../../clients/project/load-project.ts';
 import { toBytes } from '../../../unix/bytes.ts';
+import { runFetching } from '../../../unix/download.ts';
 import type { Process } from '../../../unix/program.ts';
 import { SOURCE_FLAGS, sourceArguments } from '../../cluster-commands/chart-arguments.ts';
 import { readCommandLine, wholeNumber } from '../../cluster-commands/command-line.ts';
@@ -38,9 +38,9 @@ export function* tryInShell(process: Process, { cluster, waitFor }: ComputerLink
   if (cluster.faults.hidesCauses) throw new Error('drills and mock exams have no "kubelab try", because it would show the causes');
   if (waitFor === undefined)
     throw new Error('"kubelab try" runs in a terminal and in "kubelab shell", but not in the scripts of lessons and submissions');
-  const { tryProject, screenLines } = loadTry();
+  const { readWithDependencies, tryProject, screenLines } = loadTry();
   const request = {
-    project: loadProject().readProject({ ...named, ...where }, sourceFilesOf(process)),
+    ...(yield* runFetching(process, readWithDependencies({ ...named, ...where }, sourceFilesOf(process)))),
     cluster: { seed, images: folder === undefined ? [] : imagesIn(process, folder) },
     ignored,
     showPath: shown,

@@ -5,8 +5,8 @@ import { defineHelmCommand } from '../../cli/command.ts';
 import type { HelmContext } from '../../cli/context.ts';
 import { tableText } from '../../cli/output.ts';
 import { parseConstraint } from '../../functions/semver/constraint.ts';
+import { isInRange } from '../../render/version-range.ts';
 import { buildDependencies, updateDependencies } from '../../repository/fetch-dependencies.ts';
-import { hasVersionIn } from '../../repository/lab-repository.ts';
 import { joinPath, readLocalChart } from '../../repository/local-charts.ts';
 import { downloadFlags, verifyFlag } from '../chart-flags.ts';
 
@@ -73,6 +73,6 @@ function statusOf({ name, version = '' }: Dependency, { dependencies }: Chart, f
   const subchart = dependencies.findLast(({ metadata }) => metadata.name === name);
   if (subchart === undefined) return archives.length === 0 ? 'missing' : 'misnamed';
   if (typeof parseConstraint(version) === 'string') return 'invalid version';
-  if (!hasVersionIn(subchart, version)) return 'wrong version';
+  if (!isInRange(subchart.metadata.version, version)) return 'wrong version';
   return archives.length === 0 ? 'unpacked' : 'ok';
 }

@@ -1,7 +1,7 @@
 // `helm env`: prints the settings that helm takes from its environment.
 import { defineHelmCommand } from '../../cli/command.ts';
 import type { HelmContext } from '../../cli/context.ts';
-import { helmFolder, repositoriesPath } from '../../repository/repositories-file.ts';
+import { helmFolder, indexFolder, repositoriesPath } from '../../repository/repositories-file.ts';
 
 export const env = defineHelmCommand({
   name: 'env',
@@ -41,7 +41,7 @@ function settingsOf(ctx: HelmContext): Readonly<Record<string, string>> {
     PLUGINS: variable('PLUGINS', `${data}/plugins`),
     QPS: (Number(globals.qps) || 0).toFixed(2),
     REGISTRY_CONFIG: variable('REGISTRY_CONFIG', `${config}/registry/config.json`),
-    REPOSITORY_CACHE: variable('REPOSITORY_CACHE', `${cache}/repository`),
+    REPOSITORY_CACHE: indexFolder(ctx),
     REPOSITORY_CONFIG: repositoriesPath(ctx),
     ...(globals.kubeconfig && { KUBECONFIG: globals.kubeconfig }),
   };

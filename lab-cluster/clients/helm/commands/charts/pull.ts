@@ -1,7 +1,6 @@
 // `helm pull`: copies a chart from a repository to the computer. Models pkg/action/pull.go.
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
-import { archiveNameOf } from '../../repository/lab-repository.ts';
 import { exists, isFolder, joinPath, writeChartFiles } from '../../repository/local-charts.ts';
 import { packChart, packedFiles } from '../../repository/pack-chart.ts';
 import { chartFlags, downloadChart, NO_SIGNATURES } from '../chart-flags.ts';
@@ -30,15 +29,15 @@ export const pull = defineHelmCommand({
   },
   *run(ctx, { args, flags }) {
     for (const reference of args) {
-      const chart = yield* downloadChart(ctx, reference, flags);
+      const { chart, fileName, archive } = yield* downloadChart(ctx, reference, flags);
       if (flags.untar) {
         const folder = joinPath(flags.untardir.startsWith('/') ? '' : flags.destination, flags.untardir, chart.metadata.name);
         if (exists(ctx, folder)) fail(`failed to untar: a file or directory with the name ${folder} already exists`);
-        writeChartFiles(ctx, folder, packedFiles(chart));
+        writeChartFiles(ctx, folder, archive === undefined ? packedFiles(chart) : chart.raw);
       } else {
-        const path = joinPath(flags.destination, archiveNameOf(chart));
+        const path = joinPath(flags.destination, fileName);
         if (!isFolder(ctx, flags.destination)) fail(`open ${path}: no such file or directory`);
-        ctx.writeFile(path, packChart(chart, PUBLISHED_MS));
+        ctx.writeFile(path, archive ?? packChart(chart, PUBLISHED_MS));
       }
     }
   },

@@ -1,23 +1,24 @@
 // `helm repo`: the list of the repositories that the user has added.
+import { toBytes } from '../../../../unix/bytes.ts';
 import { quoted } from '../../../go-template/strings.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
 import { formatted, outputFlag, tableText } from '../../cli/output.ts';
-import { refreshText } from '../../repository/fetch-dependencies.ts';
-import { chartsAt, LAB_REPOSITORY, unreachableText } from '../../repository/lab-repository.ts';
-import { readRepositories, writeRepositories } from '../../repository/repositories-file.ts';
+import { LAB_REPOSITORY } from '../../repository/lab-repository.ts';
+import { downloaderOf, fetched, refreshAll, UPDATE_ENDS, UPDATE_STARTS } from '../../repository/remote/command-downloads.ts';
+import { indexPath, readRepositories, writeRepositories } from '../../repository/repositories-file.ts';
 import { loginFlags, passCredentialsFlag } from '../chart-flags.ts';
 import { repoIndex } from './repo-index.ts';
 
 const timeout = {
   type: 'duration',
   default: 120_000,
-  help: 'The time to wait for the repository. The simulated one answers at once.',
+  help: 'It has no effect, because kubelab has its own time limit for downloads.',
 } as const;
 
 const add = defineHelmCommand({
   name: 'add',
-  summary: `Give a name to a repository. Only ${LAB_REPOSITORY} can be reached`,
+  summary: `Give a name to a repository. ${LAB_REPOSITORY} is simulated, and others need a download`,
   usage: '[NAME] [URL] [flags]',
   example: `helm repo add lab ${LAB_REPOSITORY}`,
   argumentCount: [2, 2],
@@ -42,7 +43,7 @@ const add = defineHelmCommand({
       if (old.url !== url) fail(`repository name (${name}) already exists, please specify a different name`);
       return yield* ctx.print(`${quoted(name)} already exists with the same configuration, skipping\n`);
     }
-    if (chartsAt(url) === undefined) fail(unreachableText(url));
+    yield* fetched(ctx, downloaderOf(ctx, [{ name, url }]).refresh(url));
     writeRepositories(ctx, old === undefined ? [...known, { name, url }] : known.with(known.indexOf(old), { name, url }));
     yield* ctx.print(`${quoted(name)} has been added to your repositories\n`);
   },
@@ -78,6 +79,7 @@ const remove = defineHelmCommand({
         ctx,
         known.filter((each) => each.name !== name),
       );
+      ctx.process.files.remove(toBytes(indexPath(ctx, name)));
       yield* ctx.print(`${quoted(name)} has been removed from your repositories\n`);
     }
   },
@@ -96,9 +98,10 @@ const update = defineHelmCommand({
     const unknown = args.find((name) => !known.some((each) => each.name === name));
     if (unknown !== undefined) fail(`no repositories found matching '${unknown}'.  Nothing will be updated`);
     const chosen = known.filter(({ name }) => args.length === 0 || args.includes(name));
-    yield* ctx.print(refreshText(chosen));
-    const failed = chosen.map(({ url }) => url).filter((url) => chartsAt(url) === undefined);
+    yield* ctx.print(UPDATE_STARTS);
+    const failed = yield* refreshAll(ctx, downloaderOf(ctx), chosen, (text) => ctx.print(text));
     if (failed.length > 0) fail(`failed to update the following repositories: [${failed.join(' ')}]`);
+    yield* ctx.print(UPDATE_ENDS);
   },
 });
 

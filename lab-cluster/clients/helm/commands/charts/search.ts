@@ -1,12 +1,22 @@
 // `helm search`: finds charts in the repositories that the user has added. Models pkg/cmd/search.
 import { goRegex } from '../../../../api/cel/regex.ts';
-import { fail } from '../../../kubectl/cli/errors.ts';
-import type { Chart } from '../../chart/chart.ts';
+import type { Task } from '../../../../base/sim/sim.ts';
+import { runFetching } from '../../../../unix/download.ts';
+import { caught, fail } from '../../../kubectl/cli/errors.ts';
 import { defineHelmCommand } from '../../cli/command.ts';
+import type { HelmContext } from '../../cli/context.ts';
 import { formatted, outputFlag, tableText } from '../../cli/output.ts';
 import { parseConstraint } from '../../functions/semver/constraint.ts';
-import { chartsAt, hasVersionIn, NO_INTERNET } from '../../repository/lab-repository.ts';
-import { readRepositories } from '../../repository/repositories-file.ts';
+import { inRange } from '../../repository/choose-version.ts';
+import { downloaderOf } from '../../repository/remote/command-downloads.ts';
+import type { IndexedChart, IndexEntry } from '../../repository/remote/index-file.ts';
+import { readRepositories, type Repository } from '../../repository/repositories-file.ts';
+
+interface NamedChart extends IndexedChart {
+  readonly name: string;
+  /** With the name of its repository. */
+  readonly fullName: string;
+}
 
 const resultFlags = {
   'fail-on-no-result': { type: 'boolean', help: 'Fail if no chart matches.' },
@@ -16,7 +26,7 @@ const resultFlags = {
 
 const hub = defineHelmCommand({
   name: 'hub',
-  summary: 'Search the Artifact Hub. It is on the internet, so this fails here',
+  summary: 'Search the Artifact Hub. It is not simulated',
   usage: '[KEYWORD] [flags]',
   completes: ['nothing'],
   flags: {
@@ -24,7 +34,7 @@ const hub = defineHelmCommand({
     endpoint: { type: 'string', help: 'The address of the hub.' },
     'list-repo-url': { type: 'boolean', help: 'Also print the address of each repository.' },
   },
-  run: () => fail(`the Artifact Hub cannot be searched: ${NO_INTERNET}`),
+  run: () => fail('helm search hub is not simulated: search the Artifact Hub in your browser, and then use "helm repo add"'),
 });
 
 const repo = defineHelmCommand({
@@ -49,21 +59,16 @@ const repo = defineHelmCommand({
     const find = flags.regexp
       ? regexFinder(args.join(' '))
       : (line: string): number => line.toLowerCase().indexOf(args.join(' ').toLowerCase());
-    for (const { name, url } of repositories)
-      if (chartsAt(url) === undefined)
-        yield* ctx.complain(`WARNING: The repository "${name}" is not searched: ${NO_INTERNET.split('\n')[0]}\n`);
-    const results = repositories
-      .flatMap(({ name, url }) => (chartsAt(url) ?? []).map((chart) => ({ chart, name: `${name}/${chart.metadata.name}` })))
-      .map((result) => ({ ...result, rank: rankOf(result.name, result.chart, find) }))
-      .filter(({ chart, rank }) => rank >= 0 && hasVersionIn(chart, range))
+    const listed = new Set<string>();
+    const results = (yield* chartsOf(ctx, repositories))
+      .filter((chart) => flags.regexp || mayMatch(chart, args.join(' ')))
+      .flatMap((chart) =>
+        inRange(chart.versions(), range).map((entry) => ({ name: chart.fullName, entry, rank: rankOf(chart, entry, find) })),
+      )
+      .filter(({ rank }) => rank >= 0)
       .sort((one, other) => one.rank - other.rank || (one.name < other.name ? -1 : one.name > other.name ? 1 : 0))
-      .filter(({ name }, at, all) => flags.versions || all[at - 1]?.name !== name)
-      .map(({ name, chart: { metadata } }) => ({
-        name,
-        version: metadata.version,
-        app_version: metadata.appVersion ?? '',
-        description: metadata.description ?? '',
-      }));
+      .filter(({ name }) => flags.versions || listed.size < listed.add(name).size)
+      .map(({ name, entry: { version, appVersion = '', description = '' } }) => ({ name, version, app_version: appVersion, description }));
     if (results.length === 0 && flags['fail-on-no-result']) fail('no results found');
     const rows = [['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'], ...results.map((result) => Object.values(result))];
     yield* ctx.print(
@@ -76,6 +81,26 @@ const repo = defineHelmCommand({
 
 export const search = defineHelmCommand({ name: 'search', summary: 'Find charts by a keyword', subcommands: [hub, repo] });
 
+function* chartsOf(ctx: HelmContext, repositories: readonly Repository[]): Task<readonly NamedChart[]> {
+  const downloader = downloaderOf(ctx, repositories);
+  const charts: NamedChart[] = [];
+  for (const repository of repositories) {
+    try {
+      const index = yield* runFetching(ctx.process, downloader.index(repository.url));
+      for (const [name, chart] of index) charts.push({ ...chart, name, fullName: `${repository.name}/${name}` });
+    } catch (error) {
+      yield* ctx.complain(`WARNING: The repository "${repository.name}" is not searched: ${caught(error).message}\n`);
+    }
+  }
+  return charts;
+}
+
+/** Saves parsing most charts of a large index. It looks for single words, because YAML may break a line between them. */
+function mayMatch({ fullName, text }: NamedChart, keyword: string): boolean {
+  const words = (keyword.match(/[\w/-]+/g) ?? []).map((word) => new RegExp(word, 'i'));
+  return text === undefined || words.every((word) => word.test(fullName) || word.test(text));
+}
+
 function regexFinder(pattern: string): (line: string) => number {
   const regex = goRegex(pattern);
   if (typeof regex === 'string') return fail(regex);
@@ -86,8 +111,8 @@ function regexFinder(pattern: string): (line: string) => number {
 }
 
 /** The number of the first field that matches, or -1. */
-function rankOf(fullName: string, { metadata }: Chart, find: (line: string) => number): number {
-  const line = [metadata.name, fullName, metadata.description ?? '', metadata.keywords?.join(' ') ?? ''].join('\v');
+function rankOf({ name, fullName }: NamedChart, entry: IndexEntry, find: (line: string) => number): number {
+  const line = [name, fullName, entry.description ?? '', entry.keywords?.join(' ') ?? ''].join('\v');
   const at = find(line);
   return at < 0 ? -1 : line.slice(0, at).split('\v').length - 1;
 }
