@@ -2,7 +2,10 @@
 import { bundleForNode } from './lib/bundle.mjs';
 import { mustRun, run } from './lib/exec.mjs';
 
-await mustRun(process.execPath, ['scripts/generate.mjs']);
-const program = await bundleForNode('lab-cluster/testing/charts/compare-charts.node.ts');
+const downloads = process.argv.includes('--downloads');
+await mustRun(process.execPath, downloads ? ['scripts/build.mjs', '--command'] : ['scripts/generate.mjs']);
+const program = await bundleForNode(
+  downloads ? 'lab-cluster/testing/charts/compare-downloads.node.ts' : 'lab-cluster/testing/charts/compare-charts.node.ts',
+);
 const result = await run(process.execPath, [program, ...process.argv.slice(2)], { show: true });
 process.exit(result.code);

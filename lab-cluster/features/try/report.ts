@@ -51,7 +51,7 @@ export function reportOf(trial: Trial, given: Pick<TryReport, 'room' | 'until'>)
     causes: causes.map(hide),
     ...assumed,
     assumptions: assumed.assumptions.map(hide),
-    leftOut: projectNotes(project),
+    leftOut: [...projectNotes(project), ...(trial.request.downloadNotes ?? [])],
     needs: trial.needs.map((need) => {
       const { kind, namespace, name, keys, madeFrom } = need;
       return {

@@ -11,6 +11,8 @@ export interface TryRequest {
   readonly cluster: ClusterOptions;
   readonly ignored: readonly string[];
   readonly until?: Goal | undefined;
+  /** Why dependencies of charts were not downloaded. */
+  readonly downloadNotes?: readonly string[];
   /** Turns an absolute path into the one that the user reads. */
   readonly showPath: (path: string) => string;
   /** The try goes on when the result has resolved. */

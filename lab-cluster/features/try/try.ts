@@ -4,5 +4,16 @@ import { stageOf } from './order.ts';
 import { plainLine, screenLines } from './screen.ts';
 import { missingNeeds, supplyNeeds } from './supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
+import { readWithDependencies } from './with-dependencies.ts';
 
-export const trying = { tryProject, screenLines, plainLine, needsToTry, missingNeeds, supplyNeeds, withStandIns, stageOf } as const;
+export const trying = {
+  readWithDependencies,
+  tryProject,
+  screenLines,
+  plainLine,
+  needsToTry,
+  missingNeeds,
+  supplyNeeds,
+  withStandIns,
+  stageOf,
+} as const;

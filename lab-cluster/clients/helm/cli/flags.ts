@@ -48,11 +48,10 @@ export const globalFlags = {
     problem: (value) =>
       Number.isNaN(Number(value || 'none')) ? `strconv.ParseFloat: parsing ${goQuote(value)}: invalid syntax` : undefined,
   },
-  'registry-config': { type: 'string', help: 'The file with logins to registries.', notSimulated: 'no registry has charts' },
+  'registry-config': { type: 'string', help: 'The file with logins to registries.', notSimulated: 'this helm pulls only public charts' },
   'repository-cache': {
     type: 'string',
     help: 'The folder with the indexes of the repositories.',
-    notSimulated: 'this helm keeps no cache of indexes',
   },
   'repository-config': { type: 'string', help: 'The file that lists the repositories.' },
 } as const satisfies HelmFlags;
