@@ -30,7 +30,7 @@ h3{font-size:1em;font-weight:600;margin:8px 0 6px}
 .marked .bar::after{content:"";position:absolute;left:var(--mark);top:-3px;width:2px;height:12px;background:var(--fg)}
 .exam .begin{margin-top:6px;gap:6px 14px}
 .exam .begin .main{margin:0 6px 0 0}
-.exam input[type=number]{width:7.5em;height:28px;margin-left:4px;padding:0 8px;font:1em var(--mono);border-radius:4px;
+.exam input[type=number]{width:8.1em;height:28px;margin-left:4px;padding:0 8px;font:1em var(--mono);border-radius:4px;
   color:var(--vscode-input-foreground,var(--fg));background:var(--vscode-input-background,var(--bg));border:1px solid var(--vscode-input-border,var(--line))}
 .exam .links{margin:10px 0}
 .head,.foot{position:sticky;z-index:1;margin:0 -18px;padding:10px 18px 12px;background:var(--bg)}

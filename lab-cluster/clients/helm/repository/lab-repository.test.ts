@@ -37,14 +37,14 @@ describe('the charts that come with helm', () => {
 
 describe('a chart on the internet, where downloads are off', () => {
   it.each([
-    'repo add other https://charts.other.example',
-    'pull oci://registry.other.example/web',
-    'show values web --repo https://charts.other.example',
-    'template https://charts.other.example/web-1.0.0.tgz',
+    'repo add other https://charts.other.test',
+    'pull oci://registry.other.test/web',
+    'show values web --repo https://charts.other.test',
+    'template https://charts.other.test/web-1.0.0.tgz',
     'dependency update .',
   ])('fails with advice for helm %s', (words) => {
     const files = {
-      'Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, version: 1.x, repository: "oci://other.example"}]',
+      'Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\ndependencies: [{name: b, version: 1.x, repository: "oci://other.test"}]',
     };
     const { stderr, exitCode } = new ScriptRunner(createCluster({ addons: false }), { files }).run(`helm ${words}`);
     expect(stderr).toMatch(/^Error: .*download.*\.\n.*\n.*helm repo add lab https:\/\/charts\.lab\.example\n$/);

@@ -66,8 +66,10 @@ it('searches the kept index, and downloads it again only if it is gone', () => {
   expect(urls).toEqual([`${STABLE}/index.yaml`]);
 });
 
-it('downloads nothing for the simulated repository', () => {
-  const { output, urls } = run('helm pull web --repo https://charts.lab.example; helm pull https://charts.lab.example/a.tgz; ls');
+it('downloads nothing for simulated names', () => {
+  const { output, urls } = run(
+    'helm pull oci://typo.example/a; helm pull web --repo https://charts.lab.example; helm pull https://charts.lab.example/a.tgz; ls',
+  );
   expect([output, urls]).toEqual([expect.stringMatching(/404 Not Found\nweb-2.0.0.tgz\n$/), []]);
 });
 
@@ -85,6 +87,7 @@ it.each<[string, string, Routes]>([
   ['could not load config', `${OCI}/db:1.2.0`, { [MANIFEST]: '<html>' }],
   ['Logins are not simulated', `${OCI}/db:1.2.0`, { [MANIFEST]: { status: 401, headers: { 'www-authenticate': 'Basic realm="a"' } } }],
   ['db:3.0.0: not found', `${OCI}/db:3.0.0`, {}],
+  ['429 Too Many Requests', 'stable/db', { [`${STABLE}/db-1.10.0.tgz`]: { status: 429 } }],
   ['invalid reference', `${OCI}/../db`, {}],
   ['to 100 pages', `${OCI}/db`, { [`${ORIGIN}/v2/charts/db/tags/list`]: { headers: { link: '<https://other.test/>; rel="next"' } } }],
   ['parent directory', 'stable/db --untar', { [`${STABLE}/db-1.10.0.tgz`]: archiveOf('1.10.0', '../../a') }],

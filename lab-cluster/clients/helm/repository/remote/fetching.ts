@@ -1,6 +1,7 @@
 // Sends the requests of helm, and words their failures.
 import { printable } from '../../../../base/text/printable.ts';
 import type { Downloaded, Fetching, DownloadRequest, NotDownloaded } from '../../../../unix/download-types.ts';
+import { parseUrl } from '../../../../unix/http/url.ts';
 import { caught, fail, KubectlError } from '../../../kubectl/cli/errors.ts';
 import { LAB_REPOSITORY } from '../lab-repository.ts';
 
@@ -24,6 +25,13 @@ export class NoResponse extends KubectlError {
 export function* responseTo(request: DownloadRequest): Fetching<Downloaded> {
   const { url } = request;
   if (url.startsWith(`${LAB_REPOSITORY}/`)) return { ok: true, status: 404, headers: {}, body: '', url };
+  const host = parseUrl(url)?.host ?? '';
+  if (/\.(?:example|svc|cluster\.local)$/.test(host))
+    throw new NoResponse({
+      ok: false,
+      reason: 'off',
+      sentence: `helm cannot download from ${printable(host)}, which is not a name of the real internet.`,
+    });
   const result = yield request;
   if (!result.ok) throw new NoResponse(result);
   return result;
