@@ -1,7 +1,7 @@
 // The network plugin of a node: it gives each pod an address from the node's range, and frees the address later.
 // Models the CNI plugins bridge and host-local.
 import type { HostPort } from '../../api/core/pod/host-ports.ts';
-import { formatAddress, parseRange } from '../../base/sim/address.ts';
+import { formatAddress, isInRange, parseRange } from '../../base/sim/address.ts';
 import { type Machine, slot } from '../../base/sim/machine.ts';
 import { remembered } from '../../base/text/remembered.ts';
 import { closeSockets } from '../../unix/sockets/machine-sockets.ts';
@@ -25,8 +25,11 @@ export type CniResult = { readonly ok: true; readonly address: string } | { read
 
 /** `podKey` starts with `namespace/name`. More can follow after another slash. */
 export interface Cni {
-  /** Allocates an address for a pod, or returns an error. A second call for the same pod returns the same address. */
-  tryAdd(machine: Machine, podKey: string, hostPorts?: readonly HostPort[]): CniResult;
+  /**
+   * Allocates an address for a pod, or returns an error. A second call for the same pod returns the same address.
+   * `subnet` replaces the node's range.
+   */
+  tryAdd(machine: Machine, podKey: string, hostPorts?: readonly HostPort[], subnet?: string): CniResult;
   /** Frees the pod's address. Does nothing when the pod has none. */
   remove(machine: Machine, podKey: string): void;
 }
@@ -64,10 +67,16 @@ export function podCidrOf(machine: Machine): string {
   return typeof cidr === 'string' ? cidr : '';
 }
 
-function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[]): CniResult {
+/** Says what gave a pod its address. */
+export function addressOrigin(machine: Machine, address: string): string {
+  const range = podCidrOf(machine);
+  return `CNI on ${machine.name}, from ${isInRange(address, range) ? range : 'the subnet in /etc/cni/net.d'}`;
+}
+
+function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[], subnet = podCidrOf(machine)): CniResult {
   const network = podNetworkOf(machine);
   for (const [address, owner] of network) if (owner === podKey) return { ok: true, address };
-  const range = parseRange(podCidrOf(machine));
+  const range = parseRange(subnet);
   if (range === undefined) {
     return { ok: false, message: 'failed to set up pod network: the node has no podCIDR yet' };
   }
@@ -75,7 +84,7 @@ function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[
   const first = range.first + 2;
   const count = range.size - 3;
   const last = machine.disk.get(LAST_RESERVED_FILE);
-  const start = typeof last === 'number' && last >= first ? last + 1 - first : 0;
+  const start = typeof last === 'number' && last >= first && last < first + count ? last + 1 - first : 0;
   const reserved = machine.kernel.get(RESERVED_SLOT) as PodNetwork | undefined;
   const [own] = [...(reserved ?? [])].find(([, owner]) => owner === podKey) ?? [];
   if (own !== undefined) reserved?.delete(own);
@@ -89,7 +98,7 @@ function addPod(machine: Machine, podKey: string, hostPorts?: readonly HostPort[
     return { ok: true, address };
   }
   // The node has another range now.
-  if (own !== undefined) return addPod(machine, podKey, hostPorts);
+  if (own !== undefined) return addPod(machine, podKey, hostPorts, subnet);
   const span = `${formatAddress(first - 1)}-${formatAddress(first + count - 1)}`;
   return { ok: false, message: `failed to allocate for range 0: no IP addresses available in range set: ${span}` };
 }

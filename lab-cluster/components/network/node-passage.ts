@@ -149,8 +149,9 @@ function balance(at: Machine, virtual: VirtualServer, packet: Packet, nowUs: num
 
 function routeOf(network: ClusterNetwork, at: Machine, destination: string): Route {
   if (destination === at.address || destination === gatewayOf(at)) return { to: 'host' };
+  // Simplified: pods from a subnet of the plugin's own share the node's bridge, and replies find them. Other nodes have no route to them.
+  if (podNetworkOf(at).has(destination)) return { to: 'pod', outgoing: gatewayOf(at) };
   if (isInRange(destination, podCidrOf(at))) {
-    if (podNetworkOf(at).has(destination)) return { to: 'pod', outgoing: gatewayOf(at) };
     return { to: 'nowhere', why: `No pod on ${at.name} has ${destination} any more: the rules are older than the pods.` };
   }
   const { machines, internet } = network;

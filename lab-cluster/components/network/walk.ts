@@ -1,7 +1,7 @@
 // Follows a request from its sender to a pod, and the reply back, through the packet rules of each machine's kernel. It only reads
 // the machines and uses no Service objects.
 import { isIpv4 } from '../../base/text/ip.ts';
-import { gatewayOf, podCidrOf, podNetworkOf } from './cni.ts';
+import { addressOrigin, gatewayOf, podNetworkOf } from './cni.ts';
 import { hasService, siteAt } from './internet/sites.ts';
 import { type NodePassage, passNode } from './node-passage.ts';
 import { CLUSTER_DNS, DNS_PORT, nameServersOf } from './name-servers.ts';
@@ -153,7 +153,7 @@ class Walk {
     const { notes } = this;
     const home = this.#homeOf(pod);
     if (home === undefined) return notes.end('unroutable', `Pod ${pod} has no address, so it cannot send.`);
-    notes.name(home.address, `pod ${pod}`, `CNI on ${home.machine.name}, from ${podCidrOf(home.machine)}`);
+    notes.name(home.address, `pod ${pod}`, addressOrigin(home.machine, home.address));
     const destination = this.#lookUp({ kind: 'pod', pod }, start.destination, home.address);
     if (destination === undefined) return;
     const packet: Packet = { ...start, source: home.address, destination };
@@ -271,7 +271,7 @@ class Walk {
     const place = key ?? machine.name;
     const title = key === undefined ? `process on ${machine.name}` : podName(key);
     const assignedBy = key === undefined ? 'the machines’ network' : `CNI on ${machine.name}`;
-    if (key !== undefined) notes.name(packet.destination, `pod ${key}`, `CNI on ${machine.name}, from ${podCidrOf(machine)}`);
+    if (key !== undefined) notes.name(packet.destination, `pod ${key}`, addressOrigin(machine, packet.destination));
     const { destination: ip, destinationPort: port, protocol } = packet;
     const question = { ip, port, protocol, path: this.#request.path ?? '/', client: packet.source };
     if (port === DNS_PORT && nameServersOf(machine).has(ip) && this.#network.isOut?.('cluster DNS') === true)

@@ -79,6 +79,12 @@ export function hasAgent({ types: [first = ''] }: CniConfiguration): boolean {
   return AGENT_FILES.has(first);
 }
 
+/** The range that the file gives to host-local, which then ignores the Node's `podCIDR`. */
+export function ownSubnet(machine: Machine): string | undefined {
+  const found = readCniConfiguration(machine);
+  return found === undefined || hasAgent(found) ? undefined : found.subnet;
+}
+
 /** Flannel and the plain plugins ignore NetworkPolicies. A node that has lost its configuration keeps the network of the presets. */
 export function enforcesPolicies(machine: Machine): boolean {
   const found = readCniConfiguration(machine);

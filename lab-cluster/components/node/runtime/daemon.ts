@@ -17,6 +17,7 @@ export interface Cni {
     machine: Machine,
     podKey: string,
     hostPorts?: readonly HostPort[],
+    subnet?: string,
   ): { readonly ok: true; readonly address: string } | { readonly ok: false; readonly message: string };
   remove(machine: Machine, podKey: string): void;
 }

@@ -1,7 +1,7 @@
 // Creates, stops and removes pod sandboxes. A sandbox is a network namespace with an address, which the pod's containers share.
 // Models containerd's internal/cri/server sandbox_run.go, sandbox_stop.go and sandbox_remove.go.
 import type { Context } from '../../../base/sim/sim.ts';
-import { pluginProblem } from '../cni-files.ts';
+import { ownSubnet, pluginProblem } from '../cni-files.ts';
 import { forgetComponents } from './component-process.ts';
 import { removeContainer, stopContainer } from './container-service.ts';
 import type { CriReply, CriSandbox, SandboxConfig } from './cri.ts';
@@ -38,7 +38,12 @@ export function runSandbox(
         ? { ok: false as const, message: problem }
         : config.hostNetwork
           ? { ok: true as const, address: sim.machine.address }
-          : daemon.cni.tryAdd(sim.machine, `${config.namespace}/${config.podName}/${config.podUid}`, config.hostPorts);
+          : daemon.cni.tryAdd(
+              sim.machine,
+              `${config.namespace}/${config.podName}/${config.podUid}`,
+              config.hostPorts,
+              ownSubnet(sim.machine),
+            );
     if (!network.ok) {
       const message = `failed to setup network for sandbox "${id}": ${network.message}`;
       sim.trace.end(span, { decided: message, code: 1 });
