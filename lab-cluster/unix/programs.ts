@@ -2,7 +2,9 @@
 // file of their own, and `load-programs.ts` loads it when a cluster first needs it.
 import { describedServer } from './servers/described-server.ts';
 import { servers } from './servers/registry.ts';
+import { isRealOption } from './text/real-options.ts';
+import { isMistypedProgram, noteOnProgram } from './tools/gaps/real-programs.ts';
 import { runOldNslookup } from './tools/network/old-nslookup.ts';
 import { tools } from './tools/registry.ts';
 
-export const programs = { describedServer, runOldNslookup, servers, tools } as const;
+export const programs = { describedServer, isMistypedProgram, isRealOption, noteOnProgram, runOldNslookup, servers, tools } as const;

@@ -31,6 +31,11 @@ export function limitText(limit: Limit): string {
   return typeof limit === 'string' ? `kubelab does not simulate ${limit}` : `kubelab simulates only ${limit.only}`;
 }
 
+/** For an option that only the real program has. */
+export function optionLimit(written: string): Limit {
+  return `the option ${written}. Try the command without it.`;
+}
+
 /** Like `process.notSimulated`, for a program that prints the returned message in its own way. */
 export function recordLimit(process: Recorder, limit: Limit, prefix = ''): string {
   const text = prefix + limitText(limit);

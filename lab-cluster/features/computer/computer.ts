@@ -19,6 +19,7 @@ import { ContainerSystem } from '../../unix/system/container-system.ts';
 import { startInit } from '../../unix/system/init.ts';
 import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
 import { reportingAnswers, reportingConnections } from './answers.ts';
+import { computerGapNotes } from './computer-gaps.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { announceImages, announcingImages, createEngines } from './programs/docker.ts';
@@ -115,6 +116,7 @@ export class Computer {
       volume: this.#volume,
       programs: programsOf([...usual, ...own].map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram))),
       background: false,
+      gapNotes: computerGapNotes(link),
       ...(cpuClock && { cpuClock }),
     });
     this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });

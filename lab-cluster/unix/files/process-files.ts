@@ -29,6 +29,8 @@ const DONE: Attempt<void> = Object.freeze({ ok: true, value: undefined });
 const RIGHTS = { read: READ, write: WRITE, execute: EXECUTE } as const;
 
 export class ProcessFiles implements Files {
+  /** The last path at which nothing was found, as it was given. Paths after a `chroot` do not count. */
+  missingPath: Bytes | undefined;
   readonly #host: FileHost;
   readonly #user: FilesUser;
   /** The folder that `chroot` has chosen. */
@@ -260,7 +262,10 @@ export class ProcessFiles implements Files {
 
   #walk(path: Bytes, follow: boolean): Found | Errno {
     if (path === '') return 'ENOENT';
-    return walk(this.#root ?? this.#host.root, this.#absolute(path), this.#user, follow);
+    const found = walk(this.#root ?? this.#host.root, this.#absolute(path), this.#user, follow);
+    const isMissing = typeof found === 'string' ? found === 'ENOENT' : found.place === undefined;
+    if (isMissing && this.#root === undefined) this.missingPath = path;
+    return found;
   }
 
   #absolute(path: Bytes): Bytes {

@@ -13,6 +13,7 @@ import { type CapabilityChanges, capabilitySet, rootPowers } from './capabilitie
 import type { CpuPool } from './cpu-pool.ts';
 import { Cpu } from './cpu.ts';
 import { findExecutable, type Lookup } from './executable.ts';
+import type { GapNotes } from './gap-notes.ts';
 import { type Isolation, PLAIN_ISOLATION } from './isolation.ts';
 import type { KernelSettings } from './kernel-settings.ts';
 import { DEFAULT_MACHINE, type MachineFacts } from './machine.ts';
@@ -60,6 +61,7 @@ export interface SystemOptions {
   readonly onOutOfMemory?: () => void;
   /** The list for its facts, if they must outlast it. */
   readonly unsimulated?: Unsimulated[];
+  readonly gapNotes?: GapNotes;
 }
 
 export interface Limits {
@@ -169,6 +171,10 @@ export class ContainerSystem implements System, ProcessHost {
 
   get kernelSettings(): KernelSettings {
     return { isWritable: false, valuesOf: () => new Map() };
+  }
+
+  get gapNotes(): GapNotes | undefined {
+    return this.#options.gapNotes;
   }
 
   get pingers(): System['pingers'] {

@@ -8,6 +8,7 @@ import type { Bytes, Child, OpenFile, Process, Program, Signal, StartOptions, Sy
 import { type Cpu, SLICE_US } from './cpu.ts';
 import { DescriptorTable } from './descriptor-table.ts';
 import { type Executable, findExecutable } from './executable.ts';
+import { type GapNotes, noteAfter } from './gap-notes.ts';
 import type { ShownProcess } from './proc-process.ts';
 import { codeOfSignal, endsByDefault } from './signals.ts';
 import { keepFact, type Limit, recordError, recordLimit, type Unsimulated } from '../unsimulated.ts';
@@ -21,6 +22,7 @@ export interface ProcessHost extends FileHost {
   readonly cpu: Cpu;
   readonly unsimulated: Unsimulated[];
   readonly rootPowers: RootPowers;
+  readonly gapNotes: GapNotes | undefined;
   /** The process whose program runs at this moment. */
   current: RunningProcess | undefined;
   nextPid(): number | undefined;
@@ -121,6 +123,8 @@ export class RunningProcess implements Process, ShownProcess {
   #timer: Timer | undefined;
   /** Counts the programs of this process, because `exec` abandons the one before. */
   #programs = 0;
+  /** The last command that it did not find, until it prints an error. */
+  #missingCommand: Bytes | undefined;
 
   constructor(host: ProcessHost, start: Beginnings) {
     this.#host = host;
@@ -224,7 +228,10 @@ export class RunningProcess implements Process, ShownProcess {
   }
 
   *complain(text: Bytes): Task<void> {
-    yield* this.#write(2, text);
+    const [command, path] = [this.#missingCommand, this.files.missingPath];
+    this.#missingCommand = this.files.missingPath = undefined;
+    const notes = command === undefined && path === undefined ? undefined : this.#host.gapNotes;
+    yield* this.#write(2, notes === undefined ? text : text + noteAfter(this, notes, text, { command, path }));
   }
 
   notSimulated(limit: Limit, prefix = ''): Task<void> {
@@ -248,6 +255,7 @@ export class RunningProcess implements Process, ShownProcess {
   start(argv: readonly Bytes[], options: StartOptions = {}): Attempt<Child> {
     const path = (options.environment ?? this.environment).get('PATH');
     const found = findExecutable(this.files, this.#host.programs, argv, path);
+    this.#missingCommand = found.ok || found.missing !== undefined ? undefined : argv[0];
     if (!found.ok) return found;
     const child = this.#createChild(found.value, options);
     if (child === undefined) return { ok: false, error: 'EAGAIN' };
@@ -271,6 +279,7 @@ export class RunningProcess implements Process, ShownProcess {
 
   *exec(argv: readonly Bytes[], environment?: ReadonlyMap<Bytes, Bytes>): Task<Errno> {
     const found = findExecutable(this.files, this.#host.programs, argv, (environment ?? this.environment).get('PATH'));
+    this.#missingCommand = found.ok || found.missing !== undefined ? undefined : argv[0];
     if (!found.ok) return found.error;
     // So that programs which start each other without end use time.
     yield* this.work(EXEC_STEPS);

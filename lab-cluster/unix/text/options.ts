@@ -1,7 +1,9 @@
 // Reads the options of a tool as getopt_long does: `-ab`, `-n5`, `-n 5`, `--name=value`, `--`, and options after operands.
 import { type FlagProblem, type FlagSyntax, scanFlags, type ValueKind } from '../../base/text/flags.ts';
 import type { Bytes } from '../program.ts';
-import { UsageFailure } from './tool-failure.ts';
+import { limitError, optionLimit } from '../unsimulated.ts';
+import { isRealOption } from './real-options.ts';
+import { ToolFailure, UsageFailure } from './tool-failure.ts';
 
 export interface OptionSpec {
   /** The letters, each with `:` if it takes a value and `::` if a value may follow directly. */
@@ -48,32 +50,39 @@ export class Options {
 /** Reads the arguments after the name of the tool. */
 export function parseOptions(argv: readonly Bytes[], given: OptionSpec, isGnu = false): Options {
   const spec = isGnu && given.gnuLetters !== undefined ? { ...given, letters: given.letters + given.gnuLetters } : given;
-  return readArguments(argv, spec);
+  return readArguments(argv, spec, (written) => isRealOption(argv[0] ?? '', written, isGnu ? 'gnu' : 'busybox') === true);
 }
 
-function readArguments(argv: readonly Bytes[], spec: OptionSpec): Options {
+/** For an option that only the real tool has. */
+export function unsimulatedOption(written: Bytes): ToolFailure {
+  return limitError(optionLimit(written), (message) => new ToolFailure(message, 2));
+}
+
+function readArguments(argv: readonly Bytes[], spec: OptionSpec, isReal: (written: Bytes) => boolean): Options {
   const words = spec.prepare?.(argv.slice(1)) ?? argv.slice(1);
   const given: GivenOption[] = [];
   const operands: Bytes[] = [];
   const syntax: FlagSyntax<string> = {
     style: 'getopt',
-    find: (written) => letterOf(written, spec),
+    find: (written) => letterOf(written, spec, isReal),
     valueKind: (letter) => valueKind(spec.letters, letter),
     stopsAtOperand: spec.stopsAtOperand === true,
   };
   for (const token of scanFlags(words, syntax)) {
     if (token.type === 'operand') operands.push(token.word);
     else if (token.type === 'flag') given.push({ letter: token.flag, value: token.value ?? '' });
+    else if (token.type === 'unknown' && isReal(token.written)) throw unsimulatedOption(token.written);
     else if (token.type !== 'dashes') throw new UsageFailure(problemText(token));
   }
   return new Options(given, operands);
 }
 
-/** A long name may be shortened. */
-function letterOf(written: Bytes, { letters, long = {} }: OptionSpec): string | undefined {
+/** A long name may be shortened, but not to the name of another real option. */
+function letterOf(written: Bytes, { letters, long = {} }: OptionSpec, isReal: (written: Bytes) => boolean): string | undefined {
   if (written.length === 2) return written !== '-:' && letters.includes(written.charAt(1)) ? written.charAt(1) : undefined;
   const name = written.slice(2);
-  return Object.hasOwn(long, name) ? long[name] : Object.entries(long).find(([candidate]) => candidate.startsWith(name))?.[1];
+  if (Object.hasOwn(long, name)) return long[name];
+  return isReal(written) ? undefined : Object.entries(long).find(([candidate]) => candidate.startsWith(name))?.[1];
 }
 
 function problemText({ type, written }: FlagProblem): Bytes {

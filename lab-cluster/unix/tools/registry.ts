@@ -12,6 +12,7 @@ import { chown } from './files/chown.ts';
 import { chroot } from './processes/chroot.ts';
 import { cksum } from './text/cksum.ts';
 import { cmp } from './text/cmp.ts';
+import { column } from './text/column.ts';
 import { comm } from './text/comm.ts';
 import { cp } from './files/cp.ts';
 import { cut } from './text/cut.ts';
@@ -123,6 +124,7 @@ import { top } from './processes/top.ts';
 import { touch } from './files/touch.ts';
 import { tr } from './text/tr.ts';
 import { trueTool } from './processes/true.ts';
+import { tree } from './files/tree.ts';
 import { truncate } from './files/truncate.ts';
 import { tty, clear, stty } from './system/tty.ts';
 import { arch, uname } from './system/uname.ts';
@@ -166,6 +168,7 @@ export const tools: readonly Tool[] = [
   cksum,
   clear,
   cmp,
+  column,
   comm,
   cp,
   curl,
@@ -284,6 +287,7 @@ export const tools: readonly Tool[] = [
   tr,
   traceroute,
   trueTool,
+  tree,
   truncate,
   tty,
   uname,

@@ -15,7 +15,7 @@ export function unknownCommandText(
 }
 
 /** Levenshtein's distance, in which a swap of neighbours counts twice. */
-function distance(left: string, right: string): number {
+export function distance(left: string, right: string): number {
   let row = Array.from({ length: right.length + 1 }, (_, at) => at);
   for (let i = 0; i < left.length; i++) {
     const next = [i + 1];

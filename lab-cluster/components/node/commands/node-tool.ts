@@ -3,7 +3,9 @@ import type { Machine } from '../../../base/sim/machine.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { scanFlags } from '../../../base/text/flags.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
+import { loadPrograms } from '../../../unix/load-programs.ts';
 import type { Process } from '../../../unix/program.ts';
+import { optionLimit, recordLimit } from '../../../unix/unsimulated.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
 
 export class Call {
@@ -88,10 +90,16 @@ export function readOptions(
     else if (token.type === 'flag') {
       const name = namesOf(token.flag).at(-1) ?? '';
       call.options.set(name, [...call.values(name), token.value ?? '']);
-    } else if (token.type === 'unknown') return `unrecognized option '${token.written}', or one that kubelab does not simulate`;
+    } else if (token.type === 'unknown') return unknownOptionText(call.process, token.written);
     else if (token.type !== 'dashes') return `option '${token.written}' requires an argument`;
   }
   return undefined;
+}
+
+function unknownOptionText(process: Process, written: string): string {
+  const isReal = loadPrograms().isRealOption(process.argv[0] ?? '', written, 'gnu');
+  if (isReal === true) return recordLimit(process, optionLimit(written));
+  return `unrecognized option '${written}'${isReal === undefined ? ', or one that kubelab does not simulate' : ''}`;
 }
 
 /** Pads all columns but the last to their widest cell. */

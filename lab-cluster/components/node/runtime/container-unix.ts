@@ -14,6 +14,7 @@ import { ContainerSystem } from '../../../unix/system/container-system.ts';
 import { CpuPool } from '../../../unix/system/cpu-pool.ts';
 import { capabilityBits } from '../../../unix/system/capabilities.ts';
 import { findExecutable, type Lookup } from '../../../unix/system/executable.ts';
+import type { GapNotes } from '../../../unix/system/gap-notes.ts';
 import type { KernelSettings } from '../../../unix/system/kernel-settings.ts';
 import { DEFAULT_MACHINE } from '../../../unix/system/machine.ts';
 import type { PidNamespace } from '../../../unix/system/pid-namespace.ts';
@@ -33,6 +34,7 @@ import {
 import { COMPUTED_ENTRY, environmentOf, folderOf, mountsOf, ownLayer, userOf, withTerminal } from './container-setup.ts';
 import type { ContainerResources, CriSandbox } from './cri.ts';
 import { machineOf } from './handlers.ts';
+import { imageGapNotes, withListingNote } from './image-gaps.ts';
 import { expectMountedFiles } from './image-volumes.ts';
 import { type ContainerIsolation, containerIsolation } from './isolation/container-isolation.ts';
 import { kernelSettingsOf } from './isolation/kernel-settings.ts';
@@ -85,6 +87,10 @@ function allPrograms(): ReadonlyMap<Bytes, Program> {
   const all = new Map([...commonPrograms(), ...ownPrograms(hostOf), ...nodeCommands(commandHostOf)]);
   const [ofNode, ofImage] = [all.get('etcdctl'), all.get(CLIENT_PROGRAM)] as [Program, Program];
   all.set(KUBECTL, (process) => ((process.system as ContainerUnix).options.kubectl ?? (all.get('absent') as Program))(process));
+  all.set(
+    'ls',
+    withListingNote(all.get('ls') as Program, (system) => (commandHostOf(system).client === undefined ? undefined : hostOf(system))),
+  );
   // Only pods in the network of their node reach the cluster's own etcd.
   return all.set('etcdctl', (process) =>
     ((process.system as ContainerUnix).options.sandbox.config.hostNetwork ? ofNode : ofImage)(process),
@@ -169,6 +175,13 @@ export class ContainerUnix extends ContainerSystem {
   override get kernelSettings(): KernelSettings {
     const { sim, sandbox, config } = this.options;
     return kernelSettingsOf(sim.machine, sandbox, config);
+  }
+
+  override get gapNotes(): GapNotes | undefined {
+    const { isUnlisted, built, project } = this.options.image;
+    // An image file or a build says what the image's own programs need, so their errors stand.
+    const isGuessed = isUnlisted === true && built === undefined && project === undefined;
+    return isGuessed || this.client !== undefined ? imageGapNotes(this.options) : undefined;
   }
 
   override get capabilities(): string {

@@ -2,9 +2,11 @@
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
+import { loadPrograms } from '../../../unix/load-programs.ts';
 import type { Network } from '../../../unix/network.ts';
 import type { Attempt, Bytes, OpenFile } from '../../../unix/open-file.ts';
 import { ContainerSystem, type OutsideProcess } from '../../../unix/system/container-system.ts';
+import type { GapNotes } from '../../../unix/system/gap-notes.ts';
 import { startInit } from '../../../unix/system/init.ts';
 import type { RunningProcess } from '../../../unix/system/running-process.ts';
 import { helm, kubectl } from '../commands/kubectl.ts';
@@ -100,6 +102,10 @@ export class LoginSystem extends ContainerSystem {
 
   noteOnSetting(name: Bytes): Bytes | undefined {
     return name === IP_FORWARD ? undefined : `kubelab keeps the value of ${name}, but it has no effect in the simulation`;
+  }
+
+  override get gapNotes(): GapNotes {
+    return { onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') };
   }
 
   override get kernelSettings(): KernelSettings {

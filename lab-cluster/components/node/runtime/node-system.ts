@@ -36,7 +36,7 @@ const ADDED_TOOLS = [
   ...['dig', 'hd', 'hexdump', 'killall', 'less', 'nc', 'netstat', 'nslookup', 'ping', 'route', 'strings', 'watch', 'wget', 'xxd'],
   // These replace the stand-ins of Debian's images.
   ...['mkswap', 'swapoff', 'swapon', 'whereis'],
-  ...['nano', 'vi', 'vim', 'yq', 'pager'],
+  ...['nano', 'vi', 'vim', 'yq', 'pager', 'column'],
 ];
 
 /** Simplified: a user of the node's shell is root already, and needs no password. */
@@ -55,7 +55,7 @@ while :; do
   esac
 done
 [ $# -gt 0 ] || { echo 'usage: sudo [-i | -s] [-u user] [VAR=value] [command]' >&2; exit 1; }
-command -v "$1" >/dev/null || { echo "sudo: $1: command not found" >&2; exit 1; }
+command -v "$1" >/dev/null || { echo "sudo: $1: command not found" >&2; "$1" 2>&1 | grep ^kubelab: >&2; exit 1; }
 [ "$user" = root ] || exec runuser -u "$user" -s /bin/sh -- -c 'exec "$@"' sh "$@"
 exec "$@"
 `;

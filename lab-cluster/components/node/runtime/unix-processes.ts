@@ -5,9 +5,11 @@ import { toBytes } from '../../../unix/bytes.ts';
 import type { OpenFile } from '../../../unix/open-file.ts';
 import { isListeningAt } from '../../../unix/sockets/machine-sockets.ts';
 import type { ContainerSystem } from '../../../unix/system/container-system.ts';
+import type { GapNotes } from '../../../unix/system/gap-notes.ts';
 import { ClientOutput, ClientTerminal, emptyInput, inputFrom, outputTo, typeInto } from './client-streams.ts';
 import type { CommandEnd, ContainerProcesses, ProcessStreams } from './container-processes.ts';
 import type { ContainerUnix } from './container-unix.ts';
+import { imageGapNotes } from './image-gaps.ts';
 import type { RuntimeProduct } from './products/product.ts';
 
 type FindSystem = (containerId: string) => ContainerUnix | undefined;
@@ -24,7 +26,7 @@ export function unixProcesses(sim: Sim, product: RuntimeProduct, find: FindSyste
       const system = find(id);
       if (system === undefined) return GONE;
       yield* whenServing(sim, system, client);
-      const order = { system, command, client, product };
+      const order = { system, command, client, product, notes: imageGapNotes(system.options) };
       return yield* runForClient(sim, order, streams);
     },
     *attach({ id }, streams, client) {
@@ -50,6 +52,7 @@ interface Order {
   readonly command: readonly string[];
   readonly client: Context;
   readonly product: RuntimeProduct;
+  readonly notes?: GapNotes;
 }
 
 export function runForClient(sim: Sim, order: Order, streams: ProcessStreams): Task<CommandEnd> {
@@ -95,17 +98,21 @@ function* untilSized(sim: Sim, { terminal }: ProcessStreams, { background }: Con
 }
 
 function* run(
-  { system, command, client, product }: Order,
+  { system, command, client, product, notes }: Order,
   descriptors: ReadonlyMap<number, OpenFile>,
   onStart: (pid: number) => void = () => {},
 ): Task<CommandEnd> {
   const end = new Promised<number>();
   const started = system.runFor(client, command, descriptors, (code) => end.settle(code));
   if (!started.ok) {
-    const startError = product.commandError(command[0] ?? '', started.error);
+    const [name = ''] = command;
+    const isAbsent = started.error === 'ENOENT' && started.missing === undefined;
+    const note = !isAbsent ? undefined : name.startsWith('/') ? notes?.onPath?.(toBytes(name)) : notes?.onCommand(toBytes(name));
+    const errors = descriptors.get(2);
+    if (note !== undefined && errors !== undefined) yield* errors.write(`kubelab: ${note}\n`);
+    const startError = product.commandError(name, started.error);
     const failure = product.execFailure?.(startError);
     if (failure === undefined) return { startError };
-    const errors = descriptors.get(2);
     if (errors !== undefined) yield* errors.write(toBytes(failure.text));
     return { exitCode: failure.exitCode };
   }

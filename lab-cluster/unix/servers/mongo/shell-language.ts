@@ -1,6 +1,7 @@
 // Reads what people type into mongosh: calls such as `db.items.find({ price: { $gt: 3 } }).limit(2)`, with their arguments as values.
 // Simplified: the language has no variables, functions or loops.
 import type { Bytes } from '../../program.ts';
+import { limitError } from '../../unsimulated.ts';
 
 /** A value of a document. Dates and object ids are objects with one key, as in Extended JSON. */
 export type Value = Bytes | number | boolean | null | readonly Value[] | Document;
@@ -41,6 +42,8 @@ function tokensOf(text: Bytes): readonly Token[] {
     else if (name !== undefined) tokens.push({ kind: 'name', text: name });
     else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign });
   }
+  if (/[=+*<>!&|?/]/.test(text.charAt(at)))
+    throw limitError('variables and operators in mongosh. Use plain calls on db', (message) => new ShellError(message));
   if (at < text.length) throw new ShellError(`SyntaxError: Unexpected character '${text.charAt(at)}'.`);
   return tokens;
 }

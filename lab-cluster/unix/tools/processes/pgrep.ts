@@ -1,6 +1,7 @@
 // pgrep and pkill: find processes by a regular expression, and print or signal them.
 import type { Bytes } from '../../program.ts';
 import { compileOrFail } from '../../text/line-pattern.ts';
+import { unsimulatedOption } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
@@ -68,6 +69,7 @@ function parseRequest(operands: readonly Bytes[], takesSignal: boolean): Request
     else if (word === 'u') user = words.shift();
     else {
       for (const letter of word) {
+        if ('cdgGiswtU'.includes(letter)) throw unsimulatedOption(`-${letter}`);
         if (!'flanovx'.includes(letter)) throw new UsageFailure(`invalid option -- '${letter}'`);
         flags.add(letter);
       }

@@ -2,11 +2,15 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes } from '../../program.ts';
 import { parseCount } from '../../text/numbers.ts';
+import { unsimulatedOption } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import type { ToolIo } from '../../text/tool-io.ts';
 import { createAction, WITH_ACTION } from './find-actions.ts';
 import { createTest } from './find-tests.ts';
 import type { FindRun, Step } from './find-types.ts';
+
+const OF_GNU_FIND =
+  /^-(?:[acm](?:min|time)|[ac]?newer(?:[aBcm][aBcmt])?|i?(?:lname|path|regex|wholename)|daystart|executable|false|f?ls|fprint[0f]?|fstype|[gu]id|inum|links|no(?:group|leaf|user)|ok(?:dir)?|readable|regextype|samefile|true|used|writable|xtype)$/;
 
 export interface FindOptions {
   readonly minDepth: number;
@@ -114,6 +118,7 @@ class ExpressionParser {
       return action.step;
     }
     const test = createTest(this.#io, name, next);
+    if (test === undefined && this.#io.isGnu && OF_GNU_FIND.test(name)) throw unsimulatedOption(name);
     if (test === undefined) throw new UsageFailure(`unrecognized: ${name}`);
     return function* (found) {
       return test(found);

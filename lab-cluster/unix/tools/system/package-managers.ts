@@ -4,6 +4,7 @@ import type { Bytes, Process } from '../../program.ts';
 import { programFile } from '../../system/executable.ts';
 import { defineTool } from '../../tool.ts';
 import { recordLimit } from '../../unsimulated.ts';
+import { noteOnPackage } from '../gaps/real-packages.ts';
 
 /** The programs of each package. Distributions name the same package differently. */
 const PACKAGES: Readonly<Record<string, string>> = {
@@ -15,6 +16,8 @@ const PACKAGES: Readonly<Record<string, string>> = {
   'bind-utils': 'dig host nslookup',
   'bind9-dnsutils': 'dig host nslookup',
   'bind9-host': 'host',
+  bsdextrautils: 'column hexdump',
+  bsdmainutils: 'column hexdump',
   'busybox-extras': 'telnet',
   curl: 'curl',
   'default-mysql-client': 'mysql mysqladmin',
@@ -55,6 +58,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   'stress-ng': 'stress-ng',
   telnet: 'telnet',
   traceroute: 'traceroute',
+  tree: 'tree',
   vim: 'vi vim',
   'vim-tiny': 'vi',
   wget: 'wget',
@@ -133,7 +137,8 @@ export const packageManagers = defineTool({
       yield* process.print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
     const packages = given.map((text) => ({ text, name: text.replace(/[=:@<>~].*$/, '') }));
     const unknown = packages.filter((found) => !Object.hasOwn(PACKAGES, found.name) && !WITHOUT_PROGRAMS.includes(found.name));
-    for (const { text } of unknown) yield* process.complain(words.unknown(text));
+    for (const found of unknown)
+      yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name, Object.keys(PACKAGES)));
     for (const found of unknown) recordLimit(process, `the package ${found.name}`);
     if (unknown.length > 0) return words.unknownCode;
     for (const found of packages) for (const program of (PACKAGES[found.name] ?? '').split(' ')) installProgram(process, program);

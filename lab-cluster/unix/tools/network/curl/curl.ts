@@ -7,6 +7,7 @@ import type { Bytes, Process } from '../../../program.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import { defineTool } from '../../../tool.ts';
 import { makeParents } from '../../shared/make-parents.ts';
+import { isLimitError } from '../../../unsimulated.ts';
 import { CURL_VERSION, CurlOptions } from './options.ts';
 import { Transfer, type Transferred } from './transfer.ts';
 import { expandUrl } from './url-patterns.ts';
@@ -25,7 +26,7 @@ export const curl = defineTool({
     try {
       options = new CurlOptions(process);
     } catch (error) {
-      if (!(error instanceof ToolFailure)) throw error;
+      if (!(error instanceof ToolFailure) || isLimitError(error)) throw error;
       const name = /'-*([^']*)'/.exec(error.message)?.[1] ?? '';
       const unknown = `option ${name.length > 1 ? '--' : '-'}${name}: is unknown`;
       yield* process.complain(`curl: ${error.exitCode === undefined ? unknown : error.message}\n${HELP}`);

@@ -1,0 +1,34 @@
+// Explains the commands and paths that tutorials expect and the computer lacks. Many tutorials assume a shell on the control plane.
+import { baseCommands } from '../../components/node/images/base-commands.ts';
+import { loadPrograms } from '../../unix/load-programs.ts';
+import type { GapNotes } from '../../unix/system/gap-notes.ts';
+import { type ComputerLink, machinesOf } from './computer-link.ts';
+
+const NODE_COMMANDS =
+  `aa-status apparmor_parser apparmor_status apt-cache apt-mark containerd cri-dockerd crio ctr dockerd dpkg halt journalctl kubeadm
+kubelet lsmod mkswap modprobe nerdctl nsenter poweroff reboot rmmod service shutdown swapoff swapon systemctl`.split(/\s/);
+const NODE_PATH =
+  /^\/(?:etc\/(?:apparmor\.d|apt|cni|containerd|crictl\.yaml|crio|default\/kubelet|fstab|kubernetes|modules-load\.d|sysctl\.(?:conf|d)|systemd)|opt\/cni|(?:usr\/)?lib\/systemd|(?:var\/)?run\/(?:containerd|flannel)|var\/lib\/(?:containerd|etcd|kubelet)|var\/log\/(?:containers|kubernetes|pods|syslog))(?=\/|$)/;
+
+export function computerGapNotes(link: ComputerLink): GapNotes {
+  return {
+    onCommand(name) {
+      if (NODE_COMMANDS.includes(name)) return `${name} runs on the nodes, and this is your computer. ${loginAdvice(link)}`;
+      const isUsual = name.length > 2 && (baseCommands.debian.has(name) || baseCommands.busybox.has(name));
+      const note = loadPrograms().noteOnProgram(name, 'computer');
+      return note ?? (isUsual ? `${name} is not simulated. Use another tool, or skip this step.` : undefined);
+    },
+    onPath(path) {
+      const [folder] = NODE_PATH.exec(path) ?? [];
+      return folder && `${folder} is on the nodes, and this is your computer. ${loginAdvice(link)}`;
+    },
+  };
+}
+
+function loginAdvice(link: ComputerLink): string {
+  const machines = machinesOf(link);
+  const [first] = machines?.nodes ?? [];
+  if (machines === undefined || first === undefined) return 'Log in first: ssh NODE';
+  if (machines.nodes.includes(machines.controlPlane)) return `Log in first: ssh ${machines.controlPlane.name}`;
+  return `Log in first: ssh ${first.name}. To reach the control plane, start a cluster with the preset kubeadm.`;
+}

@@ -1,0 +1,40 @@
+# Preset: kubeadm
+# Right: what the simulation lacks gets a note. A typing mistake, and what a real image lacks, get only the real error.
+# For the simulated terminal only, never for a real shell.
+result=PASS
+says() { ! said=$(eval "$2" 2>&1) && [[ $said == *"$1"* ]] || { echo "$2: $said"; result=FAIL; }; }
+only() { says "$@"; [[ $said != *kubelab* ]] || { echo "$2: $said"; result=FAIL; }; }
+kubectl run known --image=nginx:1.27
+kubectl run unknown --image=shop/api:1
+kubectl wait --for=condition=Ready pod --all --timeout=90s
+
+says 'k3d is not simulated' 'k3d cluster create'
+says 'make is not simulated' 'sudo make install'
+says 'gcloud is not simulated' 'echo a | xargs gcloud'
+says 'tput is not simulated' 'tput bold'
+only 'command not found' 'kubetcl get pods'
+only '' 'command -v brew'
+for line in 'cat /etc/kubernetes/admin.conf' 'cd /etc/kubernetes/manifests' 'ls /var/lib/kubelet/' 'echo a > /etc/sysctl.d/k8s.conf' \
+  'kubectl apply -f /etc/kubernetes/manifests/etcd.yaml' 'cp /etc/kubernetes/admin.conf .' 'kubectl --kubeconfig /etc/kubernetes/admin.conf get pods' \
+  'openssl x509 -in /etc/kubernetes/pki/ca.crt'; do
+  says 'ssh control-plane' "$line"
+done
+only 'No such file' 'cat /etc/kubernets/admin.conf'
+
+says 'tcpdump is not simulated' 'ssh node-1 sudo tcpdump'
+says 'the computer has' 'ssh node-1 kustomize version'
+only 'command not found' 'ssh node-1 docker ps'
+says 'does not simulate the option --verify' 'ssh node-1 journalctl --verify'
+only 'unrecognized option' 'ssh node-1 journalctl --folow'
+says 'package nfs-common is not simulated' 'ssh node-1 apt-get install -y nfs-common'
+only 'Unable to locate' 'ssh node-1 apt-get install -y kubaedm'
+
+says 'unknown whether it has /app/main.js' 'kubectl exec unknown -- cat /app/main.js'
+says 'unknown whether it has migrate' 'kubectl exec unknown -- migrate'
+says 'unknown whether it has migrate' 'kubectl exec unknown -- sh -c migrate'
+says 'this list lacks them' '! kubectl exec unknown -- ls /'
+only 'No such file' 'kubectl exec unknown -- cat /tmp/none'
+only 'not found' 'kubectl exec unknown -- crul'
+only 'No such file' 'kubectl exec known -- cat /app/main.js'
+only 'not found' 'kubectl exec known -- sh -c make'
+echo $result
