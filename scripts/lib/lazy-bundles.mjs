@@ -33,7 +33,7 @@ export const lazyBundles = [
     ],
     // Some of these are in another file, too. None of them has state.
     ownModules: new RegExp(
-      `^lab-cluster/(features/computer|clients/kubectl(?!/kustomize/load-)|clients/ssh|clients/go-template|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
+      `^lab-cluster/(features/computer(?!/local-clusters/)|clients/kubectl(?!/kustomize/load-)|clients/ssh|clients/go-template|features/cluster-commands|${UNIX_PROGRAMS})/|^yaml$`,
     ),
   }),
   lazyBundle({
@@ -72,6 +72,15 @@ export const lazyBundles = [
       { source: 'lab-cluster/clients/docker/load-project-builder.ts', load: 'loadProjectBuilder', exported: 'docker.buildProjectImage' },
     ],
     ownModules: new RegExp(`^lab-cluster/(clients/(docker|go-template)|${UNIX_PROGRAMS})/|^dockerfile-ast|^vscode-languageserver-`),
+  }),
+  lazyBundle({
+    what: 'minikube and kind',
+    entry: 'lab-cluster/features/computer/local-clusters/programs.ts',
+    file: 'computer/local-clusters.cjs',
+    loaders: [
+      { source: 'lab-cluster/features/computer/local-clusters/load-local-clusters.ts', load: 'loadLocalClusters', exported: 'programs' },
+    ],
+    ownModules: new RegExp(`^lab-cluster/(features/computer|clients/(kubectl|ssh)|${UNIX_PROGRAMS})/`),
   }),
   lazyBundle({
     what: 'kustomize',

@@ -14,6 +14,8 @@ export interface EngineHost {
   readonly catalogue: () => ImageCatalogue | undefined;
   /** Applies an input to the cluster. Returns false if the registry refuses it. */
   readonly change: (change: RegistryChange) => boolean;
+  /** The nodes of minikube or kind, which are containers of docker, as rows of `ps`. */
+  readonly nodeRows?: () => readonly Readonly<Record<string, string>>[];
   /** Is told the full names that the user gives to images. */
   readonly onNamed: (names: readonly string[]) => void;
 }

@@ -7,14 +7,18 @@ import type { Preset } from './preset.ts';
 import { stacked } from './stacked.ts';
 
 export function localPreset(local: LocalCluster): Preset {
-  const { tool, controlPlanes, workers } = local;
+  const { tool, name, controlPlanes, workers } = local;
   const base = controlPlanes.length === 1 ? kubeadm : { ...stacked, controlPlaneNodes: controlPlanes.length };
   const runsWorkloads = tool === 'minikube' || controlPlanes.length + workers.length === 1;
+  const labels = {
+    ...base.controlPlane?.labels,
+    ...(tool === 'minikube' && { 'minikube.k8s.io/name': name, 'minikube.k8s.io/primary': 'true' }),
+  };
   return {
     ...base,
     local,
     addons: (release) => [...base.addons(release), tool === 'kind' ? kindStorage() : minikubeStorage()],
-    ...(runsWorkloads && base.controlPlane && { controlPlane: { ...base.controlPlane, taints: [] } }),
+    ...(runsWorkloads && base.controlPlane && { controlPlane: { ...base.controlPlane, labels, taints: [] } }),
   };
 }
 

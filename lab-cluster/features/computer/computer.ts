@@ -31,6 +31,7 @@ import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 import { type SavedDisk, saveDisk } from './saved-disk.ts';
 import { withStartTime } from './start-time.ts';
+import { createLocalClusterTools } from './programs/local-clusters.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -91,6 +92,7 @@ export class Computer {
       createKubelab(link),
       announcingImages(createSsh(link), link),
       createCrictl(link),
+      ...createLocalClusterTools(link),
       ...createEtcdTools(link),
       git,
       sudo,

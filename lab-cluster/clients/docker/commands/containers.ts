@@ -15,6 +15,7 @@ export const ps: DockerCommand = {
   flags: ['a|all', 'q|quiet', 'format='],
   run(call) {
     const rows = call.containers.all.filter(({ end }) => hasFlag(call, 'all') || !end.settled).map((container) => rowOf(call, container));
+    const nodes = call.host.nodeRows?.().filter((row) => hasFlag(call, 'all') || row['Status'] === 'Up') ?? [];
     const heads = {
       ID: 'CONTAINER ID',
       Image: 'IMAGE',
@@ -24,7 +25,7 @@ export const ps: DockerCommand = {
       Ports: 'PORTS',
       Names: 'NAMES',
     };
-    return printRows(call, heads, call.tool === 'docker' ? rows : rows.toReversed());
+    return printRows(call, heads, call.tool === 'docker' ? [...rows, ...nodes] : rows.toReversed());
   },
 };
 

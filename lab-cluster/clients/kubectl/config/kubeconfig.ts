@@ -30,19 +30,22 @@ export interface KubeconfigFile {
 }
 
 /** The content of `~/.kube/config` on a new computer. The names are those that `kubelab serve` uses. */
-export const initialKubeconfig = yamlText(
-  kubeconfigObject({
-    clusters: new Map([['kubelab', { server: SERVER, 'certificate-authority-data': encodeBase64(STAND_IN_AUTHORITY) }]]),
-    contexts: new Map([['kubernetes-admin@kubelab', { cluster: 'kubelab', user: 'kubelab-admin' }]]),
-    users: new Map([
-      [
-        'kubelab-admin',
-        { 'client-certificate-data': encodeBase64(ADMIN_CERTIFICATE), 'client-key-data': encodeBase64('The key of kubernetes-admin.\n') },
-      ],
-    ]),
-    currentContext: 'kubernetes-admin@kubelab',
-  }),
-);
+export const initialKubeconfig = yamlText(kubeconfigObject(adminKubeconfig()));
+
+/** minikube and kind give one name to the context, the cluster and the user. */
+export function adminKubeconfig(name?: string): Kubeconfig {
+  const [currentContext, cluster, user] = [name ?? 'kubernetes-admin@kubelab', name ?? 'kubelab', name ?? 'kubelab-admin'];
+  const keys = {
+    'client-certificate-data': encodeBase64(ADMIN_CERTIFICATE),
+    'client-key-data': encodeBase64('The key of kubernetes-admin.\n'),
+  };
+  return {
+    clusters: new Map([[cluster, { server: SERVER, 'certificate-authority-data': encodeBase64(STAND_IN_AUTHORITY) }]]),
+    contexts: new Map([[currentContext, { cluster, user }]]),
+    users: new Map([[user, keys]]),
+    currentContext,
+  };
+}
 
 /**
  * The files of `--kubeconfig`, of KUBECONFIG or in the home folder, in order of precedence.

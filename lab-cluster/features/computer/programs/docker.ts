@@ -6,25 +6,39 @@ import type { ImageCatalogue } from '../../../components/node/images/image-catal
 import type { Files } from '../../../unix/files/files.ts';
 import type { Program } from '../../../unix/program.ts';
 import { defineTool, type Tool } from '../../../unix/tool.ts';
-import type { ComputerLink } from '../computer-link.ts';
+import { type ComputerLink, machinesOf } from '../computer-link.ts';
+import { loadLocalClusters } from '../local-clusters/load-local-clusters.ts';
+import { atExit } from '../../../unix/at-exit.ts';
 
 /** One full name in each line. */
 const NAMES_FILE = '/var/lib/image-names';
 const MAX_NAMES = 500;
 
 export function createEngines(link: ComputerLink, clocks: Pick<EngineHost, 'sim' | 'cpuClock'>, files: () => Files): readonly Tool[] {
+  /** For each running command: the names that images have got meanwhile. */
+  const collected = new Set<string[]>();
   const host: EngineHost = {
     ...clocks,
     catalogue: () => catalogueOf(link),
     change: (change) => link.applyFault(change),
+    nodeRows: () => (machinesOf(link)?.local === undefined ? [] : loadLocalClusters().nodeRows(link)),
     onNamed(names) {
+      for (const list of collected) list.push(...names);
       files().writeFile(NAMES_FILE, [...new Set([...namesIn(files()), ...names])].slice(-MAX_NAMES).join('\n'));
       announceImages(link, files());
     },
   };
   return (['docker', 'podman'] as const).map((name) => {
     let engine: Program | undefined;
-    return defineTool({ names: [name], folder: '/usr/bin', run: (process) => (engine ??= loadDocker()(name, host))(process) });
+    const run: Program = (process) => {
+      engine ??= loadDocker()(name, host);
+      if (name !== 'docker' || machinesOf(link)?.local === undefined) return engine(process);
+      const named: string[] = [];
+      collected.add(named);
+      atExit(process, () => collected.delete(named));
+      return loadLocalClusters().docker({ process, link }, engine, named);
+    };
+    return defineTool({ names: [name], folder: '/usr/bin', run });
   });
 }
 

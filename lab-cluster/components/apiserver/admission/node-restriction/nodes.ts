@@ -51,7 +51,7 @@ function changedLabels(next: Labels, previous: Labels): string[] {
   return [...keys].filter((key) => next[key] !== previous[key]).sort();
 }
 
-function isForbidden(label: string): boolean {
+export function isForbidden(label: string): boolean {
   const slash = label.indexOf('/');
   if (slash < 0 || OWN_LABELS.has(label)) return false;
   const domain = label.slice(0, slash);

@@ -1,0 +1,88 @@
+// Creates and deletes the cluster of minikube or kind.
+// Simplified: one cluster runs at a time. So a new one replaces it, and an empty one with the user's settings follows a deleted one.
+import {
+  checkedWarnings,
+  choiceIn,
+  chosenRelease,
+  gateMistake,
+  type ReleaseChoice,
+  VERSION_WORDS,
+} from '../../../api/shared/releases/choice.ts';
+import { releaseNamed, RELEASES } from '../../../api/shared/releases/release.ts';
+import type { Task } from '../../../base/sim/sim.ts';
+import { Promised } from '../../../base/sim/task.ts';
+import type { ClusterOptions } from '../../../cluster/cluster-types.ts';
+import { type LocalCluster, localNameProblem } from '../../../cluster/presets/local-cluster.ts';
+import type { ClusterOwner } from '../computer-link.ts';
+import { confirmDiscard } from './consent.ts';
+import { type Context, fail, note } from './context.ts';
+import { kubeconfigFile, switchContext } from './contexts.ts';
+
+interface CommonFlags {
+  readonly yes: boolean;
+  readonly kubeconfig?: string;
+}
+
+export function* createLocal(ctx: Context, local: LocalCluster, choice: ReleaseChoice, flags: CommonFlags): Task<void> {
+  const problem = localNameProblem(local.tool, local.name);
+  if (problem !== undefined) fail(`the name "${local.name}" ${problem}`);
+  const usual = usualOptions(ctx);
+  const former = choiceIn(usual);
+  const options = { ...usual, ...choice, local: { ...local, former } };
+  const mistake = gateMistake(chosenRelease(options));
+  if (mistake !== undefined) fail(`feature gates: ${mistake}`);
+  const bookmark = yield* replace(ctx, options, flags, 'kubelab runs one cluster at a time. This replaces the running one');
+  for (const warning of checkedWarnings(options)) yield* note(ctx, `${warning}.`);
+  if (bookmark !== undefined) yield* note(ctx, `the bookmark "${bookmark}" leads back to the earlier cluster.`);
+}
+
+export function* deleteLocal(ctx: Context, flags: CommonFlags): Task<void> {
+  const bookmark = yield* replace(ctx, usualOptions(ctx), flags, `This deletes the cluster "${ctx.name}"`);
+  yield* note(ctx, `an empty cluster with your usual settings runs now.${bookmark ? ` The bookmark "${bookmark}" leads back.` : ''}`);
+}
+
+/** `source` names the flag or field. Simplified: the oldest simulated version stands in for earlier ones, which many tutorials name. */
+export function* versionChoice(ctx: Context, source: string, version: string): Task<ReleaseChoice> {
+  if (version === '' || version === 'stable') return {};
+  if (releaseNamed(version) !== undefined) return choiceIn({ kubernetes: version });
+  const oldest = RELEASES[0]?.minor ?? '';
+  const isOlder = Number(/^v?1\.(\d+)(?:\.\d+)?$/.exec(version)?.[1]) < Number(oldest.slice('1.'.length));
+  if (!isOlder) fail(`${source}: the version "${version}" is not simulated. Use ${VERSION_WORDS}`);
+  yield* note(ctx, `Kubernetes ${version} is not simulated, so the cluster gets ${oldest}. APIs that were removed since then are missing.`);
+  return { kubernetes: oldest };
+}
+
+function ownerOf({ link: { owner }, tool }: Context): ClusterOwner {
+  if (owner === undefined) fail(`${tool} cannot replace the cluster from this script. Run it in a terminal, or with "kubelab shell"`);
+  if (owner.neededBy === undefined) return owner;
+  return fail(`the ${owner.neededBy} needs its cluster, and kubectl already uses it. Leave the ${owner.neededBy} to use ${tool}`);
+}
+
+function usualOptions(ctx: Context): ClusterOptions {
+  const { local, resume: _state, eventsBefore: _events, kubernetes, featureGates, ...others } = ownerOf(ctx).options;
+  return { ...others, ...choiceIn(local?.former ?? { kubernetes, featureGates }) };
+}
+
+/** Returns the name of the bookmark for the earlier cluster. */
+function* replace(
+  ctx: Context,
+  options: ClusterOptions,
+  { yes, kubeconfig: path = '' }: CommonFlags,
+  action: string,
+): Task<string | undefined> {
+  // A damaged kubeconfig must stop the command while the cluster still exists.
+  kubeconfigFile(ctx, path);
+  if (!yes) yield* confirmDiscard(ctx, action);
+  const owner = ownerOf(ctx);
+  const removed = owner.options.local;
+  const done = new Promised<string | undefined | Error>();
+  const { waitFor = fail('this script cannot wait for a new cluster') } = ctx.link;
+  waitFor(
+    () => owner.replace(options).catch((error: unknown) => error as Error),
+    (result) => done.settle(result),
+  );
+  const result = yield* done.wait();
+  if (result instanceof Error) fail(result.message);
+  switchContext(ctx, options.local, { removed, path });
+  return result;
+}

@@ -1,0 +1,145 @@
+// `minikube addons`: creates and deletes the objects of our stand-ins. An add-on is enabled while its last object exists.
+import type { Deployment } from '../../../../api/apps/deployment/types.ts';
+import { pathOf } from '../../../../api/kind.ts';
+import { kindOf } from '../../../../api/registry.ts';
+import type { ApiRequest } from '../../../../api/shared/requests/request.ts';
+import { readYaml } from '../../../../api/shared/yaml/yaml-reader.ts';
+import { yamlText } from '../../../../api/shared/yaml/yaml-text.ts';
+import type { Task } from '../../../../base/sim/sim.ts';
+import { Promised } from '../../../../base/sim/task.ts';
+import type { RequestResult } from '../../../../clients/kubectl/cluster-link.ts';
+import { tableText } from '../../../../clients/kubectl/print/tab-writer.ts';
+import { stringAt } from '../../../../clients/kubectl/values.ts';
+import type { Addon } from '../../../../components/addons/addon.ts';
+import { minikubeStorage } from '../../../../components/addons/local-storage.ts';
+import { metricsServer } from '../../../../components/addons/metrics-server.ts';
+import { loadDownloads } from '../../../../components/network/downloads/load-downloads.ts';
+import { machinesOf } from '../../computer-link.ts';
+import { type Context, defineCommand, fail, note, say, waitUntil } from '../context.ts';
+import { needProfile, runningNode } from './profile.ts';
+
+type AddonObject = Addon['objects'][number];
+
+const DEFAULT_CLASS = 'kind: IngressClass\nmetadata:\n  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"';
+
+/** `address`: that of the first node. */
+const ADDONS = new Map<string, (address: string) => readonly AddonObject[]>([
+  ['dashboard', () => []],
+  ['default-storageclass', () => minikubeStorage().objects.filter(({ kind }) => kind === 'StorageClass')],
+  [
+    'ingress',
+    (address) =>
+      loadDownloads().ingressOnNode(address).replace('kind: IngressClass\nmetadata:', DEFAULT_CLASS).split('---\n').flatMap(objectIn),
+  ],
+  // The kubelets sign their own certificates.
+  [
+    'metrics-server',
+    () =>
+      metricsServer.objects.flatMap((each) =>
+        objectIn(yamlText(each).replace(/^( *- )--metric-resolution.*/m, '$&\n$1--kubelet-insecure-tls')),
+      ),
+  ],
+  ['storage-provisioner', () => minikubeStorage().objects.filter(({ kind }) => kind !== 'StorageClass')],
+]);
+
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/^ingress-dns$/, 'put the host and the address of "minikube ip" into /etc/hosts'],
+  [/^metallb$/, 'run "minikube tunnel", which gives addresses to LoadBalancer Services'],
+  [/^registry/, '"docker push" works under any name without it'],
+  [/^(?:headlamp|yakd|portainer)$/, '"minikube dashboard" opens the cluster view'],
+  [/^(?:csi-hostpath-driver|storage-provisioner-)/, 'use the StorageClass "standard"'],
+];
+
+export function whyNoAddon(name: string): string | undefined {
+  if (ADDONS.has(name)) return undefined;
+  const advice =
+    ADVICE.find(([pattern]) => pattern.test(name))?.[1] ?? 'apply its manifests or chart, or choose one of "minikube addons list"';
+  return `the add-on "${name}" is not simulated: ${advice}`;
+}
+
+export function* enableAddon(ctx: Context, name: string): Task<void> {
+  const objects = objectsOf(ctx, name);
+  // Another preset may have the add-on from its start.
+  if (!objects.every((object) => exists(ctx, object))) {
+    runningNode(ctx);
+    for (const body of objects) yield* send(ctx, { method: 'POST', path: collectionOf(body), body }, 409);
+  }
+  if (name === 'dashboard')
+    yield* note(ctx, 'the cluster view stands in for the dashboard, so no pods start. "minikube dashboard" opens it.');
+  if (name === 'ingress') {
+    yield* say(ctx, '* Waiting for the ingress controller ...');
+    const controller = () => ctx.link.cluster.objectAt('deployments/ingress-nginx/ingress-nginx-controller') as Deployment | undefined;
+    yield* waitUntil(ctx, 'The ingress controller', () => (controller()?.status.availableReplicas ?? 0) > 0);
+  }
+  yield* say(ctx, `* The '${name}' addon is enabled`);
+}
+
+export const addons = defineCommand({
+  name: 'addons',
+  summary: 'List, enable or disable add-ons',
+  subcommands: [
+    defineCommand({
+      name: 'list',
+      summary: 'List the simulated add-ons',
+      *run(ctx) {
+        const isOn = (name: string): boolean =>
+          objectsOf(ctx, name)
+            .slice(-1)
+            .every((object) => exists(ctx, object));
+        const rows = [...ADDONS.keys()].map((name) => [name, ctx.name, isOn(name) ? 'enabled' : 'disabled']);
+        yield* say(ctx, tableText([['ADDON NAME', 'PROFILE', 'STATUS'], ...rows]).trimEnd());
+        yield* note(ctx, "minikube's other add-ons are not simulated.");
+      },
+    }),
+    defineCommand({
+      name: 'enable',
+      summary: 'Install an add-on',
+      usage: 'NAME',
+      argumentCount: [1, 1],
+      run: (ctx, { args: [name = ''] }) => enableAddon(ctx, name),
+    }),
+    defineCommand({
+      name: 'disable',
+      summary: 'Remove an add-on',
+      usage: 'NAME',
+      argumentCount: [1, 1],
+      *run(ctx, { args: [name = ''] }) {
+        const objects = objectsOf(ctx, name);
+        if (name === 'dashboard') return yield* note(ctx, 'the cluster view stands in for the dashboard, and is always available.');
+        runningNode(ctx);
+        for (const object of objects.toReversed())
+          yield* send(ctx, { method: 'DELETE', path: `${collectionOf(object)}/${object.metadata.name}` }, 404);
+        yield* waitUntil(ctx, 'The cluster', () => !objects.some((object) => exists(ctx, object)));
+        yield* say(ctx, `* The '${name}' addon is disabled`);
+      },
+    }),
+  ],
+});
+
+function objectsOf(ctx: Context, name: string): readonly AddonObject[] {
+  const make = ADDONS.get(name) ?? fail(whyNoAddon(name) ?? '');
+  if (machinesOf(ctx.link) === undefined) needProfile(ctx);
+  return make(ctx.link.cluster.parts.machines.controlPlane.address);
+}
+
+function objectIn(text: string): readonly AddonObject[] {
+  const read = readYaml(text);
+  return read.ok ? [read.value as AddonObject] : fail(read.problem);
+}
+
+function collectionOf({ apiVersion, kind, metadata }: AddonObject): string {
+  return pathOf(kindOf(apiVersion, kind) ?? fail(`the cluster has no kind ${kind}`), metadata.namespace);
+}
+
+function exists({ link }: Context, object: AddonObject): boolean {
+  return link.cluster.read({ method: 'GET', path: `${collectionOf(object)}/${object.metadata.name}` }).code === 200;
+}
+
+/** Sends as the administrator, whatever the current context is. `harmless`: the code which says that nothing needs to change. */
+function* send({ link }: Context, request: ApiRequest, harmless: number): Task<void> {
+  const done = new Promised<RequestResult>();
+  link.send({ ...request, headers: { 'user-agent': 'minikube' } }, (result) => done.settle(result));
+  const result = yield* done.wait();
+  if (typeof result === 'string') fail('The API server does not answer. See "minikube status"');
+  if (result.code >= 400 && result.code !== harmless) fail(stringAt(result.body, 'message') ?? `The API server answered ${result.code}`);
+}
