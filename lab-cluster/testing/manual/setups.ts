@@ -37,6 +37,10 @@ const server = (name: string, type = 'LoadBalancer'): string =>
 const OUTSIDE = { '127.0.0.1:8080': '198.51.100.1' };
 
 export const setups: Readonly<Record<string, PageSetup>> = {
+  // The terminal of this test cannot replace its cluster, so `minikube start` finds its own.
+  'minikube-and-kind.md': {
+    options: { local: { tool: 'minikube', name: 'minikube', runtime: 'docker', controlPlanes: [{}], workers: [] } },
+  },
   'terminal.md': {
     files: { 'my-app.yaml': APP },
     instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },

@@ -9,7 +9,9 @@ const LIMIT_SHARE = 0.6;
 
 /** The memory of the image's own server. Other processes say themselves what they use. */
 export function serverMemoryBytes({ isProcess, argv, definition, config }: ContainerRecord): number {
-  if (isProcess && argv[0] !== SERVER_ENTRY) return 0;
+  // A pod's command may name the server by its path, as in `/agnhost netexec`.
+  const isNamed = definition.memoryBytes > 0 && argv[0] === `/${definition.server?.[0]}`;
+  if (isProcess && argv[0] !== SERVER_ENTRY && !isNamed) return 0;
   if (definition.memoryBytes > 0) return definition.memoryBytes;
   return Math.min(UNKNOWN_SERVER_BYTES, Math.round((config.memoryLimitBytes ?? Number.POSITIVE_INFINITY) * LIMIT_SHARE));
 }

@@ -16,7 +16,7 @@ export const YES = {
 
 /** The field managers of the cluster's own components and add-ons. */
 const SYSTEM_MANAGER =
-  /^(?:kube-|(?:kubeadm|kubelet|minikube|storage-provisioner|clusterrole-aggregation-controller|api-priority-and-fairness.*)$)/;
+  /^(?:kube-|(?:kubeadm|kubelet|before-first-apply|minikube|storage-provisioner|clusterrole-aggregation-controller|api-priority-and-fairness.*)$)/;
 
 /** Fails unless the user agrees, or has nothing to lose. `action` begins the question. */
 export function* confirmDiscard({ process, link, terminal }: Context, action: string): Task<void> {
@@ -45,15 +45,17 @@ function onlyReads({ input }: LoggedInput): boolean {
   return input.type === 'close' || input.type === 'clock' || (input.type === 'registry' && input.change === 'built');
 }
 
-/** The objects that the user has created or changed, such as `deployment/web`. */
+/** The objects that the user has created or changed, such as `deployment/web`, the newest first. */
 function usersObjects({ parts: { store }, revision }: Cluster): readonly string[] {
-  return (store.keysAt(revision) ?? []).flatMap(({ value }) => {
-    const { kind, metadata } = value as Partial<KubeObject>;
-    if (kind === undefined || metadata === undefined || kind === 'Event' || kind === 'Lease') return [];
-    const { managedFields = [], name, namespace = '' } = metadata;
-    // An object without any field, such as an empty ConfigMap, has no manager.
-    const isPlain = managedFields.length === 0 && name !== 'default' && !/^(?:$|kube-|local-path-storage|ingress-nginx)/.test(namespace);
-    const isWritten = managedFields.some(({ manager = '', subresource }) => subresource !== 'status' && !SYSTEM_MANAGER.test(manager));
-    return isPlain || isWritten ? `${kind.toLowerCase()}/${name}` : [];
-  });
+  return (store.keysAt(revision) ?? [])
+    .toSorted((a, b) => b.createRevision - a.createRevision)
+    .flatMap(({ value }) => {
+      const { kind, metadata } = value as Partial<KubeObject>;
+      if (kind === undefined || metadata === undefined || kind === 'Event' || kind === 'Lease') return [];
+      const { managedFields = [], name, namespace = '' } = metadata;
+      // An object without any field, such as an empty ConfigMap, has no manager.
+      const isPlain = managedFields.length === 0 && name !== 'default' && !/^(?:$|kube-|local-path-storage|ingress-nginx)/.test(namespace);
+      const isWritten = managedFields.some(({ manager = '', subresource }) => subresource !== 'status' && !SYSTEM_MANAGER.test(manager));
+      return isPlain || isWritten ? `${kind.toLowerCase()}/${name}` : [];
+    });
 }

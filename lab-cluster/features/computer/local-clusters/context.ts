@@ -6,7 +6,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { type Login, runOnNode } from '../../../clients/ssh/ssh.ts';
 import type { LocalCluster } from '../../../cluster/presets/local-cluster.ts';
 import { toBytes } from '../../../unix/bytes.ts';
-import { commandDefiner } from '../../../unix/command-program.ts';
+import { commandDefiner, type ProgramCommand } from '../../../unix/command-program.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Bytes, Process, StartOptions } from '../../../unix/program.ts';
 import { readAll } from '../../../unix/read-all.ts';
@@ -31,6 +31,12 @@ export type Context = ProgramHost & Pick<LocalCluster, 'tool' | 'name'>;
 export const defineCommand = commandDefiner<Context>();
 
 const WAIT_SECONDS = 240;
+
+/** A command that only has subcommands. A misspelt one fails, so that no script goes on without its effect. */
+export function defineGroup(group: ProgramCommand<Context>): ProgramCommand<Context> {
+  const names = (group.subcommands ?? []).map(({ name }) => name).join(', ');
+  return { ...group, run: ({ tool }) => fail(`"${tool} ${group.name}" needs one of these commands: ${names}`) };
+}
 
 export function* say({ process }: Caller, ...lines: readonly string[]): Task<void> {
   yield* process.print(toBytes(lines.map((line) => `${line}\n`).join('')));

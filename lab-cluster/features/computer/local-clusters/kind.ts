@@ -9,6 +9,7 @@ import { YES } from './consent.ts';
 import {
   type Context,
   defineCommand,
+  defineGroup,
   fail,
   meantCluster,
   nodeNamed,
@@ -163,11 +164,11 @@ const root = defineCommand({
     verbosity: { type: 'int', short: 'v', help: 'Has no effect: this kind has no log.' },
   },
   subcommands: [
-    { name: 'create', summary: 'Create a cluster', subcommands: [create] },
-    { name: 'delete', summary: 'Delete a cluster', subcommands: deletions },
-    { name: 'export', summary: 'Write the kubeconfig', subcommands: [exportKubeconfig] },
-    { name: 'get', summary: 'Print clusters, nodes or the kubeconfig', subcommands: lists },
-    { name: 'load', summary: 'Copy images to the nodes', subcommands: loads },
+    defineGroup({ name: 'create', summary: 'Create a cluster', subcommands: [create] }),
+    defineGroup({ name: 'delete', summary: 'Delete a cluster', subcommands: deletions }),
+    defineGroup({ name: 'export', summary: 'Write the kubeconfig', subcommands: [exportKubeconfig] }),
+    defineGroup({ name: 'get', summary: 'Print clusters, nodes or the kubeconfig', subcommands: lists }),
+    defineGroup({ name: 'load', summary: 'Copy images to the nodes', subcommands: loads }),
     defineCommand({ name: 'version', summary: 'Print the version', run: (ctx) => say(ctx, VERSION) }),
   ],
 });

@@ -31,6 +31,7 @@ shows '^shop-worker2$' kind get nodes --name shop
 shows 'is running' kubectl cluster-info --context kind-shop
 shows '^shop-worker +Ready' kubectl get nodes -l tier=front
 shows NoSchedule kubectl get node shop-control-plane -o jsonpath='{.spec.taints}'
+shows 'needs one of' kind create clustr
 shows 'already exist' kind create cluster -n shop
 shows '8000->80/tcp +shop-control-plane' docker ps
 shows etcd.yaml docker exec -it shop-control-plane ls /etc/kubernetes/manifests

@@ -24,7 +24,7 @@ shows 'is enabled' minikube addons enable metrics-server
 shows 'Metrics API not available' kubectl top pods
 sleep 60
 for name in etcd-minikube storage-provisioner metrics-server; do shows "pod/$name.* 1/1" kubectl get pod,svc -n kube-system; done
-shows 'greeter-.*Mi' kubectl top pods
+shows 'greeter-.* 6Mi' kubectl top pods
 shows 'is disabled' minikube addons disable metrics-server
 kubectl delete service greeter && kubectl delete deployment greeter
 shows '1 node stopped' minikube stop

@@ -15,7 +15,7 @@ import { minikubeStorage } from '../../../../components/addons/local-storage.ts'
 import { metricsServer } from '../../../../components/addons/metrics-server.ts';
 import { loadDownloads } from '../../../../components/network/downloads/load-downloads.ts';
 import { machinesOf } from '../../computer-link.ts';
-import { type Context, defineCommand, fail, note, say, waitUntil } from '../context.ts';
+import { type Context, defineCommand, defineGroup, fail, note, say, waitUntil } from '../context.ts';
 import { needProfile, runningNode } from './profile.ts';
 
 type AddonObject = Addon['objects'][number];
@@ -74,7 +74,7 @@ export function* enableAddon(ctx: Context, name: string): Task<void> {
   yield* say(ctx, `* The '${name}' addon is enabled`);
 }
 
-export const addons = defineCommand({
+export const addons = defineGroup({
   name: 'addons',
   summary: 'List, enable or disable add-ons',
   subcommands: [

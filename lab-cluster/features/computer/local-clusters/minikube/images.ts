@@ -5,7 +5,7 @@ import { shellWord } from '../../../../clients/ssh/ssh.ts';
 import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
 import { imageStore } from '../../../../components/node/runtime/container-table.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
-import { type Context, defineCommand, fail, nodeNamed, onNode, readInput, runProgram, say } from '../context.ts';
+import { type Context, defineCommand, defineGroup, fail, nodeNamed, onNode, readInput, runProgram, say } from '../context.ts';
 import { dockerHost } from '../docker-nodes.ts';
 import { loadArchive, savedImage } from '../node-images.ts';
 import { needProfile, runningNode } from './profile.ts';
@@ -53,7 +53,7 @@ const build = defineCommand({
   },
 });
 
-export const image = defineCommand({
+export const image = defineGroup({
   name: 'image',
   summary: 'Manage the images on the nodes',
   subcommands: [

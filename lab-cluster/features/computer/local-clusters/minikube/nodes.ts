@@ -2,7 +2,7 @@
 import type { Machine } from '../../../../base/sim/machine.ts';
 import { MAX_LOCAL_NODES } from '../../../../cluster/presets/local-cluster.ts';
 import { changeWorkers } from '../../../../cluster/wiring/worker-changes.ts';
-import { type Context, defineCommand, fail, nodeNamed, runProgram, say, waitUntil } from '../context.ts';
+import { type Context, defineCommand, defineGroup, fail, nodeNamed, runProgram, say, waitUntil } from '../context.ts';
 import { kubeconfigFile } from '../contexts.ts';
 import { anyNode, needProfile, runningNode } from './profile.ts';
 
@@ -100,7 +100,7 @@ const power = (name: string, change: 'switchOn' | 'switchOff', state: string) =>
     },
   });
 
-export const nodeCommands = defineCommand({
+export const nodeCommands = defineGroup({
   name: 'node',
   summary: 'List, add, delete, stop or start nodes',
   subcommands: [
