@@ -80,6 +80,20 @@ export const settings = {
     scope: 'application',
     description: 'The URL where you or your school host the web app. Shared links then open there, in a browser.',
   },
+  'kubelab.downloads.allowedHosts': {
+    type: 'array',
+    default: [] as readonly string[],
+    items: { type: 'string' },
+    scope: 'application',
+    description: 'Hosts from which the terminal downloads without asking, such as k8s.io.',
+  },
+  'kubelab.downloads.privateAddresses': {
+    type: 'array',
+    default: [] as readonly string[],
+    items: { type: 'string' },
+    scope: 'application',
+    description: 'Private host names, IP addresses or CIDR ranges from which the terminal may download if you agree.',
+  },
   'kubelab.ignoredWarnings': {
     type: 'array',
     default: [] as readonly string[],

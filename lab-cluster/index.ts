@@ -35,6 +35,7 @@ export { TLS_HELLO } from './unix/sockets/tls.ts';
 export type { AnyVisit, Visit } from './cluster/inputs/visits.ts';
 export type { Login } from './cluster/inputs/logins.ts';
 export type * from './features/computer/terminal-messages.ts';
+export type * from './unix/download-types.ts';
 export type { MachineChange } from './cluster/faults/switches.ts';
 export type { SavedState } from './cluster/saved/saved-state.ts';
 export { type Breakpoint, readBreakpoint } from './features/debug/breakpoint.ts';

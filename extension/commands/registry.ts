@@ -100,6 +100,7 @@ import { showHint } from './show-hint.ts';
 import { showHistory } from './show-history.ts';
 import { showDeletedHistory } from './show-deleted-history.ts';
 import { openLink } from './open-link.ts';
+import { manageDownloads } from './manage-downloads.ts';
 import { shareLink } from './share-link.ts';
 import { saveSession } from './save-session.ts';
 import { openSession } from './open-session.ts';
@@ -195,6 +196,7 @@ export const commands: readonly Command[] = [
   savePicture,
   takeBackup,
   openLink,
+  manageDownloads,
   openSession,
   importObjects,
   openSample,

@@ -6,6 +6,8 @@ import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { answerFileRequest } from '../../lab-cluster/clients/sources/file-requests.ts';
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
 import { holdLock } from '../../lab-cluster/host/browser/web-lock.ts';
+import { storedText } from '../../lab-cluster/host/browser/stored-text.ts';
+import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser-transport.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
@@ -57,6 +59,8 @@ export const host: Host = {
     const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
     return worker;
   },
+  largeText: (file) => storedText(file, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
+  transport: () => createBrowserTransport(fetch),
   // A page from a plain http server has no `randomUUID`.
   randomId: () => hexOf(crypto.getRandomValues(new Uint8Array(16))),
   sha256: (text) => hexOf(sha256(text)),

@@ -1,5 +1,7 @@
 // What the extension needs of the place where it runs: Node, or a browser. `#host` in package.json chooses the form for each build.
 import type * as vscode from 'vscode';
+import type { CacheStorage } from '../../lab-cluster/host/downloads/download-cache.ts';
+import type { ProxySettings, Transport } from '../../lab-cluster/host/downloads/transport.ts';
 import type { RealFolder } from '../terminal/real-folder.ts';
 
 export interface Host {
@@ -25,6 +27,10 @@ export interface Host {
   hasSavedCluster(folder: string): Promise<boolean>;
   /** `file`: the worker's bundle for Node. A browser starts its counterpart. */
   startWorker(file: string, options: WorkerOptions): HostWorker;
+  /** A text in the storage that no start reads. */
+  largeText(file: string): CacheStorage;
+  /** For downloads. A browser chooses its proxy itself. */
+  transport(proxy: ProxySettings): Transport;
   /** It cannot be guessed. */
   randomId(): string;
   /** In hexadecimal digits. */

@@ -9,6 +9,7 @@ import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { vscode } from '../vscode.ts';
 import { readIfExists } from '../../lab-cluster/clients/manifests/manifest-file.node.ts';
 import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/directory-lock.ts';
+import { loadNodeDownloads } from '../../lab-cluster/host/node/downloads/load-node-downloads.ts';
 import { DiskFolder } from './disk-folder.ts';
 import type { Files, Host, KeptFolder } from './host-types.ts';
 import { bugInCrash } from '../../lab-cluster/base/text/internal-error.ts';
@@ -59,6 +60,11 @@ export const host: Host = {
     worker.on('exit', (code) => onEnd(`ended with code ${code}.`));
     return worker;
   },
+  largeText: (file) => ({
+    read: async () => (existsSync(file) ? readFile(file, 'utf8') : undefined),
+    write: (text) => files.writePrivate(file, text),
+  }),
+  transport: (proxy) => loadNodeDownloads().createNodeTransport(proxy),
   randomId: randomUUID,
   sha256: (text) => createHash('sha256').update(text).digest('hex'),
   byteText: (bytes) => Buffer.from(bytes).toString('latin1'),

@@ -2,9 +2,11 @@
 import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
-import { globalStorage, hasPath, workspaceStorage } from '../host/places.ts';
+import { globalStorage, hasPath, sharedStorage, workspaceStorage } from '../host/places.ts';
 import type { NamedPath, TerminalAnswer, TerminalChange, TerminalQuestion } from '../../lab-cluster/index.ts';
 import type { MissingTerminal } from '../../webview/lesson/protocol.ts';
+import type { AskForFile, EditorDownloads } from '../downloads/editor-downloads.ts';
+import { loadEditorDownloads } from '../downloads/load-editor-downloads.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { textOf } from '../lab/errors.ts';
 import type { LabClient } from '../lab/lab-client.ts';
@@ -73,11 +75,14 @@ export class Terminals implements vscode.Disposable {
   readonly #lines = new Emitter<FinishedLine>();
   readonly #paths = new Emitter<UsedPaths>();
   readonly #subscriptions: vscode.Disposable;
+  #downloads: EditorDownloads | undefined;
   #next = 1;
   /** Counts the workers, so that no answer reaches a later one. */
   #workers = 0;
   #isShellActive = false;
 
+  /** The page sets it. */
+  askForFile: AskForFile | undefined;
   /** Fires when the answer of `whyMissing` may have changed. */
   readonly onChange = this.#changes.event;
   /** Fires when a typed command has ended, and its changes are in the workspace. */
@@ -102,6 +107,7 @@ export class Terminals implements vscode.Disposable {
       lab.onState((state) => {
         if (state !== null) return;
         this.#workers++;
+        this.#downloads?.forgetWorker();
         this.#files.forgetWorker();
         this.#open.forEach(({ pty }) => pty.loseShell());
       }),
@@ -116,7 +122,13 @@ export class Terminals implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.#downloads?.forgetWorker();
     this.#subscriptions.dispose();
+  }
+
+  /** Loads their code. */
+  get downloads(): EditorDownloads {
+    return (this.#downloads ??= new (loadEditorDownloads())(sharedStorage(this.#services.extension), this.askForFile));
   }
 
   /** That of the newest terminal, or else that of a new one. */
@@ -258,6 +270,11 @@ export class Terminals implements vscode.Disposable {
     const { extension, columns } = this.#services;
     if (question.type === 'sync') return this.#files.sync(question);
     if (question.type === 'show') return show(question.service);
+    if (question.type === 'download') return { download: await this.downloads.download(question) };
+    if (question.type === 'cancelDownload') {
+      this.downloads.cancel(question.id);
+      return {};
+    }
     if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });
     if (question.type === 'editFile' && (await this.#files.isReal(question.folder, question.path))) {
       await editFile(vscode.Uri.joinPath(vscode.Uri.parse(question.folder), question.path), await columns.forFiles());

@@ -19,6 +19,8 @@ import {
 import { SOURCE_FLAGS, type SourceArguments, sourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { type CourseArguments, gradeArguments, lessonArguments, pageArguments } from './course-arguments.ts';
 import { REHEARSAL_FLAGS, type RehearsalArguments, rehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
+import type { DownloadFlags } from '../host/node/downloads/node-downloads.ts';
+import { DOWNLOAD_FLAGS, downloadArguments } from './download-arguments.ts';
 import { DRAW_FLAGS, type DrawArguments, drawArguments } from './draw-arguments.ts';
 import { podLimitProblem } from './pod-limit-argument.ts';
 import { keyOf } from './project-request.ts';
@@ -55,6 +57,7 @@ export interface TryArguments extends Omit<RunArguments, 'command'> {
   readonly ignored: readonly string[];
   /** The user has chosen the number of nodes, so they have their usual size. */
   readonly hasOwnSize: boolean;
+  readonly downloads: DownloadFlags;
 }
 
 export interface ServeArguments extends ReleaseChoice {
@@ -94,6 +97,7 @@ export interface ServeArguments extends ReleaseChoice {
 
 export interface ShellArguments extends NewCluster {
   readonly command: 'shell';
+  readonly downloads: DownloadFlags;
   /** Undefined: standard input, or the keyboard. */
   readonly script: string | undefined;
   readonly preset: string;
@@ -163,9 +167,9 @@ const RUN_FLAGS = [
 
 const VALUE_FLAGS = {
   run: new Set(RUN_FLAGS),
-  try: new Set([...RUN_FLAGS, '--format', '--ignore']),
+  try: new Set([...RUN_FLAGS, '--format', '--ignore', ...DOWNLOAD_FLAGS]),
   check: new Set(['--format', '--unchecked', '--schemas', '--ignore', '--images', '--kubeconfig', '--context', ...SOURCE_FLAGS]),
-  shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS]),
+  shell: new Set(['--preset', '--files', '--nodes', '--seed', '--runtime', '--images', ...RELEASE_FLAGS, ...DOWNLOAD_FLAGS]),
   draw: DRAW_FLAGS,
   test: REHEARSAL_FLAGS,
   grade: new Set(['--submission', '--junit', '--lessons', '--csv', '--cluster', '--task', ...RELEASE_FLAGS]),
@@ -201,7 +205,8 @@ const SWITCHES: Partial<Record<Command, readonly string[]>> = {
   serve: ['--new-keys', '--etcd-tls'],
   check: ['--strict', '--complete', '--skip-other-files'],
   run: ['--all'],
-  try: ['--all'],
+  try: ['--all', '--allow-downloads'],
+  shell: ['--allow-downloads'],
 };
 const SET_BY_A_SESSION = [
   '--nodes',
@@ -314,8 +319,10 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   const runtime = values.get('--runtime') ?? DEFAULT_RUNTIME;
   if (!isRuntimeName(runtime)) return `--runtime takes ${runtimeNames.join(', ')}, not "${runtime}"`;
   const common = { seed, nodes, runtime, ...choice };
-  if (command === 'try') return tryArguments(sources, values, common);
-  if (command === 'shell') return shellArguments(files, values, common);
+  const downloads = downloadArguments(line, values);
+  if (typeof downloads === 'string') return downloads;
+  if (command === 'try') return tryArguments(sources, values, common, downloads);
+  if (command === 'shell') return shellArguments(files, values, common, downloads);
   return command === 'run' ? runArguments(sources, values, common) : serveArguments(files, values, common);
 }
 
@@ -350,19 +357,19 @@ function runArguments(sources: SourceArguments, values: Values, { seed, nodes, r
   };
 }
 
-function tryArguments(sources: SourceArguments, values: Values, cluster: NewCluster): Parsed {
+function tryArguments(sources: SourceArguments, values: Values, cluster: NewCluster, downloads: DownloadFlags): Parsed {
   const run = runArguments(sources.files.length === 0 ? { ...sources, files: ['.'] } : sources, values, cluster);
   const format = (['text', 'json', 'sarif', 'github'] as const).find((each) => each === (values.get('--format') ?? 'text'));
   if (typeof run === 'string') return run;
   if (format === undefined) return `--format takes text, json, sarif or github, not "${values.get('--format')}"`;
   const ignored = values.get('--ignore')?.match(/[^\s,]+/g) ?? [];
-  return { ...run, command: 'try', format, ignored, hasOwnSize: values.has('--nodes') || values.has('--max-nodes') };
+  return { ...run, command: 'try', format, ignored, downloads, hasOwnSize: values.has('--nodes') || values.has('--max-nodes') };
 }
 
-function shellArguments([script, other]: readonly string[], values: Values, cluster: NewCluster): Parsed {
+function shellArguments([script, other]: readonly string[], values: Values, cluster: NewCluster, downloads: DownloadFlags): Parsed {
   if (other !== undefined) return `name one script, not also "${other}"`;
   const preset = values.get('--preset') ?? DEFAULT_PRESET.name;
-  return { command: 'shell', script, ...cluster, preset, files: values.get('--files'), images: values.get('--images') };
+  return { command: 'shell', script, ...cluster, preset, downloads, files: values.get('--files'), images: values.get('--images') };
 }
 
 function checkArguments(sources: SourceArguments, values: Values): Parsed {

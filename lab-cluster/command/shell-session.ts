@@ -1,12 +1,14 @@
 // `kubelab shell` without a script: connects the user's real terminal with a simulated one, on a cluster that runs in real time.
 import { LabCalls } from '../host/lab-calls.ts';
 import { LabHost } from '../host/lab-host.ts';
+import type { CancellableDownload, DownloadFlags } from '../host/node/downloads/node-downloads.ts';
 import { createSecret } from '../host/node/platform.ts';
 import type { Screen } from '../host/node/shell-streams.ts';
 import type { Platform } from '../host/pace.ts';
 import type { LabMethods } from '../host/protocol.ts';
 import type { FileUpdate, ReleaseChoice, TerminalAnswer, TerminalChange, TerminalQuestion } from '../index.ts';
 import { clusterStopped } from '../base/text/internal-error.ts';
+import { commandDownload } from './downloads.ts';
 
 const terminal = 1;
 const FOLDER = { key: 'files', name: 'workspace' };
@@ -14,21 +16,32 @@ const FOLDER = { key: 'files', name: 'workspace' };
 export interface ShellStart {
   readonly cluster: ReleaseChoice & Required<Pick<LabMethods['start']['params'], 'seed' | 'preset' | 'runtime' | 'workers' | 'images'>>;
   readonly files: readonly FileUpdate[];
+  readonly downloads: DownloadFlags;
 }
 
 /** Resolves with the exit code of the shell. Rejects if the cluster fails. */
-export async function runSession({ cluster, files }: ShellStart, screen: Screen, platform: Platform): Promise<number> {
+export async function runSession({ cluster, files, downloads }: ShellStart, screen: Screen, platform: Platform): Promise<number> {
   let [end, fail] = [(_code: number): void => {}, (_error: unknown): void => {}];
   const ended = new Promise<number>((resolve, reject) => ([end, fail] = [resolve, reject]));
   // The cluster may fail while it starts, before anything waits for the end.
   ended.catch(() => undefined);
+  const running = new Map<number, AbortController>();
+  const byCommand = new Map<string, CancellableDownload>();
+  const answer = async (question: TerminalQuestion): Promise<TerminalAnswer> => {
+    if (question.type === 'cancelDownload') running.get(question.id)?.abort();
+    if (question.type !== 'download') return answerTo(question, files);
+    const [download, controller] = [byCommand.get(question.command) ?? commandDownload(downloads), new AbortController()];
+    byCommand.set(question.command, download);
+    running.set(question.id, controller);
+    return { download: await download(question.request, controller.signal).finally(() => running.delete(question.id)) };
+  };
   const follow = (change: TerminalChange): void => {
     if (change.type === 'output') screen.draw(change.text);
     else if (change.type === 'exit') end(change.exitCode ?? 0);
-    else if (change.type === 'question') {
-      const answer = { question: change.number, ...answerTo(change.question, files) };
-      queueMicrotask(() => void calls.call('answerTerminal', answer).catch(fail));
-    }
+    else if (change.type === 'question')
+      answer(change.question)
+        .then((given) => calls.call('answerTerminal', { question: change.number, ...given }))
+        .catch(fail);
   };
   const host = new LabHost(
     (message) => {
@@ -51,6 +64,7 @@ export async function runSession({ cluster, files }: ShellStart, screen: Screen,
     return await ended;
   } finally {
     giveBack();
+    for (const controller of running.values()) controller.abort();
     // Otherwise their timers would keep the process alive.
     await Promise.allSettled([calls.call('closeTerminal', { terminal }), calls.call('pause', null)]);
   }

@@ -46,6 +46,13 @@ describe('a script', () => {
     expect(readdirSync(folder).sort()).toEqual(['.git', 'deep', 'nodes.sh', 'outside']);
   });
 
+  test('names the flag that allows downloads, and rejects wrong addresses', async () => {
+    const script = written('download.sh', 'kubectl apply -f https://files.test/a.yaml');
+    expect((await kubelab([script])).stderr).toContain('To download from the real files.test, start kubelab with --allow-downloads.');
+    expect((await kubelab([script, '--allow-address', 'a.test'])).stderr).toBe('--allow-address needs --allow-downloads');
+    expect((await kubelab([script, '--allow-address', 'a.test:443'])).stderr).toContain('without a port, not "a.test:443"');
+  });
+
   test('is stopped when nothing reads its output any more', async () => {
     expect(await kubelab([written('b.sh', 'while true; do echo enough; sleep 1; done')])).toEqual({
       code: 124,

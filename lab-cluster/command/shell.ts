@@ -7,6 +7,7 @@ import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts
 import type { Output } from '../host/node/terminal-output.ts';
 import { bootWithAddons, checkedWarnings, choiceIn, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
+import { commandDownload } from './downloads.ts';
 import { readImageFolder } from './image-folder.ts';
 import { readShellFiles } from './shell-files.ts';
 import { runSession, type ShellStart } from './shell-session.ts';
@@ -22,9 +23,9 @@ export async function shell(args: ShellArguments, output: Output, streams: Shell
     for (const warning of checkedWarnings(args)) output.err(`warning: ${warning}`);
     const images = args.images === undefined ? [] : readImageFolder(args.images);
     const files = args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
-    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceIn(args) }, files };
+    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceIn(args) }, files, downloads: args.downloads };
     const screen = args.script === undefined ? streams.screen() : undefined;
-    if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams);
+    if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams, output);
     screen.draw(`The cluster runs Kubernetes ${chosenRelease(args).minor}.\r\n`);
     return await runSession(start, screen, nodePlatform);
   } catch (error) {
@@ -48,11 +49,12 @@ function readScript(file: string): string {
   return text.replaceAll('\r\n', '\n');
 }
 
-async function runScript(script: string, start: ShellStart, streams: ShellStreams): Promise<number> {
+async function runScript(script: string, start: ShellStart, streams: ShellStreams, output: Output): Promise<number> {
   const clusterOptions = { ...start.cluster, ...historyLimits() };
   const cluster = bootWithAddons(createCluster(clusterOptions));
   const runner = new ScriptRunner(cluster, {
     canWait: true,
+    awaitedDownload: commandDownload(start.downloads, output),
     hasStartTime: true,
     clusterOptions,
     onBytes: (stream, bytes) => streams.write(stream, bytes),

@@ -83,6 +83,11 @@ ${releaseUsage(21, AS_IN_CONFIG)}
 
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
+const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you allow it (docs/use/downloads.md):
+  --allow-downloads      download public files and charts over HTTPS, without your credentials, through HTTPS_PROXY
+  --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges
+  --download-cache FILE  keep the downloads in FILE. Without --allow-downloads, take them from there`;
+
 const FLAGS_OF_RUN = `It also takes these flags of "kubelab run": --until CONDITION, --fail NODE, --nodes N, --max-nodes N, --preset NAME,
 --runtime NAME, --pod-limit N, --etcd-members N, --trace FILE and --sequence FILE. Without --nodes and --max-nodes, the nodes
 are as many and as large as the application needs.`;
@@ -102,6 +107,8 @@ ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
   --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
 ${releaseUsage(21)}
+
+${DOWNLOAD_USAGE}
 
 Exits with the code of the script or the shell, with 124 if it has stopped the script, and with 1 if it cannot start.`;
 
@@ -294,7 +301,10 @@ restore makes a data directory for "kubelab serve --data DIR". DIR must be new o
   --skip-hash-check  accept a file without the SHA-256 at its end, or with a wrong one`;
 
 export const USAGE = {
-  try: TRY_USAGE.replace('or json', 'or json; for CI, sarif or github').replace('\nExits', `\n${FLAGS_OF_RUN}\n\nExits`),
+  try: TRY_USAGE.replace('or json', 'or json; for CI, sarif or github').replace(
+    '\nExits',
+    `\n${DOWNLOAD_USAGE}\n\n${FLAGS_OF_RUN}\n\nExits`,
+  ),
   run: RUN_USAGE,
   serve: SERVE_USAGE,
   shell: SHELL_USAGE,

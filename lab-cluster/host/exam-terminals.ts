@@ -85,7 +85,7 @@ export class ExamTerminals {
       else if (change.type === 'line') desk.history = [...desk.history, ...change.line.split('\n')].slice(-MAX_HISTORY);
       else if (change.type === 'exit') for (const known of [screens, this.#sizes]) known.delete(terminal);
     };
-    const live = this.#lab.feature(TerminalFeed).createComputer(note);
+    const live = this.#lab.feature(TerminalFeed).createComputer({ note, mayDownload: false });
     const { computer } = live;
     computer.writeText('/root/.bashrc', `alias k=kubectl\nalias ll='ls -l'\nPS1='\\[\\e[1m\\]${prompt}\\[\\e[0m\\] \\w $ '\n`);
     writeUserFiles(computer.files, desk.files);

@@ -1,9 +1,9 @@
 // The terminals that the editor shows of the user's computer. A computer runs while one of its terminals is open, between the
 // slices of the cluster. The folders of the user share one computer. Each lesson has another, which has only the lesson's folder.
-import type { LiveComputer, Needs } from '../features/computer/live-computer.ts';
+import type { LiveComputer, LiveHost, Needs } from '../features/computer/live-computer.ts';
 import { loadComputer } from '../features/computer/load-computer.ts';
 import type { SavedDisk } from '../features/computer/saved-disk.ts';
-import type { Cluster, TerminalChange, TerminalOptions } from '../index.ts';
+import type { Cluster, TerminalOptions } from '../index.ts';
 import type { Pace } from './pace.ts';
 import { createTerminalLink } from './terminal-link.ts';
 import type { LabFeature } from './lab-feature.ts';
@@ -97,7 +97,7 @@ export class TerminalFeed implements LabFeature {
     const note = disk === undefined ? '' : (this.#isRestarted ? AFTER_RESTART : '') + lossText(disk);
     this.#isRestarted = false;
     this.#disks.delete(key);
-    const own = this.#computers.get(key) ?? this.createComputer();
+    const own = this.#computers.get(key) ?? this.createComputer({ mayDownload: true });
     if (disk !== undefined) own.computer.load(disk);
     this.#computers.set(key, own);
     if (key !== OWN && this.#solvedDisk !== undefined) this.giveToLesson(this.#solvedDisk);
@@ -105,13 +105,14 @@ export class TerminalFeed implements LabFeature {
   }
 
   /** `note` sees each change of a terminal before the editor does. */
-  createComputer(note?: (terminal: number, change: TerminalChange) => void): LiveComputer {
+  createComputer({ note, mayDownload }: { readonly note?: LiveHost['post']; readonly mayDownload: boolean }): LiveComputer {
     return new (loadComputer().LiveComputer)({
       link: createTerminalLink(this.#lab, () => this.owner),
       post: (terminal, change) => {
         note?.(terminal, change);
         this.#lab.post({ event: 'terminal', terminal, change });
       },
+      mayDownload,
       onPrinted: (text) => (this.#printed += text),
       nextNumber: () => this.#nextNumber++,
     });

@@ -18,6 +18,8 @@ export interface Downloaded {
   readonly body: Bytes;
   /** The address that has answered. */
   readonly url: string;
+  /** For example, that this is a copy from the cache. The host shows it, so programs ignore it. */
+  readonly note?: string;
 }
 
 export interface NotDownloaded {

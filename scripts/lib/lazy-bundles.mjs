@@ -198,6 +198,12 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(components\/network\/(downloads|generated)|unix\/(archive|compress))\//,
   }),
   lazyBundle({
+    what: 'The code of downloads',
+    entry: 'lab-cluster/host/node/downloads/node-downloads.ts',
+    file: 'host/downloads.cjs',
+    loaders: [{ source: 'lab-cluster/host/node/downloads/load-node-downloads.ts', load: 'loadNodeDownloads', exported: 'nodeDownloads' }],
+  }),
+  lazyBundle({
     what: 'gRPC',
     entry: 'lab-cluster/host/node/grpc/ports.ts',
     file: 'serve/grpc.cjs',
@@ -248,6 +254,13 @@ export const lazyBundles = [
     file: 'extension/links.cjs',
     loaders: [{ source: 'extension/links/load-links.ts', load: 'loadLinks', exported: 'Links' }],
     ownModules: /^(?!extension\/|#host)|^extension\/(links\/|lessons\/(learner|folder)-files)/,
+  }),
+  lazyBundle({
+    what: 'The support for downloads',
+    entry: 'extension/downloads/editor-downloads.ts',
+    file: 'extension/downloads.cjs',
+    loaders: [{ source: 'extension/downloads/load-editor-downloads.ts', load: 'loadEditorDownloads', exported: 'EditorDownloads' }],
+    ownModules: /^(?!extension\/|#host)|^extension\/downloads\//,
   }),
   lazyBundle({
     what: 'The describer of objects',

@@ -162,6 +162,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
 
   // The host also runs in browsers, so only one of its folders knows Node.
   'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
+  // It knows no cluster, and gets its network from its caller.
+  'lab-cluster/host/downloads': { ours: lab('base/text'), types: lab('unix/download-types.ts'), packages: [] },
   'lab-cluster/host/node': { ours: lab('base', 'index.ts', 'host', 'clients/sources/disk-files.node.ts'), packages: ['node:*', 'yaml'] },
   'lab-cluster/host/node/grpc': { ours: lab('base', 'index.ts', 'host', 'components/etcd-api'), packages: ['node:*', '@grpc/grpc-js'] },
 
@@ -192,6 +194,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
       ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
       ...lab('features/paths', 'features/hand-in'),
+      ...lab('host/downloads', 'host/node/downloads/load-node-downloads.ts', 'host/browser/stored-text.ts'),
       'webview/home/teach/protocol.ts',
       'webview/protocol.ts',
       'webview/lesson/protocol.ts',

@@ -18,7 +18,7 @@ export function createConfiguration(memory: api.Memento): api.WorkspaceConfigura
   return {
     get: <Value>(key: string, otherwise?: Value) => memory.get(key, otherwise),
     has: (key) => key in settings,
-    inspect: (key) => ({ key }),
+    inspect: (key) => ({ key, globalValue: memory.get<never>(key) as never }),
     update: (key, value) => memory.update(key, value),
   };
 }

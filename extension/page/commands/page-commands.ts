@@ -20,6 +20,7 @@ const MENU = [
   ['progress', 'Import Progress…', 'kubelab.importProgress'],
   ['page', 'Open in VS Code', 'kubelab.page.openInVsCode'],
   ['page', 'Light or Dark Theme', 'kubelab.page.switchColours'],
+  ['page', 'Downloads…', 'kubelab.manageDownloads'],
   ['page', 'Settings…', 'kubelab.page.changeSetting'],
   ['page', 'Licences', 'kubelab.page.showLicences'],
 ] as const;

@@ -58,11 +58,16 @@ export function askQuestion<Button extends string>(
   return showDialog<Button>(
     message,
     (close) => html`<p ?hidden=${detail === ''} id="question-detail">${detail}</p>
-      <div class="buttons">
+      <div class="buttons" @keydown=${cancelOnControlC(close)}>
         <button class="button" aria-describedby="question-detail" autofocus @click=${() => close()}>Cancel</button>
         ${buttons.map((button, index) => html`<button class="button ${index === 0 ? 'primary' : ''}" @click=${() => close(button)}>${button}</button>`)}
       </div>`,
   );
+}
+
+/** A command in the terminal can open a question, which then has the keyboard. With selected text, the key copies. */
+export function cancelOnControlC(close: () => void): (event: KeyboardEvent) => void {
+  return ({ ctrlKey, key }) => void (ctrlKey && key === 'c' && String(getSelection()) === '' && close());
 }
 
 function place(dialog: HTMLElement, at: Anchor): void {

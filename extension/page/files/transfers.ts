@@ -1,7 +1,8 @@
 // Moves files between the page and the user's computer.
 import { isLeftOut } from '../../terminal/file-names.ts';
 
-const MAX_UPLOAD_MIB = 64;
+/** A full download cache fits. */
+const MAX_UPLOAD_MIB = 96;
 const MAX_UPLOADED_FILES = 500;
 const DOWNLOAD_MS = 60_000;
 

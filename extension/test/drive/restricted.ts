@@ -6,6 +6,7 @@ import path from 'node:path';
 import { deleting } from './deleting.ts';
 import { faults } from './faults.ts';
 import { lessonTerminal } from './lesson-terminal.ts';
+import { downloadQuestion } from './download-question.ts';
 import { trustedFiles, untrustedFiles } from './real-files.ts';
 import { clickLens, clickText, codeLens, openFile, quickFix, runCommand, until } from './workbench-actions.ts';
 import type { Step, VscodeRelease } from './step.ts';
@@ -60,5 +61,5 @@ const restricted: readonly Step[] = [
 ];
 
 export function untrustedFolder(release: VscodeRelease): readonly Step[] {
-  return [...restricted, ...deleting, ...faults, untrustedFiles(release), ...lessonTerminal(release), trustedFiles];
+  return [...restricted, ...deleting, ...faults, untrustedFiles(release), ...lessonTerminal(release), trustedFiles, downloadQuestion];
 }

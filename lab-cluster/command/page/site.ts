@@ -144,14 +144,14 @@ function dataElement(id: string, text: string): string {
   return `<script type="text/plain" id="${id}">${text}</script>`;
 }
 
-/** With `inline` packs, the page may not even ask its own server. */
+/** `https:` is for the downloads that the user allows. The frames' own policy forbids all requests. */
 function pageHtml(
   { loaders, outline, files }: PageParts,
   index: PackIndex,
   inline: Record<keyof typeof INLINE_PACKS, string> | undefined,
 ): string {
   const sources = inline === undefined ? "'self' blob:" : 'blob:';
-  const policy = [...POLICY, `connect-src ${sources}`, `worker-src ${sources}`];
+  const policy = [...POLICY, `connect-src ${sources} https:`, `worker-src ${sources}`];
   return `<!DOCTYPE html>
 <html lang="en">
 <head>

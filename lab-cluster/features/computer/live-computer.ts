@@ -5,12 +5,13 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Micros, Task, Timer } from '../../base/sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
-import { Computer, ENVIRONMENT, HOME } from './computer.ts';
+import { Computer, type ComputerOptions, ENVIRONMENT, HOME } from './computer.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { LiveTerminal, terminalOf } from './live-terminal.ts';
 import { createEditor, EDITS_IN_TERMINAL } from './programs/editor.ts';
 import type { SavedDisk } from './saved-disk.ts';
 import { type RealModes, SharedFolder } from './shared-folder.ts';
+import { downloadInTerminal } from './terminal-download.ts';
 import type { FolderName, TerminalAnswer, TerminalChange, TerminalOptions } from './terminal-messages.ts';
 
 export interface LiveHost {
@@ -19,6 +20,8 @@ export interface LiveHost {
   readonly onPrinted: (text: string) => void;
   /** Returns a number that no other question or command of any computer has. */
   readonly nextNumber: () => number;
+  /** Whether programs may ask the editor for downloads. */
+  readonly mayDownload?: boolean;
 }
 
 /** What the computer needs before it can continue. */
@@ -57,7 +60,10 @@ export class LiveComputer {
       return { cancel: () => void this.#computing.delete(act) };
     };
     const tools = [createEditor(() => this.#folders.values())];
-    this.#computer = new Computer(host.link, { tools, afterCpu, onProgram: (process) => this.#noteProgram(process) });
+    const download: ComputerOptions['download'] = (request, pid) =>
+      downloadInTerminal(this.#computer.system.pids.get(pid), this.#terminalAbove(pid), { request, id: host.nextNumber() });
+    const onProgram = (process: Process): void => this.#terminalAbove(process.pid)?.noteProgram(process);
+    this.#computer = new Computer(host.link, { tools, afterCpu, onProgram, ...(host.mayDownload === true && { download }) });
   }
 
   /** False when all terminals are closed, and the editor has all changes of files. */
@@ -179,10 +185,10 @@ export class LiveComputer {
   }
 
   /** A program in the middle of a pipeline may have no descriptor of its terminal, but its shell has one. */
-  #noteProgram(process: Process): void {
-    let above = this.#computer.system.pids.get(process.pid);
+  #terminalAbove(pid: number): LiveTerminal | undefined {
+    let above = this.#computer.system.pids.get(pid);
     while (above !== undefined && terminalOf(above) === undefined) above = above.parent;
-    if (above !== undefined) terminalOf(above)?.noteProgram(process);
+    return above && terminalOf(above);
   }
 
   /** Sends the last changes of a closed terminal, and drops the folders that nothing uses any more. */

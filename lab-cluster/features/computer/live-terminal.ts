@@ -51,6 +51,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
   #hasSaidPaused = false;
   /** Undefined between two commands. */
   #command: ShellCommand | undefined;
+  #firstCommand: number | undefined;
   readonly #folderKey: string | undefined;
   /** That of the last line. It also gets the programs of background jobs. */
   #watcher: PathWatcher | undefined;
@@ -134,6 +135,13 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.note('The cluster is paused. This command continues when you resume or step.');
   }
 
+  /** A name for the typed command or the background job of a process. Undefined before the first command, as in .bashrc. */
+  commandOf({ group }: Process): string | undefined {
+    if (this.#firstCommand === undefined) return undefined;
+    const isInFront = group === this.foreground || group === this.#shellPid;
+    return isInFront && this.#command !== undefined ? String(this.#command.number) : `${this.#firstCommand} job ${group}`;
+  }
+
   noteProgram(process: Process): void {
     this.#watcher?.noteProgram(process);
   }
@@ -178,6 +186,7 @@ export class LiveTerminal extends Terminal implements ShellHelper {
     this.#command = undefined;
     yield* this.syncFiles('always');
     this.#command = { number: this.#owner.nextCommandNumber(), line: toText(text).trim() };
+    this.#firstCommand ??= this.#command.number;
   }
 
   *afterCommand(text: Bytes, exitCode: number): Task<void> {

@@ -3,7 +3,9 @@ import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { Promised } from '../../base/sim/task.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
+import type { Download, DownloadResult } from '../../unix/download-types.ts';
 import type { Attempt } from '../../unix/files/files.ts';
 import { contentFile } from '../../unix/files/open-regular-file.ts';
 import type { Bytes, OpenFile } from '../../unix/program.ts';
@@ -48,6 +50,8 @@ export interface ScriptRunnerOptions {
   readonly clusterOptions?: ClusterOptions;
   /** Only for scripts that the user runs, as in `kubelab shell`. */
   readonly download?: ComputerOptions['download'];
+  /** The same with promises. The caller uses `runWaiting`. */
+  readonly awaitedDownload?: Download;
 }
 
 export const WORKSPACE = '/workspace';
@@ -79,6 +83,7 @@ export class ScriptRunner {
       canWait,
       hasStartTime = false,
       download,
+      awaitedDownload,
       clusterOptions,
       link = createDirectLink(cluster, () => this.#cluster),
     }: ScriptRunnerOptions = {},
@@ -92,7 +97,9 @@ export class ScriptRunner {
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
     const passTime: ComputerLink['passTime'] = (us, done) => void this.#computer.system.after(us / 1000, done);
     if (hasStartTime) Object.assign(link, { passTime });
-    this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, { download });
+    this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, {
+      download: awaitedDownload ? waitingFor(awaitedDownload, waitFor) : download,
+    });
     this.#kernel = this.#computer.kernel;
     this.#catchUp();
     this.#computer.makeFolders(WORKSPACE);
@@ -242,6 +249,17 @@ export class ScriptRunner {
     this.#kernel.settle();
     return true;
   }
+}
+
+function waitingFor(download: Download, waitFor: NonNullable<ComputerLink['waitFor']>): ComputerOptions['download'] {
+  return (request) => {
+    const done = new Promised<DownloadResult>();
+    waitFor(
+      () => download(request),
+      (result) => done.settle(result),
+    );
+    return done.wait();
+  };
 }
 
 function outputTo(act: (bytes: Bytes) => void): OpenFile {

@@ -1,4 +1,5 @@
 // What the terminals of the user's computer and the editor that shows them say to each other.
+import type { DownloadRequest, DownloadResult } from '../../unix/download-types.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 
 /** What a path holds: the bytes of a file, `true` for a folder, or `false` for nothing. */
@@ -66,6 +67,9 @@ export type TerminalQuestion =
       readonly wantsAll: boolean;
       readonly command: ShellCommand;
     }
+  /** Download a file if the user agrees. A consent for one time covers the requests with the same `command`. */
+  | { readonly type: 'download'; readonly id: number; readonly command: string; readonly request: DownloadRequest }
+  | { readonly type: 'cancelDownload'; readonly id: number }
   /** Undo the last command that has changed real files of this computer's folders. */
   | { readonly type: 'undo' }
   /** Open the cluster view, or a Service in the browser. The answer has a `report` if the host can do that. */
@@ -78,6 +82,7 @@ export type TerminalQuestion =
 export interface TerminalAnswer {
   readonly updates?: readonly FileUpdate[];
   readonly content?: Bytes;
+  readonly download?: DownloadResult;
   /** What an undo has done. */
   readonly report?: readonly string[];
   /** Sentences for the user. After a question to edit or to undo, they say what failed. */

@@ -4,8 +4,8 @@ import { openIndexedDatabase } from './indexed-database.ts';
 const DATABASE = 'kubelab-clusters';
 const STORE = 'records';
 
-export function openDatabase(): Promise<IDBDatabase> {
-  return openIndexedDatabase(DATABASE, STORE);
+export function openDatabase(name = DATABASE): Promise<IDBDatabase> {
+  return openIndexedDatabase(name, STORE);
 }
 
 export function resultOf<T>(request: IDBRequest<T>): Promise<T> {

@@ -1,6 +1,6 @@
 // Answers a question of a terminal: with the files that changed in the editor, or when the user has closed the tab of a file.
 import { TerminalFeed } from '../terminal-feed.ts';
-import type { FileUpdate } from '../../index.ts';
+import type { DownloadResult, FileUpdate } from '../../index.ts';
 import { check, isMap, isText, isTexts, optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
 
@@ -10,6 +10,8 @@ const isUpdate = (value: unknown): boolean =>
   isText(value['path']) &&
   (typeof value['entry'] === 'boolean' || isBytes(value['entry'])) &&
   optional(whole).holds(value['mode']);
+const isDownload = (value: unknown): boolean =>
+  isMap(value) && (value['ok'] === true ? isBytes(value['body']) && isMap(value['headers']) : isText(value['sentence']));
 
 export const answerTerminal = defineMethod({
   name: 'answerTerminal',
@@ -19,6 +21,7 @@ export const answerTerminal = defineMethod({
       check<readonly FileUpdate[]>('a list of paths with entries', (value) => Array.isArray(value) && value.every(isUpdate)),
     ),
     content: optional(check<string>('bytes', isBytes)),
+    download: optional(check<DownloadResult>('a response or a refusal', isDownload)),
     report: optional(check<readonly string[]>('a list of texts', isTexts)),
     problems: optional(check<readonly string[]>('a list of texts', isTexts)),
   },

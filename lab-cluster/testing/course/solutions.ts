@@ -1,7 +1,8 @@
 // What the quick and the slow test of the course's solutions share.
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { createRng } from '../../base/sim/rng.ts';
 import { solutionTrials } from '../../features/course/check-lesson.ts';
+import { guardNetwork } from '../downloads/network-guard.node.ts';
 import { courseLesson, courseNames, problemsIn } from './course.ts';
 
 /** The first lesson, and a seeded twentieth of all lessons and drills. */
@@ -11,6 +12,8 @@ export function quickSample(): readonly string[] {
 }
 
 export function expectSolved(name: string): void {
+  const endGuard = guardNetwork();
+  onTestFinished(() => expect(endGuard(), 'outgoing connections').toEqual([]));
   const lesson = courseLesson(name);
   const trials = [...solutionTrials(lesson)];
   expect(problemsIn(trials)).toEqual([]);

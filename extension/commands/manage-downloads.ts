@@ -1,0 +1,9 @@
+// Exports, imports or clears the download cache, or takes back the consent for a host.
+import { defineCommand } from './command.ts';
+
+export const manageDownloads = defineCommand({
+  id: 'kubelab.manageDownloads',
+  title: 'Manage Downloads',
+  picker: { name: 'share', hint: 'the cache and the allowed hosts' },
+  run: (app) => app.terminals.downloads.manage(),
+});
