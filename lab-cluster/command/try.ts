@@ -8,7 +8,8 @@ import type { TryArguments } from './arguments.ts';
 import type { CiFinding } from './ci/ci-finding.ts';
 import { printForCi } from './ci/print-for-ci.ts';
 import { parseCondition } from './condition.ts';
-import { readNamedProject } from './named-project.ts';
+import { commandDownload } from './downloads.ts';
+import { requestOf } from './project-request.ts';
 import { attempt, clusterOptionsOf, failNode, prepareRun, traceText, writeOutput } from './run-flags.ts';
 import { RunScreen } from './run-screen.ts';
 import { sequenceOfRun } from './run-sequence.ts';
@@ -31,8 +32,12 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
   if (prepared === undefined) return 1;
   progress('reading the files');
   const { workers: _, ...unsized } = clusterOptionsOf(args, prepared.images);
-  const project = readNamedProject(args);
-  const request = { project, cluster: args.hasOwnSize ? { ...unsized, workers: args.nodes } : unsized, showPath: project.shown };
+  const named = requestOf(args);
+  const download = commandDownload(args.downloads, output);
+  const reading = loadTry().readWithDependencies(named.request, named.files);
+  let step = reading.next();
+  while (step.done !== true) step = reading.next(await download(step.value));
+  const request = { ...step.value, cluster: args.hasOwnSize ? { ...unsized, workers: args.nodes } : unsized, showPath: named.shown };
   const result = await loadTry()
     .tryProject({ ...request, ignored: args.ignored, until, progress })
     .finally(() => progress(''));
