@@ -26,10 +26,7 @@ const LOCAL_NAME = /^[^.]*$|\.(?:example|invalid|local|localhost|svc)\.?$/;
 /** Undefined: the request stays in the simulation. After `failed`, the user has seen the reason. */
 export function* realDownload(process: Process, wanted: WantedPage): Task<ClientResponse | 'failed' | undefined> {
   const { url, method, hasBody } = wanted;
-  const { network } = process.system;
-  if (network.download === undefined || LOCAL_NAME.test(url.host)) return undefined;
-  const found = yield* lookUpHost(process, url.host);
-  if (found.ok && network.lacksPage?.(found.address, url.port, pathOf(url)) !== true) return undefined;
+  if (!(yield* needsDownload(process, url))) return undefined;
   if (url.scheme !== 'https') {
     if (url.target !== '/')
       yield* note(process, `Downloads need HTTPS. If you mean the real ${url.host}, begin the address with https://.`);
@@ -51,6 +48,13 @@ export function* realDownload(process: Process, wanted: WantedPage): Task<Client
   // Simplified: the host has followed all redirects, so they appear as one 302.
   yield* note(process, 'This address redirects to another. Add -L to follow it.');
   return responseOf({ status: 302, headers: { location: result.url }, body: '' }, method);
+}
+
+export function* needsDownload(process: Process, url: Url): Task<boolean> {
+  const { network } = process.system;
+  if (network.download === undefined || LOCAL_NAME.test(url.host)) return false;
+  const found = yield* lookUpHost(process, url.host);
+  return !found.ok || network.lacksPage?.(found.address, url.port, pathOf(url)) === true;
 }
 
 /** Names the way to a real file on a node. Without `response`, the host did not resolve. */

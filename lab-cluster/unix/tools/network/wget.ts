@@ -4,27 +4,27 @@ import { errorText } from '../../files/error-text.ts';
 import { type ClientResponse, exchange } from '../../http/client.ts';
 import { headerOf } from '../../http/message.ts';
 import { parseUrl, resolveLocation, type Url } from '../../http/url.ts';
-import type { Bytes } from '../../program.ts';
+import type { Bytes, Process } from '../../program.ts';
 import { withDeadline } from '../../sockets/deadline.ts';
 import { openConnection } from '../../sockets/descriptors.ts';
 import { resolveHost } from '../../sockets/resolver.ts';
 import { startTls } from '../../sockets/tls.ts';
-import type { Options } from '../../text/options.ts';
+import { type Options, parseOptions } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
 import { hasFullVersion } from './full-version.ts';
 import { runGnuWget } from './gnu-wget.ts';
+import { needsDownload } from './real-download.ts';
 import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
 const MAX_REDIRECTS = 5;
 const DEFAULT_TIMEOUT_S = 900;
+const HTTPS_PORT = 443;
+const OPTIONS = { letters: 'cqSO:o:P:T:t:U:Y:H:kd:s', long: WGET_OPTIONS };
 
 const run = textTool({
-  options: {
-    letters: 'cqSO:o:P:T:t:U:Y:H:kd:s',
-    long: WGET_OPTIONS,
-  },
+  options: OPTIONS,
   usage: '[-cqS] [--spider] [-O FILE] [-o LOGFILE] [--header STR] [--post-data STR] [-T SEC] URL...',
   *run(io, options) {
     if (options.operands.length === 0) throw new UsageFailure('');
@@ -36,8 +36,26 @@ const run = textTool({
 export const wget = defineTool({
   names: ['wget'],
   folder: '/usr/bin',
-  run: (process) => (hasFullVersion(process, 'wget') ? runGnuWget(process) : run(process)),
+  *run(process) {
+    return yield* hasFullVersion(process, 'wget') || (yield* expectsGnu(process)) ? runGnuWget(process) : run(process);
+  },
 });
+
+/**
+ * Simplified: the user's computer has both versions. Lessons rely on busybox's, which gives up after one timeout. Tutorials assume
+ * GNU's for downloads, and use its options.
+ */
+function* expectsGnu(process: Process): Task<boolean> {
+  if (process.system.network.download === undefined) return false;
+  try {
+    for (const url of parseOptions(process.argv, OPTIONS).operands.map(parseUrl))
+      if (url !== undefined && (yield* needsDownload(process, { ...url, port: HTTPS_PORT }))) return true;
+    return false;
+  } catch (error) {
+    if (error instanceof ToolFailure) return true;
+    throw error;
+  }
+}
 
 class Download {
   readonly #io: ToolIo;
