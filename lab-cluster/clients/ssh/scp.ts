@@ -26,7 +26,8 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
   const sources = words.map(placeOf);
   const target = sources.pop();
   if (wrong !== undefined || target === undefined || sources.length === 0) {
-    yield* process.complain(toBytes(`${wrong === undefined ? '' : `scp: unknown option -- ${wrong}\n`}${USAGE}`));
+    const problem = /^[ADRsX]$/.test(wrong ?? '') ? `the option -${wrong} is not simulated` : `unknown option -- ${wrong}`;
+    yield* process.complain(toBytes(`${wrong === undefined ? '' : `scp: ${problem}\n`}${USAGE}`));
     return 1;
   }
   const copy = `cp -R${letters.includes('p') ? 'p' : ''}`;

@@ -8,7 +8,7 @@ const NODE_COMMANDS =
   `aa-status apparmor_parser apparmor_status apt-cache apt-mark containerd cri-dockerd crio ctr dockerd dpkg halt journalctl kubeadm
 kubelet lsmod mkswap modprobe nerdctl nsenter poweroff reboot rmmod service shutdown swapoff swapon systemctl`.split(/\s/);
 const NODE_PATH =
-  /^\/(?:etc\/(?:apparmor\.d|apt|cni|containerd|crictl\.yaml|crio|default\/kubelet|fstab|kubernetes|modules-load\.d|sysctl\.(?:conf|d)|systemd)|opt\/cni|(?:usr\/)?lib\/systemd|(?:var\/)?run\/(?:containerd|flannel)|var\/lib\/(?:containerd|etcd|kubelet)|var\/log\/(?:containers|kubernetes|pods|syslog))(?=\/|$)/;
+  /^\/(?:etc\/(?:apparmor\.d|apt|cni|containerd|crictl\.yaml|crio|default\/kubelet|fstab|kubernetes|modules-load\.d|os-release|sysctl\.(?:conf|d)|systemd)|opt\/cni|(?:usr\/)?lib\/systemd|(?:var\/)?run\/(?:containerd|flannel)|var\/lib\/(?:containerd|etcd|kubelet)|var\/log\/(?:containers|kubernetes|pods|syslog))(?=\/|$)/;
 
 export function computerGapNotes(link: ComputerLink): GapNotes {
   return {
@@ -25,7 +25,7 @@ export function computerGapNotes(link: ComputerLink): GapNotes {
   };
 }
 
-function loginAdvice(link: ComputerLink): string {
+export function loginAdvice(link: ComputerLink): string {
   const machines = machinesOf(link);
   const [first] = machines?.nodes ?? [];
   if (machines === undefined || first === undefined) return 'Log in first: ssh NODE';

@@ -22,6 +22,7 @@ import { reportingAnswers, reportingConnections } from './answers.ts';
 import { computerGapNotes } from './computer-gaps.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
+import { withNodeNotes } from './node-notes.ts';
 import { announceImages, announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
 import { git } from './programs/git.ts';
@@ -99,7 +100,8 @@ export class Computer {
       ...(options.tools ?? []),
     ];
     const ownNames = new Set(own.flatMap(({ names }) => names));
-    const usual = loadPrograms().tools;
+    const { tools, servers } = loadPrograms();
+    const usual = [...tools, ...servers.filter(({ names }) => names.includes('python3'))];
     const others = usual.map((tool) => ({
       ...tool,
       program: tool.program ?? tool.names[0] ?? '',
@@ -116,7 +118,9 @@ export class Computer {
         options.download,
       ),
       volume: this.#volume,
-      programs: programsOf([...usual, ...own].map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram))),
+      programs: programsOf(
+        withNodeNotes([...servers, ...tools, ...own], link).map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram)),
+      ),
       background: false,
       gapNotes: computerGapNotes(link),
       ...(cpuClock && { cpuClock }),

@@ -125,6 +125,7 @@ function setVariables({ variables, process, dialect, isDash }: Shell): void {
     ...(dialect === 'bash' && {
       BASH_VERSION: '5.2.15(1)-release',
       BASH: '/bin/bash',
+      OSTYPE: 'linux-gnu',
       HOSTNAME: process.system.hostname,
       UID: String(process.uid),
       EUID: String(process.uid),

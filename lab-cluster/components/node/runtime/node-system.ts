@@ -36,7 +36,7 @@ const ADDED_TOOLS = [
   ...['dig', 'hd', 'hexdump', 'killall', 'less', 'nc', 'netstat', 'nslookup', 'ping', 'route', 'strings', 'watch', 'wget', 'xxd'],
   // These replace the stand-ins of Debian's images.
   ...['mkswap', 'swapoff', 'swapon', 'whereis'],
-  ...['nano', 'vi', 'vim', 'yq', 'pager', 'column'],
+  ...['nano', 'vi', 'vim', 'yq', 'pager', 'column', 'python3'],
 ];
 
 /** Simplified: a user of the node's shell is root already, and needs no password. */

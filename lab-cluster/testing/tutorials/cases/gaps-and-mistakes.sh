@@ -16,9 +16,11 @@ only 'command not found' 'kubetcl get pods'
 only '' 'command -v brew'
 for line in 'cat /etc/kubernetes/admin.conf' 'cd /etc/kubernetes/manifests' 'ls /var/lib/kubelet/' 'echo a > /etc/sysctl.d/k8s.conf' \
   'kubectl apply -f /etc/kubernetes/manifests/etcd.yaml' 'cp /etc/kubernetes/admin.conf .' 'kubectl --kubeconfig /etc/kubernetes/admin.conf get pods' \
-  'openssl x509 -in /etc/kubernetes/pki/ca.crt'; do
+  'openssl x509 -in /etc/kubernetes/pki/ca.crt' 'sudo vi /etc/kubernetes/manifests/etcd.yaml' '! iptables-save' \
+  'ps aux | grep kube-apiserver >/dev/null; false' 'pgrep kubelet'; do
   says 'ssh control-plane' "$line"
 done
+only '' 'echo a | grep kubelet'
 only 'No such file' 'cat /etc/kubernets/admin.conf'
 
 says 'tcpdump is not simulated' 'ssh node-1 sudo tcpdump'
@@ -26,6 +28,7 @@ says 'the computer has' 'ssh node-1 kustomize version'
 only 'command not found' 'ssh node-1 docker ps'
 says 'does not simulate the option --verify' 'ssh node-1 journalctl --verify'
 only 'unrecognized option' 'ssh node-1 journalctl --folow'
+says 'does not simulate the option --no-upgrade' 'ssh node-1 apt-get install --no-upgrade jq'
 says 'package nfs-common is not simulated' 'ssh node-1 apt-get install -y nfs-common'
 only 'Unable to locate' 'ssh node-1 apt-get install -y kubaedm'
 

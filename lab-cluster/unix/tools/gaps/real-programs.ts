@@ -21,7 +21,7 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
   ],
   ['just make task', 'Read its file, and type the commands of the target yourself.'],
   [
-    'bazel bun bundle cargo cc clang cmake composer deno dotnet g++ gcc gem go gradle java javac mvn node npm npx php pip pip3 pipx pnpm poetry python python3 ruby rustc uv yarn',
+    'bazel bun bundle cargo cc clang cmake composer deno dotnet g++ gcc gem go gradle java javac mvn node npm npx php pip pip3 pipx pnpm poetry ruby rustc uv yarn',
     'Run it in a real terminal, or use an image that is already built.',
   ],
   [
@@ -48,15 +48,16 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
   ['emacs gedit micro nvim vimdiff', 'Use vi or nano.'],
   ['fish pwsh screen tmux zsh', 'Use bash, and open another terminal if you need one.'],
   ['htop iostat iotop ltrace pstree strace vmstat', 'Use ps, top or free.'],
+  ['sha512sum shasum', 'Use sha256sum.'],
   ['info man tldr', 'Use --help or kubectl explain.'],
-  ['bat fd file fzf gawk json_pp locate patch pbcopy pbpaste rg uuidgen xclip', 'Use a tool such as cat, find, grep, sed or jq.'],
+  ['bat compgen fd file fzf gawk json_pp locate patch pbcopy pbpaste rg uuidgen xclip', 'Use a tool such as cat, find, grep, sed or jq.'],
   [
     'add-apt-repository chronyc exportfs fdisk firewall-cmd getenforce hostnamectl lsb_release netplan nmcli resolvectl runc setenforce showmount ssh-copy-id systemd-analyze timedatectl ufw update-ca-certificates',
     'The simulated machines work without this step.',
   ],
 ];
 
-const OF_COMPUTER = 'code git helm kind kubectx kubens kustomize minikube stern'.split(' ');
+const OF_COMPUTER = 'code git helm kind kubectx kubens kustomize minikube python stern tree'.split(' ');
 const COMMON = 'bash cat chmod clear curl echo env exit grep hostname ls mkdir nslookup ping printenv sh sleep touch wget'.split(' ');
 
 /** Undefined for a name that is on no list. */

@@ -4,6 +4,7 @@ import { isIpv4 } from '../../../base/text/ip.ts';
 import type { DnsRecord, DnsReply } from '../../network.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { askServers, namesToTry, lookUpHost, resolverSettings } from '../../sockets/resolver.ts';
+import { unsimulatedOption } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
 import { reverseName } from './reverse-name.ts';
 
@@ -21,6 +22,7 @@ export const dig = defineTool({
   folder: '/usr/bin',
   *run(process) {
     const { name, type, server, flags } = parseDig(process.argv.slice(1));
+    if (process.argv.includes('+trace')) throw unsimulatedOption('+trace');
     const settings = resolverSettings(process);
     const found = server === undefined ? undefined : yield* lookUpHost(process, server);
     if (found?.ok === false) {

@@ -3,7 +3,7 @@ import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { programFile } from '../../system/executable.ts';
 import { defineTool } from '../../tool.ts';
-import { recordLimit } from '../../unsimulated.ts';
+import { limitText, recordLimit } from '../../unsimulated.ts';
 import { noteOnPackage } from '../gaps/real-packages.ts';
 
 /** The programs of each package. Distributions name the same package differently. */
@@ -77,6 +77,9 @@ const WITHOUT_PROGRAMS = [
   'tzdata',
 ];
 
+/** These work, or would have nothing to do. */
+const QUIET_ACTIONS = ['add', 'autoclean', 'autoremove', 'clean', 'install', 'update', 'upgrade'];
+
 /** Each manager's words. `%s`: the name of a package, or why a file cannot be written. */
 interface Words {
   readonly update: Bytes;
@@ -132,6 +135,8 @@ export const packageManagers = defineTool({
       return words.lockedCode;
     }
     if (action === 'update') yield* process.print(words.update);
+    if (action !== undefined && !QUIET_ACTIONS.includes(action))
+      yield* process.complain(`${name}: "${action}" did nothing, because ${limitText({ only: 'the installation of packages' })} here\n`);
     if (action !== 'add' && action !== 'install') return 0;
     if (name.startsWith('apt'))
       yield* process.print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');

@@ -2,6 +2,7 @@
 import type { Task } from '../../../../base/sim/sim.ts';
 import { scanFlags } from '../../../../base/text/flags.ts';
 import type { Bytes, Process } from '../../../../unix/program.ts';
+import { limitText, optionLimit } from '../../../../unix/unsimulated.ts';
 import type { CommandHost } from '../../commands/command.ts';
 import type { Database } from './database.ts';
 
@@ -28,6 +29,11 @@ const LONG = [
   ...['no-install-recommends', 'only-upgrade', 'purge', 'reinstall', 'upgradable'],
 ];
 
+const NOT_SIMULATED =
+  `-c -m -t -u -v --allow-insecure-repositories --allow-releaseinfo-change --allow-remove-essential --assume-no --force-yes
+--ignore-hold --ignore-missing --install-recommends --install-suggests --manual-installed --names-only --no-download --no-install-suggests
+--no-remove --no-upgrade --print-uris --show-progress --target-release --version --with-new-pkgs`.split(/\s/);
+
 /** Returns apt's error for an unknown option. */
 export function readAptLine(words: readonly Bytes[]): Pick<PackageCall, 'options' | 'operands'> | Bytes {
   const find = (written: string): string | undefined => {
@@ -42,6 +48,7 @@ export function readAptLine(words: readonly Bytes[]): Pick<PackageCall, 'options
     if (token.type === 'flag') options.add(token.flag);
     else if (token.type === 'operand') operands.push(token.word);
     else if (token.type !== 'dashes') {
+      if (NOT_SIMULATED.includes(token.written)) return `E: ${limitText(optionLimit(token.written))}`;
       const written = token.written.length > 2 ? token.word : `'${token.written.slice(1)}' [from ${token.word}]`;
       return `E: Command line option ${written} is not understood in combination with the other options`;
     }
