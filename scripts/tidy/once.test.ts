@@ -110,14 +110,18 @@ const RULES: readonly Rule[] = [
       [/unknown shorthand flag/, "fail(`unknown shorthand flag: '${letter}'`);"],
     ],
     except: {
-      'clients/kubectl/cli/command.ts': 'Like cobra, it skips flags to find the command, before the flags of that command are known.',
-      'clients/kubectl/cli/completion.ts': 'It looks at one unfinished word.',
       'unix/openssl/command.ts': "openssl's long options have one dash, and end at the first operand.",
       'unix/servers/option-values.ts': 'It looks up one option of a server, whose other options are not simulated and so are unknown.',
       'unix/shell/program.ts': "The shell's own options also begin with `+`, and `-c` takes the first operand instead of a value.",
       'unix/tools/gnu/ps.ts': 'ps mixes three styles, and its letters without a dash mean other things than those with one.',
       'unix/tools/network/iptables-listing.ts': 'It prints the words of a stored rule, and reads no command line.',
     },
+  },
+  {
+    thing: 'subcommands',
+    use: 'findCommand',
+    home: 'base/text/commands/tree.ts',
+    traces: [[/\bsubcommands\??\.find\(/, 'const next = command.subcommands?.find(({ name }) => name === word);']],
   },
   {
     thing: 'DER',

@@ -3,14 +3,19 @@ import { loadPreferences } from './config/preferences.ts';
 import { expandAlias, findPreferredCommand } from './config/apply-preferences.ts';
 import { BASE_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { completionText } from '../../base/text/commands/completion.ts';
+import { unknownCommandText } from '../../base/text/commands/suggestions.ts';
+import { type CommandTree, type FoundCommand, rejectGaps, withHelpFlag } from '../../base/text/commands/tree.ts';
+import { type CommandLine, parseFlags } from '../../base/text/commands/typed-flags.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { defineTool, type Tool } from '../../unix/tool.ts';
-import { type Command, firstArgumentAt, flagsOf, type FoundCommand, suggestions } from './cli/command.ts';
-import { completionText } from './cli/completion.ts';
+import type { Command } from './cli/command.ts';
+import { offersFor } from './cli/completion.ts';
 import { Context } from './cli/context.ts';
 import { caught, errorOutput, fail } from './cli/errors.ts';
-import { type CommandLine, parseFlags } from './cli/flags.ts';
+import { flagsIn } from './cli/flags.ts';
+import { kubectlGaps } from './cli/gaps.ts';
 import { globalFlags, type GlobalFlags } from './cli/global-flags.ts';
 import { helpText } from './cli/help.ts';
 import type { ClusterLink } from './cluster-link.ts';
@@ -36,28 +41,19 @@ export function createKubectl(link: ClusterLink): Tool {
 
 function* runCommandLine(process: Process, link: ClusterLink, words: readonly string[]): Task<number> {
   const { release = BASE_RELEASE } = link;
-  const subcommands = commands.filter(({ isIn }) => isIn?.(release) !== false);
-  const root: Command = { name: 'kubectl', summary: 'kubectl controls the Kubernetes cluster manager', subcommands };
+  const tree = treeOf(release);
+  const { root } = tree;
   const preferences = yield* loadPreferences(process, words, release);
   if (words[0] === '__complete') {
     const typed = [...expandAlias(preferences, root, words.slice(1, -1)).words, ...words.slice(1).slice(-1)];
-    yield* process.print(toBytes(yield* completionText(process, link, root, typed)));
+    yield* process.print(toBytes(yield* completionText(tree, typed, (word) => offersFor(process, link, word))));
     return 0;
   }
-  const found = yield* findPreferredCommand(
-    process,
-    preferences,
-    root,
-    words[0] === 'help' ? [...words.slice(1), '--help'] : words,
-    release,
-  );
+  const found = yield* findPreferredCommand(process, preferences, tree, withHelpFlag(words));
   const { command, path } = found;
-  const typed = found.words[firstArgumentAt(globalFlags, found.words)];
-  if (command === root && typed !== undefined) {
-    const meant = suggestions(root, typed, release).map((name) => `\t${name}\n`);
-    fail(`unknown command "${typed}" for "kubectl"${meant.length === 0 ? '' : `\n\nDid you mean this?\n${meant.join('')}`}`);
-  }
-  const line = parseCommandLine(found, release);
+  rejectGaps(tree, found);
+  if (command === root && found.argument !== undefined) fail(unknownCommandText(found, synonymsIn(release)));
+  const line = parseCommandLine(tree, found);
   const ctx = new Context(process, link, globalsOf(command, line), path);
   if (ctx.globals.help || command.run === undefined) {
     if (!ctx.globals.help && line.args.length > 0) throw ctx.usageError(`unknown command "${line.args.join(' ')}"`);
@@ -70,10 +66,26 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   return exitCode;
 }
 
+function treeOf(release: Release): CommandTree<Command> {
+  const subcommands = commands.filter(({ isIn }) => isIn?.(release) !== false);
+  return {
+    root: { name: 'kubectl', summary: 'kubectl controls the Kubernetes cluster manager', sharedFlags: globalFlags, subcommands },
+    gaps: kubectlGaps,
+    acceptsUnderscores: true,
+    adjustFlags: (flags) => flagsIn(release, flags),
+  };
+}
+
+function synonymsIn(release: Release): Readonly<Record<string, readonly string[]>> {
+  return release.has('DockerCommandSuggestions')
+    ? { get: ['list', 'ls'], delete: ['rm', 'remove'], describe: ['inspect'], top: ['stats'] }
+    : { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
+}
+
 /** A flag that the release lacks has its default. */
-function parseCommandLine({ command, path, words }: FoundCommand, release: Release): CommandLine {
+function parseCommandLine(tree: CommandTree<Command>, { command, path, words, flags }: FoundCommand<Command>): CommandLine {
   try {
-    const line = parseFlags(flagsOf(command, release), words);
+    const line = parseFlags(flags, words, tree);
     return { ...line, flags: { ...parseFlags(command.flags ?? {}, []).flags, ...line.flags } };
   } catch (error) {
     return fail(`${caught(error).message}\nSee '${path} --help' for usage.`);

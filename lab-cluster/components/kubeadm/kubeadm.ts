@@ -1,6 +1,20 @@
 // The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server and etcd.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { CommandError } from '../../base/text/commands/command-error.ts';
+import { completionText } from '../../base/text/commands/completion.ts';
+import { commandHelp } from '../../base/text/commands/help.ts';
+import { unknownCommandText } from '../../base/text/commands/suggestions.ts';
+import {
+  type CommandNode,
+  type CommandTree,
+  findCommand,
+  type FoundCommand,
+  rejectGaps,
+  withHelpFlag,
+} from '../../base/text/commands/tree.ts';
+import { type CommandLine, parseFlags } from '../../base/text/commands/typed-flags.ts';
+import { goDuration } from '../../base/text/duration.ts';
 import { stringOfBytes } from '../../base/text/utf8.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import { errorText } from '../../unix/files/error-text.ts';
@@ -8,18 +22,23 @@ import type { Process } from '../../unix/program.ts';
 import type { CommandHost } from '../node/commands/command.ts';
 import { makeFolders } from '../node/make-folders.ts';
 import { programRelease } from '../node/packages/installed-version.ts';
-import { type CommandLine, helpOf, readCommandLine } from './command-line.ts';
+import { kubeadmGaps } from './gaps.ts';
 import { subcommands } from './registry.ts';
-import { type ByRelease, type Call, fail, Failure, type Subcommand } from './subcommand.ts';
+import { type ByRelease, type Call, fail, type Subcommand } from './subcommand.ts';
+
+/** A subcommand as one release has it. */
+interface Command extends CommandNode<Command>, Pick<Subcommand, 'operands' | 'run'> {}
+
+const NO_EFFECT = 'Not simulated.';
 
 const ROOT: Subcommand = {
   name: 'kubeadm',
-  summary: 'Builds a cluster: "kubeadm init" on the first machine, then "kubeadm join" on each other one.',
+  summary: 'Builds a cluster: "kubeadm init" on the first machine, then "kubeadm join" on each other one',
   subcommands,
   flags: {
-    help: { type: 'bool', short: 'h', help: 'Shows this help.' },
+    help: { type: 'boolean', short: 'h', help: 'Shows this help.' },
     rootfs: { type: 'string' },
-    v: { type: 'int32', short: 'v' },
+    v: { type: 'int', short: 'v' },
     vmodule: { type: 'string' },
   },
 };
@@ -28,41 +47,59 @@ export function* runKubeadm(process: Process, host: CommandHost): Task<number> {
   try {
     const words = process.argv.slice(1).map(toText);
     const root = commandIn(programRelease(host.sim.machine, 'kubeadm'), ROOT);
-    yield* runLine(readCommandLine(root, words[0] === 'help' ? [...words.slice(1), '--help'] : words), process, host);
+    const tree = { root, gaps: kubeadmGaps, acceptsUnderscores: true };
+    if (words[0] === '__complete') yield* process.print(toBytes(yield* completionText(tree, words.slice(1))));
+    else yield* runLine(tree, withHelpFlag(words), process, host);
     return 0;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     yield* process.complain(toBytes(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`));
     return error.exitCode;
   }
 }
 
-function commandIn(release: Release, { flags = {}, subcommands: all = [], ...command }: Subcommand): Subcommand {
+function commandIn(release: Release, { flags = {}, subcommands: all, ...command }: Subcommand): Command {
   const exists = ({ isIn }: ByRelease): boolean => isIn?.(release) ?? true;
+  const own = Object.fromEntries(
+    Object.entries(flags)
+      .filter(([, flag]) => exists(flag))
+      .map(([name, flag]) => [name, { help: NO_EFFECT, ...flag }]),
+  );
   return {
     ...command,
-    flags: Object.fromEntries(Object.entries(flags).filter(([, flag]) => exists(flag))),
-    subcommands: all.filter(exists).map((each) => commandIn(release, each)),
+    ...(command.run && { usage: `${command.operands ?? ''} [flags]`.trim() }),
+    flags: own,
+    sharedFlags: own,
+    ...(all && { subcommands: all.filter(exists).map((each) => commandIn(release, each)) }),
   };
 }
 
-function* runLine(line: CommandLine, process: Process, host: CommandHost): Task<void> {
-  const { command, path, flags, given, operands } = line;
-  const call = createCall(line, process, host);
-  if (call.isOn('help')) return yield* call.say(...helpOf(line));
-  if (operands.length > 0 && command.operands === undefined) fail(`unknown command "${operands[0]}" for "${path}"`);
+function* runLine(tree: CommandTree<Command>, words: readonly string[], process: Process, host: CommandHost): Task<void> {
+  const found = findCommand(tree, words);
+  const { command, flags } = found;
+  rejectGaps(tree, found);
+  const line = parseFlags(flags, found.words, tree);
+  const call = createCall(found, line, process, host);
+  if (call.isOn('help')) return yield* call.say(commandHelp(found).trimEnd());
+  if (line.args.length > 0 && command.operands === undefined) fail(unknownCommandText({ ...found, argument: line.args[0] }));
   if (command.run === undefined) {
-    yield* call.say(...helpOf(line));
-    return path === ROOT.name ? undefined : fail('subcommand is required');
+    yield* call.say(commandHelp(found).trimEnd());
+    return command === tree.root ? undefined : fail('subcommand is required');
   }
-  for (const name of given.keys())
-    if (flags[name]?.help === undefined) yield* call.warn(`kubelab: --${name} is not simulated, and has no effect`);
+  for (const name of line.given)
+    if (flags[name]?.help === NO_EFFECT) yield* call.warn(`kubelab: --${name} is not simulated, and has no effect`);
   yield* command.run(call);
 }
 
-function createCall({ flags, given, operands }: CommandLine, process: Process, { sim, client }: CommandHost): Call {
+function createCall(
+  found: FoundCommand,
+  { flags, given, args: operands }: CommandLine,
+  process: Process,
+  { sim, client }: CommandHost,
+): Call {
   const { files } = process;
-  const flag = (name: string): string => given.get(name)?.at(-1) ?? flags[name]?.default ?? '';
+  const flag = (name: string): string =>
+    found.flags[name]?.type === 'duration' ? goDuration(Number(flags[name])) : String(flags[name] ?? '');
   const textOf = (lines: readonly string[]): string => toBytes(lines.map((line) => `${line}\n`).join(''));
   return {
     process,
@@ -70,9 +107,12 @@ function createCall({ flags, given, operands }: CommandLine, process: Process, {
     ctx: client ?? { span: sim.startedBy.span, background: false },
     release: programRelease(sim.machine, 'kubeadm'),
     operands,
-    given: [...given.keys()],
+    given: [...given],
     flag,
-    list: (name) => (given.get(name) ?? [flag(name)]).flatMap((value) => value.split(',')).filter((value) => value !== ''),
+    list: (name) =>
+      flag(name)
+        .split(',')
+        .filter((value) => value !== ''),
     isOn: (name) => flag(name) === 'true',
     isGiven: (name) => given.has(name),
     *say(...lines) {

@@ -1,8 +1,9 @@
 // Runs the phases of init, join, reset and upgrade: all of them, or one as `kubeadm init phase NAME`. Models cmd/phases/workflow.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
+import { CommandError } from '../../base/text/commands/command-error.ts';
 import { ignoredChecks } from './steps/preflight.ts';
-import { type ByRelease, type Call, fail, Failure, type Subcommand } from './subcommand.ts';
+import { type ByRelease, type Call, fail, type Subcommand } from './subcommand.ts';
 
 export interface Phase<Data> extends ByRelease {
   /** `certs/ca` is a part of the phase `certs`. */
@@ -74,7 +75,7 @@ function* runPhases<Data extends { readonly call: Call }>(phases: readonly Phase
     try {
       yield* run(data);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof CommandError)) throw error;
       fail(`error execution phase ${name}: ${error.message}`, error.exitCode);
     }
   }

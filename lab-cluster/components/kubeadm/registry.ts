@@ -1,6 +1,7 @@
 // The subcommands of kubeadm, in the order of its help.
 import { certs } from './commands/certs/certs.ts';
 import { kubeconfig } from './commands/certs/kubeconfig.ts';
+import { completion } from './commands/completion.ts';
 import { config } from './commands/config.ts';
 import { init } from './commands/init.ts';
 import { join } from './commands/join.ts';
@@ -10,4 +11,4 @@ import { upgrade } from './commands/upgrade.ts';
 import { version } from './commands/version.ts';
 import type { Subcommand } from './subcommand.ts';
 
-export const subcommands: readonly Subcommand[] = [certs, config, init, join, kubeconfig, reset, token, upgrade, version];
+export const subcommands: readonly Subcommand[] = [certs, completion, config, init, join, kubeconfig, reset, token, upgrade, version];

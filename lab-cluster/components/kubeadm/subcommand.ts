@@ -1,6 +1,9 @@
 // What a subcommand of kubeadm is, and what it can use while it runs.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
+import { CommandError } from '../../base/text/commands/command-error.ts';
+import type { CommandNode } from '../../base/text/commands/tree.ts';
+import type { Flag as PlainFlag } from '../../base/text/commands/typed-flags.ts';
 import type { Process } from '../../unix/program.ts';
 
 export interface ByRelease {
@@ -8,11 +11,7 @@ export interface ByRelease {
   readonly isIn?: ((kubeadm: Release) => boolean) | undefined;
 }
 
-export interface Subcommand extends ByRelease {
-  readonly name: string;
-  readonly aliases?: readonly string[];
-  /** One line for the help. */
-  readonly summary: string;
+export interface Subcommand extends ByRelease, Pick<CommandNode, 'name' | 'aliases' | 'summary'> {
   /** As the help shows them: `[token]`. Absent: the command takes none. */
   readonly operands?: string;
   /** By their long names, without dashes. The subcommands have them, too. */
@@ -24,11 +23,7 @@ export interface Subcommand extends ByRelease {
 
 export type Flags = Readonly<Record<string, Flag>>;
 
-export interface Flag extends ByRelease {
-  /** `strings` can be repeated, and takes commas. */
-  readonly type: 'bool' | 'string' | 'strings' | 'int32' | 'duration';
-  readonly short?: string;
-  readonly default?: string;
+interface Flag extends ByRelease, Pick<PlainFlag, 'type' | 'short' | 'default'> {
   /** Absent: the real kubeadm knows the flag, but it has no effect here. kubeadm then says so. */
   readonly help?: string;
 }
@@ -62,16 +57,7 @@ export interface Call {
   writeFile(path: string, text: string, mode?: number): void;
 }
 
-export class Failure extends Error {
-  readonly exitCode: number;
-
-  constructor(message: string, exitCode: number) {
-    super(message);
-    this.exitCode = exitCode;
-  }
-}
-
 /** Ends kubeadm, which prints `error: ` and the message. */
 export function fail(message: string, exitCode = 1): never {
-  throw new Failure(message, exitCode);
+  throw new CommandError(message, exitCode);
 }

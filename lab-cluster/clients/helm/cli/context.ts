@@ -6,7 +6,7 @@ import type { Process } from '../../../unix/program.ts';
 import { Context } from '../../kubectl/cli/context.ts';
 import { fail } from '../../kubectl/cli/errors.ts';
 import { pathProblem, sourceFilesOf } from '../../kubectl/cli/files.ts';
-import { parseFlags } from '../../kubectl/cli/flags.ts';
+import { parseFlags } from '../../../base/text/commands/typed-flags.ts';
 import { globalFlags as kubectlFlags } from '../../kubectl/cli/global-flags.ts';
 import type { ClusterLink } from '../../kubectl/cluster-link.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';

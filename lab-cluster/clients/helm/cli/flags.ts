@@ -1,18 +1,9 @@
-// The flags that every helm command accepts, and what helm's flags can do beyond those of kubectl.
-import { goQuote } from '../../../api/shared/errors/field-errors.ts';
-import { fail } from '../../kubectl/cli/errors.ts';
-import type { CommandLine, Flag, FlagValues } from '../../kubectl/cli/flags.ts';
+// The flags that every helm command accepts.
+import type { Flag, Flags, FlagValues } from '../../../base/text/commands/typed-flags.ts';
+import { goQuote } from '../../../base/text/go-quote.ts';
 
-export interface HelmFlag extends Flag {
-  /** Why the flag is refused: `kubelab runs no plugins`. */
-  readonly notSimulated?: string;
-  /** Returns why a value is rejected. */
-  readonly problem?: (value: string) => string | undefined;
-  /** What helm advises instead of the flag, which still works. */
-  readonly deprecated?: string;
-}
-
-export type HelmFlags = Readonly<Record<string, HelmFlag>>;
+export type HelmFlag = Flag;
+export type HelmFlags = Flags;
 
 const color = {
   type: 'string',
@@ -31,7 +22,6 @@ export const globalFlags = {
     type: 'boolean',
     help: 'Also print the values and manifests, and the output of a template that is no valid YAML. It logs no steps.',
   },
-  help: { type: 'boolean', short: 'h', help: 'Show help for the command.' },
   'kube-apiserver': { type: 'string', help: 'The address of the API server.' },
   'kube-as-group': { type: 'array', help: 'A group to impersonate. Repeat the flag for several groups.' },
   'kube-as-user': { type: 'string', help: 'The user or service account to impersonate.' },
@@ -57,20 +47,3 @@ export const globalFlags = {
 } as const satisfies HelmFlags;
 
 export type GlobalFlags = FlagValues<typeof globalFlags>;
-
-/** Fails for a value that helm rejects, and for a flag that is not simulated. Returns helm's notes about deprecated flags. */
-export function checkFlags(known: HelmFlags, { flags, given }: CommandLine): string {
-  let notes = '';
-  for (const name of given) {
-    const { short, notSimulated, problem, deprecated } = known[name] ?? {};
-    const value = flags[name];
-    for (const text of typeof value === 'object' ? value : [String(value)]) {
-      const why = problem?.(text);
-      if (why !== undefined)
-        fail(`invalid argument ${goQuote(text)} for "${short === undefined ? '' : `-${short}, `}--${name}" flag: ${why}`);
-    }
-    if (notSimulated !== undefined && value !== false) fail(`--${name} is not simulated: ${notSimulated}`);
-    if (deprecated !== undefined) notes += `Flag --${name} has been deprecated, ${deprecated}\n`;
-  }
-  return notes;
-}

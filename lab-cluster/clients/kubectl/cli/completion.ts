@@ -1,26 +1,18 @@
-// Finds what may follow on a command line: commands, flags, types and the names of objects. `kubectl __complete` prints it.
-// Models the completions of spf13/cobra and kubectl/pkg/util/completion.
-import { BASE_RELEASE } from '../../../api/shared/releases/release.ts';
+// Finds the types, objects and contexts that `kubectl __complete` offers.
+// Models kubectl/pkg/util/completion.
 import type { Task } from '../../../base/sim/sim.ts';
+import type { Offers, UnfinishedWord } from '../../../base/text/commands/completion.ts';
+import { parseFlags } from '../../../base/text/commands/typed-flags.ts';
 import type { Process } from '../../../unix/program.ts';
 import type { ClusterLink } from '../cluster-link.ts';
 import { loadKubeconfig } from '../config/kubeconfig.ts';
 import { Fields } from '../describe/fields.ts';
 import { qualified } from '../resources.ts';
 import { findObjects } from './builder.ts';
-import { type Command, type Completes, findCommand, flagsOf, takesNextWord } from './command.ts';
+import type { Command, Completes } from './command.ts';
 import { Context } from './context.ts';
 import { discover, preferredResources } from './discovery.ts';
-import { caught } from './errors.ts';
-import { flagNamed, parseFlags, shortFlag } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
-
-/** A word, perhaps with a tab and a description. `files` leaves the completion to the shell. */
-type Offers = readonly string[] | 'files';
-
-/** cobra's directives, as bits. */
-const NO_SPACE = 2;
-const NO_FILES = 4;
 
 const FLAG_VALUES: Readonly<Record<string, Completes>> = {
   namespace: { namesOf: 'namespaces' },
@@ -36,50 +28,13 @@ const FLAG_VALUES: Readonly<Record<string, Completes>> = {
   'patch-file': 'files',
 };
 
-/** The last of `words` is being typed, and may be empty. Returns a line for each offer, and then the directive. */
-export function* completionText(process: Process, link: ClusterLink, root: Command, words: readonly string[]): Task<string> {
-  let offers: Offers = [];
-  try {
-    offers = yield* offersFor(process, link, root, words.slice(0, -1), words.at(-1) ?? '');
-  } catch (error) {
-    // A wrong command line or an unreachable server offers nothing.
-    caught(error);
-  }
-  if (offers === 'files') return ':0\n';
-  const isUnfinished = offers.length > 0 && offers.every((offer) => /^[^\t]*[=/]$/.test(offer));
-  return `${offers.map((offer) => `${offer}\n`).join('')}:${NO_FILES + (isUnfinished ? NO_SPACE : 0)}\n`;
-}
-
-function* offersFor(process: Process, link: ClusterLink, root: Command, before: readonly string[], typed: string): Task<Offers> {
-  const { release = BASE_RELEASE } = link;
-  const { command, path, words } = findCommand(root, before[0] === 'help' ? before.slice(1) : before, release);
-  const known = flagsOf(command, release);
-  const starting = (offers: Offers, start: string): Offers =>
-    offers === 'files' ? offers : offers.filter((offer) => offer.startsWith(start));
-  if (words.includes('--')) return [];
-  if (/^-[^=]*$/.test(typed)) {
-    const flags = Object.entries(known).filter(([name, flag]) => !flag.isHidden || name === 'help');
-    return starting(
-      flags.flatMap(([name, { short, help }]) => [`--${name}\t${help}`, ...(short ? [`-${short}\t${help}`] : [])]).sort(),
-      typed,
-    );
-  }
-  const previous = words.at(-1) ?? '';
-  const [, attached, value = typed] = /^(-[^=]+)=(.*)$/.exec(typed) ?? [];
-  const pending = attached === undefined && takesNextWord(known, previous) ? previous : undefined;
-  const { args, flags } = parseFlags(known, pending === undefined ? words : words.slice(0, -1));
+export function* offersFor(process: Process, link: ClusterLink, { found, line, flag, typed }: UnfinishedWord<Command>): Task<Offers> {
+  const { args, flags } = line;
   // The terminal must not hang if the server does not answer.
-  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, path);
-  const written = attached ?? pending;
-  if (written !== undefined) {
-    const name = written.startsWith('--') ? written.slice(2) : (shortFlag(known, written.slice(1))?.[0] ?? '');
-    if (name === 'container') return starting(yield* containerNames(ctx, args[0] ?? ''), value);
-    const completes = Object.hasOwn(FLAG_VALUES, name) ? FLAG_VALUES[name] : { words: flagNamed(known, name)?.values ?? [] };
-    return starting(yield* candidates(ctx, completes, [], value), value);
-  }
-  const subcommands = (args.length === 0 ? (command.subcommands ?? []) : []).filter(({ isHidden }) => !isHidden);
-  if (subcommands.length > 0) return starting(subcommands.map(({ name, summary }) => `${name}\t${summary}`).sort(), typed);
-  const offers = starting(yield* candidates(ctx, command.completes, args, typed), typed);
+  const ctx = new Context(process, link, { ...parseFlags(globalFlags, []).flags, ...flags, v: 0, 'request-timeout': '5s' }, found.path);
+  if (flag === 'container') return yield* containerNames(ctx, args[0] ?? '');
+  if (flag !== undefined) return yield* candidates(ctx, FLAG_VALUES[flag], [], typed);
+  const offers = yield* candidates(ctx, found.command.completes, args, typed);
   return offers === 'files' ? offers : offers.filter((offer) => !args.includes(offer));
 }
 

@@ -1,6 +1,7 @@
 // The errors that end a kubectl command, and how kubectl prints them.
 // Models kubectl/pkg/cmd/util/helpers.go.
 import type { Status } from '../../../api/shared/errors/status.ts';
+import { CommandError } from '../../../base/text/commands/command-error.ts';
 import { refusal } from '../kubectl-words.ts';
 import { JsonPathError } from '../../../api/shared/jsonpath/jsonpath-error.ts';
 
@@ -13,16 +14,14 @@ interface Details {
 }
 
 /** A command throws it to end with a message. `message` is the text of Go's error, without kubectl's prefix. */
-export class KubectlError extends Error {
+export class KubectlError extends CommandError {
   readonly status: Status | undefined;
   readonly printed: string | undefined;
-  readonly exitCode: number;
 
   constructor(message: string, { status, printed, exitCode = 1 }: Details = {}) {
-    super(message);
+    super(message, exitCode);
     this.status = status;
     this.printed = printed;
-    this.exitCode = exitCode;
   }
 }
 
@@ -54,7 +53,7 @@ export function failWithEach(errors: readonly KubectlError[]): void {
 /** Returns what a `catch` caught if it is kubectl's error. Anything else is a defect, and is thrown again. */
 export function caught(error: unknown): KubectlError {
   if (error instanceof KubectlError) return error;
-  if (error instanceof JsonPathError) return new KubectlError(error.message);
+  if (error instanceof JsonPathError || error instanceof CommandError) return new KubectlError(error.message);
   throw error;
 }
 

@@ -1,36 +1,36 @@
 // Changes a command line by the aliases and default flags of the kuberc file.
 // Models applyAliases and applyOverrides of kubectl/pkg/kuberc.
 import { globalFlags } from '../cli/global-flags.ts';
-import type { Release } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
+import { type CommandTree, findCommand, firstArgumentAt, type FoundCommand } from '../../../base/text/commands/tree.ts';
+import { type Flag, flagNamed, type Flags, parseFlags } from '../../../base/text/commands/typed-flags.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
-import { type Command, findCommand, firstArgumentAt, flagsOf, type FoundCommand } from '../cli/command.ts';
+import type { Command } from '../cli/command.ts';
 import { caught } from '../cli/errors.ts';
-import { type Flag, flagNamed, type Flags, parseFlags } from '../cli/flags.ts';
 import { type Alias, type Defaults, failAtStart, type Preferences } from './preferences.ts';
 
 /** An alias has only its own flags, and not the defaults of its command. */
 export function* findPreferredCommand(
   process: Process,
   preferences: Preferences,
-  root: Command,
+  tree: CommandTree<Command>,
   typed: readonly string[],
-  release: Release,
-): Task<FoundCommand> {
+): Task<FoundCommand<Command>> {
+  const { root } = tree;
   const { alias, words } = expandAlias(preferences, root, typed);
-  const found = findCommand(root, [...words, ...(alias?.appendArgs ?? [])], release);
+  const found = findCommand(tree, [...words, ...(alias?.appendArgs ?? [])]);
   if (found.command === root) {
     if (alias === undefined) return found;
     failAtStart(`command "${alias.command ?? ''}" not found to set alias "${alias.name}": [${wordsOf(alias).join(' ')}]`);
   }
   const entries: Alias[] = alias === undefined ? [] : [alias];
   for (const entry of preferences.defaults ?? []) {
-    const { command } = findCommand(root, wordsOf(entry), release);
+    const { command } = findCommand(tree, wordsOf(entry));
     if (command === root) yield* process.complain(toBytes(`Warning: command "${entry.command ?? ''}" not found to set kuberc override\n`));
     else if (alias === undefined && command.name === found.command.name) entries.push(entry);
   }
-  return { ...found, words: [...entries.flatMap((entry) => addedFlags(entry, flagsOf(found.command, release), typed)), ...found.words] };
+  return { ...found, words: [...entries.flatMap((entry) => addedFlags(entry, found.flags, typed)), ...found.words] };
 }
 
 /** Replaces the name of an alias by its command and first arguments. A built-in command wins over an alias. */

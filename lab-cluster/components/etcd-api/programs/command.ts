@@ -1,8 +1,9 @@
 // What a command of etcdctl is, and what it can use.
 import type { Task } from '../../../base/sim/sim.ts';
+import { CommandError } from '../../../base/text/commands/command-error.ts';
 import type { Process } from '../../../unix/program.ts';
 import { type Int64, int64Of } from '../messages.ts';
-import { badArguments, type CommandLine, type CommandSyntax, Failure } from './command-line.ts';
+import { badArguments, type CommandLine, type CommandSyntax } from './command-line.ts';
 import type { Connection, EtcdHost } from './connection.ts';
 import type { Output } from './formats.ts';
 
@@ -35,13 +36,13 @@ export function hexIdOf(text: string, what: 'lease' | 'member'): Int64 {
   throw badArguments(`bad ${what} ID arg (${problem}), expecting ID in Hex`);
 }
 
-/** Prints the error of a Failure. */
+/** Prints the error that ends the task. */
 export function* exitCodeOf(process: Process, task: Task<unknown>): Task<number> {
   try {
     yield* task;
     return 0;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     if (error.message !== '') yield* process.complain(`Error: ${error.message}\n`);
     return error.exitCode;
   }

@@ -1,11 +1,14 @@
 // The program etcdctl of etcd 3.6, for the simulated shells.
 import type { Task } from '../../../base/sim/sim.ts';
+import { completionScript } from '../../../base/text/commands/completion.ts';
 import type { Process } from '../../../unix/program.ts';
-import { type Command, exitCodeOf } from './command.ts';
-import { CommandLine, findCommand, variableOf } from './command-line.ts';
+import { type Command, exitCodeOf, operandOf } from './command.ts';
+import { CommandLine, variableOf } from './command-line.ts';
+import { chooseCommand } from './command-tree.ts';
 import { Connection, type EtcdHost } from './connection.ts';
 import { snapshotCommands, versionText } from './etcdutl.ts';
 import { formatOf, outputText } from './formats.ts';
+import { etcdctlGaps } from './gaps.ts';
 import { keyCommands } from './key-commands.ts';
 import { leaseCommands } from './lease-commands.ts';
 import { maintenanceCommands } from './maintenance-commands.ts';
@@ -26,6 +29,15 @@ const version: Command = {
   },
 };
 
+const completion: Command = {
+  name: 'completion',
+  operands: '<shell>',
+  summary: 'Prints the script that lets Tab complete etcdctl',
+  *run({ process, line }) {
+    yield* process.print(completionScript('etcdctl', operandOf(line, 'completion needs the name of a shell')));
+  },
+};
+
 /** Simplified: etcd 3.6 has these only in etcdutl. Most tutorials still use them, so they work as in 3.5. */
 const movedCommands = snapshotCommands.map(
   (moved): Command => ({
@@ -38,15 +50,24 @@ const movedCommands = snapshotCommands.map(
   }),
 );
 
-const commands = [...keyCommands, watchCommand, ...leaseCommands, ...memberCommands, ...maintenanceCommands, ...movedCommands, version];
+const commands = [
+  ...keyCommands,
+  watchCommand,
+  ...leaseCommands,
+  ...memberCommands,
+  ...maintenanceCommands,
+  ...movedCommands,
+  version,
+  completion,
+];
 
 export function runEtcdctl(process: Process, host: EtcdHost): Task<number> {
   return exitCodeOf(process, run(process, host));
 }
 
 function* run(process: Process, host: EtcdHost): Task<unknown> {
-  const found = findCommand({ name: 'etcdctl', flags: FLAGS, commands }, process.argv.slice(1));
-  if ('help' in found) return yield* process.print(found.help);
+  const found = yield* chooseCommand({ name: 'etcdctl', flags: FLAGS, commands, gaps: etcdctlGaps }, process.argv.slice(1));
+  if ('text' in found) return yield* process.print(found.text);
   const names = FLAGS.map((flag) => flag.split(/[,=]/)[0] ?? '');
   const variables = names.map((name) => [name, process.environment.get(variableOf(name)) ?? ''] as const);
   const line = new CommandLine(

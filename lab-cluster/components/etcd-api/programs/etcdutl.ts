@@ -9,7 +9,9 @@ import { DATA_FOLDERS, DATABASE_FILE, LOG_FILE, markText } from '../data-folder.
 import type { Bytes } from '../messages.ts';
 import { hashProblem, readSnapshot, type SnapshotContent, snapshotStatus, writeDatabase } from '../snapshot/snapshot-file.ts';
 import { exitCodeOf, operandOf } from './command.ts';
-import { badArguments, CommandLine, type CommandSyntax, Failure, findCommand } from './command-line.ts';
+import { badArguments, CommandLine, type CommandSyntax, Failure } from './command-line.ts';
+import { chooseCommand } from './command-tree.ts';
+import { etcdutlGaps } from './gaps.ts';
 import { fieldLines, logLine, outputText, sizeText } from './formats.ts';
 
 const FLAGS = ['write-out,w='];
@@ -52,8 +54,11 @@ const commandsOf = (version?: string): typeof snapshotCommands => [
 
 export function runEtcdutl(process: Process, version?: string): Task<number> {
   function* run(): Task<unknown> {
-    const found = findCommand({ name: 'etcdutl', flags: FLAGS, commands: commandsOf(version) }, process.argv.slice(1));
-    if ('help' in found) return yield* process.print(found.help);
+    const found = yield* chooseCommand(
+      { name: 'etcdutl', flags: FLAGS, commands: commandsOf(version), gaps: etcdutlGaps },
+      process.argv.slice(1),
+    );
+    if ('text' in found) return yield* process.print(found.text);
     return yield* found.command.run(process, new CommandLine(found.words, [...FLAGS, ...(found.command.flags ?? [])]));
   }
   return exitCodeOf(process, run());

@@ -1,6 +1,7 @@
 // Checks that etcdctl reads flags and durations as other Go programs do.
 import { expect, test } from 'vitest';
-import { CommandLine, Failure } from './command-line.ts';
+import { CommandError } from '../../../base/text/commands/command-error.ts';
+import { CommandLine } from './command-line.ts';
 
 const read = (line: string): CommandLine => new CommandLine(line.split(' '), ['interactive,i', 'write-out,w=', 'timeout=']);
 
@@ -23,5 +24,5 @@ test.each([
   ['-ix', "unknown shorthand flag: 'x' in -x"],
   ['--timeout 5', 'invalid argument "5" for "--timeout" flag: time: missing unit in duration "5"'],
 ])('%s is rejected with: %s', (line, message) => {
-  expect(() => read(line).durationMs('timeout', 0)).toThrow(new Failure(message));
+  expect(() => read(line).durationMs('timeout', 0)).toThrow(new CommandError(message));
 });

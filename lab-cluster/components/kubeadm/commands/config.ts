@@ -91,7 +91,7 @@ export const config: Subcommand = {
       flags: {
         ...CONFIG_FLAG,
         'allow-deprecated-api': {
-          type: 'bool',
+          type: 'boolean',
           help: 'Does not warn about a deprecated API.',
           isIn: (kubeadm) => kubeadm.has('KubeadmValidateWarns'),
         },

@@ -46,10 +46,10 @@ const FLAGS: Flags = {
   'pod-network-cidr': { type: 'string', help: 'The addresses of pods. Each node gets a part.' },
   'service-cidr': { type: 'string', default: '10.96.0.0/12', help: 'The addresses of Services.' },
   'service-dns-domain': { type: 'string', default: 'cluster.local', help: 'The domain of Services.' },
-  'skip-certificate-key-print': { type: 'bool', help: 'Does not print the key for the Secret kubeadm-certs.' },
-  'skip-token-print': { type: 'bool', help: 'Does not print the token.' },
-  'token-ttl': { type: 'duration', default: '24h0m0s', help: 'How long the token is valid. 0: for ever.' },
-  'upload-certs': { type: 'bool', help: 'Stores the authorities in the Secret kubeadm-certs, for more control-plane nodes.' },
+  'skip-certificate-key-print': { type: 'boolean', help: 'Does not print the key for the Secret kubeadm-certs.' },
+  'skip-token-print': { type: 'boolean', help: 'Does not print the token.' },
+  'token-ttl': { type: 'duration', default: 24 * 3_600_000, help: 'How long the token is valid. 0: for ever.' },
+  'upload-certs': { type: 'boolean', help: 'Stores the authorities in the Secret kubeadm-certs, for more control-plane nodes.' },
 };
 
 const apiOf = ({ call }: Init): Api => openApi(call, call.flag('kubeconfig'));

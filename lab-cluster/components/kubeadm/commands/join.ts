@@ -109,11 +109,11 @@ export const join = workflowCommand<Join>({
   operands: '[api-server-endpoint]',
   flags: {
     ...NODE_FLAGS,
-    'control-plane': { type: 'bool', help: 'The machine becomes a further control plane.' },
+    'control-plane': { type: 'boolean', help: 'The machine becomes a further control plane.' },
     'discovery-file': { type: 'string', help: 'A kubeconfig with the address and the authority of the cluster.' },
     'discovery-token': { type: 'string', help: 'The token that has signed cluster-info.' },
     'discovery-token-ca-cert-hash': { type: 'strings', help: "The hash of the authority's public key: sha256:HEX." },
-    'discovery-token-unsafe-skip-ca-verification': { type: 'bool', help: 'Trusts the cluster without that hash.' },
+    'discovery-token-unsafe-skip-ca-verification': { type: 'boolean', help: 'Trusts the cluster without that hash.' },
     'tls-bootstrap-token': { type: 'string', help: 'The token with which the kubelet asks for its certificate.' },
   },
   phases,

@@ -31,10 +31,10 @@ export const reset = workflowCommand<Reset>({
   flags: {
     ...RUN_FLAGS,
     'cert-dir': { type: 'string', default: PKI, help: 'The folder with the certificates.' },
-    'cleanup-tmp-dir': { type: 'bool', help: 'Also empties /etc/kubernetes/tmp.' },
+    'cleanup-tmp-dir': { type: 'boolean', help: 'Also empties /etc/kubernetes/tmp.' },
     config: { type: 'string' },
     'cri-socket': { type: 'string', help: 'The socket of the container runtime.' },
-    force: { type: 'bool', short: 'f', help: 'Does not ask.' },
+    force: { type: 'boolean', short: 'f', help: 'Does not ask.' },
     kubeconfig: { type: 'string', default: ADMIN_CONF },
   },
   phases: [

@@ -23,10 +23,10 @@ const create: Subcommand = {
     'certificate-key': { type: 'string', help: 'With --print-join-command: prints the command for a control plane.' },
     config: { type: 'string' },
     description: { type: 'string', help: 'What the token is for.' },
-    groups: { type: 'strings', default: DEFAULT_TOKEN.groups.join(), help: "The groups of the token's user." },
-    'print-join-command': { type: 'bool', help: 'Prints the whole command for a new machine.' },
-    ttl: { type: 'duration', default: DEFAULT_TOKEN.ttl, help: 'How long the token is valid. 0: for ever.' },
-    usages: { type: 'strings', default: DEFAULT_TOKEN.usages.join(), help: 'What the token may be used for.' },
+    groups: { type: 'strings', default: DEFAULT_TOKEN.groups, help: "The groups of the token's user." },
+    'print-join-command': { type: 'boolean', help: 'Prints the whole command for a new machine.' },
+    ttl: { type: 'duration', default: 24 * 3_600_000, help: 'How long the token is valid. 0: for ever.' },
+    usages: { type: 'strings', default: DEFAULT_TOKEN.usages, help: 'What the token may be used for.' },
   },
   *run(call) {
     const [token = newToken(call)] = call.operands;
@@ -68,7 +68,7 @@ export const token: Subcommand = {
   name: 'token',
   summary: 'Manages the tokens with which machines join',
   flags: {
-    'dry-run': { type: 'bool', help: 'Only says what would be done.' },
+    'dry-run': { type: 'boolean', help: 'Only says what would be done.' },
     kubeconfig: { type: 'string', default: ADMIN_CONF, help: 'The kubeconfig of an administrator.' },
   },
   subcommands: [

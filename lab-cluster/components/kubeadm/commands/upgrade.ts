@@ -28,17 +28,17 @@ interface Upgrade extends files.ControlPlaneMachine {
 
 const API_MANIFEST = `${MANIFESTS}/kube-apiserver.yaml`;
 
-const ETCD_FLAG: Flags = { 'etcd-upgrade': { type: 'bool', default: 'true', help: 'Includes etcd.' } };
+const ETCD_FLAG: Flags = { 'etcd-upgrade': { type: 'boolean', default: true, help: 'Includes etcd.' } };
 const CHANGE_FLAGS: Flags = {
   ...RUN_FLAGS,
-  'certificate-renewal': { type: 'bool', default: 'true', help: 'Renews the certificates of the components.' },
+  'certificate-renewal': { type: 'boolean', default: true, help: 'Renews the certificates of the components.' },
   ...ETCD_FLAG,
   patches: { type: 'string' },
 };
 const VERSION_FLAGS: Flags = {
-  'allow-experimental-upgrades': { type: 'bool' },
-  'allow-release-candidate-upgrades': { type: 'bool' },
-  'print-config': { type: 'bool' },
+  'allow-experimental-upgrades': { type: 'boolean' },
+  'allow-release-candidate-upgrades': { type: 'boolean' },
+  'print-config': { type: 'boolean' },
 };
 
 const controlPlane: Phase<Upgrade> = {
@@ -126,8 +126,8 @@ const apply = workflowCommand<Upgrade>({
   flags: {
     ...CHANGE_FLAGS,
     ...VERSION_FLAGS,
-    force: { type: 'bool', short: 'f', help: 'Does not ask, and accepts a version above that of kubeadm.' },
-    yes: { type: 'bool', short: 'y', help: 'Does not ask.' },
+    force: { type: 'boolean', short: 'f', help: 'Does not ask, and accepts a version above that of kubeadm.' },
+    yes: { type: 'boolean', short: 'y', help: 'Does not ask.' },
   },
   phases: [
     { name: 'preflight', summary: 'Checks the cluster and the version, and pulls the images', run: checkUpgrade },
@@ -206,7 +206,7 @@ export const upgrade: Subcommand = {
       name: 'diff',
       summary: 'Shows how the static pods of this node would change',
       operands: '[version]',
-      flags: { 'context-lines': { type: 'int32', short: 'c', default: '3', help: 'The lines around each change.' } },
+      flags: { 'context-lines': { type: 'int', short: 'c', default: 3, help: 'The lines around each change.' } },
       run: diff,
     },
     node,

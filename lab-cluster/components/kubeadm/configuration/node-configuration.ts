@@ -71,7 +71,7 @@ export const DEFAULT_TOKEN: TokenOrder = { groups: [TOKEN_HOLDERS], token: '', t
 
 export const CONFIG_FLAG: Flags = { config: { type: 'string', help: 'A file with the configuration.' } };
 export const RUN_FLAGS: Flags = {
-  'dry-run': { type: 'bool', help: 'Only says what would be done.' },
+  'dry-run': { type: 'boolean', help: 'Only says what would be done.' },
   'ignore-preflight-errors': { type: 'strings', help: 'The checks whose errors are only warnings, or all.' },
 };
 /** Those of both init and join. */
@@ -79,7 +79,7 @@ export const NODE_FLAGS: Flags = {
   ...CONFIG_FLAG,
   ...RUN_FLAGS,
   'apiserver-advertise-address': { type: 'string', help: 'The address of the API server on this machine.' },
-  'apiserver-bind-port': { type: 'int32', default: String(API_PORT), help: 'Its port.' },
+  'apiserver-bind-port': { type: 'int', default: API_PORT, help: 'Its port.' },
   'certificate-key': { type: 'string', help: 'The key for the Secret kubeadm-certs.' },
   'cri-socket': { type: 'string', help: 'The socket of the container runtime.' },
   'node-name': { type: 'string', help: 'The name of the Node. Only the name of the machine is simulated.' },

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { filesOf } from '../../../../unix/files/volume-files.ts';
 import { Volume } from '../../../../unix/files/volume.ts';
 import { readText, sourceFilesOf, writeText } from '../../cli/files.ts';
-import { parseFlags } from '../../cli/flags.ts';
+import { parseFlags } from '../../../../base/text/commands/typed-flags.ts';
 import { editCommands } from './edit-commands.ts';
 import { editKustomization } from './edited-file.ts';
 

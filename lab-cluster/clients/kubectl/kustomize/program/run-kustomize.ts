@@ -4,7 +4,7 @@ import { toBytes, toText } from '../../../../unix/bytes.ts';
 import type { Process } from '../../../../unix/program.ts';
 import { caught, fail } from '../../cli/errors.ts';
 import { sourceFilesOf, writeText } from '../../cli/files.ts';
-import { type Flags, parseFlags } from '../../cli/flags.ts';
+import { type Flags, parseFlags } from '../../../../base/text/commands/typed-flags.ts';
 import { VERSIONS } from '../build.ts';
 import type { ChartRenderer } from '../chart-renderer.ts';
 import { attempt, BuildFailure } from '../failure.ts';

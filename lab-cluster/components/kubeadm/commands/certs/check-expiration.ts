@@ -24,8 +24,8 @@ export const checkExpiration: Subcommand = {
   flags: {
     ...PLACE_FLAGS,
     output: { type: 'string', short: 'o', default: 'text', help: 'The format: text, json or yaml.' },
-    'allow-missing-template-keys': { type: 'bool' },
-    'show-managed-fields': { type: 'bool' },
+    'allow-missing-template-keys': { type: 'boolean' },
+    'show-managed-fields': { type: 'boolean' },
   },
   *run(call) {
     const format = call.flag('output');

@@ -15,7 +15,7 @@ const user: Subcommand = {
     'client-name': { type: 'string', help: 'The name of the user, and the CN of the certificate.' },
     org: { type: 'strings', help: 'The groups of the user.' },
     token: { type: 'string', help: 'A token to use in place of a certificate.' },
-    'validity-period': { type: 'duration', default: '8760h0m0s', help: 'How long the certificate is valid.' },
+    'validity-period': { type: 'duration', default: 8760 * 3_600_000, help: 'How long the certificate is valid.' },
   },
   *run(call) {
     const userName = call.flag('client-name');

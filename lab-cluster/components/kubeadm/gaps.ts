@@ -1,0 +1,4 @@
+// The commands and flags of the real kubeadm that this one lacks. testing/real-commands/ checks that none is forgotten.
+import type { Gap } from '../../base/text/commands/gaps.ts';
+
+export const kubeadmGaps: readonly Gap[] = [];
