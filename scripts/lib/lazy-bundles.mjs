@@ -104,6 +104,12 @@ export const lazyBundles = [
     ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\//,
   }),
   lazyBundle({
+    what: 'The TOML reader',
+    entry: 'lab-cluster/components/node/runtime/toml-keys.ts',
+    file: 'node/toml.cjs',
+    loaders: [{ source: 'lab-cluster/components/node/runtime/load-toml-keys.ts', load: 'loadTomlKeys', exported: 'readTomlKeys' }],
+  }),
+  lazyBundle({
     what: 'openssl',
     entry: 'lab-cluster/unix/openssl/openssl.ts',
     file: 'unix/openssl.cjs',

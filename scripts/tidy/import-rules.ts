@@ -29,6 +29,7 @@ const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
 /** The most specific entry applies. */
 export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/base': { ours: [], packages: pure },
+  'lab-cluster/base/text/toml.ts': { ours: [], packages: ['smol-toml'] },
   'lab-cluster/base/text': { ours: [], packages: ['@noble/hashes'] },
 
   // What runs in containers knows nothing of Kubernetes.

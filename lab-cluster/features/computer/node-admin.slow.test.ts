@@ -80,7 +80,7 @@ test('the node follows its runtime, which does not start with a broken file or s
     containerd config default > $f; systemctl restart containerd; journalctl -u containerd -g simulate -o cat | sed 's/.*msg=//'; sleep 3`;
   expect(on(5, script)).toEqual([
     'Job for containerd.service failed because the control process exited with error code.',
-    'containerd: failed to load TOML: /etc/containerd/config.toml: line 1: toml: expected character =',
+    expect.stringContaining('containerd: failed to load TOML: /etc/containerd/config.toml: line 1: toml: '),
     '1',
     '"kubelab does not simulate these settings, so they have no effect: SystemdCgroup"',
   ]);

@@ -5,7 +5,7 @@ import { type GoList, type GoMap, type GoValue, nilIfEmpty } from '../../go-temp
 import { jsonValueOf } from '../values/set-flags.ts';
 import { type Decoded, decodeYaml, mismatchOf } from '../values/values-file.ts';
 import { jsonOf, UnsupportedValue } from './json-text.ts';
-import { readToml } from './toml-reader.ts';
+import { fromToml } from './from-toml.ts';
 import { tomlOf } from './toml-text.ts';
 import { yamlOf } from './yaml-text.ts';
 
@@ -37,7 +37,7 @@ export const formatFunctions: TemplateFunctions = {
     const read = decodeJson(text, undefined);
     return 'problem' in read ? failCall(read.problem) : read.value;
   }),
-  fromToml: defineFunction(['string'], readToml),
+  fromToml: defineFunction(['string'], fromToml),
 };
 
 function encoding(write: (value: GoValue) => string, instead: (message: string) => string = () => ''): TemplateFunction {

@@ -51,7 +51,7 @@ describe('the functions of templates', () => {
     ['indent 9000000 "a\\nb"', 'limits a text'],
     ['date "2006" 99999999999999999', 'limits dates'],
     ['genPrivateKey "dsa"', 'cannot generate DSA keys'],
-    ['fromToml "a = 2020-01-01"', 'cannot read line 1 of this TOML'],
+    ['fromToml "a = 2020-01-01"', 'dates in TOML are not simulated'],
     ['$map := dict }}{{ set $map "self" $map | mustToJson', 'encountered a cycle'],
   ])('fail by name for %s', (pipeline, message) => {
     expect(() => run(`{{ ${pipeline} }}`)).toThrow(message);

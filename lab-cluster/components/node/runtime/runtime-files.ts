@@ -7,7 +7,7 @@ import { printToJournal } from '../journal.ts';
 import type { Launch } from '../systemd/launch.ts';
 import type { RuntimeProduct } from './products/product.ts';
 import { runtimeOf } from './products/registry.ts';
-import { readToml } from './toml-keys.ts';
+import { loadTomlKeys } from './load-toml-keys.ts';
 
 export const CRICTL_FILE = '/etc/crictl.yaml';
 
@@ -72,7 +72,7 @@ export function checkRuntimeStart(sim: Sim, { unit, argv, exit }: Launch): boole
     );
   const content = isAsInstalled(sim.machine, configurationFile) ? undefined : readHostFile(sim.machine, configurationFile);
   const text = content?.ok === true ? toText(content.value) : undefined;
-  const keys = text === undefined ? new Map<string, string>() : name === 'docker' ? readJson(text) : readToml(text);
+  const keys = text === undefined ? new Map<string, string>() : name === 'docker' ? readJson(text) : loadTomlKeys()(text);
   if (typeof keys === 'string') {
     const saw = `failed to load ${name === 'docker' ? 'JSON' : 'TOML'}: ${configurationFile}: ${keys}`;
     printToJournal(sim, unit, () => `${service.program}: ${saw}`, service.program);
@@ -95,12 +95,9 @@ export function checkRuntimeStart(sim: Sim, { unit, argv, exit }: Launch): boole
 /** Those that differ from the installed file. Handlers take effect. */
 function ignoredKeys(keys: ReadonlyMap<string, string>): readonly string[] {
   if (keys.size === 0) return [];
-  const usual = readToml(CONTAINERD_INSTALLED) as ReadonlyMap<string, string>;
+  const usual = loadTomlKeys()(CONTAINERD_INSTALLED) as ReadonlyMap<string, string>;
   return [...keys]
-    .filter(
-      ([key, value]) =>
-        usual.get(key) !== value.replaceAll('"', "'") && !/^(?:version|disabled_plugins|runtimes)$|\.runtime_(?:type|path)$/.test(key),
-    )
+    .filter(([key, value]) => usual.get(key) !== value && !/^(?:version|disabled_plugins|runtimes)$|\.runtime_(?:type|path)$/.test(key))
     .map(([key]) => key.replace(/^.*\./, ''));
 }
 
