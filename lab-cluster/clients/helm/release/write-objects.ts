@@ -12,7 +12,7 @@ import { objectName } from '../../kubectl/kubectl-words.ts';
 import { apiVersionOf, collectionName, collectionPath, hasGoType } from '../../kubectl/resources.ts';
 import { threeWayPatch } from '../../kubectl/three-way-patch.ts';
 import { isEqual, type JsonMap, sortedJson, typeText } from '../../kubectl/values.ts';
-import { handedOverFields } from './field-managers.ts';
+import { handedOverFields } from '../../kubectl/write/field-managers.ts';
 import { isKept, keyOf, liveObject, pathOf, type ReleaseObject } from './objects.ts';
 import { type ObjectAddress, prefixed, problemOf, type ReleaseClient } from './release-client.ts';
 

@@ -11,6 +11,7 @@ import { escapedForHtml, jsonText } from '../../../api/shared/go/go-values.ts';
 import { listOf, printFlags } from '../print/printer.ts';
 import { sortedJson } from '../values.ts';
 import { applyManager, applyOnClient, applyOnServer, serverSideFlags } from '../write/apply-manifest.ts';
+import { migrateToServerSide } from '../write/migrate-to-server-side.ts';
 import { deleteObject, deleteOptions, deletionFlags, waitUntilGone } from '../write/deletion.ts';
 import { findPrunable, pruneFlags } from '../write/prune.ts';
 import { findTargets, forEach, type Manifest, readManifests, withSource } from '../write/targets.ts';
@@ -25,6 +26,7 @@ const applyFlags = {
   ...validateFlag,
   ...recordFlag,
   ...serverSideFlags,
+  overwrite: { type: 'boolean', default: true, help: 'The manifest wins over changes to the live object. false is not simulated.' },
   ...pruneFlags,
   ...deletionFlags,
   force: { type: 'boolean', help: 'Delete and create an object if the server refuses to change it.' },
@@ -125,7 +127,9 @@ function checkFlags(flags: ApplyFlags, { dryRun }: Writer): void {
 }
 
 function* applyOne(writer: Writer, target: Manifest, flags: ApplyFlags): Task<{ readonly change: string; readonly after: KubeObject }> {
-  if (flags['server-side']) return { change: 'serverside-applied', after: yield* applyOnServer(writer, target) };
+  if (!flags.overwrite) fail('--overwrite=false is not simulated: use "kubectl diff" first, or --server-side, which reports conflicts');
+  if (flags['server-side'])
+    return { change: 'serverside-applied', after: yield* migrateToServerSide(writer, target, yield* applyOnServer(writer, target)) };
   try {
     return yield* applyOnClient(writer, target, 'apply');
   } catch (error) {

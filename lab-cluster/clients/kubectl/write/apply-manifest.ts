@@ -61,7 +61,6 @@ export function* applyOnClient(
   return step.value;
 }
 
-// Simplified: fields that client-side apply set earlier stay with that manager. A stock kubectl hands them over to the new one.
 export function* applyOnServer(writer: Writer, target: Manifest): Task<KubeObject> {
   checkName(target);
   try {
