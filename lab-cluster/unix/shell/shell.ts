@@ -9,6 +9,15 @@ import type { ArrayAssignment, Command, Dialect, Script } from './syntax.ts';
 import { Variables } from './variables.ts';
 
 /** A command that runs inside the shell. `argv` begins with its name. */
+/** What `complete` has set for a command. */
+interface CompletionRule {
+  /** The options, as `complete -p` prints them. */
+  readonly text: Bytes;
+  /** The program that offers the arguments. */
+  readonly program: Bytes | undefined;
+  readonly words: readonly Bytes[] | undefined;
+}
+
 export interface Builtin {
   readonly run: (shell: Shell, argv: readonly Bytes[], place: Place) => Task<number>;
   /** An error in a special builtin ends a shell that is not interactive. Assignments before it stay. */
@@ -94,6 +103,7 @@ export class Shell {
   readonly variables: Variables;
   readonly functions: Map<Bytes, ShellFunction>;
   readonly aliases: Map<Bytes, Alias>;
+  readonly completions: Map<Bytes, CompletionRule>;
   readonly options: Set<OptionName>;
   /** Options of bash's `shopt`. */
   readonly bashOptions: Set<Bytes>;
@@ -169,6 +179,7 @@ export class Shell {
     this.variables = new Variables(this.#calculated(process.system.rng), parent?.variables);
     this.functions = new Map(parent?.functions);
     this.aliases = new Map(parent?.aliases);
+    this.completions = new Map(parent?.completions);
     this.options = new Set(parent?.options);
     this.bashOptions = new Set(parent?.bashOptions);
     this.history = parent?.history ?? [];

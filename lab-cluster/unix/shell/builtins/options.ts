@@ -6,6 +6,7 @@ import { ShellError } from '../errors.ts';
 import { quote } from '../expand/edit.ts';
 import { setTrap, type TrapName } from '../run/traps.ts';
 import { type Builtin, OPTION_LETTERS, type OptionName, type Shell } from '../shell.ts';
+import { runComplete } from './complete.ts';
 import { describeCommands, findProgram } from './describe.ts';
 import { runLimit } from './limits.ts';
 import { changeMask, formatMask } from './umask.ts';
@@ -15,6 +16,7 @@ const optionNames = Object.keys(OPTION_LETTERS) as OptionName[];
 export const optionBuiltins: Readonly<Record<string, Builtin>> = {
   set: { run: runSet, isSpecial: true },
   shopt: { run: runShopt, isBash: true },
+  complete: { run: runComplete, isBash: true },
   alias: { run: runAlias },
   unalias: { run: runUnalias },
   trap: { run: runTrap, isSpecial: true },

@@ -15,9 +15,13 @@ export function* completeArguments(shell: Shell, text: Bytes, programs: readonly
   while (typed.length > 1 && /^(?:\w+=.*|then|do|else|if|while|until|sudo|watch|time)$/.test(typed[0] ?? '')) typed.shift();
   const [name = '', ...rest] = typed;
   const current = rest.at(-1);
-  const [program = '', ...first] = (shell.aliases.get(name)?.text ?? name).trim().split(/\s+/);
-  if (current === undefined || !programs.includes(program) || /[$<>]/.test(current) || /^\d*[<>]+$/.test(rest.at(-2) ?? ''))
-    return undefined;
+  if (current === undefined || /[$<>]/.test(current) || /^\d*[<>]+$/.test(rest.at(-2) ?? '')) return undefined;
+  const [meant = '', ...first] = (shell.aliases.get(name)?.text ?? name).trim().split(/\s+/);
+  const rule = shell.completions.get(name) ?? shell.completions.get(meant);
+  if (rule?.words !== undefined)
+    return { start: text.length - current.length, choices: rule.words.filter((choice) => choice.startsWith(current)) };
+  const program = programs.includes(meant) ? meant : rule?.program;
+  if (program === undefined) return undefined;
   const { process } = shell;
   const { reader, writer } = process.system.createPipe();
   const descriptors = new Map<number, OpenFile | undefined>([0, 1, 2].map((number) => [number, number === 1 ? writer : undefined]));

@@ -100,3 +100,13 @@ describe('for a program that offers its arguments, Tab completes', () => {
     expect(lineAfter(keys)).toBe(line);
   });
 });
+
+describe('after `complete`, Tab completes', () => {
+  test.each([
+    ['another name like the program', 'complete -o default -F __start_kubectl kc\rkc get n\t', 'kc get nodes '],
+    ['a word of a list', 'complete -W "start stop" job\rjob sta\t', 'job start '],
+    ['a file again when the rule is removed', 'complete -W nothing job; complete -r job\rjob no\t', 'job notes.txt '],
+  ])('%s', (_, keys, line) => {
+    expect(lineAfter(keys, 'bash')).toBe(line);
+  });
+});

@@ -104,8 +104,8 @@ function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt:
   }
   const columns = (): number => Math.max(20, terminal.columns);
   const { helper } = terminal;
-  // Simplified: this variable replaces bash's completion functions. It names the programs that complete their own arguments.
-  const completing = helper?.completing ?? shell.variables.get('COMPLETING_PROGRAMS')?.split(' ');
+  // Simplified: this variable replaces the package bash-completion. It names the programs that complete their arguments without `complete`.
+  const completing = helper?.completing ?? shell.variables.get('COMPLETING_PROGRAMS')?.split(' ') ?? [];
   let ofProgram: Completion | undefined;
   const editor = new LineEditor(
     {
@@ -122,7 +122,7 @@ function* readTyped(shell: Shell, input: OpenFile, memory: EditorMemory, prompt:
   helper?.whileReading();
   for (;;) {
     const key = yield* readKey(input, editor);
-    if (completing !== undefined && 'name' in key && key.name === 'complete') {
+    if ('name' in key && key.name === 'complete') {
       if (helper !== undefined) yield* helper.beforeCompletion();
       ofProgram = yield* completeArguments(shell, editor.textBeforeCursor, completing);
     }
