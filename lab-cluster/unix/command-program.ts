@@ -1,7 +1,7 @@
 // Runs a program with subcommands as spf13/cobra does by default: help, completion, suggestions, and `Error: ` before a message.
 import type { Task } from '../base/sim/sim.ts';
 import { CommandError } from '../base/text/commands/command-error.ts';
-import { completionScript, completionText, type Offers, type UnfinishedWord } from '../base/text/commands/completion.ts';
+import { completionScript, completionText, type Offers, SHELLS, type UnfinishedWord } from '../base/text/commands/completion.ts';
 import { commandHelp } from '../base/text/commands/help.ts';
 import { unknownCommandText } from '../base/text/commands/suggestions.ts';
 import {
@@ -67,10 +67,12 @@ function withBuiltIns<Context>(process: Process, root: ProgramCommand<Context>):
   const completion: ProgramCommand<Context> = {
     name: 'completion',
     summary: 'Print the script that lets Tab complete this program',
-    usage: 'SHELL',
-    argumentCount: [1, 1],
-    flags: { 'no-descriptions': { type: 'boolean', help: 'Has no effect: this terminal shows no descriptions.' } },
-    run: (_ctx, { args: [shell = ''] }) => print(process, completionScript(root.name, shell)),
+    sharedFlags: { 'no-descriptions': { type: 'boolean', help: 'Has no effect: this terminal shows no descriptions.' } },
+    subcommands: SHELLS.map((name) => ({
+      name,
+      summary: `Print the script for ${name}`,
+      run: () => print(process, completionScript(root.name, name)),
+    })),
   };
   return {
     ...root,

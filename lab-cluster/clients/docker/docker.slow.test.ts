@@ -72,8 +72,8 @@ describe('on the computer', () => {
   );
 
   test.each([
-    ['docker compose up', 'docker: kubelab does not simulate "docker compose"'],
-    ['podman run -v a:b x', 'Error: kubelab does not simulate the flag -v of "podman run"'],
+    ['docker compose up', 'docker: docker compose is not simulated: start each container'],
+    ['podman run -v a:b x', 'Error: -v is not simulated: put the files into the image'],
     ['curl -s https://$R/v2/_catalog', 'Warning: kubelab does not simulate HTTP requests to registry.lab.example'],
     ['docker run --rm=maybe x', 'invalid argument "maybe" for "--rm" flag'],
     ['docker tag a', "docker: 'docker tag' requires 2 arguments"],

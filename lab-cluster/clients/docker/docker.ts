@@ -1,5 +1,6 @@
 // The programs docker and podman of the user's computer: finds the command, reads its flags, and prints its error.
 import type { Task } from '../../base/sim/sim.ts';
+import { missingCommand, missingFlag } from '../../base/text/commands/gaps.ts';
 import { pflagProblem, scanFlags } from '../../base/text/flags.ts';
 import { counted } from '../../base/text/phrases.ts';
 import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
@@ -9,6 +10,7 @@ import { commands } from './commands/registry.ts';
 import { LocalContainers } from './containers/local-containers.ts';
 import { type Call, type DockerCommand, hasFlag, say, warn } from './command.ts';
 import { EngineError, type EngineHost, type EngineName } from './engine.ts';
+import { engineGaps } from './gaps.ts';
 import { ImageStore } from './image-store.ts';
 
 const VERSIONS = { docker: 'Docker version 28.3.3, build kubelab', podman: 'podman version 5.6.1' } as const;
@@ -42,7 +44,9 @@ function* dispatch(call: Call, words: readonly string[]): Task<number> {
   const name = /^(?:image|container|buildx|builder)$/.test(first) ? `${first} ${second}`.trim() : first;
   const command = commands.find(({ names }) => names.includes(name));
   if (command === undefined) {
-    const text = `kubelab does not simulate "${tool} ${name}". It has ${commands.map(({ names }) => names[0]).join(', ')}`;
+    const text =
+      missingCommand(engineGaps, `${tool} ${name}`) ??
+      `kubelab does not simulate "${tool} ${name}". It has ${commands.map(({ names }) => names[0]).join(', ')}`;
     throw new EngineError(`docker: ${text}`, text);
   }
   const read = readArguments(tool, name, command, words.slice(name.split(' ').length));
@@ -91,7 +95,8 @@ function readArguments(tool: EngineName, name: string, command: DockerCommand, w
       const list = known.map(({ long }) => `--${long}`).join(', ');
       const text =
         token.type === 'unknown'
-          ? `kubelab does not simulate the flag ${token.written} of "${tool} ${name}". It has ${list}`
+          ? (missingFlag(engineGaps, `${tool} ${name}`, token.written) ??
+            `kubelab does not simulate the flag ${token.written} of "${tool} ${name}". It has ${list}`)
           : pflagProblem(token);
       throw new EngineError(text, text, USAGE_ERROR);
     }

@@ -18,7 +18,9 @@ import { flagsIn } from './cli/flags.ts';
 import { kubectlGaps } from './cli/gaps.ts';
 import { globalFlags, type GlobalFlags } from './cli/global-flags.ts';
 import { helpText } from './cli/help.ts';
+import { runPlugin } from './cli/plugins.ts';
 import type { ClusterLink } from './cluster-link.ts';
+import { completionFiles } from './commands/completion.ts';
 import { commands } from './commands/registry.ts';
 import { initialKubeconfig } from './config/kubeconfig.ts';
 
@@ -26,7 +28,7 @@ export function createKubectl(link: ClusterLink): Tool {
   return defineTool({
     names: ['kubectl'],
     folder: '/usr/local/bin',
-    files: { '/root/.kube/config': initialKubeconfig },
+    files: { '/root/.kube/config': initialKubeconfig, ...completionFiles },
     *run(process) {
       try {
         return yield* runCommandLine(process, link, process.argv.slice(1).map(toText));
@@ -51,6 +53,7 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   }
   const found = yield* findPreferredCommand(process, preferences, tree, withHelpFlag(words));
   const { command, path } = found;
+  if (found.argument !== undefined && (command === root || path === 'kubectl create')) yield* runPlugin(process, words, found.argument);
   rejectGaps(tree, found);
   if (command === root && found.argument !== undefined) fail(unknownCommandText(found, synonymsIn(release)));
   const line = parseCommandLine(tree, found);

@@ -1,5 +1,6 @@
 // The user's computer: a shell with its tools and files, kubectl, and a network. It has a simulation of its own, so it is no part of the
 // cluster's history: only its requests are inputs. Its owner runs the kernel.
+import { createCompanions } from '../../clients/kubectl/companions/registry.ts';
 import { createKubectl } from '../../clients/kubectl/kubectl.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
 import { DiskVolume } from '../../components/node/disk-volume.ts';
@@ -89,6 +90,7 @@ export class Computer {
       withStartTime(announcingImages(createKubectl(link), link), link),
       announcingImages(createHelm(link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
+      ...createCompanions(link),
       createKustomize(link),
       createKubelab(link),
       announcingImages(createSsh(link), link),

@@ -17,6 +17,8 @@ export interface UnfinishedWord<C> {
   readonly typed: string;
 }
 
+export const SHELLS: readonly string[] = ['bash', 'fish', 'powershell', 'zsh'];
+
 /** cobra's directives, as bits. */
 const NO_SPACE = 2;
 const NO_FILES = 4;
@@ -51,7 +53,7 @@ export function* completionText<C extends CommandNode<C>, Wait = never>(
 export function completionScript(program: string, shell: string): string {
   const note = `# The terminal of kubelab asks "${program} __complete" when you press Tab.\n`;
   if (shell === 'bash') return `${note}__start_${program}() { :; }\ncomplete -o default -F __start_${program} ${program}\n`;
-  if (/^(?:zsh|fish|powershell)$/.test(shell)) return `# ${shell} is not simulated. Use "${program} completion bash".\n`;
+  if (SHELLS.includes(shell)) return `# ${shell} is not simulated. Use "${program} completion bash".\n`;
   throw new CommandError(`Unsupported shell type "${shell}".`);
 }
 

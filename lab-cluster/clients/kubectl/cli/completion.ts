@@ -12,6 +12,7 @@ import { findObjects } from './builder.ts';
 import type { Command, Completes } from './command.ts';
 import { Context } from './context.ts';
 import { discover, preferredResources } from './discovery.ts';
+import { failIfAny } from './errors.ts';
 import { globalFlags } from './global-flags.ts';
 
 const FLAG_VALUES: Readonly<Record<string, Completes>> = {
@@ -53,8 +54,10 @@ function* candidates(ctx: Context, completes: Completes | undefined, args: reado
   return resources.map((resource) => `${earlier}${qualified(resource.plural, resource)}${first === undefined ? '' : '/'}`).sort();
 }
 
-function* namesOf(ctx: Context, type: string): Task<readonly string[]> {
-  return (yield* findObjects(ctx, { args: [type], listsByDefault: true })).targets.map(({ name }) => name);
+export function* namesOf(ctx: Context, type: string): Task<readonly string[]> {
+  const { targets, errors } = yield* findObjects(ctx, { args: [type], listsByDefault: true });
+  failIfAny(errors);
+  return targets.map(({ name }) => name);
 }
 
 function* containerNames(ctx: Context, object: string): Task<readonly string[]> {

@@ -123,7 +123,7 @@ function* printLogs(ctx: Context, sources: readonly LogSource[], query: Paramete
   function* print(source: LogSource): Task<void> {
     const prefix = hasPrefix ? `[pod/${source.pod.metadata.name}/${source.container}] ` : isParallel ? '' : undefined;
     try {
-      const attempt = (): Task<void> => printLog(ctx, source, query, prefix);
+      const attempt = (): Task<void> => printLog(ctx, source, query, prefix === undefined ? undefined : (line) => prefix + line);
       yield* retries ? retryWhileRejected(ctx, flags['pod-running-timeout'], attempt) : attempt();
     } catch (error) {
       if (!flags['ignore-errors']) throw error;

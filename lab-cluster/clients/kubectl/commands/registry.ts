@@ -29,6 +29,7 @@ import { annotate, label } from './label.ts';
 import { logs } from './logs.ts';
 import { options } from './options.ts';
 import { patch } from './patch.ts';
+import { createPluginCommand } from './plugin.ts';
 import { portForward } from './port-forward.ts';
 import { proxy } from './proxy.ts';
 import { replace } from './replace.ts';
@@ -97,6 +98,7 @@ export const commands: readonly Command[] = [
   apiVersions,
   config,
   kuberc,
+  createPluginCommand(() => commands),
   version,
   options,
 ];

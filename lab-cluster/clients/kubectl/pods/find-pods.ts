@@ -124,7 +124,7 @@ export function* defaultContainer(
   return name;
 }
 
-function selectorOf(object: KubeObject, purpose: PodChoice['purpose']): string {
+export function selectorOf(object: KubeObject, purpose: PodChoice['purpose']): string {
   const { kind, apiVersion, metadata } = object;
   const { selector } = (object as { readonly spec?: { readonly selector?: unknown } }).spec ?? {};
   if (WORKLOADS.includes(kind)) return selectorText(selector as LabelSelector);

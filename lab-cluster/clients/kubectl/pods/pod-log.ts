@@ -10,14 +10,14 @@ export interface LogSource {
   readonly container: string;
 }
 
-/** With a `prefix`, it prints whole lines only, so that the lines of several logs do not mix. */
-export function* printLog(ctx: Context, source: LogSource, query: Parameters, prefix?: string): Task<void> {
+/** With `format`, it prints whole lines only, so that the lines of several logs do not mix. `format` gets a line with its line break. */
+export function* printLog(ctx: Context, source: LogSource, query: Parameters, format?: (line: string) => string): Task<void> {
   let unfinished = '';
   function* print(text: string): Task<void> {
-    if (prefix === undefined) return yield* ctx.print(text);
+    if (format === undefined) return yield* ctx.print(text);
     const lines = (unfinished + text).split('\n');
     unfinished = lines.pop() ?? '';
-    yield* ctx.print(lines.map((line) => `${prefix}${line}\n`).join(''));
+    yield* ctx.print(lines.map((line) => format(`${line}\n`)).join(''));
   }
   if (query['follow'] === undefined) yield* print(yield* readLog(ctx, source, query));
   else {
@@ -26,7 +26,7 @@ export function* printLog(ctx: Context, source: LogSource, query: Parameters, pr
     for (let frame = yield* stream.next(); frame !== undefined; frame = yield* stream.next()) if ('text' in frame) yield* print(frame.text);
     stream.close();
   }
-  if (unfinished !== '') yield* ctx.print(`${prefix}${unfinished}`);
+  if (format !== undefined && unfinished !== '') yield* ctx.print(format(unfinished));
 }
 
 export function* readLog(ctx: Context, source: LogSource, query: Parameters = {}): Task<string> {

@@ -63,6 +63,8 @@ export interface NodeTool {
   /** Rewrites the arguments first. */
   readonly prepare?: (words: readonly string[]) => readonly string[];
   readonly stopsAtOperand?: boolean;
+  /** Returns the message for an option that only the real program has. */
+  readonly missing?: (written: string) => string | undefined;
   run(call: Call): Task<number>;
 }
 
@@ -78,7 +80,7 @@ export function nodeTool(tool: NodeTool): NodeCommand {
 /** Adds the words to the options and operands of the call. Returns what is wrong with them. */
 export function readOptions(
   call: Call,
-  { options, stopsAtOperand = false }: Omit<NodeTool, 'run'>,
+  { options, missing, stopsAtOperand = false }: Omit<NodeTool, 'run'>,
   words: readonly string[],
 ): string | undefined {
   const namesOf = (option: string): readonly string[] => option.replace('=', '').split(',');
@@ -90,7 +92,7 @@ export function readOptions(
     else if (token.type === 'flag') {
       const name = namesOf(token.flag).at(-1) ?? '';
       call.options.set(name, [...call.values(name), token.value ?? '']);
-    } else if (token.type === 'unknown') return unknownOptionText(call.process, token.written);
+    } else if (token.type === 'unknown') return missing?.(token.written) ?? unknownOptionText(call.process, token.written);
     else if (token.type !== 'dashes') return `option '${token.written}' requires an argument`;
   }
   return undefined;

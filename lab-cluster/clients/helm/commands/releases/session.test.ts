@@ -67,7 +67,7 @@ test('leaves a release pending when it is killed, until a rollback', () => {
 test.each([
   ['helm install memo ./note --post-renderer sort', '--post-renderer is not simulated: this helm runs no plugins'],
   ['helm install memo ./note --wait=legacy', '--wait=legacy is not simulated: use --wait'],
-  ['helm plugin install --version 1 diff', 'helm plugin is not simulated: this helm runs no plugins'],
+  ['helm plugin install --version 1 diff', 'helm plugin is not simulated: this helm runs no plugins. "helm --help" lists its commands'],
   ['HELM_DRIVER=sql helm list', 'HELM_DRIVER=sql is not simulated: this helm stores releases only in Secrets'],
 ])('refuses %s', (command, message) => {
   expect(terminalIn('refusals').run(command)).toMatchObject({ output: `Error: ${message}\n`, exitCode: 1 });

@@ -1,5 +1,6 @@
 // crictl: the client of a node's container runtime. Models cri-tools 1.34.
 import type { Task } from '../../../../base/sim/sim.ts';
+import { missingCommand, missingFlag } from '../../../../base/text/commands/gaps.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import { ToolFailure } from '../../../../unix/text/tool-failure.ts';
 import { hostReader } from '../../host-reader.ts';
@@ -9,6 +10,7 @@ import { CRICTL_FILE } from '../../runtime/runtime-files.ts';
 import { Call, nodeTool, readOptions } from '../node-tool.ts';
 import { findImage, pull, rm, rmi, rmp, stop, stopp } from './changes.ts';
 import { ask, type CriCommand, Fatal, findContainer, findSandbox, idsOf, printData } from './cri-call.ts';
+import { crictlGaps } from './gaps.ts';
 import { containerInfo, containerStatus, imageStatus, sandboxInfo, sandboxStatus } from './inspect.ts';
 import { images, pods, ps, stats } from './lists.ts';
 import { exec, logs } from './streams.ts';
@@ -67,6 +69,7 @@ const COMMANDS = new Map<string, CriCommand>(
 export const crictl = nodeTool({
   options: 'r,runtime-endpoint= i,image-endpoint= c,config= t,timeout= D,debug v,version h,help',
   stopsAtOperand: true,
+  missing: (written) => missingFlag(crictlGaps, 'crictl', written),
   *run(global) {
     if (global.has('version')) return yield* global.print(`crictl version ${installedVersion(global.machine, 'crictl')}`);
     const [name = 'help', ...words] = global.operands;
@@ -74,13 +77,15 @@ export const crictl = nodeTool({
     if (name === 'help' || global.has('help'))
       return yield* global.print(['crictl [global options] command [options]', '', `Commands: ${known}`]);
     const command = name === 'config' ? configCommand(global) : COMMANDS.get(name);
-    if (command === undefined) return yield* global.fail(`crictl: kubelab does not simulate \`crictl ${name}\`, only ${known}`);
+    const path = `crictl ${name}`;
+    if (command === undefined)
+      return yield* global.fail(missingCommand(crictlGaps, path) ?? `No help topic for '${name}'. Commands: ${known}`);
     const call = new Call(global.host, global.process);
-    if (words.length === 1 && /^(?:-h|--help)$/.test(words[0] ?? ''))
-      return yield* global.print(`crictl ${name} has the options: ${command.options}`);
     try {
-      const problem = readOptions(call, command, words);
+      const missing = (written: string): string | undefined => missingFlag(crictlGaps, path, written);
+      const problem = readOptions(call, { ...command, options: `${command.options} h,help`, missing }, words);
       if (problem !== undefined) throw new Fatal(problem);
+      if (call.has('help')) return yield* global.print(`${path} has the options: ${command.options}`);
       checkNumbers(call);
       if (name !== 'config') yield* connect(global);
       return yield* command.run(call);
