@@ -20,6 +20,15 @@ import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 
 const EXIT_CODES = { general: 1, file: 3, network: 4, server: 8 } as const;
 const MAX_REDIRECTS = 20;
+const NEGATIONS = new Map(
+  Object.entries({
+    '-nc': '--no-clobber',
+    '-nd': '--no-directories',
+    '-nH': '--no-host-directories',
+    '-np': '--no-parent',
+    '-nv': '--no-verbose',
+  }),
+);
 const MAX_PAUSE_S = 10;
 const NOT_IN_DOWNLOADS = ['header', 'user-agent', 'no-check-certificate'] as const;
 
@@ -39,7 +48,7 @@ export const runGnuWget = textTool({
       progress: 'γ',
       'https-only': 'δ',
     },
-    prepare: (words) => words.map((word) => (word === '-nv' ? '--no-verbose' : word === '-nc' ? '--no-clobber' : word)),
+    prepare: (words) => words.map((word) => NEGATIONS.get(word) ?? word),
   },
   usage: '[OPTION]... [URL]...',
   errorCode: 2,

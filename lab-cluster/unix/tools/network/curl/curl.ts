@@ -8,7 +8,7 @@ import { ToolFailure } from '../../../text/tool-failure.ts';
 import { defineTool } from '../../../tool.ts';
 import { makeParents } from '../../shared/make-parents.ts';
 import { isLimitError } from '../../../unsimulated.ts';
-import { CURL_VERSION, CurlOptions } from './options.ts';
+import { CURL_VERSION, CurlOptions, helpText } from './options.ts';
 import { Transfer, type Transferred } from './transfer.ts';
 import { expandUrl } from './url-patterns.ts';
 import { progressTable, type Summary, writeOut } from './write-out.ts';
@@ -28,9 +28,13 @@ export const curl = defineTool({
     } catch (error) {
       if (!(error instanceof ToolFailure) || isLimitError(error)) throw error;
       const name = /'-*([^']*)'/.exec(error.message)?.[1] ?? '';
-      const unknown = `option ${name.length > 1 ? '--' : '-'}${name}: is unknown`;
-      yield* process.complain(`curl: ${error.exitCode === undefined ? unknown : error.message}\n${HELP}`);
+      const misuse = `option ${name.length > 1 ? '--' : '-'}${name}: ${error.message.includes('requires') ? 'requires parameter' : 'is unknown'}`;
+      yield* process.complain(`curl: ${error.exitCode === undefined ? misuse : error.message}\n${HELP}`);
       return 2;
+    }
+    if (options.has('h')) {
+      yield* process.print(helpText());
+      return 0;
     }
     if (options.has('V')) {
       yield* process.print(`curl ${CURL_VERSION} (x86_64-pc-linux-gnu) libcurl/${CURL_VERSION}\nProtocols: http https\n`);
@@ -40,6 +44,7 @@ export const curl = defineTool({
       yield* process.complain(`curl: (2) no URL specified\n${HELP}`);
       return 2;
     }
+    yield* options.readInput();
     let exitCode = 0;
     for (const [index, pattern] of options.urls.entries()) {
       for (const url of options.has('g') ? [pattern] : expandUrl(pattern)) {

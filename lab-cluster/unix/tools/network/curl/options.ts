@@ -1,9 +1,11 @@
 // The options of curl that are simulated.
+import type { Task } from '../../../../base/sim/sim.ts';
 import { base64OfLatin } from '../../../../base/text/base64.ts';
 import { headerOf, type Headers } from '../../../http/message.ts';
 import { encodePath } from '../../../http/paths.ts';
 import { hostWithPort, type Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
+import { readAll } from '../../../read-all.ts';
 import { TLS_VERSIONS } from '../../../sockets/tls.ts';
 import { multipart } from './multipart.ts';
 import { type Options, parseOptions } from '../../../text/options.ts';
@@ -43,6 +45,8 @@ const LONG: Readonly<Record<string, string>> = {
   'upload-file': 'T',
   head: 'I',
   header: 'H',
+  help: 'h',
+  manual: 'h',
   'http1.1': '0',
   include: 'i',
   insecure: 'k',
@@ -77,7 +81,9 @@ const LONG: Readonly<Record<string, string>> = {
   'write-out': 'w',
 };
 
-const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:πρστ:υ:φ:D:b:c:d:E:fF:gGIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
+const LETTERS = '01246α:βγ:δ:ε:ζ:ηθ:ικ:λ:μνξ:πρστ:υ:φ:D:b:c:d:E:fF:gGhIH:ijJkLm:no:#e:OqRT:X:!:%:&=+:,:Ssu:~:A:vVw:N';
+
+const FROM_INPUT = new Set(['@-', '@/dev/stdin']);
 
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
@@ -91,12 +97,20 @@ const TLS_MAXIMUMS = ['1.0', '1.1', '1.2', '1.3', 'default'];
 /** Headers, credentials and settings of TLS, none of which reach a real server. */
 const NOT_IN_DOWNLOADS = ['header', 'user', 'cookie', 'user-agent', 'referer', 'cert', 'cacert', 'insecure', 'tls-max', 'tlsv1.3'];
 
+export function helpText(): string {
+  const lines = Object.entries(LONG).map(
+    ([name, letter]) => `--${name}${/[a-z]/i.test(letter) ? `, -${letter}` : ''}${LETTERS.includes(`${letter}:`) ? ' VALUE' : ''}`,
+  );
+  return `Usage: curl [options...] <url>\nThese options are simulated:\n  ${lines.sort().join('\n  ')}\n`;
+}
+
 export class CurlOptions {
   readonly urls: readonly Bytes[];
   readonly #given: Options;
   readonly #process: Process;
   /** Between the parts of a form. */
   readonly #boundary: Bytes;
+  #input: Bytes = '';
 
   constructor(process: Process) {
     this.#process = process;
@@ -105,6 +119,13 @@ export class CurlOptions {
     if (this.#numberError !== undefined) throw new ToolFailure(this.#numberError, 2);
     if (!TLS_MAXIMUMS.includes(this.value('τ') ?? 'default')) throw new ToolFailure('option --tls-max: is badly used here', 2);
     this.urls = [...this.#given.values('~'), ...this.#given.operands];
+  }
+
+  /** For `-d @-`. */
+  *readInput(): Task<void> {
+    const input = this.#process.descriptors.get(0);
+    if (input !== undefined && this.#dataOptions.some(({ value }) => FROM_INPUT.has(value)))
+      this.#input = yield* readAll(this.#process, input);
   }
 
   has(letter: string): boolean {
@@ -191,8 +212,8 @@ export class CurlOptions {
       );
     }
     if (letter === 'ε' || !value.startsWith('@')) return value;
-    const content = value === '@-' ? undefined : this.#process.files.readFile(value.slice(1));
-    if (content?.ok !== true) throw new ToolFailure(`option -d: error encountered when reading a file`, 26);
+    const content = FROM_INPUT.has(value) ? ({ ok: true, value: this.#input } as const) : this.#process.files.readFile(value.slice(1));
+    if (!content.ok) throw new ToolFailure(`option -d: error encountered when reading a file`, 26);
     return letter === 'd' ? content.value.replace(/[\r\n\0]/g, '') : content.value;
   }
 
