@@ -14,6 +14,7 @@ import type { Command } from './cli/command.ts';
 import { offersFor } from './cli/completion.ts';
 import { Context } from './cli/context.ts';
 import { caught, errorOutput, fail } from './cli/errors.ts';
+import { readNamedInput } from './cli/files.ts';
 import { flagsIn } from './cli/flags.ts';
 import { kubectlGaps } from './cli/gaps.ts';
 import { globalFlags, type GlobalFlags } from './cli/global-flags.ts';
@@ -63,6 +64,7 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
     yield* ctx.print(helpText(command, path, release));
     return ctx.globals.help || command === root ? 0 : 1;
   }
+  yield* readNamedInput(process);
   const exitCode = (yield* command.run(ctx, line)) ?? 0;
   const { size } = ctx.warnings;
   if (ctx.globals['warnings-as-errors'] && size > 0) fail(`${size} warning${size === 1 ? '' : 's'} received`);

@@ -26,6 +26,8 @@ export interface PodVolume {
   readonly hasUnknownFiles?: boolean;
   /** The name of an attached volume in the node's status. */
   readonly uniqueName?: string;
+  /** From the annotation `pv.beta.kubernetes.io/gid`. The pod's processes join this group. */
+  readonly gid?: number;
 }
 
 /** By `uid/name`: the pod's uid and the volume's name. They survive the kubelet, the container runtime and a reboot, but not the pod. */

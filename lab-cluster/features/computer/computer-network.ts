@@ -3,6 +3,7 @@
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
+import { API_ADDRESS } from '../../components/client/net-transport.ts';
 import { lacksPage } from '../../components/network/internet/internet.ts';
 import { answerPublicName } from '../../components/network/internet/public-names.ts';
 import { INTERNET_CLIENT } from '../../components/network/walk.ts';
@@ -49,9 +50,12 @@ export class ComputerNetwork implements Network {
     return this.#own.udp.listen([port]);
   }
 
-  /** The names of the nodes and of the simulated internet resolve. */
+  /** The names of the nodes, of the API server in the kubeconfig, and of the simulated internet resolve. */
   *lookUp(name: Bytes, type: string): Task<DnsReply> {
-    const node = machinesOf(this.#link)?.nodes.find((each) => each.name === name.toLowerCase().replace(/\.$/, ''));
+    const machines = machinesOf(this.#link);
+    const host = name.toLowerCase().replace(/\.$/, '');
+    // Simplified: with several control planes, the name leads to the oldest instead of their load balancer.
+    const node = API_ADDRESS.startsWith(`${host}:`) ? machines?.controlPlane : machines?.nodes.find((each) => each.name === host);
     if (node !== undefined) return { code: 'NOERROR', records: type === 'A' ? [{ name, type, ttl: 0, data: node.address }] : [] };
     return answerPublicName({ name, type });
   }

@@ -85,7 +85,7 @@ test.each([
   [`curl -s -X DELETE ${SITE}/a.yaml`, 'Nothing was sent'],
   [`wget -q --post-data secret ${SITE}/a.yaml`, 'Nothing was sent'],
   ['curl -s files.test/a.yaml', 'Downloads need HTTPS'],
-  ['curl https://web.default.svc/a', 'Could not resolve host'],
+  ['curl https://shop.example/a', 'Could not resolve host'],
   ['curl -s https://example.com', 'kubelab simulates this page'],
   [`curl -s ${FLANNEL}`, 'A short stand-in'],
   [`kustomize create --resources ${FLANNEL}; kustomize build`, 'kind: DaemonSet'],

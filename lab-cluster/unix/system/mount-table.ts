@@ -50,7 +50,8 @@ export class MountTable {
     const point = this.#find(this.root, path, isFolder ? 'folder' : 'file');
     if (typeof point === 'string') return point;
     if ((point.inode.type === 'folder') !== isFolder) return 'ENOTDIR';
-    const device = this.mounts.find((other) => other.volume === volume)?.device ?? this.mounts.length + 1;
+    // A node keeps parts of /sys on its disk, but they must not stand for that disk in `df`.
+    const device = this.mounts.find((other) => other.volume === volume && type !== 'sysfs')?.device ?? this.mounts.length + 1;
     const mount = createMount({ path, volume, isReadOnly, source, type, inode, device });
     point.mount.covered.set(point.inode.number, mount);
     this.mounts.push(mount);

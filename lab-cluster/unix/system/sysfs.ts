@@ -18,7 +18,11 @@ export interface SysSource {
   readonly isolation: Isolation;
 }
 
-const SYS_ROOT = computedFolder({ fs: computedFolder({ cgroup: computedFolder({}) }) });
+const SYS_ROOT = computedFolder({
+  fs: computedFolder({ cgroup: computedFolder({}) }),
+  kernel: computedFolder({ security: computedFolder({}) }),
+  module: computedFolder({}),
+});
 
 export function createSys(source: SysSource): ComputedVolume {
   return new ComputedVolume(source, () => SYS_ROOT);

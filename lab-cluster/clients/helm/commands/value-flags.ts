@@ -47,5 +47,5 @@ export function* valuesOfFlags(ctx: HelmContext, flags: FlagValues<typeof valueF
 
 function* bytesOf(ctx: HelmContext, name: string): Task<string> {
   if (/^(?:https?|oci):\/\//.test(name)) return yield* runFetching(ctx.process, bodyAt(name));
-  return name === '-' ? yield* ctx.kube.readInputBytes() : readBytes(ctx.process, name);
+  return name === '-' || name === '/dev/stdin' ? yield* ctx.kube.readInputBytes() : readBytes(ctx.process, name);
 }

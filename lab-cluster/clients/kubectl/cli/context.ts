@@ -173,7 +173,9 @@ export class Context {
     if (connected?.ok === false) {
       const { problem } = connected;
       if (problem === PLAIN_HTTP) throw statusError(statusOf({ code: 400, body: undefined }));
-      throw problem.endsWith('refused') ? faultError('refused', server, request) : connectionError(problem, server, request);
+      throw problem.endsWith('refused')
+        ? faultError('refused', server, request, this.config.note)
+        : connectionError(problem, server, request);
     }
     if (isUnverified) yield* this.warn(UNVERIFIED);
     // A request without credentials is one of the administrator.
@@ -272,7 +274,7 @@ export function statusOf({ code, body, raw }: ApiResponse): Status {
   return { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', reason, message, code };
 }
 
-function faultError(fault: NetFault, server: string, request: ApiRequest): KubectlError {
+function faultError(fault: NetFault, server: string, request: ApiRequest, note?: string): KubectlError {
   const host = server.replace(/^\w+:\/\/|\/$/g, '');
   const cause = { refused: `dial tcp ${host}: connect: connection refused`, reset: 'unexpected EOF', timeout: 'context deadline exceeded' }[
     fault
@@ -282,7 +284,7 @@ function faultError(fault: NetFault, server: string, request: ApiRequest): Kubec
     cause,
     server,
     request,
-    `The connection to the server ${host} was refused - did you specify the right host or port?`,
+    `The connection to the server ${host} was refused - did you specify the right host or port?${note === undefined ? '' : `\n${note}`}`,
   );
 }
 

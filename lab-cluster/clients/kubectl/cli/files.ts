@@ -1,10 +1,12 @@
 // Reads and writes the files of the user's computer for kubectl, with Go's error messages.
+import type { Task } from '../../../base/sim/sim.ts';
 import { toByteArray } from '../../../base/text/byte-text.ts';
 import { decodeText } from '../../../base/text/file-text.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { errorText } from '../../../unix/files/error-text.ts';
 import type { Errno } from '../../../unix/files/files.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
+import { readAll } from '../../../unix/read-all.ts';
 import type { SourceFiles } from '../../rendering/rendering.ts';
 import { fail } from './errors.ts';
 
@@ -13,7 +15,18 @@ export function pathProblem(operation: string, path: string, error: Errno): stri
   return `${operation} ${path}: ${errorText(error).toLowerCase()}`;
 }
 
+const STDIN_PATH = '/dev/stdin';
+const namedInputs = new WeakMap<object, Bytes>();
+
+/** Reads standard input ahead if a flag names it as a file, because `readBytes` cannot wait for a pipe. */
+export function* readNamedInput(process: Process): Task<void> {
+  const first = process.argv.find((word) => word === '--' || word.endsWith(STDIN_PATH));
+  const input = process.descriptors.get(0);
+  if (first !== undefined && first !== '--' && input !== undefined) namedInputs.set(process, yield* readAll(process, input));
+}
+
 export function readBytes(process: Pick<Process, 'files'>, path: string): Bytes {
+  if (path === STDIN_PATH) return namedInputs.get(process) ?? '';
   const read = process.files.readFile(toBytes(path));
   return read.ok ? read.value : fail(pathProblem(read.error === 'EISDIR' ? 'read' : 'open', path, read.error));
 }

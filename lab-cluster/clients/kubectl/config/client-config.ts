@@ -13,6 +13,8 @@ import { type JsonMap, stringAt } from '../values.ts';
 import { ADMIN_CERTIFICATE, loadKubeconfig } from './kubeconfig.ts';
 
 export interface ClientConfig {
+  /** Why the server is the default one. Tutorials assume that the cluster is called `kubernetes`. */
+  readonly note: string | undefined;
   readonly server: string;
   readonly namespace: string;
   /** The headers for `--as`. */
@@ -53,8 +55,11 @@ export function clientConfig(process: Process, flags: GlobalFlags, release: Rele
     name: userName,
     fields: userWithFlags(config.users.get(userName) ?? (isInCluster ? { tokenFile: TOKEN_FILE } : {}), flags, release),
   };
+  const others = [...config.clusters.keys()].join(', ');
+  const lacksCluster = !named && clusterName !== '' && others !== '' && !config.clusters.has(clusterName);
   return {
     server,
+    note: lacksCluster ? `kubelab: the context names the cluster "${clusterName}", but the kubeconfig has only: ${others}.` : undefined,
     namespace: flags.namespace || stringAt(context, 'namespace') || pod?.namespace || 'default',
     impersonation: () => impersonation(flags, user),
     security: () => securityOf(process, cluster, user),

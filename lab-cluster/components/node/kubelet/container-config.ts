@@ -18,12 +18,13 @@ export function containerConfig(
   { container, init }: StartAction,
   env: ReadonlyMap<string, string>,
   attempt: number,
+  volumeGroups: readonly number[] = [],
 ): ContainerConfig {
   const declared = (container.ports ?? []).filter((port) => port.protocol !== 'UDP').map((port) => port.containerPort);
   const ports = [...new Set(declared.concat(probedPorts(container)))];
   const isJob = restartPolicyOf(pod.spec, container) !== 'Always' && ports.length === 0;
   const expand = referenceExpander(env);
-  const user = userOf(pod, container);
+  const user = userOf(pod, container, volumeGroups);
   const security = containerSecurity(pod, container);
   const {
     readOnlyRootFilesystem,
@@ -106,11 +107,11 @@ function mountOf(
 }
 
 /** The container's settings override those of the pod. */
-function userOf({ spec }: Pod, { securityContext: own }: Container): CriUser | undefined {
+function userOf({ spec }: Pod, { securityContext: own }: Container, volumeGroups: readonly number[]): CriUser | undefined {
   const { securityContext: common } = spec;
   const uid = own?.runAsUser ?? common?.runAsUser;
   const gid = own?.runAsGroup ?? common?.runAsGroup;
-  const groups = [...(common?.supplementalGroups ?? []), ...(common?.fsGroup === undefined ? [] : [common.fsGroup])];
+  const groups = [...(common?.supplementalGroups ?? []), ...(common?.fsGroup === undefined ? [] : [common.fsGroup]), ...volumeGroups];
   const isOnlyInTheseGroups = common?.supplementalGroupsPolicy === 'Strict';
   if (uid === undefined && gid === undefined && groups.length === 0 && !isOnlyInTheseGroups) return undefined;
   return { groups, isOnlyInTheseGroups, ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }) };

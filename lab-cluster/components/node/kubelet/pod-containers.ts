@@ -2,6 +2,7 @@
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 import { canRestartAll } from '../../../api/core/pod/spec/restart-rules.ts';
 import { BackOff } from '../../client/back-off.ts';
+import { podVolumes } from '../pod-volumes.ts';
 import { withDeviceVariables } from './device-claims.ts';
 import { pullImage, type UnpulledVolume } from './pod-images.ts';
 import { withPodLimits } from './pod-level-resources.ts';
@@ -76,8 +77,9 @@ export function* startContainer(
   }
   const previous = newestContainer(kubelet.cache.get(worker.uid), container.name);
   const attempt = previous === undefined ? attemptAfterReboot(kubelet, worker, action) : previous.attempt + 1;
+  const groups = pod.spec.volumes?.flatMap(({ name }) => podVolumes(kubelet.sim.machine).get(`${worker.uid}/${name}`)?.gid ?? []);
   const config = Object.assign(
-    containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt),
+    containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt, groups),
     target,
     {
       oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),

@@ -46,8 +46,10 @@ export function* mountClaim(
     giveToGroup(mounted.volume, mounted.path, group, sim.clock.calendar.dateUs(sim.clock.nowUs) / 1_000_000);
   }
   awaitedVolumes(sim.machine).delete(key);
+  const gid = persistentVolume.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
   podVolumes(sim.machine).set(key, {
     ...mounted,
+    ...(/^\d{1,10}$/.test(gid) && { gid: Number(gid) }),
     isReadOnly,
     ...(csi === undefined ? {} : { uniqueName: uniqueVolumeName(persistentVolume) }),
   });

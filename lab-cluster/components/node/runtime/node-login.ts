@@ -34,6 +34,9 @@ import { systemdOf } from '../systemd/manager.ts';
 import type { FileHost } from '../../../unix/files/process-files.ts';
 import { DISK_BYTES, usedDiskBytes } from '../disk-use.ts';
 
+/** These show AppArmor, which the /sys of a container lacks. */
+const NODE_SYS = ['/sys/kernel/security', '/sys/module'];
+
 export interface LoginCommand {
   /** A line for the shell. Empty: the shell reads its standard input. */
   readonly command: string;
@@ -79,7 +82,11 @@ export class LoginSystem extends ContainerSystem {
     programs.set('kubectl', kubectl({ sim, client })).set('helm', helm({ sim, client }));
     const pids = new PidNamespace((pid) => (pid === 0 ? 1 : nextPid(sim)));
     const facts = { ...DEFAULT_MACHINE, startedAtUs: systemdOf(machine)?.bootUs ?? 0 };
-    super(sim, { hostname: machine.name, network, volume, programs, background: false, mounts: logMounts(sim), pids, machine: facts });
+    const mounts = [
+      ...logMounts(sim),
+      ...NODE_SYS.map((path) => ({ path, volume, subPath: path.slice(1), isReadOnly: true, source: 'sysfs', type: 'sysfs' })),
+    ];
+    super(sim, { hostname: machine.name, network, volume, programs, background: false, mounts, pids, machine: facts });
     this.#client = client;
   }
 

@@ -50,6 +50,8 @@ const PACKAGES: Readonly<Record<string, string>> = {
   'postgresql-client': 'pg_isready psql',
   procps: 'free pgrep ps top uptime watch',
   'procps-ng': 'free pgrep ps top uptime watch',
+  python: 'python',
+  'python-is-python3': 'python python3',
   python3: 'python3',
   redis: 'redis-cli redis-server',
   'redis-server': 'redis-server',
