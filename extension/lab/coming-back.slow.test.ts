@@ -116,6 +116,8 @@ test('the computer keeps its files until a reset, names those that are too large
   withUser({ files: { 'own.yaml': `${files['own.yaml']}# private-comment\n` } }, async (user) => {
     await user.runs('applyFile', user.uri('own.yaml'));
     await user.runs('openKubelabTerminal');
+    // helm downloads an index again, so the note leaves it out.
+    await user.types('folder=$(helm env HELM_REPOSITORY_CACHE); mkdir -p $folder; head -c 6000000 /dev/zero > $folder/a-index.yaml');
     await user.types('echo private-note > ~/note; head -c 5000000 /dev/zero > ~/large; rm /usr/bin/cat /bin/cat');
     await user.waits(2);
     await user.reload();

@@ -62,6 +62,15 @@ test.each<[string, Files, string, RegExp]>([
   expect(await kubelab('try', files, '--until', `deployment/${name}:ready`)).toEqual({ code: 0, text: expect.stringMatching(expected) });
 });
 
+test("runs a chart's dependency, and says why another is left out", async () => {
+  const dependencies = `- { name: web, version: 1.x, repository: "https://charts.lab.example" }
+- { name: db, version: 1.x, repository: "https://typo.example" }`;
+  const { text } = await kubelab('try', {
+    'shop/Chart.yaml': [`apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:\n${dependencies}`],
+  });
+  expect(text).toMatch(/Deployment shop-web +1\/1[^]*left out: db\.\n.*cannot download from typo\.example/);
+});
+
 test('writes a mistake for CI, and the trace', async () => {
   const trace = path.join(top, 'trace.json');
   const text = expect.stringMatching(/^::error file=.*app\.yaml,line=5.*cannot be pulled.*$/);

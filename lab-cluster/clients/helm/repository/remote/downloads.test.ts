@@ -109,6 +109,13 @@ describe.each([STABLE, OCI])('a dependency from %s', (repository) => {
     expect(run(script, {}, { ...files, 'Chart.lock': lock }).output).toBe('db-1.2.0.tgz\ndb-1.10.0.tgz\n');
   });
 
+  it('is built from a lock of Helm 2', () => {
+    const requirements = JSON.stringify({ dependencies: [wanted] });
+    const lock = yamlText({ digest: ociDigest(requirements), dependencies: [{ ...wanted, version: '1.2.0' }] });
+    const files = { 'Chart.yaml': 'name: old\nversion: 1.0.0', 'requirements.yaml': requirements, 'requirements.lock': lock };
+    expect(run('helm dep build &> /dev/null; ls charts', {}, files).output).toBe('db-1.2.0.tgz\n');
+  });
+
   it('is not saved if a later download fails', () => {
     const files = { 'Chart.yaml': chartWith(wanted, { name: 'gone', version: '1.0.0', repository: OCI }) };
     expect(run('helm dep up; ls', {}, files).output).toMatch(/Error: could not download gone: .*\nChart.yaml\n$/);
