@@ -98,13 +98,15 @@ async function compare(way: string, source: string, prefix: string): Promise<rea
   const ours = await run(process.execPath, [path.resolve('dist/serve/kubelab.cjs'), 'shell', script, '--files', folder, ...consent]);
   const real = await run('bash', [script], folder);
   const [own, theirs] = [ours.stdout.split(END), real.stdout.split(END)];
+  // A second run shows which fields are random.
+  const repeated = cases.map((line, at) => `${own[at] === theirs[at] ? '' : line.slice(line.indexOf(TEMPLATE))}\necho '${END}'\n`);
+  const second = (await run('bash', ['-c', repeated.join('')], folder)).stdout.split(END);
   const agreements = cases.map((_, at) => {
-    // The other case of the chart is the second run, which shows the random fields.
-    const [one = '', other = '', again = ''] = [own[at], theirs[at], theirs[at ^ 1]];
+    const [one = '', other = '', again = ''] = [own[at], theirs[at], second[at]];
     const [[head], [realHead, ...documents]] = [one.split('---\n# Source: '), other.split('---\n# Source: ')];
     const difference = documents.length === 0 ? 'helm renders nothing' : differenceOfOutputs(one, other, again);
     console.log(
-      `${names[at >> 1]}, ${at % 2 === 0 ? 'chart' : 'dependencies'} from the ${way}: ${difference ?? `the same ${documents.length} documents`}`,
+      `${names[at >> 1]}, ${at % 2 === 0 ? 'chart' : 'dependencies'} from the ${way}: ${difference ?? `the same ${documents.length} documents${one === other ? ', in every character' : ''}`}`,
     );
     if (head !== realHead) console.log(`Messages, lock or archives differ. Ours:${head}helm:${realHead}`);
     return difference === undefined && head === realHead;
