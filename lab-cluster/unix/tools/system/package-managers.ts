@@ -3,7 +3,7 @@ import { errorText } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { programFile } from '../../system/executable.ts';
 import { defineTool } from '../../tool.ts';
-import { limitText, recordLimit } from '../../unsimulated.ts';
+import { recordLimit } from '../../unsimulated.ts';
 import { noteOnPackage } from '../gaps/real-packages.ts';
 
 /** The programs of each package. Distributions name the same package differently. */
@@ -138,7 +138,7 @@ export const packageManagers = defineTool({
     }
     if (action === 'update') yield* process.print(words.update);
     if (action !== undefined && !QUIET_ACTIONS.includes(action))
-      yield* process.complain(`${name}: "${action}" did nothing, because ${limitText({ only: 'the installation of packages' })} here\n`);
+      yield* process.notSimulated({ only: 'the installation of packages here' }, `${name}: "${action}" did nothing, because `);
     if (action !== 'add' && action !== 'install') return 0;
     if (name.startsWith('apt'))
       yield* process.print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
