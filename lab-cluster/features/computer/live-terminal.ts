@@ -33,7 +33,7 @@ const ERASE_LINE = '\x05\x15';
 export class LiveTerminal extends Terminal implements ShellHelper {
   readonly helper: ShellHelper = this;
   readonly history: readonly Bytes[];
-  readonly completing = ['kubectl', 'kubectx', 'kubens', 'stern', 'etcdctl', 'helm', 'kubelab', 'ssh'];
+  readonly completing = ['kubectl', 'kubectx', 'kubens', 'stern', 'etcdctl', 'helm', 'minikube', 'kind', 'kubelab', 'ssh'];
   readonly #owner: TerminalOwner;
   /** `last`: the end of what the terminal has shown. `awaitsEcho`: no output has followed the last key. */
   readonly #screen: { unsent: Bytes; last: Bytes; kind: 'normal' | 'alternate'; awaitsEcho: boolean };

@@ -224,4 +224,4 @@ commands: |
   kubectl wait -f web.yaml --for=create
   kubectl wait pod/solo
   kubectl events -o name --for job/once # differs: a stock kubectl prints no names here
-  kubectl plugin list # differs: this kubectl has no plugins
+  kubectl plugin list # differs: the stock kubectl came with the plugin kubectl-convert

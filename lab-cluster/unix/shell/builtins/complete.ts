@@ -41,6 +41,9 @@ export function* runComplete(shell: Shell, [, ...words]: readonly Bytes[]): Task
   for (const name of names) shell.completions.set(name, { text, program, words: given.get('-W')?.trim().split(/\s+/) });
   const ignored = options.find(([flag]) => (flag === '-F' ? program === undefined : !/^-[oWf]$/.test(flag)));
   if (ignored !== undefined)
-    yield* shell.complain(`${ignored.join(' ').trimEnd()} has no effect: kubelab simulates only -W WORDS and -F __start_PROGRAM`);
+    yield* shell.process.notSimulated(
+      { only: '-W WORDS and -F __start_PROGRAM' },
+      `complete: ${ignored.join(' ').trimEnd()} has no effect: `,
+    );
   return 0;
 }
