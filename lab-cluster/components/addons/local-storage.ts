@@ -16,6 +16,8 @@ export function kindStorage(): Addon {
   const labels = { app: name };
   const spec = {
     serviceAccountName: name,
+    // Simplified: the real pod lands there because it starts before the workers join.
+    nodeSelector: { 'node-role.kubernetes.io/control-plane': '' },
     tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
     containers: [{ name, image: 'docker.io/kindest/local-path-provisioner:v20250214-acbabc1a' }],
   };

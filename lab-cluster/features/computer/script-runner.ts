@@ -220,8 +220,8 @@ export class ScriptRunner {
         this.#computer.followDate();
         owner.options = options;
         // Background jobs, such as a port-forward, lose their connections.
-        const { controlPlanes, workers } = old.parts.machines;
-        for (const { name } of [...controlPlanes, ...workers]) old.apply({ type: 'machine', machine: name, change: 'switchOff' });
+        for (const { name } of old.parts.kernel.processes())
+          if (name.startsWith('kube-apiserver')) old.apply({ type: 'kill', process: name });
         old.runUntil(old.nowUs + 1_000_000);
       },
     };

@@ -18,6 +18,10 @@ export const serviceWithoutAddress = defineQuestion<Service>({
     }
     const metalLb = metalLbOf(source);
     if (!hasProvider(source) && metalLb === undefined) {
+      if (source.list('nodes').some((node) => node.metadata.labels?.['minikube.k8s.io/name'] !== undefined)) {
+        const next = `Run "minikube tunnel", or reach its node port with "minikube service ${metadata.name}"`;
+        return { state, because: 'minikube gives load balancers an address only while its tunnel runs', next };
+      }
       return {
         state,
         because: 'the cluster has no cloud provider, and MetalLB is not installed, so nothing gives load balancers an address',

@@ -37,6 +37,7 @@ kubectl wait --for=condition=Ready pod/loaded pod/direct pod/built || fail 'the 
 shows ErrImageNeverPull kubectl get pod absent
 
 kubectl expose pod loaded --type=LoadBalancer --port=8080 --target-port=80
+shows 'Run "minikube tunnel"' kubelab why service/loaded
 minikube tunnel &
 sleep 3
 address=$(kubectl get service loaded -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
@@ -64,6 +65,9 @@ shows '^demo2-m02$' minikube ssh -n m02 hostname
 minikube node delete m02 && sleep 2
 shows NotFound kubectl get node demo2-m02
 shows 'nothing has changed' minikube delete
+kubectl port-forward pod/loaded 8080:80 &
+sleep 1
 KUBELAB_YES=1 minikube delete
+sleep 1 && kill $! && fail 'a port-forward outlives its cluster'
 shows 'node-1 .*v1.34' kubectl get nodes
 echo PASS
