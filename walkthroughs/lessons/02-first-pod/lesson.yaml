@@ -105,6 +105,7 @@ tasks:
         requested: read
         resource: pods/log
         name: hello
+        wanted: the log of hello from kubectl
     hints:
       - when: { requested: get, resource: pods, code: 404 }
         say: "`logs` takes only the pod's name, which is `hello`. Leave out the word `pod`."
@@ -128,6 +129,7 @@ tasks:
         requested: any
         resource: pods
         code: 422
+        wanted: an attempt to create a pod with an invalid name
       - title: The pod cache runs redis
         object: pod/cache
         condition: Ready

@@ -57,6 +57,7 @@ tasks:
       - title: You have deleted a pod
         requested: delete
         resource: pods
+        wanted: one pod deleted with kubectl
       - title: Three pods are ready
         object: pods
         labels: app=web

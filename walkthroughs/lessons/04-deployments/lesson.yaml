@@ -75,6 +75,7 @@ tasks:
       - title: You have listed the ReplicaSets
         requested: read
         resource: replicasets
+        wanted: the list of ReplicaSets from kubectl
     hints:
       - when: { printed: 'READY\s+STATUS' }
         say: Those are the pods. Ask for `replicasets`, or `rs` for short.
@@ -94,7 +95,7 @@ tasks:
       kubelab traffic start service/web
       ```
 
-      Now make a typo on purpose. `set image` changes the image of the container `nginx` without a file. The tag `1.288` does not exist:
+      Now make a typo on purpose. `set image` takes `CONTAINER=IMAGE`, and needs no file. This container is named `nginx`, as the column `CONTAINERS` showed. The tag `1.288` does not exist:
 
       ```sh
       kubectl set image deployment/web nginx=nginx:1.288

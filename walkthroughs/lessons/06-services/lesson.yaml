@@ -93,7 +93,7 @@ tasks:
       kubectl get endpointslices
       ```
 
-      Scale the Deployment `web` to five pods with `kubectl scale`. Then list the endpoints again.
+      Scale the Deployment `web` to five pods with `kubectl scale deployment NAME --replicas=NUMBER`. Then list the endpoints again.
     analogy: endpointslice-controller
     goals:
       - title: The Service web has five ready endpoints

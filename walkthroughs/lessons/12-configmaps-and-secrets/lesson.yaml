@@ -248,6 +248,7 @@ tasks:
       - title: You have read the Secret
         requested: read
         resource: secrets
+        wanted: the Secret login from kubectl
       - title: You have decoded the password
         printed: tulip42
         wanted: the password as plain text

@@ -131,7 +131,7 @@ tasks:
     text: |
       When a **liveness probe** fails, the kubelet restarts the container. Copy the five lines of your probe, paste them below, and rename the copy to `livenessProbe`. Click **Apply**.
 
-      When both pods are replaced, break one, and watch it for 15 seconds:
+      When `kubectl get pods` lists only two new pods, break one, and watch it for 15 seconds:
 
       ```sh
       kubectl exec deployment/web -- rm /usr/share/nginx/html/index.html

@@ -155,7 +155,7 @@ tasks:
         has: { status: { reason: Evicted } }
     hints:
       - say: If you have changed `leak.yaml`, undo that and click **Apply**.
-    explanation: The node reported `MemoryPressure`, and the kubelet ended the pod. A `BestEffort` pod requests nothing, so it is always above its request.
+    explanation: The node reported `MemoryPressure`, and the kubelet ended the pod. The list says only `Error`, but `kubectl describe pod leak` gives the reason `Evicted`. A `BestEffort` pod requests nothing, so it is always above its request.
     trace: { object: pod/leak }
 review:
   - The scheduler reserves requests, and the kernel enforces limits.

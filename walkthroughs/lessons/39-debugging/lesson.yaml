@@ -34,13 +34,13 @@ tasks:
 
   - title: Read the events
     text: |
-      `kubectl describe` shows the events of one object. This command shows the warnings of the whole namespace:
+      `kubectl describe` shows the events of one object. This command shows the warnings of your whole **namespace**, the group that holds your objects:
 
       ```sh
       kubectl events --types=Warning
       ```
 
-      Find out what `report` waits for, and make it with `kubectl create`. It needs no content.
+      Find out what `report` waits for, and make it with `kubectl create KIND NAME`. It needs no content. Then click **Skip ahead** (▸▸) until the kubelet tries again.
     goals:
       - title: The pod report is ready
         object: pod/report

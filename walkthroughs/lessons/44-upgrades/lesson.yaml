@@ -14,14 +14,15 @@ tasks:
     text: |
       This cluster runs Kubernetes 1.36.3. You will take it to 1.37.3, which belongs to the next **minor release**. kubeadm upgrades a cluster only up to its own version, so it comes first.
 
-      Each minor release has its own **package repository**. The packages are also **on hold**, so that no system update changes them by accident. Log in, switch the repository, and install the new kubeadm:
+      Each minor release has its own **package repository**. The packages are also **on hold**, so that no system update changes them by accident. Log in:
 
       ```sh
       ssh control-plane
       ```
 
+      Run `vi /etc/apt/sources.list.d/kubernetes.list`, change `v1.36` to `v1.37`, and save the file. Then install the new kubeadm:
+
       ```sh
-      sed -i 's/v1.36/v1.37/' /etc/apt/sources.list.d/kubernetes.list
       apt-get update
       apt-cache madison kubeadm
       apt-mark unhold kubeadm

@@ -30,6 +30,7 @@ tasks:
       - title: You have listed the cluster's nodes
         requested: read
         resource: nodes
+        wanted: the list of nodes from kubectl
     hints:
       - when: { printed: "context.* (not found|does not exist)" }
         say: No context has that name. Copy the whole word from the column `NAME`.
@@ -90,6 +91,7 @@ tasks:
       - title: You have forwarded a port
         requested: any
         resource: pods/portforward
+        wanted: a tunnel from kubectl port-forward
       - title: You have called a pod of web through it
         printed: 'Hostname: web-|(?s:Forwarding from \S+ -> 80\n.*Handling connection)'
         wanted: an answer through the forwarded port
