@@ -45,6 +45,9 @@ h1:focus-visible{outline:none!important}
 .main:hover,.run:hover{background:var(--vscode-button-hoverBackground)}
 .second{background:var(--track);border-color:var(--edge)}
 .second:hover{border-color:var(--mute)}
+/* The button stays in view below a long explanation, and never covers what has the focus. */
+.onwards{position:sticky;bottom:0;margin-top:-4px;padding-top:4px;background:var(--bg)}
+.page:has(>.onwards) :is(.reply,.run,a){scroll-margin-bottom:48px}
 .run{flex:none;margin:3px 3px 3px 0;padding:0 9px}
 .waits{flex:none;width:min-content;margin:4px 8px 4px 0;line-height:1.2;text-align:center;overflow-wrap:normal}
 .link{color:var(--vscode-textLink-foreground)}

@@ -148,7 +148,7 @@ function finishedTask(page: RunningPage, task: LessonTask, progress: TaskState, 
   return html`${isSkipped ? html`<p class="muted">The lesson solved this task for you.</p>${solution}` : nothing}
     ${goalList(task, progress.goals, { showsFound: false, showsPoints: false })}${outcome(task, progress)}${lookAgain(task, send)}
     ${isPaused ? html`<p class="muted">The cluster is paused for the next question.</p>` : nothing}
-    ${button(isLast ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: isLast ? lesson.tasks.length : shown + 1 }))}
+    <div class="onwards">${button(isLast ? 'Show the result' : 'Next task', () => send({ type: 'showTask', task: isLast ? lesson.tasks.length : shown + 1 }))}</div>
     ${trace(progress, shown, send)}${analogy(page, send)}
     ${fold(
       'The task',
