@@ -87,6 +87,7 @@ export class MockExams implements vscode.Disposable {
         this.#hadTerminal ||= terminals.isReady(this.#terminal);
         this.#post();
       }),
+      terminals.onLine(() => this.#running === 'practice' && this.#notes.noteWork(this.#stores.practice)),
       vscode.window.onDidCloseTerminal(() => this.#reopenTerminal()),
     );
   }

@@ -22,7 +22,12 @@ export class SittingNotes {
 
   noteStart({ sitting }: SittingStore): void {
     if (sitting?.exam !== undefined) this.#progress.noteRunningExam(sitting.exam);
-    else if (sitting !== undefined && !this.#isSolved(sitting)) this.#progress.noteStopped(`task/${sitting.tasks[0]?.name}`, 0);
+  }
+
+  /** A practised task becomes the learner's place on Home with their first command or check. */
+  noteWork({ sitting }: SittingStore): void {
+    if (sitting !== undefined && sitting.exam === undefined && !this.#isSolved(sitting))
+      this.#progress.noteStopped(`task/${sitting.tasks[0]?.name}`, 0);
   }
 
   noteSolution(sitting: Sitting): void {
@@ -42,6 +47,7 @@ export class SittingNotes {
   async noteCheck(store: SittingStore): Promise<void> {
     const { sitting } = store;
     if (sitting === undefined || this.#isSolved(sitting)) return;
+    this.noteWork(store);
     if (this.#hasSeenSolution(sitting)) await this.#keepUnaided(attemptIdOf(sitting));
     await this.#add(sitting, store);
   }

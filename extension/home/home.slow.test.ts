@@ -72,6 +72,16 @@ test('an exam path requires the optional task, leads through a drill to an exam 
       expect((await finish(courseOf(user).progress.attempts.details(id)))?.work[0]).toBeTypeOf('string');
   }));
 
+test('a step that is only opened does not change where the learner continues', () =>
+  withUser(options, async (user) => {
+    await homeAt(user, '#/lesson/brush');
+    await creates(user, 'mine');
+    for (const route of ['#/drill/repair', '#/task/paint']) await sends(user, 'lesson', { type: 'go', route });
+    expect(courseOf(user).progress.learner.stopped?.step).toBe('lesson/brush');
+    await creates(user, 'mine');
+    expect(courseOf(user).progress.learner.stopped?.step).toBe('task/paint');
+  }));
+
 test('Continue brings the cluster of the first task back, and another path only offers the optional task', () =>
   withUser(options, async (user) => {
     await homeAt(user, '#/lesson/brush');

@@ -1,7 +1,6 @@
 // Notes a running lesson or drill: in the window for a reload, in the learner's progress, and at its end as an attempt.
 import { stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-types.ts';
-import { isNewLearner } from '../../lab-cluster/features/paths/path-state.ts';
 import { daysSince, isSolved, latestResults } from '../../lab-cluster/features/paths/results.ts';
 import type { NotedLesson } from './noted-lesson.ts';
 import type { ProgressStore } from './progress-store.ts';
@@ -15,9 +14,10 @@ export function noteForReload({ entry, drill, record, hasOwnObjects, isOver, att
 
 export function noteProgress({ entry, record, isOver, commands, state }: RunningLesson, progress: ProgressStore): void {
   progress.note(entry.id, record);
-  // Home keeps its first page until a task is tried.
-  const isTried = commands.length > 0 || state.tasks[0]?.answer !== undefined || !isNewLearner(progress.learner);
-  if (isTried) progress.noteStopped(stepIdOf(entry), isOver ? undefined : record.task);
+  // A look at a step does not move the learner's place on Home.
+  const step = stepIdOf(entry);
+  const isTried = commands.length > 0 || state.current > 0 || state.tasks[0]?.answer !== undefined;
+  if (isTried || progress.learner.stopped?.step === step) progress.noteStopped(step, isOver ? undefined : record.task);
 }
 
 /** The result is listed at once, because the learner may stop the cluster before it has sent their work. */
