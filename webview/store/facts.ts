@@ -16,6 +16,12 @@ export function withoutDefault(text: string): string {
 
 /** Removes what the view already shows from a rejection: the object's name and examples of valid values. */
 export function rejection(text: string): string {
+  // The API server quotes the whole patch before its reason, and a long text is cut before that.
+  if (text.includes('"" is invalid: patch: Invalid value: '))
+    return (
+      /": (?:strict decoding error: )?((?:unknown field|duplicate field|json: ).*)$/.exec(text)?.[1] ??
+      'a field is unknown, in the wrong place or of the wrong type'
+    );
   return text
     .replace(/^(?:Refused|Rejected): /, '')
     .replace(/^The server refused \((\d+)\): /i, '')

@@ -43,6 +43,8 @@ export class Messages {
       const expire = (): void => (this.element.matches(':hover, :focus-within') ? void setTimeout(expire, INFO_MS) : this.#close(message));
       this.#add(message);
       if (level === 'info') setTimeout(expire, buttons.length === 0 ? INFO_MS : 3 * INFO_MS);
+      // The editor goes on showing these problems, and knows when they are corrected.
+      else if (buttons.includes('Show Problems')) setTimeout(expire, INFO_MS);
     });
   }
 
