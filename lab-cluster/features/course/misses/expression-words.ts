@@ -2,8 +2,7 @@
 import { parseCel } from '../../../api/cel/parser.ts';
 import { type Expr, partsOf } from '../../../api/cel/syntax.ts';
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { shownValue } from './shown.ts';
+import { type Field, fieldList } from './field-list.ts';
 
 /** `EACH` stands for all items of a list. */
 type Path = readonly string[];
@@ -40,12 +39,13 @@ export function conditionsOf(expression: string): readonly string[] {
 export function fieldsRead(expression: string, object: unknown, { isOfList = false } = {}): string {
   const tree = treeOf(expression);
   const paths = (tree === undefined ? [] : pathsIn(tree, ROOT)).map((path) => path.slice(isOfList ? 1 : 0));
-  const phrases = phrasesOf(
-    object,
-    paths.filter((path) => path.length > 0),
-    '',
+  return fieldList(
+    fieldsOf(
+      object,
+      paths.filter((path) => path.length > 0),
+      '',
+    ),
   );
-  return phrases.length === 0 ? '' : listed(phrases);
 }
 
 /** Undefined unless the expression compares one field with a constant, or tests that it is set. */
@@ -98,12 +98,12 @@ function pathOf(expr: Expr, scope: Scope): Path | undefined {
   return pathOf(first, scope)?.concat(key);
 }
 
-function phrasesOf(value: unknown, paths: readonly Path[], place: string): readonly string[] {
+function fieldsOf(value: unknown, paths: readonly Path[], place: string): readonly Field[] {
   const keys = [...new Set(paths.flatMap(([key]) => key ?? []))];
-  if (keys.length === 0 || keys.includes(EACH)) return place === '' ? [] : [shownValue({ [place]: partOf(value, paths) })];
+  if (keys.length === 0 || keys.includes(EACH)) return place === '' ? [] : [[place, partOf(value, paths)]];
   return keys.flatMap((key) => {
     const inner = /^\d+$/.test(key) ? `${place}[${key}]` : `${place}${place === '' ? '' : '.'}${key}`;
-    return phrasesOf(childOf(value, key), pathsBelow(paths, key), inner);
+    return fieldsOf(childOf(value, key), pathsBelow(paths, key), inner);
   });
 }
 
