@@ -47,6 +47,7 @@ export class LossFeed implements LabFeature {
       );
     } catch {
       // A copy that fails must not end the learner's cluster. A new watch forgets these deletions.
+      this.#watch.progress.deletions = () => [];
       this.#watch = undefined;
     }
     this.afterChange();

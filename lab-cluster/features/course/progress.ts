@@ -5,7 +5,7 @@ import { testCheck } from './checks/registry.ts';
 import { type Deed, lengthOf, recordDeeds, withDeed } from './deeds.ts';
 import type { Lesson, LessonTask } from './lesson.ts';
 import type { GoalState, LessonState, TaskState, TraceStep } from './lesson-state.ts';
-import { type Attempt, type SavedAttempts, saveAttempts } from './saved-attempts.ts';
+import { type Attempt, type SavedAttempts, type SavedDeletion, saveAttempts } from './saved-attempts.ts';
 import { traceOf } from './task-trace.ts';
 import { isEarned } from './text-origin.ts';
 import { type WrittenField, WrittenStatuses } from './written-statuses.ts';
@@ -38,6 +38,8 @@ export class Progress {
   readonly recorded = { deeds: 0, characters: 0 };
   /** For the record of the learner's work. */
   listener: { readonly onDeed: (deed: Deed) => void; readonly onEnd: (task: number) => void } | undefined;
+  /** Saved with the attempts, because a restored cluster has no history that shows them. */
+  deletions: () => readonly SavedDeletion[] = () => [];
   #cluster: Cluster;
   #isRevealed = false;
   #attempts: Attempt[];
@@ -45,6 +47,7 @@ export class Progress {
   readonly #startTrace: readonly TraceStep[] | undefined;
   /** The number of the last fault of a drill's starting state. */
   readonly #lastGivenFault: number;
+  readonly #readyUs: number;
   readonly #solved: ProgressOptions['solved'];
   #statuses: WrittenStatuses;
   #endRecording: () => void;
@@ -57,6 +60,7 @@ export class Progress {
     this.lesson = lesson;
     this.#cluster = cluster;
     this.startedAt = cluster.eventCount;
+    this.#readyUs = cluster.nowUs;
     this.#startTrace = lesson.kind === 'drill' ? traceOf(cluster, lesson, 0) : undefined;
     this.#lastGivenFault = lesson.kind === 'drill' ? (cluster.faults.records.at(-1)?.id ?? 0) : 0;
     this.#hideCauses();
@@ -187,7 +191,9 @@ export class Progress {
   }
 
   save(): SavedAttempts {
-    return saveAttempts(this.lesson, this.#attempts, this.#statuses.fieldsAt(this.#cluster.eventCount));
+    const deletions = this.deletions();
+    const saved = saveAttempts(this.lesson, this.#attempts, this.#statuses.fieldsAt(this.#cluster.eventCount));
+    return deletions.length === 0 ? saved : { ...saved, deletions };
   }
 
   /** Shows the causes of a drill, also after an undo. */
@@ -245,7 +251,7 @@ export class Progress {
   }
 
   #end(status: 'done' | 'skipped'): void {
-    const trace = this.#startTrace ?? traceOf(this.#cluster, this.lesson, this.current);
+    const trace = this.#startTrace ?? traceOf(this.#cluster, this.lesson, this.current, this.#readyUs);
     this.#attempt.end = { status, at: this.#cluster.eventCount, trace };
     this.#attempts.push(newAttempt());
     this.listener?.onEnd(this.current - 1);

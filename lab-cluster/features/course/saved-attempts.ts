@@ -23,6 +23,19 @@ export interface SavedAttempts {
   readonly attempts: readonly (Omit<Attempt, 'marks'> & { readonly marks: readonly (readonly [number, Mark])[] })[];
   /** The statuses that the learner wrote and that are still stored. */
   readonly writtenFields?: readonly WrittenField[];
+  readonly deletions?: readonly SavedDeletion[];
+}
+
+/** An object that the learner has deleted, and that is still gone. */
+export interface SavedDeletion {
+  /** `deployments/default/web` */
+  readonly object: string;
+  readonly kind: string;
+  readonly name: string;
+  /** The index of the task, if its solution deletes the object too. No later task misses it. */
+  readonly plannedIn?: number;
+  /** What the trials before a reload have proved. */
+  readonly verdict?: { readonly task: number; readonly isNeeded: boolean };
 }
 
 /** A restored cluster has a new trace, and counts its events from 0. So everything that is saved happened at event 0. */

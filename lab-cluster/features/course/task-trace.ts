@@ -17,8 +17,8 @@ const MAX_STEPS = 7;
 const MAX_COMPARED = 12;
 const ACTING = new Set(['reconcile', 'decide', 'sync']);
 
-/** Oldest first. Empty if the task names no objects, or they do not exist. */
-export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number): readonly TraceStep[] {
+/** Oldest first. Empty if the task names no objects, or they do not exist. Inputs before `readyUs` made the starting state. */
+export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number, readyUs = 0): readonly TraceStep[] {
   const selection = tasks[index]?.trace;
   if (selection === undefined) return [];
   const newestFirst = selected(cluster, selection).toSorted(
@@ -36,9 +36,10 @@ export function traceOf(cluster: Cluster, { kind, tasks }: Lesson, index: number
   const { catalog } = cluster.parts.store;
   const write = object && newestWrite(trace, catalog, object);
   if (object === undefined || write === undefined) return [];
-  if (kind !== 'drill') return firstOfRequest(stepsTo(write, trace, catalog, 'You'), newestFirst.filter(isTelling), trace, catalog);
+  const stepsOf = (last: SpanRow) => stepsTo(last, trace, catalog, ({ startUs }) => (startUs < readyUs ? 'The lesson' : 'You'));
+  if (kind !== 'drill') return firstOfRequest(stepsOf(write), newestFirst.filter(isTelling), trace, catalog, stepsOf);
   // The learner did not make the starting state of a drill.
-  const steps = stepsTo(write, trace, catalog, 'A colleague');
+  const steps = stepsTo(write, trace, catalog, () => 'A colleague');
   const problem = problemOf(object);
   return problem === undefined ? steps : [...steps, { text: problem, span: write.id }];
 }
@@ -49,11 +50,12 @@ function firstOfRequest(
   objects: readonly KubeObject[],
   trace: TraceReader,
   catalog: Catalog,
+  stepsOf: (write: SpanRow) => readonly TraceStep[],
 ): readonly TraceStep[] {
   const startOf = (step: TraceStep | undefined): number => storedRow(trace, step?.span ?? 0)?.startUs ?? 0;
   return objects.slice(0, MAX_COMPARED).reduce((first, object) => {
     const write = newestWrite(trace, catalog, object);
-    const steps = write === undefined ? [] : stepsTo(write, trace, catalog, 'You');
+    const steps = write === undefined ? [] : stepsOf(write);
     const fork = steps.findIndex(({ span }, at) => span !== first[at]?.span);
     return steps.length === first.length && fork > 0 && startOf(steps[fork]) < startOf(first[fork]) ? steps : first;
   }, newest);
@@ -69,13 +71,13 @@ function newestWrite(trace: TraceReader, catalog: Catalog, { apiVersion, kind: n
   return writes.toSorted((a, b) => b.startUs - a.startUs)[0];
 }
 
-function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, user: string): readonly TraceStep[] {
+function stepsTo(write: SpanRow, trace: TraceReader, catalog: Catalog, userOf: (input: SpanRow) => string): readonly TraceStep[] {
   const steps: TraceStep[] = [];
   let reporter: string | undefined;
   let request: SpanRow | undefined;
   for (let row = storedRow(trace, write.cause); row !== undefined; row = row.cause === 0 ? undefined : storedRow(trace, row.cause)) {
     if (row.kind === 'request') request = row;
-    const text = textOf(row, catalog, user, steps.length === 0 ? { request } : undefined);
+    const text = textOf(row, catalog, userOf(row), steps.length === 0 ? { request } : undefined);
     if (text === '' || text === steps[0]?.text) continue;
     // A component that reports on its own deed takes no second step.
     if (steps.length === 1 && row.component === reporter) steps.pop();

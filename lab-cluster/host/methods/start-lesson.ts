@@ -48,9 +48,10 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
   const follow = (cluster: Lab['cluster']): void => {
     // Goals are tested only when the containers run again, because the restart is not the learner's doing.
     cluster.runToIdle(RESTART_LIMIT_US);
-    lab
-      .feature(LessonFeed)
-      .set(new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields: kept.lesson?.writtenFields ?? [] }));
+    const { writtenFields = [], deletions = [] } = kept.lesson ?? {};
+    const progress = new Progress(lesson, cluster, { solved: () => solvedRun(lesson), attempts, writtenFields });
+    progress.deletions = () => deletions;
+    lab.feature(LessonFeed).set(progress);
     if (kept.work !== undefined) lab.feature(LessonFeed).record({ type: 'reload' }, kept.work);
   };
   const started = lab.start(lab.feature(Keeper).continue(kept, { ...options, images }), follow, kept.state);

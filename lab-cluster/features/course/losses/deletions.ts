@@ -4,20 +4,17 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { lastChange } from '../last-change.ts';
 import type { Progress } from '../progress.ts';
+import type { SavedDeletion } from '../saved-attempts.ts';
 
-export interface Deletion {
-  /** `deployments/default/web` */
-  readonly object: string;
-  readonly kind: string;
-  readonly name: string;
+export interface Deletion extends SavedDeletion {
   /** The place in history of the command that deleted it. */
   readonly at: number;
   /** Until then, the object may well come back. */
   readonly dueUs: number;
-  /** The index of the task, if its solution deletes the object too. No later task misses it. */
-  readonly plannedIn?: number;
 }
 
+/** The place of a deletion that the history no longer has. */
+export const BEFORE_RELOAD = -1;
 /** `kubectl replace --force`, a controller, or the next command of a line brings an object back within this time. */
 export const SETTLING_US = 3_000_000;
 /** For a learner who seems to delete an object in order to create it again. */
@@ -29,7 +26,7 @@ const MAX_OBJECTS = 1_000;
 export class Deletions {
   readonly #progress: Progress;
   /** It also has those that came back, because an undo may remove them again. */
-  #all: Deletion[] = [];
+  #all: Deletion[];
   /** The task in which the learner first created each object. */
   readonly #created = new Map<string, number>();
   #seen: { readonly cluster: Cluster; readonly revision: number; readonly task: number };
@@ -37,6 +34,13 @@ export class Deletions {
   constructor(progress: Progress) {
     const { cluster, current } = progress;
     this.#progress = progress;
+    this.#all = progress
+      .deletions()
+      .map((saved) => ({
+        ...saved,
+        at: BEFORE_RELOAD,
+        dueUs: cluster.nowUs + (saved.plannedIn === undefined || saved.verdict ? 0 : REPLACING_US),
+      }));
     this.#seen = { cluster, revision: cluster.revision, task: current };
   }
 

@@ -8,7 +8,7 @@ import { LessonRun, startHeadless, strict, WAIT_LIMIT_US } from '../lesson-run.t
 import type { Progress } from '../progress.ts';
 import { givenCommands } from '../submission.ts';
 import { WorkBudget } from '../work-budget.ts';
-import type { Deletion } from './deletions.ts';
+import { BEFORE_RELOAD, type Deletion } from './deletions.ts';
 
 /** It yields often, so that the learner's cluster keeps running. */
 export type Search<Result> = Generator<void, Result>;
@@ -24,6 +24,8 @@ interface Desk {
 
 /** Each command costs up to two copies of the cluster. */
 const MAX_COMMANDS = 6;
+/** A little more than the default grace period of a pod. */
+const STOPPING_US = 35_000_000;
 const knownDesks = new WeakMap<Lesson, readonly Desk[]>();
 
 /** Returns what the command that did the harm has deleted. Empty if the task can still be solved, or fails for another reason. */
@@ -39,16 +41,28 @@ export function* findLoss(progress: Progress, deletions: readonly Deletion[], cl
     copy.computerCalls.endReplayed();
     const copied = progress.copyFor(copy);
     copied.follow(copy);
+    yield* waitForDeletedPods(copied);
     known.set(eventCount, yield* solves(copied, current, desks[copied.current] ?? { files: lesson.files }));
     return known.get(eventCount) === true;
   }
   if (yield* isSolvableAt(now)) return [];
-  const places = [...new Set(deletions.map(({ at }) => at))];
+  const places = [...new Set(deletions.map(({ at }) => at))].filter((at) => at !== BEFORE_RELOAD);
   for (const at of new Set([...places.slice(1 - MAX_COMMANDS).reverse(), ...places.slice(0, 1)])) {
     if (!(yield* isSolvableAt(at))) continue;
     return (yield* isSolvableAt(nextChange(inputs, at)?.eventCount ?? now)) ? [] : deletions.filter((each) => each.at === at);
   }
-  return [];
+  // No copy reaches back to before a reload, so those deletions stay suspect unless they were cleared then.
+  return deletions.filter(({ at, verdict }) => at === BEFORE_RELOAD && (verdict?.task !== current || verdict.isNeeded));
+}
+
+/** A deleted pod may answer for some more seconds, as CoreDNS does. That is enough for a script, but not for a learner. */
+function* waitForDeletedPods(progress: Progress): Search<void> {
+  const { cluster } = progress;
+  const endUs = cluster.nowUs + STOPPING_US;
+  while (cluster.parts.store.listAt('pods').some(({ metadata }) => metadata.deletionTimestamp !== undefined)) {
+    for (const { revision } = cluster; cluster.revision === revision; yield progress.observe())
+      if (progress.waitsForAnswer || cluster.nowUs >= endUs || !cluster.step()) return;
+  }
 }
 
 /** A command may fail because the learner has already run it. So only the goals count. */

@@ -4,8 +4,9 @@ import { type Check, checksIn, type World } from '../check.ts';
 import { testCheck } from '../checks/registry.ts';
 import { lastChange } from '../last-change.ts';
 import type { Progress } from '../progress.ts';
+import type { SavedDeletion } from '../saved-attempts.ts';
 import type { Selection } from '../selection.ts';
-import { type Deletion, Deletions, SETTLING_US } from './deletions.ts';
+import { BEFORE_RELOAD, type Deletion, Deletions, SETTLING_US } from './deletions.ts';
 import { type ClusterFor, findLoss, type Search } from './find-loss.ts';
 
 export interface Loss {
@@ -28,6 +29,7 @@ export class LossWatch {
     this.progress = progress;
     this.#cluster = progress.cluster;
     this.#deletions = new Deletions(progress);
+    progress.deletions = () => this.#save();
   }
 
   /** Of several losses the oldest, because its undo also repairs the others. */
@@ -36,7 +38,7 @@ export class LossWatch {
     const found = this.#found?.task === current ? this.#found.deletions : [];
     const gone = found.filter((each) => this.#deletions.isLasting(each));
     const losses: Loss[] = [
-      ...(gone.length === 0 ? [] : [{ text: goneText(gone), at: gone[0]?.at }]),
+      ...(gone.length === 0 ? [] : [lossOf(gone, current)]),
       ...(task?.needs ?? []).flatMap((need) => this.#unmet.get(need) ?? []).filter(({ timeUs }) => cluster.nowUs - timeUs >= SETTLING_US),
     ];
     if (lostGoal !== undefined)
@@ -75,6 +77,15 @@ export class LossWatch {
     // The sentence names the first ones.
     const deletions = step.value.toSorted((a, b) => Number(this.#isCentral(b)) - Number(this.#isCentral(a)));
     this.#found = { key, task, deletions };
+  }
+
+  #save(): readonly SavedDeletion[] {
+    const found = this.#found?.key === this.#key ? this.#found : undefined;
+    return this.#deletions.lasting.map((deletion) => {
+      const { at, dueUs: _, ...saved } = deletion;
+      if (found === undefined || at === BEFORE_RELOAD) return saved;
+      return { ...saved, verdict: { task: found.task, isNeeded: found.deletions.includes(deletion) } };
+    });
   }
 
   get #key(): string {
@@ -119,10 +130,16 @@ export class LossWatch {
   }
 }
 
-function goneText(gone: readonly Deletion[]): string {
+function lossOf(gone: readonly Deletion[], task: number): Loss {
+  const at = gone[0]?.at === BEFORE_RELOAD ? undefined : gone[0]?.at;
+  const isProved = at !== undefined || gone.some(({ verdict }) => verdict?.task === task);
+  return { text: goneText(gone, isProved ? 'needs' : 'may need'), at };
+}
+
+function goneText(gone: readonly Deletion[], needs: string): string {
   const namespaces = gone.filter(({ kind }) => kind === 'Namespace');
   const [first, second, ...more] = (namespaces.length > 0 ? namespaces : gone).map(({ kind, name }) => `${kind} ${name}`);
-  if (second === undefined) return `The ${first} was deleted, and this task needs it or a replacement.`;
+  if (second === undefined) return `The ${first} was deleted, and this task ${needs} it or a replacement.`;
   const others = more.length === 0 ? `the ${second}` : `${more.length + 1} other objects`;
-  return `The ${first} and ${others} were deleted, and this task needs at least one of them.`;
+  return `The ${first} and ${others} were deleted, and this task ${needs} at least one of them.`;
 }
