@@ -111,3 +111,9 @@ test('the real terminal gets no command for its clipboard, and leaves raw mode a
   expect(output.read()).toBe('\x1b[?1049hab\x1b[?1049l\x1b[0m\x1b[?25h\x1b[?2004l');
   expect([modes, process.listenerCount('SIGTERM')]).toEqual([[true, false], before]);
 });
+
+test('the config of a project cannot allow a download', () => {
+  written('project/.kubelab/config.yaml', 'flags: {try: {allow-downloads: true, download-cache: c.json}}');
+  const args = parseArguments(['try', path.join(root, 'project')]);
+  expect(args).toMatchObject({ downloads: { isAllowed: false, cacheFile: undefined } });
+});

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
 import { startLoopbackInternet } from '../../../testing/downloads/loopback-internet.node.ts';
 import { guardNetwork } from '../../../testing/downloads/network-guard.node.ts';
@@ -78,7 +78,7 @@ test.each([
   ['loop', {}, ', which leads to https://files.test/loop, failed, because the server redirects more than 5 times.'],
 ])('a download of /%s with the limits %j gives one sentence, and leaves no file or object', async (name, limits, end) => {
   const [address, cacheFile] = [`https://files.test/${name}`, path.join(folder, name)];
-  const script = `curl -sSLO ${address} || wget ${address} || kubectl apply -f ${address} || echo failed; ls -A; kubectl get pods -o name`;
+  const script = `curl -sSLO ${address} || wget ${address} || kubectl apply -n kube-public -f ${address} || echo failed; ls -A; kubectl get pods -n kube-public -o name`;
   const { stdout, stderr } = await run(script, { ...allowed, cacheFile }, behind(internet), { ...DOWNLOAD_LIMITS, ...limits });
   expect(stderr.match(/The download of.*/g)).toEqual(Array(3).fill(`The download of ${address}${end}`));
   expect([stdout, existsSync(cacheFile)]).toEqual(['failed\n', false]);
@@ -103,6 +103,7 @@ test('with the server gone, a session and a link replay to the same hash, and a 
   expect((await run(`kubectl apply -f ${url}`, flags, behind(server), DOWNLOAD_LIMITS)).output).toBe('pod/web created\n');
   server.close();
   const endGuard = guardNetwork();
+  onTestFinished(() => void endGuard());
   lab.wait(10);
   const { traceHash, nowUs } = lab.cluster;
   const other = await TypedLab.start({ workers: 1 });
