@@ -55,6 +55,25 @@ test('a drill keeps its fault over a reload, and its marks after its end', async
   expect(grade.notes).toEqual(['The file says that the learner saw another mark for 1 goal.']);
 });
 
+test('after a reload, a drill allows only the rewinds that its grader accepts', async () => {
+  const folder = sampleLesson('drills/stopped');
+  const learner = new Learner('Learner 5', folder);
+  await learner.start();
+  await learner.type('kubectl create configmap note');
+  const { revision } = learner.lab.state;
+  await learner.type('kubectl create configmap report');
+  await learner.reload();
+  const { lab } = learner;
+  const [reload] = lab.state.past?.bookmarks ?? [];
+  for (const goal of [{ revision: 100 }, { timeUs: (reload?.timeUs ?? expect.unreachable()) + 1 }])
+    await expect(lab.ask('rewind', goal)).rejects.toThrow('before its start');
+  await expect(lab.ask('restore', { revision: 100 })).rejects.toThrow('before its start');
+  expect(await lab.ask('undoInLesson', null)).toBe(false);
+  await lab.ask('rewind', { revision });
+  const grade = gradeHandIn(await learner.handIn('drill/stopped'), [{ folder }]);
+  expect([marksIn(grade), grade.notes]).toEqual([['010'], []]);
+});
+
 test('a rewind to before a reload, and into the starting state', async () => {
   const folder = lessonFiles(`${COURSE_FOLDER}lessons/33-time`);
   const learner = new Learner('Learner 3', folder);

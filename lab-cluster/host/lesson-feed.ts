@@ -14,8 +14,6 @@ export class LessonFeed implements LabFeature {
   #progress: Progress | undefined;
   #recorder: LessonRecorder | undefined;
   #loss: Loss | undefined;
-  /** Unknown after a reload. */
-  #drillStart: Pick<Cluster, 'eventCount' | 'revision'> | undefined;
   #sent = '';
   /** The task for whose question the cluster has paused. The user may continue it without an answer. */
   #pausedFor: number | undefined;
@@ -42,7 +40,6 @@ export class LessonFeed implements LabFeature {
     this.#recorder?.stop();
     this.#recorder = undefined;
     this.#loss = undefined;
-    this.#drillStart = undefined;
     this.#sent = '';
     this.#pausedFor = undefined;
   }
@@ -55,17 +52,16 @@ export class LessonFeed implements LabFeature {
   /** Records the learner's work from here on. */
   record(begin: Begin, earlier: LessonRecording | undefined): void {
     this.#recorder = new LessonRecorder(this.progress, this.#lab.options, begin, earlier);
-    const { lesson, cluster } = this.progress;
-    if (begin.type === 'start' && lesson.kind === 'drill' && !asksForRewind(lesson))
-      this.#drillStart = { eventCount: cluster.eventCount, revision: cluster.revision };
   }
 
   /** Throws an error if this cluster is from before the start of an open drill. The grader of hand-ins rejects such work too. */
-  expectAfterDrillStart({ eventCount }: Cluster, { resume }: ClusterOptions): void {
-    const start = this.#drillStart;
-    if (start === undefined || !this.progress.cluster.faults.hidesCauses) return;
-    if (resume === undefined ? eventCount < start.eventCount : resume.etcd.revision < start.revision)
-      throw new Error('a drill cannot go back to before its start, because that could remove its fault: choose a later point');
+  expectAfterDrillStart(cluster: Cluster, options: ClusterOptions): void {
+    const progress = this.#progress;
+    if (progress?.lesson.kind !== 'drill' || !progress.cluster.faults.hidesCauses || asksForRewind(progress.lesson)) return;
+    if (this.#recorder?.undoesStart(cluster, options) === true)
+      throw new Error(
+        'a drill cannot go back to before its start or into a reload, because that could remove its fault: choose a later point',
+      );
   }
 
   onMessage(message: LabMessage): void {

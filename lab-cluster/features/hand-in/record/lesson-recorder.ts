@@ -61,6 +61,10 @@ export class LessonRecorder {
     this.#listenTo(cluster);
   }
 
+  undoesStart(cluster: Cluster, options: ClusterOptions): boolean {
+    return this.#work.undoesStart(cluster, options);
+  }
+
   /** A rewind can open a task again that a solution did. */
   afterFollow(): void {
     this.#before = this.#before.slice(0, this.#progress.current);

@@ -14,6 +14,8 @@ interface RecordedRun extends Omit<Run, 'entries' | 'to'> {
   readonly origin: string;
   /** The number of inputs that the cluster had at `from`. */
   readonly firstInput: number;
+  /** That of etcd at the beginning. Earlier releases did not save it. */
+  readonly revision?: number;
   /** The event of each later input. */
   readonly inputEvents: number[];
 }
@@ -53,7 +55,8 @@ export class WorkRecorder {
     const first = cluster.inputs[firstInput];
     const from = first === undefined ? checkpointOf(cluster) : ([first.eventCount, first.atUs, ''] as const);
     const own = begin.type === 'rewind' ? {} : learnerOptions(options);
-    runs.push({ begin, options: own, from, entries: [], to: from, origin: originOf(options), firstInput, inputEvents: [] });
+    const { revision } = cluster;
+    runs.push({ begin, options: own, from, entries: [], to: from, origin: originOf(options), firstInput, revision, inputEvents: [] });
     this.#cluster = cluster;
     this.#aliased.clear();
   }
@@ -74,6 +77,14 @@ export class WorkRecorder {
     last.to = [last.to[0], resume.timeUs, last.to[2]];
     this.#cluster = undefined;
     this.begin({ type: 'restore', revision, atUs }, cluster, options);
+  }
+
+  /** Whether this cluster lacks a part of the state that the learner was given. A reload counts, because it injects the faults again. */
+  undoesStart({ eventCount, inputs }: Cluster, options: ClusterOptions): boolean {
+    const given = this.#recording.runs.filter(({ begin }) => begin.type === 'start' || begin.type === 'reload');
+    const own = given.findLast(({ origin }) => origin === originOf(options));
+    if (own !== undefined) return eventCount < own.from[0] || inputs.length < own.firstInput;
+    return (options.resume?.etcd.revision ?? 0) < (given.findLast(({ begin }) => begin.type === 'start')?.revision ?? 0);
   }
 
   note(note: Note): void {
