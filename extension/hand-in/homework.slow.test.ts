@@ -1,4 +1,5 @@
 // Tests homework in the editor, from the page Hand in to the class page and a learner's cluster.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { marksIn } from '../../lab-cluster/testing/hand-in/samples.ts';
@@ -68,4 +69,16 @@ test('an exam task, and a drill whose cluster has ended, get the points that the
     const attempt = user.app.course.load().progress.attempts.all.at(-1)?.id ?? '';
     expect(await handsIn(user, attempt)).toMatchObject({ score: '2 of 2 points, at your last check.', grade: { points: 2, notes: [] } });
     expect(await handsIn(user, 'drill/repair')).toMatchObject({ score: '2 of 5 points.', hints: 1, grade: { points: 2, notes: [] } });
+  }));
+
+test('the review of a drill opens a copy with the files of that attempt', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/drill/repair');
+    await user.types('echo mine > notes.txt');
+    await presses(user, { type: 'giveUp' }, 1);
+    await user.types('echo later > notes.txt');
+    await opens(user, `#/review/${user.app.course.load().progress.attempts.all.at(-1)?.id}`);
+    await sends(user, { type: 'review', action: 'cluster' });
+    await user.waits(1);
+    expect(readFileSync(`${user.app.keeper.running?.link?.folder}/notes.txt`, 'utf8')).toBe('mine\n');
   }));

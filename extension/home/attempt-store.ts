@@ -19,6 +19,8 @@ export interface AttemptDetails {
   readonly sitting?: Sitting;
   /** Of a lesson or a drill, at its end. */
   readonly state?: LessonState;
+  /** The learner's folder of a drill, at its end. */
+  readonly files?: Readonly<Record<string, string>>;
   /** The texts for replays, by the index of the result. */
   readonly work: Readonly<Record<string, string>>;
 }
@@ -117,21 +119,22 @@ export class AttemptStore {
 }
 
 export function isDetails(value: unknown): value is AttemptDetails {
-  const { sitting, state, work } = isMap(value) ? value : {};
+  const { sitting, state, work, files = {} } = isMap(value) ? value : {};
   const tasks = state === undefined ? [] : valueAt(state, ['tasks']);
   const hasGoals = Array.isArray(tasks) && tasks.every((task) => Array.isArray(valueAt(task, ['goals'])));
   return (
     hasGoals &&
     (sitting === undefined || isSitting(sitting)) &&
-    isMap(work) &&
-    Object.values(work).every((text) => typeof text === 'string')
+    [work, files].every((texts) => isMap(texts) && Object.values(texts).every((text) => typeof text === 'string'))
   );
 }
 
-/** One huge attempt loses its replay, rather than push out the details of all others. */
+/** One huge attempt loses its files and then its replay, rather than push out the details of all others. */
 function textWithinLimit(details: AttemptDetails): string {
+  const { files, ...rest } = details;
   const text = JSON.stringify(details);
-  return text.length <= MAX_DETAIL_BYTES / 2 ? text : JSON.stringify({ ...details, work: {} });
+  if (text.length <= MAX_DETAIL_BYTES / 2) return text;
+  return files === undefined ? JSON.stringify({ ...rest, work: {} }) : textWithinLimit(rest);
 }
 
 function detailsFile(id: string): string {

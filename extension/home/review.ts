@@ -39,6 +39,7 @@ interface Shown {
   readonly result: StepResult | undefined;
   state: ReviewState;
   recorded?: Recorded;
+  files?: Readonly<Record<string, string>> | undefined;
 }
 
 const MAX_REMEMBERED = 25;
@@ -86,10 +87,10 @@ export class Reviews implements vscode.Disposable {
 
   async act({ action, command }: ReviewMessage): Promise<unknown> {
     const { exams, room, openRoute, services } = this.#parts;
-    const { attempt, result, recorded } = this.#shown ?? {};
+    const { attempt, result, recorded, files } = this.#shown ?? {};
     if (result === undefined) return undefined;
     await room?.giveBack();
-    if (action === 'cluster') return recorded && openFork(services, { ...recorded, ...(command !== undefined && { command }) });
+    if (action === 'cluster') return recorded && openFork(services, { ...recorded, ...(command !== undefined && { command }) }, files);
     if (!result.step.startsWith('task/')) return openRoute(hashOf({ page: 'step', step: result.step }));
     return exams.practise(result.step.replace('task/', ''), action === 'same' ? attempt?.seed : undefined);
   }
@@ -119,6 +120,7 @@ export class Reviews implements vscode.Disposable {
     shown.state = { ...shown.state, task };
     const commands = commandsOf(readWork(work));
     const samples = sat === undefined ? {} : await readFolder(shippedPath(services.extension, 'walkthroughs/samples'));
+    shown.files = details?.files ?? drill?.lesson.files;
     shown.recorded = {
       work,
       source: sat ? { name: sat.name, file: sat.file, kubernetes: task.kubernetes, samples } : { folder: drill?.folder ?? {} },

@@ -24,8 +24,11 @@ export function noteProgress({ entry, record, isOver, commands, state }: Running
 export async function noteAttempt(running: RunningLesson, progress: ProgressStore, { lab }: CourseServices): Promise<void> {
   const [attempt, { state }] = [attemptOf(running, progress.learner), running];
   void progress.remember(attempt, { state, work: {} });
-  const work = await lab.call('lessonWork', null).catch(() => undefined);
-  if (work !== undefined && 'text' in work) await progress.remember(attempt, { state, work: { 0: work.text } });
+  const [work, files] = await Promise.all([
+    lab.call('lessonWork', null).catch(() => undefined),
+    running.drill && running.files.read().catch(() => undefined),
+  ]);
+  if (work !== undefined && 'text' in work) await progress.remember(attempt, { state, work: { 0: work.text }, ...(files && { files }) });
 }
 
 function attemptOf({ entry, lesson, state, drill, attempt, taskCount }: RunningLesson, learner: Learner): Attempt {
