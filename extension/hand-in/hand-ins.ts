@@ -41,7 +41,8 @@ export class HandIns implements vscode.Disposable {
         if (this.#subject !== undefined) home.post({ handIn: null });
         void this.#show();
       }),
-      home.panel.onVisibility(() => void (home.panel.isVisible && this.#show())),
+      // The learner works on while Home is hidden, so its marks would be stale on their return.
+      home.panel.onVisibility(() => void (home.panel.isVisible ? this.#show() : this.#subject && home.post({ handIn: null }))),
       home.panel.onMessage((message) => {
         if (message.type === 'saveHandIn') void this.#show(plainName(message.name));
         else if (message.type === 'leaveHandIn') void parts.showRunning();

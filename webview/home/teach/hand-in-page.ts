@@ -6,6 +6,9 @@ import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { goalMark } from './goal-mark.ts';
 
+/** The form is drawn anew whenever the host collects the work again. */
+let typedName: string | undefined;
+
 export function handInPage({ state: { handIn }, send }: HomeContext, subject: string): TemplateResult {
   const { summary, name = '', back, savedAs, problem } = handIn?.subject === subject ? handIn : {};
   const heading = html`<div><small>Homework</small><h1>Hand in${summary && `: ${summary.title}`}</h1></div>`;
@@ -20,7 +23,8 @@ export function handInPage({ state: { handIn }, send }: HomeContext, subject: st
   return html`<form class="box hand-in" @submit=${save}>${heading}
     <div><div class="row">${summary.goals.map(goalMark)}</div><p><b>${summary.score}</b> ${way}</p>
       ${summary.warning ? html`<p class="bad smaller">${summary.warning}</p>` : nothing}</div>
-    <label class="smaller">Your name<span class="field row"><input autocomplete="name" maxlength=${HAND_IN_LIMITS.nameCharacters} .value=${name}></span></label>
+    <label class="smaller">Your name<span class="field row"><input autocomplete="name" maxlength=${HAND_IN_LIMITS.nameCharacters} .value=${typedName ?? name}
+      @input=${(event: Event) => (typedName = (event.target as HTMLInputElement).value)}></span></label>
     ${alert}<button class="button large">${icon('save')}Save my hand-in</button>
     <small role="status">${savedAs && html`<b>Saved as ${savedAs}.</b> `}Send the file to your teacher. It holds your name, and the commands, edits and hints of this homework.</small>
   </form>`;
