@@ -75,7 +75,10 @@ addStyles(`
 .other-places .icon:first-child{margin-right:7px}
 @media(max-height:740px){.hero{margin:8px 0 28px}}
 @media(max-height:700px){.hero{margin:0 0 18px}}
-@media(max-width:1100px){.first-page .choices{grid-template-columns:repeat(auto-fit,minmax(40%,1fr))}.hero h1{font-size:34px;line-height:40px}}
+@media(max-width:1100px){
+  .first-page .choices{grid-template-columns:repeat(auto-fit,minmax(40%,1fr));gap:8px 16px}
+  .hero{grid-template-columns:minmax(0,3fr) minmax(0,4fr)}
+  .hero h1{font-size:34px;line-height:40px}}
 @media(max-width:760px){
   .hero,.first-page .choices{grid-template-columns:minmax(0,1fr);gap:8px}
   .hero{margin:0 0 18px;gap:0}

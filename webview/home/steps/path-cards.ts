@@ -24,7 +24,7 @@ export function pathCard({ state, href }: HomeContext, path: Path): TemplateResu
   const { minutes } = pathState(state.course, state.memory, path);
   return html`<a class="card path-card ${LOOKS.get(name)?.[0] ?? 'sky'}" href=${href({ page: 'paths', path: name })}>
     ${pathTile(name)}<h3>${title}</h3><p>${summary}</p>
-    <small>${roughTime(minutes)}${note === '' ? nothing : html`<span class="no-phone"> · ${note}</span>`}</small>
+    <small>${roughTime(minutes)}${note === '' ? nothing : html`<span class="wide-only"> · ${note}</span>`}</small>
   </a>`;
 }
 
@@ -41,7 +41,7 @@ addStyles(`
 .path-card small{margin-top:-4px}
 .path-card h3{font-size:15px}
 .path-card:not(:hover){background:var(--paper);box-shadow:inset 0 0 0 1px var(--line),var(--sh)}
-@media(max-width:760px){
+@media(max-width:1100px){
   .path-card{padding:7px 12px;grid-template-columns:30px minmax(0,1fr) auto;gap:0 12px}
   .path-card .tile{grid-row:1/3}
   .path-card h3{font-size:14px}
