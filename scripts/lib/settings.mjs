@@ -8,6 +8,8 @@ export const welcomingSettings = {
   'workbench.enableExperiments': false,
   'workbench.colorTheme': 'Dark Modern',
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
+  // A lesson's files are deep in the extension's storage. VS Code cannot hide the path of only those.
+  'breadcrumbs.filePath': 'last',
   'telemetry.telemetryLevel': 'off',
   'chat.disableAIFeatures': true,
   'chat.commandCenter.enabled': false,
