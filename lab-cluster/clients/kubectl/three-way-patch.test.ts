@@ -70,3 +70,9 @@ describe('three-way patch', () => {
     expect(threeWayPatch('Deployment', {}, { spec: { paused: null } }, { spec: {} })).toEqual({});
   });
 });
+
+test('leaves unchanged ports out of the patch if they share a number, as those of CoreDNS do', () => {
+  const ports = ['UDP', 'TCP'].map((protocol) => ({ containerPort: 53, protocol }));
+  const dns = (replicas: number) => ({ spec: { replicas, template: { spec: { containers: [{ name: 'dns', ports }] } } } });
+  expect(threeWayPatch('Deployment', dns(1), dns(2), dns(1))).toEqual({ spec: { replicas: 2 } });
+});

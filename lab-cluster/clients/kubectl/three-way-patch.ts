@@ -83,15 +83,18 @@ function diffKeyedLists(
   wanted: readonly JsonMap[],
   live: readonly JsonMap[],
 ): void {
-  const find = (items: readonly JsonMap[], item: JsonMap) => items.find((other) => other[mergeKey] === item[mergeKey]);
+  const alike = (items: readonly JsonMap[], item: JsonMap) => items.filter((other) => other[mergeKey] === item[mergeKey]);
+  const find = (items: readonly JsonMap[], item: JsonMap) => alike(items, item)[0];
   const changes: Patch[] = [];
   for (const item of wanted) {
-    const present = find(live, item);
+    // Items with one key, such as port 53 for UDP and for TCP, are compared in their order.
+    const place = alike(wanted, item).indexOf(item);
+    const present = alike(live, item)[place];
     if (present === undefined) {
       changes.push({ ...item });
       continue;
     }
-    const inner = diffMaps(kind, path, find(applied, item) ?? {}, item, present);
+    const inner = diffMaps(kind, path, alike(applied, item)[place] ?? {}, item, present);
     if (Object.keys(inner).length > 0) changes.push({ ...inner, [mergeKey]: item[mergeKey] });
   }
   for (const item of applied) {
