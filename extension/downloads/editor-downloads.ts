@@ -91,7 +91,7 @@ export class EditorDownloads {
   }
 
   async #useFile(request: DownloadRequest, bytes: Uint8Array): Promise<DownloadResult> {
-    const file = { ok: true, status: 200, headers: {}, body: host.byteText(bytes), url: request.url } as const;
+    const file = { ok: true, status: 200, headers: {}, body: host.byteText(bytes), url: new URL(request.url).href } as const;
     await this.#cache.add([{ ...entryOf(request, file), isImported: true }]);
     return file;
   }

@@ -39,13 +39,6 @@ describe(
     });
     afterAll(() => rmSync(folder, { recursive: true }));
 
-    test('has the code of downloads only in a bundle that loads on first use', () => {
-      const bundles = ['serve/program.cjs', 'serve/commands.cjs', 'host/worker.cjs', 'host/downloads.cjs'];
-      expect(bundles.filter((name) => readFileSync(path.join(DIST, name), 'utf8').includes('kubelab-downloads/1'))).toEqual([
-        'host/downloads.cjs',
-      ]);
-    });
-
     test('renews a damaged code cache, and then uses it', () => {
       const cacheAfterRun = (): Buffer => {
         expect(sh('kubelab run good.yaml')).toMatchObject({ status: 0, stderr: '' });

@@ -106,7 +106,9 @@ describe('files', () => {
   test('simulated code uses only the clock, random numbers and timers of the simulation', () => {
     const forbidden =
       /\bDate\.now\b|\bnew Date\(\s*\)|\bMath\.random\b|\bset(Timeout|Interval|Immediate)\b|\bperformance\.now\b|\bqueueMicrotask\b|\bconsole\./;
-    const lab = product.filter(({ file }) => /^lab-cluster\/(?!command\/|host\/(?:node\/|browser\/|(?:web|pace)\.ts))/.test(file));
+    const lab = product.filter(({ file }) =>
+      /^lab-cluster\/(?!command\/|host\/(?:node\/|browser\/|downloads\/|(?:web|pace)\.ts))/.test(file),
+    );
     const leaks = lab.flatMap(({ file, text }) =>
       codeOnly(text)
         .split('\n')

@@ -27,6 +27,7 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   await dialog.getByText(`${origin}/open`).waitFor();
   await page.keyboard.press('Control+c');
   await tab.untilTerminalShows('did not allow');
+  for (const frame of page.mainFrame().childFrames()) await frame.evaluate(`fetch('${origin}/open').catch(String)`);
   expect(received).toEqual([]);
   await tab.type(`kubectl apply -f ${origin}/open; kubectl apply -f ${origin}/closed`);
   await button(tab, 'Allow Once').click();

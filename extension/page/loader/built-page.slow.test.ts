@@ -26,7 +26,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-test('neither the page nor its frames and workers can ask a second server', needsPage, async () => {
+test('neither the page nor its frames and workers can ask a second server over plain HTTP', needsPage, async () => {
   const other = await serveSite();
   onTestFinished(() => other.close());
   const { page } = await ready(openPage('#playground'));

@@ -1,7 +1,7 @@
 // Gets one file from the real internet. The rules, the user's consent and the limits apply again after each redirect.
 import { fromByteArray } from '../../base/text/byte-text.ts';
 import { parseIp } from '../../base/text/ip.ts';
-import type { DownloadRequest, DownloadResult, NotDownloaded } from '../../unix/download-types.ts';
+import type { Downloaded, DownloadRequest, DownloadResult, NotDownloaded } from '../../unix/download-types.ts';
 import { coversHost, hostOf, isPrivate } from './addresses.ts';
 import type { Reply, Transport } from './transport.ts';
 
@@ -37,7 +37,8 @@ export async function checkedGet(request: DownloadRequest, policy: Policy): Prom
       if (url.origin !== first.origin) token = undefined;
       const headers = { accept: request.accept ?? '*/*', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
       const answer = await withinTime(policy, (signal, onData) => exchange({ url, headers, signal, onData }, policy));
-      if (typeof answer !== 'string') return answer;
+      // To the program, a mirror is not a redirect.
+      if (typeof answer !== 'string') return redirects === 0 ? { ...answer, url: first.href } : answer;
       const next = parseUrl(answer, url);
       if (next === undefined) throw new Error('the server redirects to an invalid address');
       [from, url] = [url, next];
@@ -90,7 +91,7 @@ interface Exchange {
 }
 
 /** A text is the target of a redirect. */
-async function exchange({ url, headers, signal, onData }: Exchange, policy: Policy): Promise<DownloadResult | string> {
+async function exchange({ url, headers, signal, onData }: Exchange, policy: Policy): Promise<Downloaded | string> {
   const { transport, limits } = policy;
   const addresses = parseIp(hostOf(url)) === undefined ? await transport.resolve(url) : [hostOf(url)];
   for (const address of addresses) checkAddress(address, url, policy);

@@ -11,6 +11,8 @@ export interface CacheEntry {
   readonly url: string;
   readonly accept: string;
   readonly hasToken: boolean;
+  /** After the redirects. */
+  readonly finalUrl: string;
   readonly status: number;
   readonly headers: Downloaded['headers'];
   readonly base64: string;
@@ -71,10 +73,10 @@ export class DownloadCache {
   }
 }
 
-export function entryOf(request: DownloadRequest, { status, headers, body }: Pick<Downloaded, 'status' | 'headers' | 'body'>): CacheEntry {
+export function entryOf(request: DownloadRequest, { url, status, headers, body }: Omit<Downloaded, 'ok'>): CacheEntry {
   const kept = Object.fromEntries(Object.entries(headers).filter(([name]) => KEPT_HEADERS.includes(name)));
   const date = new Date().toISOString().slice(0, 10);
-  return { ...keyFields(request), status, headers: kept, date, isImported: false, base64: btoa(body) };
+  return { ...keyFields(request), finalUrl: url, status, headers: kept, date, isImported: false, base64: btoa(body) };
 }
 
 export function cacheText(entries: readonly CacheEntry[]): string {
@@ -103,6 +105,7 @@ const isLine = (value: unknown): boolean => matches(/^[\t -~\x80-\xff]*$/, value
 
 const FIELDS: Readonly<Record<keyof CacheEntry, readonly [rule: string, holds: (value: unknown) => boolean]>> = {
   url: ['a text', (value) => typeof value === 'string'],
+  finalUrl: ['one line of text', isLine],
   accept: ['a text', (value) => typeof value === 'string'],
   hasToken: ['true or false', (value) => typeof value === 'boolean'],
   isImported: ['true or false', (value) => typeof value === 'boolean'],

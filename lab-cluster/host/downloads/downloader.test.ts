@@ -65,14 +65,18 @@ describe('an address', () => {
 });
 
 describe('the cache', () => {
-  const entry = (name: string, body = '') => entryOf({ url: name }, { status: 200, headers: {}, body });
+  const entry = (name: string, body = '') => entryOf({ url: name }, { url: name, status: 200, headers: {}, body });
 
   test('gives the newest copy after a failure, and says so', async () => {
     const downloader = new Downloader(newCache(), () => false);
     const get = (replies: FakeTransport['replies']) => downloader.download({ url }, policyOf(new FakeTransport(replies)));
-    for (const body of ['old', 'new\xff']) expect(await get({ [url]: body })).toMatchObject({ body });
+    for (const body of ['old', 'new\xff']) expect(await get({ [url]: redirectTo(OTHER), [OTHER]: body })).toMatchObject({ body });
     expect(await get({ [url]: { status: 503 } })).toMatchObject({ status: 503 });
-    expect(await get({})).toMatchObject({ body: 'new\xff', note: expect.stringMatching(/is gone\. Using the cached copy from 2/) });
+    expect(await get({})).toMatchObject({
+      url: OTHER,
+      body: 'new\xff',
+      note: expect.stringMatching(/is gone\. Using the cached copy from 2/),
+    });
   });
 
   test('repeats the challenge of a registry offline, and gives a real registry no old token', async () => {
@@ -119,7 +123,10 @@ describe('a browser', () => {
     const calls: unknown[] = [];
     const transport = createBrowserTransport(async (...call) => new Response(`call ${calls.push(call)}`));
     const policy = policyOf(transport, { objection: async ({ href }) => void calls.push(href) });
-    expect(await checkedGet({ url: 'https://k8s.io/examples/pods/a.yaml' }, policy)).toMatchObject({ body: 'call 2' });
+    expect(await checkedGet({ url: 'https://k8s.io/examples/pods/a.yaml' }, policy)).toMatchObject({
+      body: 'call 2',
+      url: expect.stringContaining('k8s.io'),
+    });
     const mirror = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/pods/a.yaml';
     expect(calls).toMatchObject([mirror, [mirror, { credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' }]]);
   });

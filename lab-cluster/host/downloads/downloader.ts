@@ -40,7 +40,7 @@ export class Downloader {
   }
 }
 
-function fromCache({ url, status, headers, base64, date }: CacheEntry, failure: string): Downloaded {
+function fromCache({ url, finalUrl, status, headers, base64, date }: CacheEntry, failure: string): Downloaded {
   const note = `${failure}Using the cached copy ${failure === '' ? `of ${url} ` : ''}from ${date}.`;
-  return { ok: true, url, status, headers, body: atob(base64), note };
+  return { ok: true, url: finalUrl, status, headers, body: atob(base64), note };
 }
