@@ -124,7 +124,7 @@ tasks:
         object: ingresses
         has: { spec: { rules: [{ host: shop.example, http: { paths: [{ path: /, backend: { service: { name: shop } } }] } }] } }
         wanted: the path / of shop.example, leading to the Service shop
-      - title: The path /cart leads to cart
+      - title: The path /cart names the Service cart
         object: ingresses
         where: >-
           object.spec.rules.exists(r, r.host == 'shop.example' &&
@@ -174,7 +174,7 @@ tasks:
 
       Add a rule to `ingress.yaml`, or create a second Ingress. For the shop, the command would be `kubectl create ingress NAME --rule='shop.example/*=shop:80'`.
     goals:
-      - title: The host blog.example leads to blog
+      - title: A rule for blog.example names the Service blog
         object: ingresses
         has: { spec: { rules: [{ host: blog.example, http: { paths: [{ backend: { service: { name: blog } } }] } }] } }
         wanted: a rule for blog.example that leads to the Service blog

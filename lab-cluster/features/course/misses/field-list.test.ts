@@ -1,6 +1,8 @@
 // Tests that a missed `where` goal lists its fields briefly.
 import { expect, test } from 'vitest';
+import type { ObjectCheck } from '../object-match.ts';
 import { fieldsRead } from './expression-words.ts';
+import { flawOf } from './object-flaw.ts';
 
 const POD = 'object.spec.template.spec';
 const volumeMounts = [
@@ -18,3 +20,12 @@ test.each([
     'volumeMounts (name data, mountPath /date)',
   ],
 ])('%s', (_, expression, text) => expect(fieldsRead(expression, deployment)).toBe(text));
+
+test('writes the rules of an Ingress as routes', () => {
+  const paths = [{ path: '/', backend: { service: { name: 'shop', port: { number: 80 } } } }];
+  const spec = { rules: [{ host: 'shop.example', http: { paths } }] };
+  const ingress = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: 'site' }, spec };
+  const where = "object.spec.rules[0].http.paths.exists(p, p.path == '/cart')";
+  const check = { selection: { kind: 'Ingress', plural: 'ingresses' }, where } as ObjectCheck;
+  expect(flawOf(ingress, check, {}).miss.actual).toBe('the route shop.example/ to shop:80');
+});

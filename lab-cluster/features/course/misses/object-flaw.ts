@@ -1,6 +1,7 @@
 // Words why one object, or a group of them, does not meet the check `object`.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
+import type { Ingress } from '../../../api/networking/ingress/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { objectTexts } from '../../../cluster/view/object-texts.ts';
@@ -10,7 +11,7 @@ import { conditionIn, isTrue, type ObjectCheck } from '../object-match.ts';
 import { pathOf } from '../selection.ts';
 import { differenceOf } from '../subset.ts';
 import { conditionsOf, fieldsRead, simpleWish } from './expression-words.ts';
-import { contrast } from './shown.ts';
+import { contrast, shownValue } from './shown.ts';
 
 export interface Flaw {
   readonly text: string;
@@ -71,10 +72,22 @@ function expressionFlaw(candidate: KubeObject, where: string, words: Words, { ab
   const miss = {
     about,
     wanted,
-    actual: fieldsRead(failed, candidate) || 'other settings',
+    actual: routesRead(failed, candidate) || fieldsRead(failed, candidate) || 'other settings',
     ...(/object\.\??status/.test(failed) && { suspect }),
   };
   return { text: contrast(`${about} has ${miss.actual}`, miss), miss };
+}
+
+/** `the route shop.example/ to shop:80`. Empty unless the expression reads only the rules of an Ingress. */
+function routesRead(expression: string, candidate: KubeObject): string {
+  if (candidate.kind !== 'Ingress' || /object\.(?!spec\.rules)/.test(expression)) return '';
+  const routes = ((candidate as Ingress).spec.rules ?? []).flatMap(({ host = '*', http }) =>
+    (http?.paths ?? []).map(({ path = '', pathType, backend: { service } }) => {
+      const target = service === undefined ? 'a resource' : `${service.name}:${service.port?.number ?? service.port?.name}`;
+      return `${host}${path}${expression.includes('pathType') ? ` (${pathType})` : ''} to ${target}`;
+    }),
+  );
+  return routes.length === 0 ? '' : `the ${routes.length === 1 ? 'route' : 'routes'} ${shownValue(routes)}`;
 }
 
 /** Undefined for kinds whose state has no short description. It names no cause, because the learner must find that in a drill. */
