@@ -24,7 +24,7 @@ goals:
   - title: etcd has three members
     points: 2
     etcd: { members: 3, available: 3 }
-  - title: The file has the endpoint
+  - title: The file has the shared controlPlaneEndpoint of kubeadm-config
     points: 1
     file: /opt/answers/endpoint.txt
     sameAs: |

@@ -35,7 +35,8 @@ goals:
       kubectl -n <second> exec client -- wget -qO- -T 3 "$(grep -m 1 -E '^[^ ]+\.cluster\.local\.?$' /opt/answers/name.txt):<port>"
     is: <token>
     about: the answer of the pod under the name in /opt/answers/name.txt
-    failed: The name in /opt/answers/name.txt does not lead to the pod. It must have the form 10-244-1-2.NAMESPACE.pod.cluster.local.
+    wanted: an answer from the pod
+    failed: The name in /opt/answers/name.txt does not lead to the pod. Use hyphens, as in 10-244-1-2.NAMESPACE.pod.cluster.local.
 solution: |
   kubectl get servicecidr kubernetes -o jsonpath='{.spec.cidrs[0]}' > /opt/answers/services.txt
   kubectl get node <node> -o jsonpath='{.spec.podCIDR}' > /opt/answers/pods.txt

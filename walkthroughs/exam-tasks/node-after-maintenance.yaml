@@ -31,7 +31,7 @@ goals:
             cat /usr/lib/systemd/system/kubelet.service.d/*.conf /etc/systemd/system/kubelet.service.d/*.conf 2>/dev/null |
               grep -o "^ExecStart=/[^ ]*" | tail -n 1 | cut -d= -f2 | xargs ls'
         about: the program that the kubelet's unit starts after a reboot
-        wanted: a program that exists
+        wanted: a unit in /etc or /usr/lib with the right path of the kubelet
         failed: The repair of the kubelet's unit is in /run, which a reboot empties.
   - title: The Deployment runs there
     points: 2

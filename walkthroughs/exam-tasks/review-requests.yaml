@@ -36,7 +36,7 @@ goals:
     all:
       - { object: csr/<app>-<order.good>, condition: Approved }
       - { object: csr/<app>-<order.bad>, condition: Denied }
-  - title: The file names the user
+  - title: The file names the user, the CN in the decoded spec.request
     points: 1
     file: /opt/answers/user.txt
     is: <colleague>

@@ -24,7 +24,8 @@ tasks:
       - title: The control plane is complete
         points: 3
         running: kube-scheduler
-      - title: web has 2 ready pods
+        wanted: a running kube-scheduler, with its manifest back in /etc/kubernetes/manifests
+      - title: web has 2 ready pods, not pinned to a node
         points: 2
         object: deployment/web
         has:

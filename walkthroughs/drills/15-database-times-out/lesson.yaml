@@ -18,7 +18,7 @@ tasks:
 
       Let it in, whichever IP address it gets. No other pod may reach the database.
     goals:
-      - title: api in shop reaches db
+      - title: api in shop reaches db, and the repair fits future pods
         points: 5
         holds:
           all:

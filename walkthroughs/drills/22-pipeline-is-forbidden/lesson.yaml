@@ -54,6 +54,7 @@ tasks:
           - not: { can: patch, resource: deployments, as: system:serviceaccount:ci:default, namespace: shop }
           - not: { can: patch, resource: deployments, as: system:serviceaccount:shop:default, namespace: shop }
           - not: { can: patch, resource: deployments, as: system:serviceaccount:shop:deployer, namespace: shop }
+            wanted: a binding whose subjects no longer include that account of shop
           - object: roles
             namespace: shop
             has: { rules: [{ apiGroups: ["*"] }] }
