@@ -53,6 +53,7 @@ addStyles(`
 .review .panes{display:flex;gap:20px;margin-top:24px}
 .review .panes>*{flex:1;min-width:0;font-size:13px}
 .review .panes>:is(:first-child,.whole){flex:1.3}
+.review .panes>:has(>.blank)+.whole{flex:4}
 .review .panes>div>p{margin-top:8px;color:var(--mute);white-space:normal}
 .review .part{margin:8px 0 4px}
 .review :is(.lines,.blank){border-radius:10px;background:var(--tint);border:1px solid var(--bd);padding:8px 0}
@@ -68,7 +69,7 @@ addStyles(`
 .review .lines .added{background:color-mix(in srgb,var(--ok) 17%,var(--bg))}
 .review .lines :is(.added,.removed,.origin) i{color:inherit}
 .review .next-steps{position:sticky;bottom:0;background:var(--bg);padding:12px 0;margin-top:12px;gap:10px;flex-wrap:wrap}
-.review .next-steps .link{display:flex;align-items:center;min-height:24px}
+.review .next-steps .link{display:flex;align-items:center;min-height:24px;font-size:13px}
 .review .same{margin-inline:8px}
 .review-overview .entry{padding:9px 16px;gap:12px}
 .review-overview .place{width:18px;text-align:right;flex:none}

@@ -8,7 +8,9 @@ addStyles(`
 .hand-in div.row{flex-wrap:wrap;margin-bottom:8px}
 .hand-in .field{width:100%;margin-top:4px}
 .teach{min-height:calc(100vh - 100px)}
-.teach .switch{width:fit-content;margin-bottom:16px}
+.teach .switch{width:fit-content;max-width:100%;margin-bottom:16px;flex-wrap:nowrap;overflow-x:auto;scrollbar-width:thin}
+.teach .switch>*{flex:none;outline-offset:-2px}
+.teach .switch+.class-columns{--switch:50px}
 .teach .copied{margin-bottom:16px;padding:10px 14px;border-radius:10px;background:var(--tint);overflow-wrap:anywhere}
 .teach .copied code{user-select:all}
 .teach .drop{position:relative;border:1.5px dashed var(--quiet);border-radius:14px;padding:18px;display:grid;place-content:center;justify-items:center;
@@ -18,7 +20,7 @@ addStyles(`
 .teach .chooser:has(:focus-visible){outline:2px solid var(--vscode-focusBorder);outline-offset:2px}
 .class-columns{display:grid;grid-template-columns:minmax(0,1fr) 336px;gap:24px;align-items:start}
 .class-side{display:grid;grid-template-columns:minmax(0,1fr);gap:16px}
-.teach .marks{position:relative;max-height:max(320px,100vh - var(--above,124px));overflow:auto;scrollbar-width:thin;scroll-padding:70px 0 40px}
+.teach .marks{position:relative;max-height:max(320px,100vh - var(--above,124px) - var(--switch,0px));overflow:auto;scrollbar-width:thin;scroll-padding:70px 0 40px}
 .top-bar~main .marks{--above:176px}
 .marks table{width:100%;border-spacing:0;font-size:13px;white-space:nowrap}
 .marks :is(td,th){padding:0 8px;height:32px;text-align:left;font-weight:400;border-bottom:1px solid color-mix(in srgb,var(--line) 55%,var(--bg))}
@@ -40,6 +42,7 @@ addStyles(`
 .marks tbody tr:hover{background:var(--tint)}
 .marks .has-note>*{border-bottom:0}
 .marks .remark{white-space:normal;overflow-wrap:anywhere;color:var(--mute);font-size:12px;line-height:16px;padding-block:4px}
+.marks .has-note+tr>td{height:auto;padding-top:0}
 .marks .remark .icon{display:inline;vertical-align:-3px;margin-right:6px}
 @media(hover:hover){.marks tr:not(:hover,:focus-within) .calm{opacity:0}}
 .most-missed{padding:20px}
@@ -58,5 +61,5 @@ addStyles(`
 .most-missed .cause[aria-pressed=true]>.icon{rotate:180deg}
 .most-missed .cause>.icon{align-self:center;color:var(--mute)}
 .most-missed .cause small{padding:3px 0}
-@media(max-width:1100px){.class-columns{grid-template-columns:minmax(0,1fr)}.class-side{order:-1}}
+@media(max-width:1100px){.class-columns{grid-template-columns:minmax(0,1fr);gap:16px}.class-side{display:contents}.most-missed{order:-1}}
 `);
