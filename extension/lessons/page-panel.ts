@@ -53,6 +53,7 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
 
   reveal(viewColumn?: vscode.ViewColumn): void {
     if (this.#panel !== undefined) return this.#panel.reveal(viewColumn);
+    closeHiddenTabs(this.#kind.type);
     // Open folds and typed text survive while a file covers the page.
     const options = { retainContextWhenHidden: true, enableFindWidget: true };
     this.use(vscode.window.createWebviewPanel(this.#kind.type, this.#kind.name, viewColumn ?? vscode.ViewColumn.One, options));
@@ -91,4 +92,13 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
   dispose(): void {
     this.#panel?.dispose();
   }
+}
+
+/** After a reload, VS Code hands a covered tab to the extension only when the user clicks it. A new panel would stand beside it. */
+function closeHiddenTabs(type: string): void {
+  const { tabGroups } = vscode.window;
+  const hidden = tabGroups.all
+    .flatMap(({ tabs }) => tabs)
+    .filter(({ input, isActive }) => !isActive && input instanceof vscode.TabInputWebview && input.viewType.endsWith(type));
+  if (hidden.length > 0) void tabGroups.close(hidden, true);
 }
