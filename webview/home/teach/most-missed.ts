@@ -16,6 +16,8 @@ const MAX_CAUSES = 4;
 const MAX_BARS = 40;
 /** A longer value would hide the hint. */
 const MAX_VALUE = 24;
+/** Such as “not shown”, which is not a value that a learner wrote. */
+const ABSENCE = /^(?:no|not|none)(?: |$)/;
 
 export function mostMissed(
   { send }: HomeContext,
@@ -29,7 +31,7 @@ export function mostMissed(
   const ways = causes.length > 1 ? `, in ${['two', 'three', 'four'][causes.length - 2] ?? causes.length} ways` : '';
   const cause = ({ text, actual, rows }: MissedGoal['causes'][number]): TemplateResult =>
     html`<button class="cause" aria-pressed=${text === choices.cause} @click=${() => choose({ cause: text === choices.cause ? undefined : text })}>
-      <b>${rows.length}</b><span class="grow"><span>${withCode(text)}</span>${actual && actual.length <= MAX_VALUE ? html`<small>Found: <code class="wrong">${actual}</code></small>` : nothing}</span>${icon('right')}
+      <b>${rows.length}</b><span class="grow"><span>${withCode(text)}</span>${actual && actual.length <= MAX_VALUE && !ABSENCE.test(actual) ? html`<small>Found: <code class="wrong">${actual}</code></small>` : nothing}</span>${icon('right')}
     </button>`;
   const replay = (): void => {
     const [row = 0] = (causes.find(({ text }) => text === choices.cause) ?? causes[0])?.rows ?? [];
