@@ -10,5 +10,8 @@ export function openFork(
   files: Readonly<Record<string, string>> = {},
 ): Promise<boolean> {
   if (ownerOf(services.keeper.running) === 'exam') return Promise.reject(new Error('A mock exam is running. End it first.'));
-  return services.links().openCopy(fork, files);
+  // The editor opens the first manifest, so those that the learner has changed come first.
+  const { source } = fork;
+  const changed = Object.entries(files).filter(([name, text]) => 'folder' in source && source.folder[`files/${name}`] !== text);
+  return services.links().openCopy(fork, { ...Object.fromEntries(changed), ...files });
 }
