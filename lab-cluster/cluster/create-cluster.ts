@@ -60,7 +60,7 @@ import { program } from './wiring/startup-times.ts';
 import type { Addon } from '../components/addons/addon.ts';
 import { kubeadmObjects } from './presets/kubeadm-objects.ts';
 import { emptyEtcd } from './wiring/machine-roles.ts';
-import { localPreset, withLocalShape } from './presets/local-preset.ts';
+import { loadLocalParts } from './presets/load-local-parts.ts';
 
 const DEFAULT_WORKERS = 3;
 
@@ -69,14 +69,14 @@ const DEFAULT_WORKERS = 3;
  * every step of `boot()` is done.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
-  return assemble(withLocalShape(options));
+  return assemble(options.local === undefined ? options : loadLocalParts().withLocalShape(options, options.local));
 }
 
 function assemble(options: ClusterOptions): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf(options, starts);
   const release = installedRelease(kernel);
-  const preset = options.local === undefined ? presetOf(options) : localPreset(options.local);
+  const preset = options.local === undefined ? presetOf(options) : loadLocalParts().localPreset(options.local);
   const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
   const signing = signingOf(options);
   fillDisks(kernel, machines, options, signing);

@@ -1,26 +1,33 @@
 // Replaces the running cluster for minikube and kind. The terminals go on, and a bookmark keeps the earlier cluster.
 import { bootWithAddons } from '../cluster/boot-to-idle.ts';
 import type { ClusterOwner } from '../features/computer/computer-link.ts';
-import { type ClusterOptions, createCluster, withExactRelease } from '../index.ts';
-import { HttpsServing } from './https-serving.ts';
+import { withExactRelease } from '../cluster/saved/saved-release.ts';
+import type { ClusterOptions } from '../cluster/cluster-types.ts';
+import { createCluster } from '../cluster/create-cluster.ts';
+import type { HttpsServing } from './https-serving.ts';
 import type { Lab } from './lab.ts';
-import { LessonFeed } from './lesson-feed.ts';
-import { TimeTravel } from './time-travel.ts';
-import type { LabFeature } from './lab-feature.ts';
-import { TerminalFeed } from './terminal-feed.ts';
+import type { LessonFeed } from './lesson-feed.ts';
+import type { TimeTravel } from './time-travel.ts';
+import type { TerminalFeed } from './terminal-feed.ts';
 
 /** The start runs faster than real time, and the cluster's date must not be ahead afterwards. */
 const START_MS = 45_000;
 
-export class ClusterReplacement implements LabFeature, ClusterOwner {
+/** The caller passes them in, because this bundle must not have its own copy of their classes. */
+interface Features {
+  readonly terminals: TerminalFeed;
+  readonly lessons: LessonFeed;
+  readonly serving: HttpsServing;
+  readonly timeTravel: TimeTravel;
+}
+
+export class ClusterReplacement implements ClusterOwner {
   readonly #lab: Lab;
+  readonly #features: Features;
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, features: Features) {
     this.#lab = lab;
-  }
-
-  onCluster(): void {
-    this.#lab.feature(TerminalFeed).owner = this;
+    this.#features = features;
   }
 
   get options(): ClusterOptions {
@@ -29,8 +36,8 @@ export class ClusterReplacement implements LabFeature, ClusterOwner {
 
   get neededBy(): ClusterOwner['neededBy'] {
     const lab = this.#lab;
-    if (lab.feature(TerminalFeed).hasOnlyComputer) return 'exam';
-    if (lab.isPreparing || lab.feature(LessonFeed).running !== undefined) return 'lesson';
+    if (this.#features.terminals.hasOnlyComputer) return 'exam';
+    if (lab.isPreparing || this.#features.lessons.running !== undefined) return 'lesson';
     return lab.isIsolated ? 'link' : undefined;
   }
 
@@ -42,13 +49,14 @@ export class ClusterReplacement implements LabFeature, ClusterOwner {
     const keySecret = lab.extras.createSecret?.();
     const options = withExactRelease<ClusterOptions>({
       ...wanted,
-      ...lab.feature(HttpsServing).clusterOptions(),
+      ...this.#features.serving.clusterOptions(),
       ...(keySecret !== undefined && { keySecret }),
       calendarMs: Math.round(lab.followsDate ? lab.platform.dateMs() - START_MS : lab.cluster.dateMs),
     });
-    const left = await lab
-      .feature(TimeTravel)
-      .travel(async () => ({ cluster: bootWithAddons(createCluster(options)), options }), 'new cluster');
+    const left = await this.#features.timeTravel.travel(
+      async () => ({ cluster: bootWithAddons(createCluster(options)), options }),
+      'new cluster',
+    );
     return lab.extras.openSaved && left?.name;
   }
 }

@@ -20,7 +20,7 @@ import { TerminalFeed } from './terminal-feed.ts';
 import { TimeTravel } from './time-travel.ts';
 import { VerdictFeed } from './verdict-feed.ts';
 import { WatchFeed } from './watch-feed.ts';
-import { ClusterReplacement } from './cluster-replacement.ts';
+import { ClusterOwnership } from './cluster-ownership.ts';
 
 export const features: readonly FeatureClass[] = [
   Backlog,
@@ -41,7 +41,7 @@ export const features: readonly FeatureClass[] = [
   SessionFeed,
   LocalPorts,
   TerminalFeed,
-  ClusterReplacement,
+  ClusterOwnership,
   Spares,
   SmallClusterHolder,
 ];

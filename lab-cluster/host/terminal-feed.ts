@@ -31,7 +31,7 @@ interface OnlyComputer {
 
 export class TerminalFeed implements LabFeature {
   /** A feature that depends on this one sets it. */
-  owner: ClusterOwner | undefined;
+  createOwner: (() => ClusterOwner) | undefined;
   readonly #lab: Lab;
   /** By the key of the lesson's folder, or `OWN`. */
   readonly #computers = new Map<string, LiveComputer>();
@@ -107,7 +107,7 @@ export class TerminalFeed implements LabFeature {
   /** `note` sees each change of a terminal before the editor does. */
   createComputer({ note, mayDownload }: { readonly note?: LiveHost['post']; readonly mayDownload: boolean }): LiveComputer {
     return new (loadComputer().LiveComputer)({
-      link: createTerminalLink(this.#lab, () => this.owner),
+      link: createTerminalLink(this.#lab, () => this.createOwner?.()),
       post: (terminal, change) => {
         note?.(terminal, change);
         this.#lab.post({ event: 'terminal', terminal, change });

@@ -80,7 +80,21 @@ export const lazyBundles = [
     loaders: [
       { source: 'lab-cluster/features/computer/local-clusters/load-local-clusters.ts', load: 'loadLocalClusters', exported: 'programs' },
     ],
-    ownModules: new RegExp(`^lab-cluster/(features/computer|clients/(kubectl|ssh)|${UNIX_PROGRAMS})/`),
+    ownModules: new RegExp(`^lab-cluster/(features/computer|clients/(kubectl|ssh)|${UNIX_PROGRAMS})/|/addons/local-storage`),
+  }),
+  lazyBundle({
+    what: 'The presets of minikube and kind',
+    entry: 'lab-cluster/cluster/presets/local-parts.ts',
+    file: 'computer/local-parts.cjs',
+    loaders: [{ source: 'lab-cluster/cluster/presets/load-local-parts.ts', load: 'loadLocalParts', exported: 'localParts' }],
+    ownModules: /\/(presets\/local-preset|addons\/local-storage|node\/folder-provisioner)\.ts$/,
+  }),
+  lazyBundle({
+    what: 'The code that replaces a cluster',
+    entry: 'lab-cluster/host/cluster-replacement.ts',
+    file: 'computer/replacement.cjs',
+    loaders: [{ source: 'lab-cluster/host/load-cluster-replacement.ts', load: 'loadClusterReplacement', exported: 'ClusterReplacement' }],
+    ownModules: /^lab-cluster\/host\/cluster-replacement/,
   }),
   lazyBundle({
     what: 'kustomize',

@@ -23,7 +23,6 @@ export function localPreset(local: LocalCluster): Preset {
 }
 
 /** The options that apply. The given ones keep the user's settings, for the time after `minikube delete`. */
-export function withLocalShape(options: ClusterOptions): ClusterOptions {
-  const { local } = options;
-  return local === undefined ? options : { ...options, workers: local.workers.length, runtime: local.runtime, standby: false };
+export function withLocalShape(options: ClusterOptions, local: LocalCluster): ClusterOptions {
+  return { ...options, workers: local.workers.length, runtime: local.runtime, standby: false };
 }

@@ -26,7 +26,8 @@ import { clusterNetwork, type NetworkSources } from './cluster-network.ts';
 import type { ContainerProgram, ContainerPrograms } from './component-host.ts';
 import type { ControlPlanePrograms } from './control-plane-programs.ts';
 import { podNetwork } from './pod-network.ts';
-import { runFolderProvisioner } from '../../components/node/folder-provisioner.ts';
+import type { ProvisionerOptions } from '../../components/node/folder-provisioner.ts';
+import { loadLocalParts } from '../presets/load-local-parts.ts';
 
 const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
@@ -86,12 +87,13 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
   ...networkPlugins,
 });
 
-function folderProvisioner(options: Omit<Parameters<typeof runFolderProvisioner>[1], 'client'>): ContainerProgram {
+function folderProvisioner(options: Omit<ProvisionerOptions, 'client'>): ContainerProgram {
   return {
     processName: ({ config }) => `storage-provisioner/${config.podName}`,
     run(sim, container) {
       const { transport, user } = podOptions(sim, container);
-      sim.spawn(runFolderProvisioner(sim, { ...options, client: createClient(sim, transport, { name: 'storage-provisioner', user }) }));
+      const client = createClient(sim, transport, { name: 'storage-provisioner', user });
+      sim.spawn(loadLocalParts().runFolderProvisioner(sim, { ...options, client }));
     },
   };
 }

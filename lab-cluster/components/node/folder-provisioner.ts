@@ -20,7 +20,7 @@ import { makeFolders } from './make-folders.ts';
 import { hostFiles } from './pod-volumes.ts';
 import { removeTree } from './saved-files.ts';
 
-interface ProvisionerOptions {
+export interface ProvisionerOptions {
   readonly client: Client;
   readonly provisioner: string;
   /**
