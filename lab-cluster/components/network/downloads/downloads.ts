@@ -94,12 +94,14 @@ function gpuDriverPart(kind: string): string {
   );
 }
 
-/** Guides wait for the pod with this label. */
+/** Adds to the sample what guides rely on: a label to wait for, and the ConfigMap with the controller's settings. */
 function ingressNginx(): string {
-  return withoutDefault(textOf('ingress-nginx')).replace(
-    /^ {8}app.kubernetes.io\/name: .*\n/m,
-    '$&        app.kubernetes.io/component: controller\n',
-  );
+  const metadata = { name: 'ingress-nginx-controller', namespace: 'ingress-nginx' };
+  return withoutDefault(textOf('ingress-nginx'))
+    .replace(/^ {8}app.kubernetes.io\/name: .*\n/m, '$&        app.kubernetes.io/component: controller\n')
+    .replace('resources: [services,', '$& configmaps,')
+    .replace('apiVersion: apps/v1', `${yamlText({ apiVersion: 'v1', kind: 'ConfigMap', metadata })}---\n$&`)
+    .replace(/^( +- )--controller-class=.*/m, `$&\n$1--configmap=${metadata.namespace}/${metadata.name}`);
 }
 
 /**

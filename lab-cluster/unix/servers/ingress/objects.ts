@@ -70,7 +70,7 @@ export interface SecretObject {
 export interface OwnIngresses {
   readonly settings: Settings;
   readonly ingresses: readonly IngressObject[];
-  /** Why the controller ignores the others. */
+  /** Why the controller ignores the others, and keys of its ConfigMap. */
   readonly refusals: readonly string[];
 }
 

@@ -16,7 +16,8 @@ import {
 } from './objects.ts';
 import { authSecretOf } from './rules/passwords.ts';
 import { annotationRefusal } from './rules/refusals.ts';
-import { type Installation, settingsOf } from './rules/settings.ts';
+import { type Installation, settingsOf, simulatedKeys } from './rules/settings.ts';
+import { limitText } from '../../unsimulated.ts';
 
 /** The options that select Ingresses, and the source of the settings. */
 export interface ControllerOptions extends Installation {
@@ -49,9 +50,12 @@ export function* readIngresses(
   const own = new Set(classes.filter(({ spec }) => spec.controller === options.controller).map(({ metadata }) => metadata.name));
   const chosen = all.filter((ingress) => isOwn(ingress, own, options));
   const ownsCandidate = candidate !== undefined && isOwn(candidate, own, options);
-  const settings = settingsOf({ ...options, data: chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined });
+  const data = chosen.length > 0 || ownsCandidate ? yield* readConfigMap(api, options) : undefined;
+  const settings = settingsOf({ ...options, data });
   const ingresses: IngressObject[] = [];
-  const refusals: string[] = [];
+  const refusals = Object.keys(data ?? {}).flatMap((key) =>
+    simulatedKeys.has(key) ? [] : `ignoring ${key} of the ConfigMap: ${limitText('this setting')}`,
+  );
   for (const ingress of chosen) {
     const refusal = annotationRefusal(ingress.metadata.annotations, settings);
     if (refusal !== undefined) refusals.push(`ignoring ingress ${keyOf(ingress)}: ${refusal}`);
