@@ -12,6 +12,7 @@ import { type Call, type DockerCommand, hasFlag, say, warn } from './command.ts'
 import { EngineError, type EngineHost, type EngineName } from './engine.ts';
 import { engineGaps } from './gaps.ts';
 import { ImageStore } from './image-store.ts';
+import { isMistypedCommand, isMistypedFlag } from './real-names.ts';
 
 const VERSIONS = { docker: 'Docker version 28.3.3, build kubelab', podman: 'podman version 5.6.1' } as const;
 const USAGE_ERROR = 125;
@@ -44,6 +45,11 @@ function* dispatch(call: Call, words: readonly string[]): Task<number> {
   const name = /^(?:image|container|buildx|builder)$/.test(first) ? `${first} ${second}`.trim() : first;
   const command = commands.find(({ names }) => names.includes(name));
   if (command === undefined) {
+    if (isMistypedCommand(name))
+      throw new EngineError(
+        `docker: unknown command: docker ${name}\n\nRun 'docker --help' for more information`,
+        `unrecognized command \`podman ${name}\`\nTry 'podman --help' for more information`,
+      );
     const text =
       missingCommand(engineGaps, `${tool} ${name}`) ??
       `kubelab does not simulate "${tool} ${name}". It has ${commands.map(({ names }) => names[0]).join(', ')}`;
@@ -94,7 +100,7 @@ function readArguments(tool: EngineName, name: string, command: DockerCommand, w
     else if (token.type !== 'dashes') {
       const list = known.map(({ long }) => `--${long}`).join(', ');
       const text =
-        token.type === 'unknown'
+        token.type === 'unknown' && !isMistypedFlag(tool, token.written)
           ? (missingFlag(engineGaps, `${tool} ${name}`, token.written) ??
             `kubelab does not simulate the flag ${token.written} of "${tool} ${name}". It has ${list}`)
           : pflagProblem(token);

@@ -18,14 +18,17 @@ export const login: DockerCommand = {
   flags: ['u|username=', 'p|password=', 'password-stdin'],
   *run(call) {
     const { tool, host, catalogue } = call;
-    if (serverOf(call) !== REGISTRY_HOST)
-      return yield* say(
-        call,
-        `kubelab: a login to ${serverOf(call)} is not simulated, and "${tool} push" needs none. Type no real password here.`,
-      );
-    needCluster(call);
     if (hasFlag(call, 'password-stdin') && !call.flags.has('username'))
       throw new EngineError('Must provide --username with --password-stdin');
+    // Simplified: it succeeds as with valid credentials, so that a tutorial's script reaches its push.
+    if (serverOf(call) !== REGISTRY_HOST) {
+      yield* warn(
+        call,
+        `kubelab: a login to ${serverOf(call)} is not simulated, and "${tool} push" needs none. Type no real password here. Only ${REGISTRY_HOST} checks logins.`,
+      );
+      return 0;
+    }
+    needCluster(call);
     if (tool === 'docker' && call.flags.has('password'))
       yield* warn(call, 'WARNING! Using --password via the CLI is insecure. Use --password-stdin.');
     const user = flagValue(call, 'username') ?? (yield* ask(call, 'Username: '));
