@@ -63,6 +63,8 @@ export interface Process extends Credentials {
   complain(text: Bytes): Task<void>;
   /** Tells the user about a limit of the simulation on standard error, and records it. */
   notSimulated(limit: Limit, prefix?: Bytes): Task<void>;
+  /** For a program that misses a file without an error message. If a real system may have the file, it says so, once in each process. */
+  noteIfUnknown(path: Bytes): Task<void>;
   /** Adds a fact to the container, unless a user has started the process in a session. */
   record(fact: Unsimulated): void;
   /** Starts a program by its name or path, as execvp finds it. Descriptors that are not named are inherited. */

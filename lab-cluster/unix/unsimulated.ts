@@ -36,6 +36,11 @@ export function optionLimit(written: string): Limit {
   return `the option ${written}. Try the command without it.`;
 }
 
+/** For such an option, if the program goes on without it. */
+export function ignoredOptionLimit(written: string): Limit {
+  return `the option ${written}, so it has no effect.`;
+}
+
 /** Like `process.notSimulated`, for a program that prints the returned message in its own way. */
 export function recordLimit(process: Recorder, limit: Limit, prefix = ''): string {
   const text = prefix + limitText(limit);

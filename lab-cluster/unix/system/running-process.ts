@@ -8,7 +8,7 @@ import type { Bytes, Child, OpenFile, Process, Program, Signal, StartOptions, Sy
 import { type Cpu, SLICE_US } from './cpu.ts';
 import { DescriptorTable } from './descriptor-table.ts';
 import { type Executable, findExecutable } from './executable.ts';
-import { type GapNotes, noteAfter } from './gap-notes.ts';
+import { type GapNotes, noteAfter, wholePath } from './gap-notes.ts';
 import type { ShownProcess } from './proc-process.ts';
 import { codeOfSignal, endsByDefault } from './signals.ts';
 import { keepFact, type Limit, recordError, recordLimit, type Unsimulated } from '../unsimulated.ts';
@@ -125,6 +125,7 @@ export class RunningProcess implements Process, ShownProcess {
   #programs = 0;
   /** The last command that it did not find, until it prints an error. */
   #missingCommand: Bytes | undefined;
+  #notedPaths: Set<Bytes> | undefined;
 
   constructor(host: ProcessHost, start: Beginnings) {
     this.#host = host;
@@ -232,6 +233,18 @@ export class RunningProcess implements Process, ShownProcess {
     this.#missingCommand = this.files.missingPath = undefined;
     const notes = command === undefined && path === undefined ? undefined : this.#host.gapNotes;
     yield* this.#write(2, notes === undefined ? text : text + noteAfter(this, notes, text, { command, path }));
+  }
+
+  *noteIfUnknown(path: Bytes): Task<void> {
+    const notes = this.#host.gapNotes;
+    if (notes === undefined || this.#notedPaths?.has(path) === true) return;
+    this.files.missingPath = undefined;
+    const isMissing = !this.files.linkFacts(path).ok && this.files.missingPath !== undefined;
+    const note = isMissing ? notes.onPath?.(wholePath(this, path)) : undefined;
+    if (note === undefined) return;
+    (this.#notedPaths ??= new Set()).add(path);
+    this.record({ type: 'feature', text: note });
+    yield* this.#write(2, `kubelab: ${note}\n`);
   }
 
   notSimulated(limit: Limit, prefix = ''): Task<void> {

@@ -2,11 +2,13 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
+import { ignoredOptionLimit } from '../../../unix/unsimulated.ts';
 import { type ContainerRecord, containerTable, imageStore } from '../runtime/container-table.ts';
 import { localContainers, localImages } from '../runtime/local-containers.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
+import { type CtrLine, ignoredFlags, readCtrLine } from './ctr-line.ts';
 import { loadImages } from './load-image.ts';
-import { askRuntime, findLocal, followOutput, KUBERNETES_NAMESPACE, takeNamespace } from './local-runtime.ts';
+import { askRuntime, findLocal, followOutput, KUBERNETES_NAMESPACE } from './local-runtime.ts';
 
 const GROUPS: Readonly<Record<string, string>> = {
   c: 'containers',
@@ -19,13 +21,18 @@ const GROUPS: Readonly<Record<string, string>> = {
 
 export const ctr: NodeCommand = (host) =>
   function* run(process) {
-    const words = process.argv.slice(1).map(toText);
-    const namespace = takeNamespace(words);
-    const flags = words.filter((word) => word.startsWith('-'));
-    const [group = '', ...operands] = words.filter((word) => !word.startsWith('-'));
-    const [action = '', ...rest] = operands;
-    const isKubernetes = namespace === KUBERNETES_NAMESPACE;
-    switch (`${GROUPS[group] ?? group} ${group === 'run' ? '' : action}`.trim()) {
+    const line = readCtrLine(process.argv.slice(1).map(toText));
+    if (typeof line === 'string') return yield* finish(process, { ok: false, problem: line });
+    const { flags } = line;
+    const [group = '', action = '', ...rest] = line.operands;
+    const isKubernetes = flags.get('namespace') === KUBERNETES_NAMESPACE;
+    const command = `${GROUPS[group] ?? group} ${group === 'run' ? '' : action}`.trim();
+    for (const flag of ignoredFlags(command, line)) yield* process.notSimulated(ignoredOptionLimit(`${flag} here`), 'ctr: ');
+    const print = (heads: readonly string[], rows: readonly (readonly string[])[]): Task<number> =>
+      flags.has('quiet')
+        ? finish(process, { ok: true }, toBytes(rows.map(([name]) => `${name}\n`).join('')))
+        : printRows(process, heads, rows);
+    switch (flags.has('help') ? 'help' : command) {
       case 'run':
         return yield* runContainer(host, process, { image: action, name: rest[0] ?? '', command: rest.slice(1), flags });
       case 'images pull':
@@ -37,8 +44,7 @@ export const ctr: NodeCommand = (host) =>
       }
       case 'images ls':
       case 'images list':
-        return yield* printRows(
-          process,
+        return yield* print(
           ['REF', 'SIZE'],
           [...(isKubernetes ? imageStore : localImages)(host.sim.machine).values()].map((image) => [
             image.name,
@@ -47,15 +53,13 @@ export const ctr: NodeCommand = (host) =>
         );
       case 'containers ls':
       case 'containers list':
-        return yield* printRows(
-          process,
+        return yield* print(
           ['CONTAINER', 'IMAGE', 'RUNTIME'],
           listed(host, isKubernetes).map(({ id, name, image }) => [isKubernetes ? id : name, image, 'io.containerd.runc.v2']),
         );
       case 'tasks ls':
       case 'tasks list':
-        return yield* printRows(
-          process,
+        return yield* print(
           ['TASK', 'STATUS'],
           listed(host, isKubernetes).map(({ id, name, state }) => [
             isKubernetes ? id : name,
@@ -84,16 +88,15 @@ function* runContainer(
     name,
     command,
     flags,
-  }: { readonly image: string; readonly name: string; readonly command: readonly string[]; readonly flags: readonly string[] },
+  }: { readonly image: string; readonly name: string; readonly command: readonly string[]; readonly flags: CtrLine['flags'] },
 ): Task<number> {
   if (name === '') return yield* finish(process, { ok: false, problem: 'container id must be provided' });
   if (findLocal(host, name) !== undefined) return yield* finish(process, { ok: false, problem: `container "${name}": already exists` });
   if (!localImages(host.sim.machine).has(image)) return yield* finish(process, { ok: false, problem: `image "${image}": not found` });
   const answer = yield* askRuntime(host, { op: 'run', image, name, command });
-  if (!answer.ok || answer.container === undefined || flags.includes('-d') || flags.includes('--detach'))
-    return yield* finish(process, answer);
+  if (!answer.ok || answer.container === undefined || flags.has('detach')) return yield* finish(process, answer);
   const code = yield* followOutput(host, process, answer.container.id);
-  if (flags.includes('--rm')) yield* askRuntime(host, { op: 'remove', id: answer.container.id });
+  if (flags.has('rm')) yield* askRuntime(host, { op: 'remove', id: answer.container.id });
   return code;
 }
 

@@ -14,7 +14,7 @@ const POLL_MS = 100;
 /** Where containerd keeps the images and containers of the kubelet. */
 export const KUBERNETES_NAMESPACE = 'k8s.io';
 
-/** Removes `-n NAME` of ctr and nerdctl from a command line. */
+/** Removes `-n NAME` of nerdctl from a command line. */
 export function takeNamespace(words: string[]): string {
   const at = words.findIndex((word) => /^(?:-n|--namespace)(?:=|$)/.test(word));
   if (at < 0) return 'default';

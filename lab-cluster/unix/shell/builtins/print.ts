@@ -40,7 +40,8 @@ function reportLimit(shell: Shell, argv: readonly Bytes[]): Task<number> {
 function* runTest(shell: Shell, argv: readonly Bytes[]): Task<number> {
   // Simplified: an unknown image has both shells. Its real `sh` may be BusyBox's, so it accepts `==`.
   const mayBeAsh = argv.includes('==') && shell.process.files.facts('/bin/ash').ok;
-  const { status, error } = test(shell.process, argv, shell.isDash && !mayBeAsh);
+  const { status, error, failedPath } = test(shell.process, argv, shell.isDash && !mayBeAsh);
+  if (failedPath !== undefined) yield* shell.process.noteIfUnknown(failedPath);
   if (error !== undefined) yield* complain(shell, error);
   return status;
 }

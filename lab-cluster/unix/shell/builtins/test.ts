@@ -1,7 +1,7 @@
 // `test` and `[`: evaluates conditions as busybox does, also those that POSIX leaves open. ash's `[[` adds patterns.
 import type { Bytes, Process } from '../../program.ts';
 import { compilePattern, matches } from '../expand/pattern.ts';
-import { compareFiles, compareNumbers, testUnary } from '../run/operators.ts';
+import { compareFiles, compareNumbers, isFileTest, testUnary } from '../run/operators.ts';
 import { searchExpression } from '../run/regular-expression.ts';
 
 const BINARY = new Set(['=', '==', '!=', '<', '>', '-eq', '-ne', '-lt', '-le', '-gt', '-ge', '-nt', '-ot', '-ef']);
@@ -13,6 +13,8 @@ export interface TestResult {
   readonly status: 0 | 1 | 2;
   /** The text of an error. */
   readonly error?: Bytes;
+  /** The first file that has failed its test. */
+  readonly failedPath?: Bytes | undefined;
 }
 
 /** `isDash`: `==` is no operator, and errors name the word before. */
@@ -21,11 +23,11 @@ export function test(process: Process, argv: readonly Bytes[], isDash = false): 
   const end = name === '[' ? ']' : name === '[[' ? ']]' : undefined;
   if (end !== undefined && (argv.length < 2 || argv.at(-1) !== end)) return { status: 2, error: `missing ${end}` };
   try {
-    const isTrue = new Evaluation(process, end === undefined ? argv.slice(1) : argv.slice(1, -1), {
+    const evaluation = new Evaluation(process, end === undefined ? argv.slice(1) : argv.slice(1, -1), {
       hasPatterns: name === '[[',
       isDash,
-    }).result();
-    return { status: isTrue ? 0 : 1 };
+    });
+    return { status: evaluation.result() ? 0 : 1, failedPath: evaluation.failedPath };
   } catch (error) {
     if (error instanceof TestSyntaxError) return { status: 2, error: error.message };
     throw error;
@@ -34,6 +36,7 @@ export function test(process: Process, argv: readonly Bytes[], isDash = false): 
 
 /** Models coreutils/test.c of busybox. */
 class Evaluation {
+  failedPath: Bytes | undefined;
   readonly #process: Process;
   readonly #words: readonly Bytes[];
   readonly #hasPatterns: boolean;
@@ -103,7 +106,9 @@ class Evaluation {
     if (UNARY.has(word)) {
       if (next === undefined) throw new TestSyntaxError(`${word}: argument expected`);
       this.#at += 2;
-      return testUnary(this.#process, word, next) ?? false;
+      const isTrue = testUnary(this.#process, word, next) ?? false;
+      if (!isTrue && isFileTest(word)) this.failedPath ??= next;
+      return isTrue;
     }
     if (this.#isBinary(next)) return this.#binary();
     this.#at++;

@@ -42,6 +42,10 @@ export function testUnary(process: Process, operator: string, operand: Bytes): b
   return facts.ok && test(facts.value, process);
 }
 
+export function isFileTest(operator: string): boolean {
+  return /^-[^nztov]$/.test(operator);
+}
+
 export function compareNumbers(operator: string, left: bigint, right: bigint): boolean | undefined {
   switch (operator) {
     case '-eq':

@@ -6,7 +6,7 @@ import { arithmeticVariables, expandPattern, expandText } from '../expand/expand
 import { compilePattern, matches } from '../expand/pattern.ts';
 import type { Shell } from '../shell.ts';
 import type { Test } from '../syntax.ts';
-import { compareFiles, compareNumbers, testUnary } from './operators.ts';
+import { compareFiles, compareNumbers, isFileTest, testUnary } from './operators.ts';
 import { searchExpression } from './regular-expression.ts';
 
 export function* evaluateTest(shell: Shell, test: Test): Task<boolean> {
@@ -21,7 +21,9 @@ export function* evaluateTest(shell: Shell, test: Test): Task<boolean> {
     case 'unary': {
       const operand = yield* expandText(shell, test.operand);
       if (test.operator === '-v') return isSet(shell, operand);
-      return testUnary(shell.process, test.operator, operand) ?? false;
+      const isTrue = testUnary(shell.process, test.operator, operand) ?? false;
+      if (!isTrue && isFileTest(test.operator)) yield* shell.process.noteIfUnknown(operand);
+      return isTrue;
     }
     case 'binary':
       return yield* compare(shell, test);

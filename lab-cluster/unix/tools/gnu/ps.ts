@@ -2,6 +2,7 @@
 import type { Bytes, ProcessFacts } from '../../program.ts';
 import { UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
+import { ignoredOptionLimit } from '../../unsimulated.ts';
 import { Accounts } from '../shared/accounts.ts';
 import { PLAIN_ARGUMENTS } from '../shared/plain-arguments.ts';
 import { programName } from '../shared/process-names.ts';
@@ -15,6 +16,7 @@ interface Request {
   readonly programs: Set<Bytes>;
   sort: Bytes | undefined;
   hasHeaders: boolean;
+  width?: number;
 }
 
 const LAYOUTS = {
@@ -28,17 +30,21 @@ const LAYOUTS = {
   bsdUser: 'user pid pcpu pmem vsz rss tty stat start_time bsdtime args',
 } as const;
 
+const SIMULATED_FLAG = /^(?:-[AFLaefjlw]|[ahluwx]|ppid .*)$/;
+
 export const gnuPs = textTool({
   options: PLAIN_ARGUMENTS,
   usage: '[options]',
   *run(io, { operands }) {
     const columns = new PsColumns(io.process);
     const request = readRequest(io, operands, columns);
+    for (const flag of request.flags) if (!SIMULATED_FLAG.test(flag)) yield* io.process.notSimulated(ignoredOptionLimit(flag), 'ps: ');
     if (request.columns.length === 0) request.columns.push(...layoutOf(request.flags, columns));
     const found = sortBy(request.sort, selected(io, request, columns), columns);
     yield* io.process.work(found.length);
-    const width = io.process.descriptors.get(1)?.terminal?.columns;
-    if (request.hasHeaders && request.columns.some(({ header }) => header !== ''))
+    const isWide = request.flags.has('w') || request.flags.has('-w');
+    const width = request.width || (isWide ? undefined : io.process.descriptors.get(1)?.terminal?.columns);
+    if (request.hasHeaders && !request.flags.has('h') && request.columns.some(({ header }) => header !== ''))
       io.print(`${line(request.columns, (column) => column.header).slice(0, width)}\n`);
     for (const shown of found) io.print(`${line(request.columns, (column) => String(column.value(shown))).slice(0, width)}\n`);
     return found.length === 0 ? 1 : 0;
@@ -71,7 +77,7 @@ function readRequest(io: ToolIo, words: readonly Bytes[], columns: PsColumns): R
     if (name !== undefined) readLong(io, request, name, () => value ?? rest.shift() ?? '', columns);
     else if (/^\d+(?:,\d+)*$/.test(word)) addNumbers(request.pids, word);
     // procps reads `-aux` as `aux`, because no user has the name x.
-    else readLetters(io, request, /^-(?=.*u)(?=.*x)[aefuwx]+$/.test(word) ? word.slice(1) : word, () => rest.shift(), columns);
+    else readLetters(io, request, /^-(?:(?=.*u)(?=.*x)[aefuwx]+|a?xw*)$/.test(word) ? word.slice(1) : word, () => rest.shift(), columns);
   }
   return request;
 }
@@ -83,9 +89,13 @@ function readLong(io: ToolIo, request: Request, name: Bytes, next: () => Bytes, 
   else if (name === 'ppid') request.flags.add(`ppid ${next()}`);
   else if (name === 'user') addUsers(io, request, next());
   else if (name === 'format') addColumns(request, next(), columns);
-  else if (name === 'forest') request.flags.add('-H');
-  else if (!/^(?:width|cols|columns|rows|lines)$/.test(name)) throw new UsageFailure('unknown gnu long option');
-  else next();
+  else if (name === 'forest') request.flags.add('--forest');
+  else if (/^(?:width|cols|columns)$/.test(name)) request.width = Number(next());
+  else if (name !== 'rows' && name !== 'lines') throw new UsageFailure('unknown gnu long option');
+  else {
+    next();
+    request.flags.add(`--${name}`);
+  }
 }
 
 function readLetters(io: ToolIo, request: Request, word: Bytes, take: () => Bytes | undefined, columns: PsColumns): void {
@@ -100,11 +110,13 @@ function readLetters(io: ToolIo, request: Request, word: Bytes, take: () => Byte
     }
     const value = word.slice(at + 1) || take();
     if (value === undefined) throw new UsageFailure('list of options must follow');
-    if (letter === 'o' || letter === 'O') addColumns(request, value, columns);
+    if (letter === 'o') addColumns(request, value, columns);
+    else if (letter === 'O') addColumns(request, `pid,${value},s,tty,time,args`, columns);
     else if (letter === 'p') addNumbers(request.pids, value);
     else if (letter === 'C') for (const name of value.split(',')) request.programs.add(name);
     else if (letter === 'k') request.sort = value;
     else if (letter === 'u' || letter === 'U') addUsers(io, request, value);
+    else request.flags.add(`-${letter}`);
     return;
   }
 }

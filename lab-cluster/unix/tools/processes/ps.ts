@@ -4,6 +4,7 @@ import { ToolFailure } from '../../text/tool-failure.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { byToolkit, defineTool } from '../../tool.ts';
 import { gnuPs } from '../gnu/ps.ts';
+import { ignoredOptionLimit } from '../../unsimulated.ts';
 import { Accounts } from '../shared/accounts.ts';
 import { commandLine, programName } from '../shared/process-names.ts';
 
@@ -43,6 +44,7 @@ export const ps = defineTool({
       usage: '[-o COL1,COL2=HEADER] [-T]',
       *run(io, options) {
         const { system, files } = io.process;
+        if (options.values('p').length > 0) yield* io.process.notSimulated(ignoredOptionLimit('-p'), 'ps: ');
         const chosen = options.values('o').flatMap((list) => list.split(','));
         const columns = (chosen.length === 0 ? ['pid', 'user', 'time', 'args'] : chosen).map((text) => {
           const [name = '', header] = text.split('=');
