@@ -32,6 +32,7 @@ import { createKustomize } from './programs/kustomize.ts';
 import { createKubelab } from './programs/kubelab.ts';
 import { createCrictl, createSsh } from './programs/ssh.ts';
 import { type SavedDisk, saveDisk } from './saved-disk.ts';
+import { waitingForFirstMetrics } from './first-metrics.ts';
 import { withStartTime } from './start-time.ts';
 import { createLocalClusterTools } from './programs/local-clusters.ts';
 
@@ -87,7 +88,7 @@ export class Computer {
     const sim = startProcess(this.kernel);
     const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
     const own = [
-      withStartTime(announcingImages(createKubectl(link), link), link),
+      withStartTime(announcingImages(waitingForFirstMetrics(createKubectl(link), link), link), link),
       announcingImages(createHelm(link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
       ...createCompanions(link),

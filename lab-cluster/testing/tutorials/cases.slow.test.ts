@@ -15,3 +15,10 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.sh')))('the case 
   expect(output.trimEnd().split('\n').at(-1), output).toBe('PASS');
   expect(exitCode).toBe(0);
 });
+
+test('the first kubectl top waits for the metrics server if the prompt comes before the add-ons are ready, as in the editor', () => {
+  const runner = new ScriptRunner(createCluster(), { hasStartTime: true });
+  const script = readFileSync(path.join(FOLDER, '25-metrics-at-the-start.sh'), 'utf8');
+  expect(runner.run(script).output).toMatch(/^kubelab: waiting for the metrics server.*\nPASS\n$/);
+  expect(runner.run(script).output).toBe('PASS\n');
+});

@@ -40,4 +40,25 @@ only 'No such file' 'kubectl exec unknown -- cat /tmp/none'
 only 'not found' 'kubectl exec unknown -- crul'
 only 'No such file' 'kubectl exec known -- cat /app/main.js'
 only 'not found' 'kubectl exec known -- sh -c make'
+for line in 'test -f /app/main.js' 'sh -c "[ -d /app/main.js ]"' 'bash -c "[[ -e /app/main.js ]]"'; do
+  says 'unknown whether it has /app/main.js' "kubectl exec unknown -- $line"
+done
+only '' 'kubectl exec unknown -- sh -c "[ -f /tmp/none ] || [ -f /etc ] || [ -z /app ]"'
+only '' 'kubectl exec known -- test -f /app/main.js'
+
+for line in 'ssh root@controlplane' 'scp /etc/hosts node01:/tmp' 'kubectl drain node01' 'kubectl describe node/controlplane'; do
+  says 'this cluster has control-plane' "$line"
+done
+only 'unknown command: docker biuld' 'docker biuld .'
+only 'unknown flag: --nmae' 'docker run --nmae web nginx'
+only 'unknown flag: --nmae' 'podman run --nmae web nginx'
+says 'does not simulate' 'podman run --replace nginx'
+says 'not simulated' '! docker login -u a -p b >/dev/null'
+says 'option --forest, so it has no effect' '! ps -e --forest'
+only 'PID' '! ps auxww | grep ^USER'
+image=docker.io/library/busybox:1.36
+says 'option --platform here' "! ssh node-1 ctr image pull --platform linux/arm64 $image"
+says 'not defined: -quite' 'ssh node-1 ctr image ls --quite'
+only "<$image>" '! echo "<$(ssh node-1 ctr image ls -q)>"'
+only 'a -n b' "! ssh node-1 ctr run --rm $image once echo a -n b"
 echo $result

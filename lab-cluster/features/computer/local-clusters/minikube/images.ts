@@ -5,7 +5,7 @@ import { shellWord } from '../../../../clients/ssh/ssh.ts';
 import { parseImageReference } from '../../../../components/node/images/image-reference.ts';
 import { imageStore } from '../../../../components/node/runtime/container-table.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
-import { type Context, defineCommand, defineGroup, fail, nodeNamed, onNode, readInput, runProgram, say } from '../context.ts';
+import { type Context, defineCommand, defineGroup, fail, nodeNamed, note, onNode, readInput, runProgram, say } from '../context.ts';
 import { dockerHost } from '../docker-nodes.ts';
 import { loadArchive, savedImage } from '../node-images.ts';
 import { needProfile, runningNode } from './profile.ts';
@@ -22,6 +22,11 @@ const load = defineCommand({
       const facts = ctx.process.files.facts(toBytes(word));
       const isFile = word === '-' || word.endsWith('.tar') || (facts.ok && facts.value.type === 'file');
       const archive = yield* isFile ? readInput(ctx, word) : savedImage(ctx, word);
+      if (archive === undefined)
+        yield* note(
+          ctx,
+          `docker has no image "${word}", so the nodes pull it. The simulated registry also has names that no real one has.`,
+        );
       yield* archive === undefined ? onAllNodes(ctx, 'pull', [word]) : loadArchive(ctx, archive, nodes);
     }
   },
