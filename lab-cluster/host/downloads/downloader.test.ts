@@ -95,6 +95,14 @@ describe('the cache', () => {
     expect(await pull(`${url}2`, 'second')).toMatchObject([challenge, { body: 'second' }, { body: 'chart' }]);
   });
 
+  test('uses an imported file also after another address has asked for a password', async () => {
+    const [cache, transport] = [newCache(), new FakeTransport({ [OTHER]: { status: 401 }, [url]: 'real' })];
+    await cache.add([entry(url, 'imported')]);
+    const downloader = new Downloader(cache, () => true);
+    await downloader.download({ url: OTHER }, policyOf(transport));
+    expect(await downloader.download({ url }, policyOf(transport))).toMatchObject({ body: 'imported' });
+  });
+
   test('drops its oldest downloads at its limit, and keeps imported files', async () => {
     const [cache, body] = [newCache(0.01), 'x'.repeat(2000)];
     await cache.add([{ ...entry('a', body), isImported: true }]);

@@ -27,7 +27,7 @@ export class Downloader {
     if (this.#count >= perCommand) return notDownloaded('refused', `One command or script can download at most ${perCommand} files.`);
     const result = await checkedGet(request, policy);
     if (result.ok || result.reason === 'failed') this.#count++;
-    this.#needsNewToken = result.ok && result.status === 401;
+    this.#needsNewToken = result.ok && result.status === 401 && /^bearer\b/i.test(result.headers['www-authenticate'] ?? '');
     if (!result.ok) return copy !== undefined && result.reason === 'failed' ? fromCache(copy, `${result.sentence} `) : result;
     if (this.#cache === undefined || !CACHED_STATUSES.includes(result.status)) return result;
     try {
