@@ -5,5 +5,5 @@ export const manageDownloads = defineCommand({
   id: 'kubelab.manageDownloads',
   title: 'Manage Downloads',
   picker: { name: 'share', hint: 'the cache and the allowed hosts' },
-  run: (app) => app.terminals.downloads.manage(),
+  run: async (app) => (await app.terminals.loadDownloads()).manage(),
 });

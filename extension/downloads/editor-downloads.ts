@@ -1,5 +1,6 @@
 // Answers the terminals' requests for downloads, in all three hosts.
 import { host } from '#host';
+import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser-transport.ts';
 import { DOWNLOAD_LIMITS, notDownloaded, type Policy } from '../../lab-cluster/host/downloads/checked-get.ts';
 import { DownloadCache, entryOf } from '../../lab-cluster/host/downloads/download-cache.ts';
 import { Downloader } from '../../lab-cluster/host/downloads/downloader.ts';
@@ -98,8 +99,9 @@ export class EditorDownloads {
 }
 
 function policyOf({ answers }: Command, signal: AbortSignal): Policy {
+  const proxy = { proxy: userSetting('http.proxy')[0], noProxy: userSetting('http.noProxy').join(',') };
   return {
-    transport: host.transport({ proxy: userSetting('http.proxy')[0], noProxy: userSetting('http.noProxy').join(',') }),
+    transport: host.transport(proxy) ?? createBrowserTransport(fetch),
     async objection(url, from) {
       if (!signal.aborted && (await hasConsent(url, from, answers))) return undefined;
       return `You did not allow the download from ${url.host}. To be asked again, repeat the command.`;

@@ -7,11 +7,11 @@ import { answerFileRequest } from '../../lab-cluster/clients/sources/file-reques
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
 import { holdLock } from '../../lab-cluster/host/browser/web-lock.ts';
 import { storedText } from '../../lab-cluster/host/browser/stored-text.ts';
-import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser-transport.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
 import type { Host, KeptFolder } from './host-types.ts';
+import { runInBrowser } from './run-bundle.ts';
 import { VirtualFolder } from './virtual-folder.ts';
 import { startWebWorker, webWorkerSettings } from './web-worker.ts';
 import { createWorkerFiles } from './worker-files.ts';
@@ -47,8 +47,6 @@ export const host: Host = {
     const service = createWorkerFiles((uri) =>
       roots().some(({ scheme, authority }) => uri.scheme === scheme && uri.authority === authority),
     );
-    const read = async (below: string): Promise<Uint8Array> =>
-      vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension.extensionUri, below));
     const listener = {
       message(message: unknown): void {
         if (!answerFileRequest(message, service, (answer) => worker.postMessage(answer))) onMessage(message);
@@ -56,16 +54,21 @@ export const host: Host = {
       error: (text: string) => onEnd(`stopped: ${text}`),
     };
     const { start = startWebWorker } = webWorkerSettings;
-    const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, read, listener, data);
+    const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, readShipped, listener, data);
     return worker;
   },
   largeText: (file) => storedText(file, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
-  transport: () => createBrowserTransport(fetch),
+  transport: () => undefined,
+  loadBundle: async (file) => runInBrowser(new TextDecoder().decode(await readShipped(file))),
   // A page from a plain http server has no `randomUUID`.
   randomId: () => hexOf(crypto.getRandomValues(new Uint8Array(16))),
   sha256: (text) => hexOf(sha256(text)),
   byteText: fromByteArray,
 };
+
+async function readShipped(file: string): Promise<Uint8Array> {
+  return vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension.extensionUri, file));
+}
 
 /** The folders that have the user's files. */
 function roots(): readonly vscode.Uri[] {

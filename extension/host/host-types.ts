@@ -29,8 +29,10 @@ export interface Host {
   startWorker(file: string, options: WorkerOptions): HostWorker;
   /** A text in the storage that no start reads. */
   largeText(file: string): CacheStorage;
-  /** For downloads. A browser chooses its proxy itself. */
-  transport(proxy: ProxySettings): Transport;
+  /** For downloads. Undefined in a browser, where they use `fetch`. */
+  transport(proxy: ProxySettings): Transport | undefined;
+  /** Takes the place of `require` in browsers, for the loaders of scripts/lib/lazy-bundles.mjs. */
+  loadBundle?(file: string): Promise<unknown>;
   /** It cannot be guessed. */
   randomId(): string;
   /** In hexadecimal digits. */

@@ -75,7 +75,7 @@ export class Terminals implements vscode.Disposable {
   readonly #lines = new Emitter<FinishedLine>();
   readonly #paths = new Emitter<UsedPaths>();
   readonly #subscriptions: vscode.Disposable;
-  #downloads: EditorDownloads | undefined;
+  #downloads: Promise<EditorDownloads> | undefined;
   #next = 1;
   /** Counts the workers, so that no answer reaches a later one. */
   #workers = 0;
@@ -107,7 +107,7 @@ export class Terminals implements vscode.Disposable {
       lab.onState((state) => {
         if (state !== null) return;
         this.#workers++;
-        this.#downloads?.forgetWorker();
+        this.#endDownloads();
         this.#files.forgetWorker();
         this.#open.forEach(({ pty }) => pty.loseShell());
       }),
@@ -122,13 +122,23 @@ export class Terminals implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#downloads?.forgetWorker();
+    this.#endDownloads();
     this.#subscriptions.dispose();
   }
 
-  /** Loads their code. */
-  get downloads(): EditorDownloads {
-    return (this.#downloads ??= new (loadEditorDownloads())(sharedStorage(this.#services.extension), this.askForFile));
+  /** All callers wait for the same promise, so a cancellation cannot overtake its download. */
+  loadDownloads(): Promise<EditorDownloads> {
+    return (this.#downloads ??= Promise.resolve(loadEditorDownloads()).then(
+      (Downloads) => new Downloads(sharedStorage(this.#services.extension), this.askForFile),
+      (error: unknown) => {
+        this.#downloads = undefined;
+        throw error;
+      },
+    ));
+  }
+
+  #endDownloads(): void {
+    this.#downloads?.then((downloads) => downloads.forgetWorker()).catch(() => undefined);
   }
 
   /** That of the newest terminal, or else that of a new one. */
@@ -270,9 +280,9 @@ export class Terminals implements vscode.Disposable {
     const { extension, columns } = this.#services;
     if (question.type === 'sync') return this.#files.sync(question);
     if (question.type === 'show') return show(question.service);
-    if (question.type === 'download') return { download: await this.downloads.download(question) };
+    if (question.type === 'download') return { download: await (await this.loadDownloads()).download(question) };
     if (question.type === 'cancelDownload') {
-      this.downloads.cancel(question.id);
+      (await this.loadDownloads()).cancel(question.id);
       return {};
     }
     if (question.type === 'undo') return open === undefined ? {} : this.#files.undo({ folder: open.folder?.toString() });

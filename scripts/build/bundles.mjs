@@ -1,5 +1,5 @@
 // Lists the bundles, and says which of them each part of the product needs.
-import { lazyBundles } from '../lib/lazy-bundles.mjs';
+import { lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { pageBundles } from '../lib/page-build.mjs';
 import { root } from '../lib/paths.mjs';
 
@@ -28,7 +28,7 @@ const bundles = [
     options: { ...node, format: 'cjs', ...options },
   })),
   { entry: 'extension/main.ts', file: 'extension/main.cjs', shipped: true, options: { ...node, format: 'cjs', external: ['vscode'] } },
-  // VS Code's web extension host loads one file, and no others.
+  // VS Code's web extension host loads one file, and has no `require` for others.
   {
     entry: 'extension/web-main.ts',
     file: 'extension/web.cjs',
@@ -90,7 +90,7 @@ export const PARTS = {
   // `kubelab page` writes the web app.
   command: (bundle) => bundle.file.startsWith('serve/') || isOfPage(bundle),
   page: isOfPage,
-  'page-code': isPageCode,
+  'page-code': (bundle) => isPageCode(bundle) || lazyInBrowsers.some(({ file }) => file === bundle.file),
   workers: isOfWorker,
   demo: (bundle) => isDemo(bundle) || bundle.shared !== undefined,
 };

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { lazyBundles } from '../lib/lazy-bundles.mjs';
+import { lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { dist, root } from '../lib/paths.mjs';
 import { narrowIndex } from './narrow-index.mjs';
 
@@ -38,7 +38,10 @@ const lateRegexEngine = {
 
 /** @returns {import('esbuild').BuildOptions & { metafile: true }} */
 export function esbuildOptions({ entry, file, options }, { isDev, commit }) {
-  const usual = options.platform === 'node' ? [sharedDescriptions, lateRegexEngine, ...lazyBundles.map(({ loader }) => loader)] : [];
+  const usual =
+    options.platform === 'node'
+      ? [sharedDescriptions, lateRegexEngine, ...lazyBundles.map(({ loader }) => loader)]
+      : lazyInBrowsers.map(({ browserLoader }) => browserLoader);
   return {
     absWorkingDir: root,
     entryPoints: [entry],

@@ -290,9 +290,12 @@ export const lazyBundles = [
   }),
 ];
 
+/** In browsers, the extension loads only these on first use, and contains its other parts. */
+export const lazyInBrowsers = lazyBundles.filter(({ file }) => file === 'extension/downloads.cjs');
+
 /**
  * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares none.
- * `loader` is a plugin for the programs that load it.
+ * `loader` is a plugin for the programs that load it. `browserLoader` is one for the extension in browsers, which must await the part.
  */
 function lazyBundle(part) {
   const { entry, file, loaders, ownModules, external = [], isOnlyForCommand = false } = part;
@@ -316,7 +319,7 @@ function lazyBundle(part) {
       }));
     },
   };
-  const loader = {
+  const loaderWith = (codeOf) => ({
     name: `loads ${file}`,
     setup(build) {
       build.onResolve({ filter: /\.cjs$/ }, ({ path: name }) => (name === `../${file}` ? { path: name, external: true } : undefined));
@@ -324,7 +327,7 @@ function lazyBundle(part) {
         const names = loaders.find(({ source }) => path.join(root, source) === name);
         return (
           names && {
-            contents: loaderCode(
+            contents: codeOf(
               part,
               names,
               [...shared].sort((a, b) => (a < b ? -1 : 1)),
@@ -334,7 +337,7 @@ function lazyBundle(part) {
         );
       });
     },
-  };
+  });
   const options = {
     banner: { js: 'module.exports = (shared) => { const module = { exports: {} };' },
     footer: { js: 'return module.exports; };' },
@@ -342,17 +345,32 @@ function lazyBundle(part) {
     plugins: ownModules === undefined ? [] : [sharedModules],
     external,
   };
-  return { entry, file, options, loader, shared, shipped: !isOnlyForCommand };
+  const [loader, browserLoader] = [loaderCode, browserLoaderCode].map(loaderWith);
+  return { entry, file, options, loader, browserLoader, shared, shipped: !isOnlyForCommand };
 }
 
 function fromRoot(module) {
   return module.includes('/') ? path.join(root, module) : module;
 }
 
-function loaderCode({ what, file }, names, modules) {
+function sharingCode(modules) {
   const imports = modules.map((module, i) => `import * as module${i} from ${JSON.stringify(fromRoot(module))};`);
   const entries = modules.map((module, i) => `${JSON.stringify(module)}: module${i}`);
-  return `${imports.join('\n')}
+  return { imports: imports.join('\n'), shared: `{ ${entries.join(', ')} }` };
+}
+
+function browserLoaderCode({ file }, names, modules) {
+  const { imports, shared } = sharingCode(modules);
+  return `${imports}
+import { host } from '#host';
+export async function ${names.load}() {
+  return (await host.loadBundle('dist/${file}'))(${shared}).${names.exported};
+}`;
+}
+
+function loaderCode({ what, file }, names, modules) {
+  const { imports, shared } = sharingCode(modules);
+  return `${imports}
 let loaded;
 export function ${names.load}() {
   if (loaded === undefined) {
@@ -362,7 +380,7 @@ export function ${names.load}() {
     } catch (error) {
       throw new Error('${what} cannot be loaded. Install kubelab again. ' + error.message);
     }
-    loaded = load({ ${entries.join(', ')} }).${names.exported};
+    loaded = load(${shared}).${names.exported};
   }
   return loaded;
 }`;

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { lazyInBrowsers } from './lazy-bundles.mjs';
 import { dist, root } from './paths.mjs';
 
 export const pageFolder = path.join(dist, 'page');
@@ -40,6 +41,7 @@ const FILES = [
   'dist/extension/exam-tasks.json',
   'dist/extension/paths.json',
   ...['home', 'main', 'lesson', 'exam', 'rehearsal'].map((name) => `dist/webview/${name}.js`),
+  ...lazyInBrowsers.map(({ file }) => `dist/${file}`),
   'docs/reference/coverage.md',
   'media/cluster-light.svg',
 ];

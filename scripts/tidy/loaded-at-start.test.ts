@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { importsOf, typescriptSources } from './sources.ts';
 
 const PROGRAMS = [
+  'extension/host/browser-host.ts',
   'extension/main.ts',
   'extension/editor/manifest-worker.ts',
   'lab-cluster/host/node/worker.ts',

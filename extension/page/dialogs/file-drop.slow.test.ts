@@ -21,6 +21,10 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   const tab = await ready(openPage('#playground', { ignoreHTTPSErrors: true }));
   const { page } = tab;
   const dialog = page.locator('dialog');
+  const isInProgram = await page.evaluate(
+    `kubelabFiles.read('page/main.js').then((bytes) => new TextDecoder().decode(bytes).includes('Allow Once'))`,
+  );
+  expect(isInProgram, 'the code of downloads loads at the start').toBe(false);
   await page.keyboard.press('F1');
   for (const text of ['Web App', 'Settings', 'privateAddresses', '127.0.0.1']) await answer(tab, text);
   await tab.type(`kubectl apply -f ${origin}/open`);
