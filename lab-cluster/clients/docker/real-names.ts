@@ -34,7 +34,8 @@ export function isMistypedCommand(name: string): boolean {
 
 /** The list lacks most flags that only podman has, so there a mistake must resemble a listed flag. */
 export function isMistypedFlag(tool: EngineName, written: string): boolean {
+  // Empty for a short flag.
   const name = written.slice(2);
-  if (!written.startsWith('--') || LONG_FLAGS.includes(name)) return false;
+  if (name === '' || LONG_FLAGS.includes(name)) return false;
   return tool === 'docker' || (name.length > 3 && LONG_FLAGS.some((real) => editDistance(name, real, 1) === 1));
 }

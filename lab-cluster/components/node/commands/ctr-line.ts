@@ -1,8 +1,9 @@
 // Reads the command line of ctr.
+import { scanFlags, type ValueKind } from '../../../base/text/flags.ts';
 
 export interface CtrLine {
   readonly operands: readonly string[];
-  /** By their long names. A switch has an empty value. */
+  /** By their long names. */
   readonly flags: ReadonlyMap<string, string>;
 }
 
@@ -16,24 +17,28 @@ const WITH_VALUE = `address base-name cpus cwd env hosts-dir label memory-limit 
 
 /** A string is the mistake. */
 export function readCtrLine(words: readonly string[]): CtrLine | string {
-  const rest = [...words];
   const operands: string[] = [];
   const flags = new Map<string, string>();
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    // The container's own command follows `run IMAGE ID`.
-    const [, written, given] = operands[0] === 'run' && operands.length > 3 ? [] : (/^--?(\w[^=]*)(?:=(.*))?$/s.exec(word) ?? []);
-    if (written === undefined) {
-      if (word !== '--' || operands.length > 3) operands.push(word);
-      continue;
+  const find = (written: string): string | undefined => {
+    const bare = written.replace(/^-+/, '');
+    const name = bare === 'a' ? (operands.length === 0 ? 'address' : 'all') : (LONG_NAMES.get(bare) ?? bare);
+    return [...SWITCHES, ...WITH_VALUE].find((each) => each === name);
+  };
+  const valueKind = (name: string): ValueKind => (WITH_VALUE.includes(name) ? 'required' : 'none');
+  let rest = words;
+  // Each round reads up to the next operand. The container's own command follows `run IMAGE ID`.
+  while (rest.length > 0 && !(operands[0] === 'run' && operands.length > 3)) {
+    const later: string[] = [];
+    for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), { style: 'words', find, valueKind, stopsAtOperand: true })) {
+      if (token.type === 'unknown') return `flag provided but not defined: ${token.written}, or one that kubelab does not simulate`;
+      if (token.type === 'missing-value') return `flag needs an argument: ${token.written}`;
+      if (token.type === 'operand') later.push(token.word);
+      else if (token.type === 'flag' && token.value !== 'false') flags.set(token.flag, token.value ?? '');
     }
-    const name = written === 'a' ? (operands.length === 0 ? 'address' : 'all') : (LONG_NAMES.get(written) ?? written);
-    const hasValue = WITH_VALUE.includes(name);
-    if (!hasValue && !SWITCHES.includes(name)) return `flag provided but not defined: -${written}, or one that kubelab does not simulate`;
-    const value = hasValue ? (given ?? rest.shift()) : '';
-    if (value === undefined) return `flag needs an argument: -${written}`;
-    if (hasValue || given !== 'false') flags.set(name, value);
+    operands.push(...later.slice(0, 1));
+    rest = later.slice(1);
   }
-  return { operands, flags };
+  return { operands: [...operands, ...rest], flags };
 }
 
 /** The given flags that have no effect on a command such as `images pull`. */

@@ -58,7 +58,7 @@ says 'option --forest, so it has no effect' '! ps -e --forest'
 only 'PID' '! ps auxww | grep ^USER'
 image=docker.io/library/busybox:1.36
 says 'option --platform here' "! ssh node-1 ctr image pull --platform linux/arm64 $image"
-says 'not defined: -quite' 'ssh node-1 ctr image ls --quite'
+says 'not defined: --quite' 'ssh node-1 ctr image ls --quite'
 only "<$image>" '! echo "<$(ssh node-1 ctr image ls -q)>"'
 only 'a -n b' "! ssh node-1 ctr run --rm $image once echo a -n b"
 echo $result
