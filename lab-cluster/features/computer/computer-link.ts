@@ -26,6 +26,7 @@ export interface ClusterOwner {
 }
 
 export interface ComputerLink extends ClusterLink {
+  readonly release: Release;
   /** Only for reading. Throws an error while no cluster runs. */
   readonly cluster: Cluster;
   visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink;
@@ -42,7 +43,7 @@ export interface ComputerLink extends ClusterLink {
   /** The Service that the real computer reaches at this port of 127.0.0.1. */
   serviceAt?(port: number): Visit | undefined;
   /** Absent if no program may replace the cluster, as in the scripts of a lesson. */
-  readonly owner?: ClusterOwner;
+  readonly owner?: ClusterOwner | undefined;
 }
 
 /** `cluster` throws while none runs. The request then reports that. */

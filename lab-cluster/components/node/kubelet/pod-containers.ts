@@ -81,9 +81,7 @@ export function* startContainer(
   const config = Object.assign(
     containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt, groups),
     target,
-    {
-      oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory),
-    },
+    { oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory) },
   );
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
   if (!created.ok) {
