@@ -115,6 +115,6 @@ test('an endless replay stops at a limit, and a night with an open tab does not'
   const lasting = (hours: number): string => edited('drill', ending({ type: 'clock', forwardSeconds: 1 }, hours * 3.6e9));
   let ms = 0;
   expect(() => gradeHandIn(lasting(1e5), sources)).toThrow('lasts more than 30 simulated days');
-  expect(() => gradeHandIn(lasting(1), sources, { nowMs: () => (ms += 10_000) })).toThrow('takes more than 60 seconds');
+  expect(() => gradeHandIn(lasting(1), sources, { nowMs: () => (ms += 10_000) })).toThrow(/60 seconds of real time.*grade the file again/);
   expect(gradeHandIn(lasting(12), sources)).toMatchObject({ points: 1, notes: [expect.stringContaining('long pauses were shortened')] });
 });

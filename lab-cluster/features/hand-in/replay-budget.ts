@@ -11,6 +11,8 @@ export const REPLAY_LIMITS = {
   exactHours: 3,
   pauseMinutes: 15,
 } as const;
+/** A stop by real time does not prove a fault of the file. */
+export const BUSY_ADVICE = 'If this computer was busy, grade the file again';
 const EVENTS_BETWEEN_LOOKS = 64;
 
 export class TooMuchWork extends Error {
@@ -41,6 +43,6 @@ export class ReplayBudget {
     if (this.#events > events) throw new TooMuchWork(`needs more than ${events / 1e6} million events of the simulation`);
     if (cluster.parts.store.listAt('pods').length > pods) throw new TooMuchWork(`has more than ${pods} pods`);
     if (cluster.parts.machines.workers.length > workers) throw new TooMuchWork(`has more than ${workers} worker nodes`);
-    if (this.#nowMs() > this.#endMs) throw new TooMuchWork(`takes more than ${seconds} seconds`);
+    if (this.#nowMs() > this.#endMs) throw new TooMuchWork(`took more than ${seconds} seconds of real time. ${BUSY_ADVICE}`);
   }
 }

@@ -6,7 +6,7 @@ import { EXAM_NAMES } from '../../exam/curricula.ts';
 import { drawExam, MIN_TASKS, type TaskEntry } from '../../exam/draw.ts';
 import { nameOf } from '../../paths/course-index.ts';
 import { type HandIn, readHandIn } from '../hand-in-file.ts';
-import { REPLAY_LIMITS } from '../replay-budget.ts';
+import { BUSY_ADVICE, REPLAY_LIMITS } from '../replay-budget.ts';
 import type { WorkSource } from '../work.ts';
 import type { ClassRow, GivenFile, Grade } from './class-types.ts';
 import { HAND_IN_LIMITS, plainLine } from './file-limits.ts';
@@ -40,7 +40,7 @@ const MAX_LINE = 300;
 /** For all parts of a file together, because the other files may be waiting for its grader. */
 const MAX_FILE_SECONDS = 360;
 const CLASS_FULL = `The class is too large: it may have ${HAND_IN_LIMITS.files} hand-ins, with ${HAND_IN_LIMITS.classBytes >> 20} MiB in total.`;
-export const NO_ANSWER = 'The replay was stopped, because it does not end.';
+export const NO_ANSWER = `The replay was stopped, because it took too much real time. ${BUSY_ADVICE}.`;
 
 export class Gradebook {
   readonly #entries: Entry[] = [];
