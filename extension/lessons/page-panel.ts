@@ -98,7 +98,7 @@ export class PagePanel<Page, FromPage> implements vscode.Disposable {
 function closeHiddenTabs(type: string): void {
   const { tabGroups } = vscode.window;
   const hidden = tabGroups.all
-    .flatMap(({ tabs }) => tabs)
-    .filter(({ input, isActive }) => !isActive && input instanceof vscode.TabInputWebview && input.viewType.endsWith(type));
+    .flatMap(({ tabs, activeTab }) => tabs.filter((tab) => tab !== activeTab))
+    .filter(({ input }) => input instanceof vscode.TabInputWebview && input.viewType.endsWith(type));
   if (hidden.length > 0) void tabGroups.close(hidden, true);
 }
