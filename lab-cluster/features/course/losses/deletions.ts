@@ -34,13 +34,11 @@ export class Deletions {
   constructor(progress: Progress) {
     const { cluster, current } = progress;
     this.#progress = progress;
-    this.#all = progress
-      .deletions()
-      .map((saved) => ({
-        ...saved,
-        at: BEFORE_RELOAD,
-        dueUs: cluster.nowUs + (saved.plannedIn === undefined || saved.verdict ? 0 : REPLACING_US),
-      }));
+    this.#all = progress.deletions().map((saved) => ({
+      ...saved,
+      at: BEFORE_RELOAD,
+      dueUs: cluster.nowUs + (saved.plannedIn === undefined || saved.verdict ? 0 : REPLACING_US),
+    }));
     this.#seen = { cluster, revision: cluster.revision, task: current };
   }
 
