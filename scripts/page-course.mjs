@@ -71,7 +71,7 @@ function sample() {
 async function solve({ id, folder }) {
   if (id in passed) return report.skip(folder, 'passed in an earlier run');
   const started = performance.now();
-  const profile = await drive.newProfile(browser, flags.firefox ? {} : { reducedMotion: 'reduce' });
+  const profile = await drive.newProfile(browser, flags.firefox ? { reducedMotion: undefined } : {});
   const tab = new drive.PageTab(await profile.newPage());
   try {
     await tab.page.goto(`${flags['single-file'] ? site.singleFileUrl : site.url}#lesson=${id}`);

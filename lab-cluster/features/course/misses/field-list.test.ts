@@ -24,7 +24,8 @@ test.each([
 test('writes the rules of an Ingress as routes', () => {
   const paths = [{ path: '/', backend: { service: { name: 'shop', port: { number: 80 } } } }];
   const spec = { rules: [{ host: 'shop.example', http: { paths } }] };
-  const ingress = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: 'site' }, spec };
+  const metadata = { name: 'site', uid: 'a', resourceVersion: '1', creationTimestamp: '2026-01-01T00:00:00Z' };
+  const ingress = { apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata, spec };
   const where = "object.spec.rules[0].http.paths.exists(p, p.path == '/cart')";
   const check = { selection: { kind: 'Ingress', plural: 'ingresses' }, where } as ObjectCheck;
   expect(flawOf(ingress, check, {}).miss.actual).toBe('the route shop.example/ to shop:80');
