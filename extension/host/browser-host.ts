@@ -11,7 +11,6 @@ import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
 import type { Host, KeptFolder } from './host-types.ts';
-import { runInBrowser } from './run-bundle.ts';
 import { VirtualFolder } from './virtual-folder.ts';
 import { startWebWorker, webWorkerSettings } from './web-worker.ts';
 import { createWorkerFiles } from './worker-files.ts';
@@ -59,7 +58,12 @@ export const host: Host = {
   },
   largeText: (file) => storedText(file, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
   transport: () => undefined,
-  loadBundle: async (file) => runInBrowser(new TextDecoder().decode(await readShipped(file))),
+  // Both the page and VS Code's web extension host allow scripts from blobs.
+  async loadBundle(file) {
+    const code = (await readShipped(file)) as Uint8Array<ArrayBuffer>;
+    const script = new Blob(['const module = {};', code, '\nexport default module.exports;'], { type: 'text/javascript' });
+    return ((await import(URL.createObjectURL(script))) as { readonly default: unknown }).default;
+  },
   // A page from a plain http server has no `randomUUID`.
   randomId: () => hexOf(crypto.getRandomValues(new Uint8Array(16))),
   sha256: (text) => hexOf(sha256(text)),
