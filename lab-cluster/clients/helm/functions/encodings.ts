@@ -18,7 +18,7 @@ export const encodingFunctions: TemplateFunctions = {
   b32dec: ofBytes((text) => decodeBase32(text.replace(/[\r\n]/g, ''))),
   sha1sum: ofBytes((bytes) => hexOf(digestOf('sha1', bytes))),
   sha256sum: ofBytes((bytes) => hexOf(digestOf('sha256', bytes))),
-  sha512sum: ofBytes((bytes) => hexOf(sha512(toByteArray(bytes)))),
+  sha512sum: ofBytes(sha512Hex),
   adler32sum: ofBytes((bytes) => {
     let [low, high] = [1, 0];
     for (const byte of toByteArray(bytes)) high = (high + (low = (low + byte) % ADLER_MODULUS)) % ADLER_MODULUS;
@@ -69,4 +69,8 @@ function decodeBase32(text: string): string {
     if (bits >= 8) bytes += String.fromCharCode((held >> (bits -= 8)) & 0xff);
   }
   return stringOfBytes(bytes);
+}
+
+export function sha512Hex(bytes: string): string {
+  return hexOf(sha512(toByteArray(bytes)));
 }

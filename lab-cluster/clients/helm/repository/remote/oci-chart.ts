@@ -6,6 +6,7 @@ import { printable } from '../../../../base/text/printable.ts';
 import type { Downloaded, Fetching } from '../../../../unix/download-types.ts';
 import { fail } from '../../../kubectl/cli/errors.ts';
 import { stringAt, valueAt } from '../../../kubectl/values.ts';
+import { sha512Hex } from '../../functions/encodings.ts';
 import { parseVersion } from '../../functions/semver/version.ts';
 import { chooseVersion, newestFirst } from '../choose-version.ts';
 import { bodyAt, failWithStatus, jsonIn, responseTo } from './fetching.ts';
@@ -132,8 +133,7 @@ function chartLayerOf(manifest: unknown): string {
 }
 
 function digestLike(other: string, bytes: string): string {
-  const algorithm = other.startsWith('sha512') ? 'sha512' : 'sha256';
-  return `${algorithm}:${hexOf(digestOf(algorithm, bytes))}`;
+  return other.startsWith('sha512') ? `sha512:${sha512Hex(bytes)}` : `sha256:${hexOf(digestOf('sha256', bytes))}`;
 }
 
 function verify(what: string, bytes: string, digest: string): void {
