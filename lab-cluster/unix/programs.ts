@@ -3,8 +3,17 @@
 import { describedServer } from './servers/described-server.ts';
 import { servers } from './servers/registry.ts';
 import { isRealOption } from './text/real-options.ts';
-import { isMistypedProgram, noteOnProgram } from './tools/gaps/real-programs.ts';
+import { isMistypedProgram, noteOnProgram, noteOnUnlistedProgram } from './tools/gaps/real-programs.ts';
 import { runOldNslookup } from './tools/network/old-nslookup.ts';
 import { tools } from './tools/registry.ts';
 
-export const programs = { describedServer, isMistypedProgram, isRealOption, noteOnProgram, runOldNslookup, servers, tools } as const;
+export const programs = {
+  describedServer,
+  isMistypedProgram,
+  isRealOption,
+  noteOnProgram,
+  noteOnUnlistedProgram,
+  runOldNslookup,
+  servers,
+  tools,
+} as const;

@@ -16,7 +16,9 @@ export function computerGapNotes(link: ComputerLink): GapNotes {
       if (NODE_COMMANDS.includes(name)) return `${name} runs on the nodes, and this is your computer. ${loginAdvice(link)}`;
       const isUsual = name.length > 2 && (baseCommands.debian.has(name) || baseCommands.busybox.has(name));
       const note = loadPrograms().noteOnProgram(name, 'computer');
-      return note ?? (isUsual ? `${name} is not simulated. Use another tool, or skip this step.` : undefined);
+      return (
+        note ?? (isUsual ? `${name} is not simulated. Use another tool, or skip this step.` : loadPrograms().noteOnUnlistedProgram(name))
+      );
     },
     onPath(path) {
       const [folder] = NODE_PATH.exec(path) ?? [];

@@ -97,7 +97,7 @@ test.each([
   ['crictl pods --name "it\'s" -q', '0 '],
   ['sudo -E -u root A=1 printenv A', '0 1\n'],
   ['echo hostname | sudo -i', '0 computer\n'],
-  ['sudo nope', '1 sudo: nope: command not found\n'],
+  ['sudo crul', '1 sudo: crul: command not found\n'],
   ['etcdctl get /registry/pods/default/web --keys-only', '0 /registry/pods/default/web\n\n'],
   ['etcdutl version | cut -d: -f1 | head -1', '0 etcdutl version\n'],
 ])('runs "%s"', (script, result) => {

@@ -112,7 +112,7 @@ export class LoginSystem extends ContainerSystem {
   }
 
   override get gapNotes(): GapNotes {
-    return { onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') };
+    return { onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') ?? loadPrograms().noteOnUnlistedProgram(name) };
   }
 
   override get kernelSettings(): KernelSettings {

@@ -14,6 +14,8 @@ says 'gcloud is not simulated' 'echo a | xargs gcloud'
 says 'tput is not simulated' 'tput bold'
 only 'command not found' 'kubetcl get pods'
 only '' 'command -v brew'
+says 'if the name rakkess is right' 'rakkess'
+says 'if the name numactl is right' 'ssh node-1 numactl'
 for line in 'cat /etc/kubernetes/admin.conf' 'cd /etc/kubernetes/manifests' 'ls /var/lib/kubelet/' 'echo a > /etc/sysctl.d/k8s.conf' \
   'kubectl apply -f /etc/kubernetes/manifests/etcd.yaml' 'cp /etc/kubernetes/admin.conf .' 'kubectl --kubeconfig /etc/kubernetes/admin.conf get pods' \
   'openssl x509 -in /etc/kubernetes/pki/ca.crt' 'sudo vi /etc/kubernetes/manifests/etcd.yaml' '! iptables-save' \

@@ -58,6 +58,10 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
 ];
 
 const OF_COMPUTER = 'code git helm kind kubectx kubens kustomize minikube python stern tree'.split(' ');
+const OF_CLUSTERS =
+  'containerd cri-dockerd crictl ctr docker etcdctl etcdutl journalctl kubeadm kubectl kubelab kubelet podman ssh sudo systemctl'.split(
+    ' ',
+  );
 const COMMON = 'bash cat chmod clear curl echo env exit grep hostname ls mkdir nslookup ping printenv sh sleep touch wget'.split(' ');
 
 /** Undefined for a name that is on no list. */
@@ -65,6 +69,12 @@ export function noteOnProgram(name: Bytes, place: 'computer' | 'node'): Bytes | 
   if (place === 'node' && OF_COMPUTER.includes(name)) return `this node has no ${name}, but the computer has. Type exit to return there.`;
   const [, advice] = GROUPS.find(([names]) => names.split(' ').includes(name)) ?? [];
   return advice && `${name} is not simulated. ${advice}`;
+}
+
+/** No list has all real programs. Undefined for a typing mistake, and for a simulated program that is not installed here. */
+export function noteOnUnlistedProgram(name: Bytes): Bytes | undefined {
+  if (!/^[a-z][a-z\d_-]+$/.test(name) || isNearAny(name, [...COMMON, ...OF_COMPUTER, ...OF_CLUSTERS])) return undefined;
+  return `if the name ${name} is right, this program is not simulated. Use another tool, or skip this step.`;
 }
 
 export function isMistypedProgram(name: Bytes): boolean {
