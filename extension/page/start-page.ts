@@ -5,7 +5,7 @@ import type { App } from '../app.ts';
 import { webWorkerSettings } from '../host/web-worker.ts';
 import { activate } from '../web-main.ts';
 import { addPageCommands } from './commands/page-commands.ts';
-import { askForFile } from './dialogs/file-drop.ts';
+import { loadFileDrop } from './dialogs/load-file-drop.ts';
 import type { EarlyPage } from './early/early-page.ts';
 import { createArrangement } from './frame/arrangement.ts';
 import { Navigation } from './frame/navigation.ts';
@@ -25,7 +25,7 @@ export async function startPage(early: EarlyPage): Promise<void> {
   const places = new Places(shell, (): App => app);
   const context = { ...workspace.context, subscriptions: [], extension: { packageJSON: { version } } };
   const { app } = await activate(context as unknown as api.ExtensionContext, createArrangement(places));
-  app.terminals.askForFile = askForFile;
+  app.terminals.askForFile = async (...question) => (await loadFileDrop())(...question);
   const navigation = new Navigation(shell, app, places);
   addPageCommands(shell, app, places);
   commands.register('kubelab.page.showWork', () => navigation.showWork());

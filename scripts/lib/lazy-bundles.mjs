@@ -283,6 +283,13 @@ export const lazyBundles = [
     ownModules: /^(?!extension\/|#host)|^extension\/downloads\//,
   }),
   lazyBundle({
+    what: 'The dialog for a dropped download',
+    entry: 'extension/page/dialogs/file-drop.ts',
+    file: 'extension/file-drop.cjs',
+    loaders: [{ source: 'extension/page/dialogs/load-file-drop.ts', load: 'loadFileDrop', exported: 'askForFile' }],
+    ownModules: /^extension\/page\/dialogs\/file-drop/,
+  }),
+  lazyBundle({
     what: 'The describer of objects',
     entry: 'lab-cluster/clients/kubectl/describe/describe.ts',
     file: 'extension/describer.cjs',
@@ -291,7 +298,7 @@ export const lazyBundles = [
 ];
 
 /** In browsers, the extension loads only these on first use, and contains its other parts. */
-export const lazyInBrowsers = lazyBundles.filter(({ file }) => file === 'extension/downloads.cjs');
+export const lazyInBrowsers = lazyBundles.filter(({ file }) => ['extension/downloads.cjs', 'extension/file-drop.cjs'].includes(file));
 
 /**
  * `options` build the file, which exports a function that gets the shared modules. Without `ownModules`, it shares none.

@@ -22,7 +22,7 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   const { page } = tab;
   const dialog = page.locator('dialog');
   const isInProgram = await page.evaluate(
-    `kubelabFiles.read('page/main.js').then((bytes) => new TextDecoder().decode(bytes).includes('Allow Once'))`,
+    `kubelabFiles.read('page/main.js').then((bytes) => /Allow Once|Drop the saved file/.test(new TextDecoder().decode(bytes)))`,
   );
   expect(isInProgram, 'the code of downloads loads at the start').toBe(false);
   await page.keyboard.press('F1');

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { clusterPage } from './cluster-page.ts';
+import { downloadQuestion } from './download-question.ts';
 import { sitExam } from './exam.ts';
 import { lessonPage, typeInTerminal, untilText } from './lesson.ts';
 import { reload } from './saved-cluster.ts';
@@ -22,7 +23,9 @@ import {
 export function inWebHost({ isWhole }: { readonly isWhole: boolean }): readonly Step[] {
   const lessons = isWhole ? [1, 2, 3, 4, 5, 6] : [3];
   const exam = (): readonly Step[] => sitExam({ exam: 'CKA', seed: 1, isWhole: false });
-  const rest = isWhole ? [solving('drills', 1), virtualWorkspace, session, chart, rehearsal, ...exam()] : [virtualWorkspace];
+  const rest = isWhole
+    ? [solving('drills', 1), virtualWorkspace, downloadQuestion, session, chart, rehearsal, ...exam()]
+    : [virtualWorkspace, downloadQuestion];
   return [...lessons.map((number) => solving('lessons', number)), withoutPorts, afterReload(lessons), ...rest];
 }
 
