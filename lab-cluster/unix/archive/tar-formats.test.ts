@@ -42,3 +42,8 @@ test('a changed byte in a header is noticed', () => {
 test('a name that leads out of the folder is rejected', () => {
   expect(run('mkdir in; tar xf /a.tar -C in; find .', 'outside')).toBe(".\n./in\ntar: name with '..' encountered: '../file'\n");
 });
+
+test('a file stays a file if the 100th byte of its path is a slash', () => {
+  const folder = 'd'.repeat(99);
+  expect(run(`mkdir ${folder}; echo text > ${folder}/f; tar c ${folder}/f | tar xO`, 'gnu')).toBe('text\n');
+});

@@ -90,7 +90,8 @@ export function readHeader(block: Bytes): Header {
   // The standard of POSIX splits a long name in two.
   const prefix = block.startsWith('ustar\0', 257) ? readText(block, 345, 155) : '';
   const name = (prefix === '' ? '' : `${prefix}/`) + readText(block, 0, NAME_BYTES);
-  const isFolder = flag === '5' || ('0\0'.includes(flag) && name.endsWith('/'));
+  // A longer name may have been cut just after a slash.
+  const isFolder = flag === '5' || ('0\0'.includes(flag) && name.endsWith('/') && name.length !== NAME_BYTES);
   const type = isFolder ? 'folder' : flag === '1' ? 'hard link' : flag === '2' ? 'link' : '07\0'.includes(flag) ? 'file' : 'other';
   return {
     kind: 'entry',
