@@ -1,5 +1,5 @@
 // Connects the user's computer with the running cluster. Its requests pass the gateway, like those of a stock kubectl.
-import { type ComputerLink, handshakeOfComputer, releaseOfComputer, withUser } from '../features/computer/computer-link.ts';
+import { type ComputerLink, handshakeOfComputer, isUnknownImage, releaseOfComputer, withUser } from '../features/computer/computer-link.ts';
 import { type ClientMessage, CONNECTION_STREAM, type RealForward, type SessionLink } from '../index.ts';
 import type { Lab } from './lab.ts';
 import { LocalPorts } from './local-ports.ts';
@@ -19,6 +19,9 @@ export function createTerminalLink(lab: Lab, owner: () => ComputerLink['owner'])
     },
     get release() {
       return releaseOfComputer(this);
+    },
+    isUnknownImage(image) {
+      return isUnknownImage(this.cluster, image);
     },
     handshake(credentials) {
       return handshakeOfComputer(this, credentials);

@@ -1,4 +1,5 @@
 // Starts what runs on one node: systemd, which starts the runtime and the kubelet, and the agents beside them.
+import { namingNodes } from '../inputs/course-nodes.ts';
 import { installedRelease, machineRelease, setMachineRelease } from '../../api/shared/releases/process-release.ts';
 import { presentRelease } from '../observe/versions.ts';
 import { memberName } from './machines.ts';
@@ -80,7 +81,7 @@ export function startNode(sources: NetworkSources, machine: Machine, software: S
   const nodeName = machine.name;
   if (machines.isBare) machine.disk.set('bare', true);
   sharePki(machines, machine);
-  setKubectl(machine, runNodeKubectl);
+  setKubectl(machine, (process, ...rest) => namingNodes(process, machines, runNodeKubectl(process, ...rest)));
   setMemberNodes(machine, (member) => machines.etcd.find((each) => memberName(each) === member && machines.nodes.includes(each)));
   installFiles(machine, () => filesOfInstallation({ machine, machines, preset, signing }));
   setSurroundings(machine, surroundingsFor(sources, machine, software.nodeCpus ?? DEFAULT_CPUS));

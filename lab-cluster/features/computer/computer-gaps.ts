@@ -1,4 +1,7 @@
 // Explains the commands and paths that tutorials expect and the computer lacks. Many tutorials assume a shell on the control plane.
+import { isInRange } from '../../base/sim/address.ts';
+import { arpAnswers } from '../../components/network/arp.ts';
+import { LOCAL_RANGE } from '../../components/network/router.ts';
 import { baseCommands } from '../../components/node/images/base-commands.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
 import type { GapNotes } from '../../unix/system/gap-notes.ts';
@@ -14,6 +17,7 @@ export function computerGapNotes(link: ComputerLink): GapNotes {
   return {
     onCommand(name) {
       if (NODE_COMMANDS.includes(name)) return `${name} runs on the nodes, and this is your computer. ${loginAdvice(link)}`;
+      if (name === 'vagrant') return `vagrant is not simulated, and the nodes already run. ${loginAdvice(link)}`;
       const isUsual = name.length > 2 && (baseCommands.debian.has(name) || baseCommands.busybox.has(name));
       const note = loadPrograms().noteOnProgram(name, 'computer');
       return (
@@ -25,6 +29,12 @@ export function computerGapNotes(link: ComputerLink): GapNotes {
       return folder && `${folder} is on the nodes, and this is your computer. ${loginAdvice(link)}`;
     },
   };
+}
+
+/** Tutorials give MetalLB the addresses of their own network. */
+export function noteOnAddress(link: ComputerLink, address: string): string | undefined {
+  if (machinesOf(link)?.nodes.some((node) => arpAnswers(node).has(address)) !== true || isInRange(address, LOCAL_RANGE)) return undefined;
+  return `MetalLB's address ${address} is outside the machines' network ${LOCAL_RANGE}, so only nodes and pods reach it. ${loginAdvice(link)}`;
 }
 
 export function loginAdvice(link: ComputerLink): string {

@@ -64,6 +64,11 @@ export function releaseOfComputer(link: Pick<ComputerLink, 'cluster'>): Release 
   }
 }
 
+export function isUnknownImage({ parts }: Cluster, image: string): boolean {
+  const found = parts.images.find(image);
+  return found !== undefined && 'definition' in found && found.definition.isUnlisted === true;
+}
+
 /** A request without credentials is one of the administrator. */
 export function withUser(request: ApiRequest): ApiRequest {
   return request.user !== undefined || request.headers?.['authorization'] !== undefined ? request : { ...request, user: ADMIN };

@@ -1,5 +1,6 @@
 // The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
 // simulation: a download is a request to the computer's owner.
+import { noteOnAddress } from './computer-gaps.ts';
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
@@ -25,6 +26,8 @@ export class ComputerNetwork implements Network {
   readonly download: NonNullable<Network['download']>;
   /** While `minikube tunnel` runs, it says where connections go. All addresses of the computer come as 127.0.0.1. */
   tunnel: ((address: string, port: number) => Visit['to'] | undefined) | undefined;
+  /** Prints a line among the errors of the program that connects. */
+  explain: ((note: string) => Task<void> | undefined) | undefined;
   readonly lacksPage = lacksPage;
   readonly #own = new NetworkNamespace(INTERNET_CLIENT);
   readonly #sim: Sim;
@@ -63,6 +66,9 @@ export class ComputerNetwork implements Network {
   /** Simplified: only TCP reaches the cluster. */
   *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
     const to = `${address}:${port}`;
+    const note = noteOnAddress(this.#link, address);
+    const printing = note === undefined ? undefined : this.explain?.(note);
+    if (printing !== undefined) yield* printing;
     if (!isOwn(address))
       return protocol === 'tcp'
         ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? { address, port } }, to)

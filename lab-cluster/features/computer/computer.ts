@@ -112,14 +112,16 @@ export class Computer {
     }));
     this.#installed = createBaseImage([...others, ...own], 'gnu');
     this.#volume = new DiskVolume({ base: this.#installed });
+    const network = new ComputerNetwork(
+      sim,
+      link,
+      reportingConnections(link, () => this.system),
+      options.download,
+    );
+    network.explain = (note) => this.system.current?.complain(`kubelab: ${note}\n`);
     this.system = new ContainerSystem(sim, {
       hostname: HOSTNAME,
-      network: new ComputerNetwork(
-        sim,
-        link,
-        reportingConnections(link, () => this.system),
-        options.download,
-      ),
+      network,
       volume: this.#volume,
       programs: programsOf(
         withNodeNotes([...servers, ...tools, ...own], link).map((tool) => announcingStart(reportingAnswers(tool, link), options.onProgram)),

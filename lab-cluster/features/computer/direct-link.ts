@@ -2,7 +2,7 @@
 import { presentRelease } from '../../cluster/observe/versions.ts';
 import type { SessionLink, SessionReceiver } from '../../clients/kubectl/cluster-link.ts';
 import type { Cluster, Input } from '../../cluster/cluster-types.ts';
-import { type ComputerLink, handshakeOfComputer, withUser } from './computer-link.ts';
+import { type ComputerLink, handshakeOfComputer, isUnknownImage, withUser } from './computer-link.ts';
 
 const lastNumbers = new WeakMap<Cluster, number>();
 
@@ -37,6 +37,7 @@ export function createDirectLink(first: Cluster, current = (): Cluster => first)
     get release() {
       return presentRelease(current().parts);
     },
+    isUnknownImage: (image) => isUnknownImage(current(), image),
     handshake: (credentials) => handshakeOfComputer({ cluster: current(), dateMs: current().dateMs }, credentials),
     send(request, done) {
       current().apply({ type: 'api', request }, (output) => output.type === 'api' && done(output.fault ?? output.response));

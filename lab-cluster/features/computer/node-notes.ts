@@ -1,6 +1,6 @@
 // Some tools succeed on the computer although the user means a node: an editor opens an empty file, and ps finds no kubelet. They say so.
 // Other tools fail because the nodes of a tutorial have other names.
-import { listed } from '../../base/text/phrases.ts';
+import { namingNodes } from '../../cluster/inputs/course-nodes.ts';
 import type { Process } from '../../unix/program.ts';
 import { wholePath } from '../../unix/system/gap-notes.ts';
 import type { Tool } from '../../unix/tool.ts';
@@ -11,8 +11,6 @@ const EDITORS = ['nano', 'vi', 'vim'];
 const KERNEL_TOOLS = ['iptables', 'iptables-save', 'ipvsadm', 'nft', 'sysctl'];
 const LISTING_TOOLS = ['netstat', 'ps', 'ss'];
 const COMPONENT = /apiserver|containerd|controller-manager|etcd|kube-|kubelet|scheduler/;
-/** The nodes of popular courses, also in `node/NAME` and `USER@NAME:PATH`. */
-const COURSE_NODE = /^(?:(?:no|nodes?)\/|\w+@)?(controlplane|node0\d)(?::|$)/;
 
 export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): readonly Tool[] {
   let listingPid: number | undefined;
@@ -29,7 +27,7 @@ export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): reado
   return tools.map((tool): Tool => {
     const isAmong = (names: readonly string[]): boolean => tool.names.some((name) => names.includes(name));
     if (isAmong(EDITORS)) return refusingNodePaths(tool, link);
-    if (isAmong(['kubectl', 'ssh'])) return namingNodes(tool, link);
+    if (isAmong(['kubectl', 'ssh'])) return { ...tool, run: (process) => namingNodes(process, machinesOf(link), tool.run(process)) };
     if (isAmong(KERNEL_TOOLS)) return noting(tool, () => true);
     if (isAmong(['pgrep', 'pidof'])) return noting(tool, seeksComponent);
     // The parts of a pipeline get consecutive numbers.
@@ -43,23 +41,6 @@ export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): reado
       },
     };
   });
-}
-
-function namingNodes(tool: Tool, link: ComputerLink): Tool {
-  return {
-    ...tool,
-    *run(process) {
-      const code = yield* tool.run(process);
-      const [name] = code === 0 ? [] : process.argv.flatMap((word) => COURSE_NODE.exec(word)?.[1] ?? []);
-      const machines = name === undefined ? undefined : machinesOf(link);
-      if (machines === undefined || machines.nodes.some((node) => node.name === name)) return code;
-      const names = listed(machines.nodes.map((node) => node.name));
-      const needsPreset = name === 'controlplane' && !machines.nodes.includes(machines.controlPlane);
-      const advice = needsPreset ? ' To reach the control plane, start a cluster with the preset kubeadm.' : '';
-      yield* process.complain(`kubelab: some courses have a node named ${name}, but this cluster has ${names}.${advice}\n`);
-      return code;
-    },
-  };
 }
 
 /** Simplified: a real editor opens the file, and fails only when the user saves it. */

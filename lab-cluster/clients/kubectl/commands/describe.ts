@@ -1,5 +1,6 @@
 // `kubectl describe`: prints objects with their related objects and events.
 // Models kubectl/pkg/cmd/describe.
+import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { allNamespacesFlag, fileFlags, findObjects, selectorFlag, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -43,17 +44,34 @@ kubectl describe pods web`,
       const all = yield* findObjects(ctx, { args: [type], listsByDefault: true });
       const matching = all.targets.filter(({ name }) => name.startsWith(prefix));
       for (const target of matching) yield* ctx.print(`${yield* textOf(target)}\n`);
-      if (matching.length > 0) return;
+      if (matching.length > 0) return yield* noteAssumedProbes(ctx, matching);
     }
     for (const [at, target] of targets.entries()) {
       const text = yield* textOf(target);
       yield* ctx.print(at === 0 ? text : `\n\n${text}`);
     }
+    yield* noteAssumedProbes(ctx, targets);
     failIfAny(errors);
     if (targets.length === 0)
       yield* ctx.complain(flags['all-namespaces'] ? 'No resources found\n' : `No resources found in ${ctx.namespace} namespace.\n`);
   },
 });
+
+/** Simplified: the placeholder for an unknown image answers every path, so a probe with a wrong path passes. */
+function* noteAssumedProbes(ctx: Context, targets: readonly Target[]): Task<undefined> {
+  const notes = new Set<string>();
+  for (const { object } of targets) {
+    const { kind, spec } = object as { readonly kind?: string; readonly spec?: { readonly containers?: readonly Container[] } };
+    if (kind !== 'Pod') continue;
+    for (const { image = '', startupProbe, readinessProbe, livenessProbe } of spec?.containers ?? []) {
+      const paths = new Set([startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet?.path ?? []));
+      if (paths.size > 0 && ctx.link.isUnknownImage?.(image) === true)
+        notes.add(`kubelab does not know the image ${image}, and assumes that it serves each probe's path: ${[...paths].join(', ')}\n`);
+    }
+  }
+  for (const note of notes) yield* ctx.complain(note);
+  return undefined;
+}
 
 function* read<T>(ctx: Context, reading: Reading<T>): Task<T> {
   let step = reading.next();

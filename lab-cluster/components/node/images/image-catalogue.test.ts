@@ -52,7 +52,7 @@ describe('ImageCatalogue reports an image as missing', () => {
   });
 
   test.each([
-    ['v1-does-not-exist nonexistent2 no-such-tag invalid 1.0-wrong', 'tag'],
+    ['v1-does-not-exist nonexistent2 no-such-tag invalid 1.0-wrong not-a-tag not-real', 'tag'],
     ['broken v2-cache-invalidation existing', undefined],
   ])('when the tag of an unknown image says so: %s', (tags, missing) => {
     const reasonOf = (tag: string): unknown => (catalogue.find(`shop/api:${tag}`) as { readonly missing?: string }).missing;

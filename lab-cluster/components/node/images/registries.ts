@@ -4,7 +4,7 @@ import type { ImageReference } from './image-reference.ts';
 const BITNAMI = /^(?:registry-1\.)?docker\.io\/bitnami\/(?!sealed-secrets|minideb$|charts-syncer$)/;
 const WITHOUT_LATEST = /^(?:docker\.elastic\.co\/|docker\.io\/library\/(?:elasticsearch|kibana|logstash|consul|vault|jenkins|java)$)/;
 const INVENTED_TAG =
-  /(?:no[nt]?|doesnt)[-_]?exist|no[-_]?such|not[-_]?found|(?:^|[-_.])(?:invalid|wrong|missing|bogus)(?:[-_]?(?:tag|version))?\d*$/i;
+  /(?:no[nt]?|doesnt)[-_]?exist|no[-_]?such|not[-_]?found|not[-_](?:an?[-_])?(?:real|valid|version|tag)|(?:^|[-_.])(?:invalid|wrong|missing|bogus)(?:[-_]?(?:tag|version))?\d*$/i;
 const PRIVATE_HOST =
   /^(?:\d+\.dkr\.ecr\.[\w-]+\.amazonaws\.com|[\w-]+\.azurecr\.io|[\w.-]+\.ocir\.io|registry\.digitalocean\.com|registry\.redhat\.io)\//;
 
