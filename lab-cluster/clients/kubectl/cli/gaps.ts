@@ -16,7 +16,7 @@ export const kubectlGaps: readonly Gap[] = [
   { commands: ['convert'], advice: 'it is a plugin. Change the apiVersion in the file, and see "kubectl explain" for the new fields' },
   { commands: [''], flags: '--username --password', advice: 'the API server has no passwords. Use --token, or --as' },
   { commands: [''], flags: '--log-flush-frequency --profile --profile-output --vmodule', advice: 'leave it out. -v=6 shows the requests' },
-  { commands: ['create'], flags: '--edit', advice: 'edit the file first, and then create its objects' },
+  { commands: ['apply'], flags: '--applyset', advice: 'label the objects, and use --prune with -l' },
   { commands: ['create', 'edit'], flags: '--windows-line-endings', advice: 'leave it out. This computer uses the line endings of Linux' },
   { commands: ['run'], flags: '--kustomize -k --recursive -R', advice: 'leave it out. "kubectl apply" reads files and folders' },
   {

@@ -2,7 +2,7 @@
 // Models kubectl/pkg/cmd/util/editor.
 import { createPrinter, kyamlFormat } from '../print/printer.ts';
 import type { Task } from '../../../base/sim/sim.ts';
-import { toBytes, toText } from '../../../unix/bytes.ts';
+import { toBytes } from '../../../unix/bytes.ts';
 import { asSent, fileFlags, findObjects, type Target } from '../cli/builder.ts';
 import { defineCommand } from '../cli/command.ts';
 import type { Context } from '../cli/context.ts';
@@ -14,7 +14,7 @@ import { mergePatchBetween } from '../json-merge-patch.ts';
 import { hasGoType, qualified } from '../resources.ts';
 import { threeWayPatch } from '../three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson, valueAt } from '../values.ts';
-import { runWithPaths, temporaryPath } from '../write/temporary-files.ts';
+import { runEditor, temporaryPath } from '../write/temporary-files.ts';
 import { createWriter, managerFlag, recordFlag, saveConfigFlag, subpath, validateFlag, type Writer } from '../write/writer.ts';
 
 const HEADER = `# Please edit the object below. Lines beginning with a '#' will be ignored,
@@ -98,14 +98,6 @@ function* editUntilSaved(writer: Writer, edits: readonly Edited[], path: string,
     [text, reasons] = [saved, yield* save(writer, edits, objects, { ...flags, path })];
     if (reasons === '') return;
   }
-}
-
-function* runEditor({ process }: Context, path: string): Task<void> {
-  const editor = toText(process.environment.get('KUBE_EDITOR') || process.environment.get('EDITOR') || 'vi');
-  const exitCode = yield* runWithPaths(process, editor, [path]);
-  if (exitCode === undefined) process.files.remove(toBytes(path));
-  if (exitCode !== 0)
-    fail(`${exitCode === undefined ? 'unable to launch' : 'there was a problem with'} the editor ${JSON.stringify(editor)}`);
 }
 
 /** Returns the comments that tell the user what to correct, or nothing if all objects were saved. */

@@ -2,6 +2,8 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import type { Process } from '../../../unix/program.ts';
+import type { Context } from '../cli/context.ts';
+import { fail } from '../cli/errors.ts';
 
 /** A path that does not exist yet. */
 export function temporaryPath(process: Process, prefix: string, suffix = ''): string {
@@ -10,6 +12,14 @@ export function temporaryPath(process: Process, prefix: string, suffix = ''): st
     const path = `${folder}/${prefix}${process.system.rng.below(2 ** 31)}${suffix}`;
     if (!process.files.linkFacts(toBytes(path)).ok) return path;
   }
+}
+
+export function* runEditor({ process }: Context, path: string): Task<void> {
+  const editor = toText(process.environment.get('KUBE_EDITOR') || process.environment.get('EDITOR') || 'vi');
+  const exitCode = yield* runWithPaths(process, editor, [path]);
+  if (exitCode === undefined) process.files.remove(toBytes(path));
+  if (exitCode !== 0)
+    fail(`${exitCode === undefined ? 'unable to launch' : 'there was a problem with'} the editor ${JSON.stringify(editor)}`);
 }
 
 /** `command` may have arguments, and a shell reads it if it has quotes. Returns the exit code, or undefined if there is no such program. */
