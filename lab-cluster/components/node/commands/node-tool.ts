@@ -62,6 +62,8 @@ export interface NodeTool {
   readonly options: string;
   /** Rewrites the arguments first. */
   readonly prepare?: (words: readonly string[]) => readonly string[];
+  /** With `pflag`, as in programs written in Go, `-o=json` has the value `json`. */
+  readonly style?: 'getopt' | 'pflag';
   readonly stopsAtOperand?: boolean;
   /** Returns the message for an option that only the real program has. */
   readonly missing?: (written: string) => string | undefined;
@@ -80,14 +82,14 @@ export function nodeTool(tool: NodeTool): NodeCommand {
 /** Adds the words to the options and operands of the call. Returns what is wrong with them. */
 export function readOptions(
   call: Call,
-  { options, missing, stopsAtOperand = false }: Omit<NodeTool, 'run'>,
+  { options, missing, style = 'getopt', stopsAtOperand = false }: Omit<NodeTool, 'run'>,
   words: readonly string[],
 ): string | undefined {
   const namesOf = (option: string): readonly string[] => option.replace('=', '').split(',');
   const find = (written: string): string | undefined =>
     options.split(/\s+/).find((option) => namesOf(option).some((name) => written === (name.length === 1 ? `-${name}` : `--${name}`)));
   const valueKind = (option: string): 'required' | 'none' => (option.endsWith('=') ? 'required' : 'none');
-  for (const token of scanFlags(words, { style: 'getopt', find, valueKind, stopsAtOperand })) {
+  for (const token of scanFlags(words, { style, find, valueKind, stopsAtOperand })) {
     if (token.type === 'operand') call.operands.push(token.word);
     else if (token.type === 'flag') {
       const name = namesOf(token.flag).at(-1) ?? '';

@@ -247,7 +247,9 @@ export class ContainerUnix extends ContainerSystem {
   expectPrograms(command: readonly string[]): void {
     expectMountedFiles(this.options.sim.machine, this.options.sandbox, this.options.config, command);
     if (this.options.image.contents !== 'any') return;
-    expectPrograms(this.root.volume, possibleCommands(this.options.image, namedCommands(command)), CLIENT_PROGRAM, this.#folder);
+    // The image came with its tools. If one is missing, it has been removed.
+    const unknown = namedCommands(command).filter((name) => !this.options.image.tools.includes(name));
+    expectPrograms(this.root.volume, possibleCommands(this.options.image, unknown), CLIENT_PROGRAM, this.#folder);
   }
 
   /** The error with which the entry point would not start. */

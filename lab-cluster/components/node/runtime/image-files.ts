@@ -75,6 +75,7 @@ export function imageFiles(image: ImageDefinition): Volume {
       const file = name.slice(name.lastIndexOf('/') + 1);
       const standIn = file === KUBECTL ? KUBECTL : standInFor(name);
       const program = commonPrograms().has(file) || ETCD_TOOLS.includes(name) ? file : (standIn ?? other);
+      if (image.server !== undefined && image.contents === 'any' && program === name) linkToBaseProgram(volume, name);
       putProgram(volume, name, program, '/', toolkitOf(image.contents));
     }
     for (const [path, content] of Object.entries(image.files)) putOwnFile(volume, toBytes(path), toBytes(content));
@@ -89,6 +90,12 @@ export function imageFiles(image: ImageDefinition): Volume {
 export function putReleaseFiles(volume: Volume, image: ImageDefinition, name: string): void {
   const files = filesOf(volume, BUILT);
   for (const [path, content] of Object.entries(releaseFiles(image, name))) if (!files.facts(path).ok) putFile(volume, path, content, 0o644);
+}
+
+/** A second copy of a server's client would still run after a user has removed the first, for example to break a probe. */
+function linkToBaseProgram(volume: Volume, name: string): void {
+  const files = filesOf(volume, BUILT);
+  if (files.facts(`/usr/bin/${name}`).ok) files.symbolicLink(`/usr/bin/${name}`, `${OWN_FOLDER}/${name}`);
 }
 
 function removeProgram(volume: Volume, name: string): void {

@@ -44,6 +44,10 @@ export interface LoginCommand {
   readonly tty: boolean;
 }
 
+// Simplified: only a container sees its control group.
+const POD_GROUPS_NOTE =
+  "the cgroup folders of pods are not simulated. To see a container's limit, run: kubectl exec POD -- cat /sys/fs/cgroup/memory.max";
+
 const HOME = '/root';
 const ENVIRONMENT = new Map(Object.entries({ PATH: DEFAULT_PATH, USER: 'root', SHELL: '/bin/bash', HOME }));
 
@@ -112,7 +116,10 @@ export class LoginSystem extends ContainerSystem {
   }
 
   override get gapNotes(): GapNotes {
-    return { onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') ?? loadPrograms().noteOnUnlistedProgram(name) };
+    return {
+      onPath: (path) => (/^\/sys\/fs\/cgroup\/.*kubepods/.test(path) ? POD_GROUPS_NOTE : undefined),
+      onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') ?? loadPrograms().noteOnUnlistedProgram(name),
+    };
   }
 
   override get kernelSettings(): KernelSettings {

@@ -19,6 +19,8 @@ const NEWEST = '8.4.6';
 export const MYSQL_PORT = 3306;
 /** Protocol 4.1, connection with a database, long passwords, plugins. */
 const CAPABILITIES = 0x0008_a20f;
+/** An unknown database, and an unknown table. */
+const MISSING_DATA_CODES = [1049, 1146];
 const SALT_LENGTH = 20;
 const USUAL_FOLDER = '/var/lib/mysql';
 
@@ -122,7 +124,10 @@ class MysqlSession {
   }
 
   *#fail(sequence: number, code: number, state: Bytes, message: Bytes): Task<void> {
-    yield* this.#send(sequence, `\xff${littleEndian(code, 2)}#${state}${message}`);
+    // Simplified: no replication. A server that has an id is probably meant to take part in one.
+    const mayBeReplica = MISSING_DATA_CODES.includes(code) && configuredServerId(this.#worker) !== undefined;
+    const note = mayBeReplica ? ` (${limitText('replication')}: ask the server that you wrote to)` : '';
+    yield* this.#send(sequence, `\xff${littleEndian(code, 2)}#${state}${message}${note}`);
   }
 
   *#send(sequence: number, body: Bytes): Task<void> {
@@ -204,19 +209,22 @@ function resultPackets({ fields, rows = [], changed }: SqlResult): readonly Byte
   return [lengthOf(fields.length), ...heads, end, ...lines, end];
 }
 
-/** The server_id of the option files. The last one counts. */
-function configuredServerId({ files }: Process): Bytes | undefined {
+/** The server_id of the command line, or else of the last option file that has one. */
+function configuredServerId({ argv, files }: Process): Bytes | undefined {
   const folder = '/etc/mysql/conf.d';
   const names = files.list(folder);
   const texts = (names.ok ? names.value : []).map((name) => files.readFile(`${folder}/${name}`));
-  return texts.flatMap((text) => (text.ok ? (/^\s*server[-_]id\s*=\s*(\d+)/m.exec(text.value)?.[1] ?? []) : [])).at(-1);
+  return (
+    optionValue(argv, 'server-id') ??
+    texts.flatMap((text) => (text.ok ? (/^\s*server[-_]id\s*=\s*(\d+)/m.exec(text.value)?.[1] ?? []) : [])).at(-1)
+  );
 }
 
 function variable(name: Bytes, process: Process, user: Bytes): Bytes | undefined {
   const { clock, hostname } = process.system;
   const values: Readonly<Record<string, () => Bytes>> = {
     '@@hostname': () => hostname,
-    '@@server_id': () => optionValue(process.argv, 'server-id') ?? configuredServerId(process) ?? '1',
+    '@@server_id': () => configuredServerId(process) ?? '1',
     '@@version': () => mysqlVersion(process),
     '@@version_comment': () => 'MySQL Community Server - GPL (simulated by kubelab)',
     current_timestamp: () => values['now']?.() ?? '',

@@ -25,6 +25,11 @@ export const fallocate = defineTool({
       const zeros = '\0'.repeat(BLOCK_BYTES);
       for (let left = sizeBytes - (facts.ok ? facts.value.sizeBytes : 0); left > 0; left -= BLOCK_BYTES) {
         const written = yield* file.value.write(zeros.slice(0, left));
+        if (!written.ok && written.error === 'EFBIG') {
+          // Simplified: files are texts in memory.
+          yield* io.process.notSimulated({ only: 'files of up to 256 MiB. Continue with that size, or a smaller one.' }, 'fallocate: ');
+          return 1;
+        }
         if (!written.ok) throw new ToolFailure(`fallocate ${io.isGnu ? 'failed' : `'${path}'`}: ${errorText(written.error)}`);
         yield* io.process.work(64);
       }

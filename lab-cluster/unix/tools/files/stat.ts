@@ -20,6 +20,9 @@ const GNU_FORMAT =
 const TERSE_FORMAT = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %o\n';
 const TIME_FORMAT = '%Y-%m-%d %H:%M:%S.%N %z';
 const BLOCK = 4096;
+const DIRECTIVE = /%(-?)(0?)(\d*)(?:\.(\d+))?([a-zA-Z%])/g;
+/** Where stat has another name than mount. */
+const FILE_SYSTEM_NAMES: Readonly<Record<string, string>> = { cgroup2: 'cgroup2fs', ext4: 'ext2/ext3', overlay: 'overlayfs' };
 
 const TYPE_NAMES: Readonly<Record<FileType, string>> = {
   file: 'regular file',
@@ -33,7 +36,7 @@ const TYPE_NAMES: Readonly<Record<FileType, string>> = {
 export const stat = defineTool({
   names: ['stat'],
   run: textTool({
-    options: { letters: 'ltfLc:P:', long: { printf: 'P', format: 'c', dereference: 'L', terse: 't' } },
+    options: { letters: 'ltfLc:P:', long: { printf: 'P', format: 'c', dereference: 'L', terse: 't', 'file-system': 'f' } },
     usage: '[-ltf] [-c FMT] FILE...',
     *run(io, options) {
       if (options.operands.length === 0) throw new UsageFailure('');
@@ -49,9 +52,15 @@ export const stat = defineTool({
               ? GNU_FORMAT
               : DEFAULT_FORMAT
           : `${given}${escaped === undefined ? '\n' : ''}`;
+      const isOfFileSystem = options.has('f');
+      // Simplified: a file system has only a type.
+      if (isOfFileSystem && [...format.matchAll(DIRECTIVE)].some(([text]) => !/[nT%]$/.test(text))) {
+        yield* io.process.notSimulated({ only: 'the formats %T and %n with -f. Use df for sizes.' }, 'stat: ');
+        return 1;
+      }
       let exitCode = 0;
       for (const path of options.operands) {
-        const facts = options.has('L') ? files.facts(path) : files.linkFacts(path);
+        const facts = options.has('L') || isOfFileSystem ? files.facts(path) : files.linkFacts(path);
         if (!facts.ok) {
           yield* io.complain(`can't stat '${path}': ${errorText(facts.error)}`);
           exitCode = 1;
@@ -62,6 +71,7 @@ export const stat = defineTool({
           path,
           isQuoted: io.isGnu,
           facts: facts.value,
+          fileSystem: isOfFileSystem ? files.mounts().findLast(({ device }) => device === facts.value.device)?.type : undefined,
           target: link.ok && facts.value.type === 'link' ? link.value : undefined,
         };
         // The default format has quotes only around links.
@@ -78,21 +88,20 @@ interface Shown {
   /** `%N` gives the name in quotes. busybox has them only around links. */
   readonly isQuoted: boolean;
   readonly facts: FileFacts;
+  /** The type of its mount, only with -f. */
+  readonly fileSystem: Bytes | undefined;
   readonly target: Bytes | undefined;
 }
 
 function fill(format: Bytes, shown: Shown, accounts: Accounts): Bytes {
-  return format.replace(
-    /%(-?)(0?)(\d*)(?:\.(\d+))?([a-zA-Z%])/g,
-    (_, left: string, zero: string, width: string, limit: string, letter: string) => {
-      const value = field(letter, shown, accounts);
-      const text = limit === undefined ? value : value.slice(0, Number(limit));
-      return left === '' ? text.padStart(Number(width), zero === '' ? ' ' : '0') : text.padEnd(Number(width));
-    },
-  );
+  return format.replace(DIRECTIVE, (_, left: string, zero: string, width: string, limit: string, letter: string) => {
+    const value = field(letter, shown, accounts);
+    const text = limit === undefined ? value : value.slice(0, Number(limit));
+    return left === '' ? text.padStart(Number(width), zero === '' ? ' ' : '0') : text.padEnd(Number(width));
+  });
 }
 
-function field(letter: string, { path, isQuoted, facts, target }: Shown, accounts: Accounts): Bytes {
+function field(letter: string, { path, isQuoted, facts, fileSystem, target }: Shown, accounts: Accounts): Bytes {
   const values: Readonly<Record<string, () => Bytes | number>> = {
     a: () => facts.mode.toString(8),
     A: () => modeText(facts),
@@ -111,7 +120,7 @@ function field(letter: string, { path, isQuoted, facts, target }: Shown, account
     o: () => BLOCK,
     s: () => facts.sizeBytes,
     t: () => 0,
-    T: () => 0,
+    T: () => (fileSystem === undefined ? 0 : (FILE_SYSTEM_NAMES[fileSystem] ?? fileSystem)),
     u: () => facts.uid,
     U: () => accounts.userName(facts.uid),
     w: () => formatTime(TIME_FORMAT, facts.changedAt),

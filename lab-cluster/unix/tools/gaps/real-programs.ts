@@ -19,6 +19,11 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
     'arkade asdf brew choco conda flatpak krew mise nix pacman rpm scoop snap winget zypper',
     'Skip this step: the computer has kubectl, helm, kustomize, docker, jq and yq.',
   ],
+  ['etcd', 'That applies only to starting it by hand. The presets kubeadm and stacked run it from /etc/kubernetes/manifests/etcd.yaml.'],
+  [
+    'cryptsetup dmsetup lvcreate mdadm parted pvcreate vgcreate',
+    'The machines have no block devices to set up. Use a plain file or folder.',
+  ],
   ['just make task', 'Read its file, and type the commands of the target yourself.'],
   [
     'bazel bun bundle cargo cc clang cmake composer deno dotnet g++ gcc gem go gradle java javac mvn node npm npx php pip pip3 pipx pnpm poetry ruby rustc uv yarn',

@@ -68,6 +68,7 @@ const COMMANDS = new Map<string, CriCommand>(
 
 export const crictl = nodeTool({
   options: 'r,runtime-endpoint= i,image-endpoint= c,config= t,timeout= D,debug v,version h,help',
+  style: 'pflag',
   stopsAtOperand: true,
   missing: (written) => missingFlag(crictlGaps, 'crictl', written),
   *run(global) {
@@ -83,7 +84,7 @@ export const crictl = nodeTool({
     const call = new Call(global.host, global.process);
     try {
       const missing = (written: string): string | undefined => missingFlag(crictlGaps, path, written);
-      const problem = readOptions(call, { ...command, options: `${command.options} h,help`, missing }, words);
+      const problem = readOptions(call, { ...command, options: `${command.options} h,help`, style: 'pflag', missing }, words);
       if (problem !== undefined) throw new Fatal(problem);
       if (call.has('help')) return yield* global.print(`${path} has the options: ${command.options}`);
       checkNumbers(call);

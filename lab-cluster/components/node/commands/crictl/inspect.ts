@@ -4,6 +4,7 @@ import { pidOf } from '../../kernel/pids.ts';
 import { logPathOf } from '../../log-files.ts';
 import { type ContainerRecord, containerTable } from '../../runtime/container-table.ts';
 import type { CriImage, CriSandbox } from '../../runtime/cri.ts';
+import { cgroupsPathOf } from '../../runtime/isolation/control-group.ts';
 import { seccompProfileOf } from '../../runtime/isolation/seccomp.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import type { Call } from '../node-tool.ts';
@@ -81,7 +82,11 @@ export function sandboxInfo(call: Call, sandbox: CriSandbox): object {
   const { id, state, config } = sandbox;
   const namespaces = config.hostNetwork ? [] : [{ type: 'network', path: `/var/run/netns/${namespaceOfPod(config.podUid)}` }];
   const pid = state === 'ready' ? pidOf(call.machine, id) : 0;
-  return { pid, runtimeType: runtimeTypeOf(call, sandbox), runtimeSpec: { linux: { namespaces } } };
+  return {
+    pid,
+    runtimeType: runtimeTypeOf(call, sandbox),
+    runtimeSpec: { linux: { cgroupsPath: cgroupsPathOf(runtimeOf(call.machine), config, id), namespaces } },
+  };
 }
 
 export function imageStatus({ name, ref, sizeBytes }: CriImage): { readonly id: string; readonly [field: string]: unknown } {

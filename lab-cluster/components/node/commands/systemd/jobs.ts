@@ -1,7 +1,10 @@
 // The verbs of systemctl that start and stop services.
 import type { Task } from '../../../../base/sim/sim.ts';
+import { notSimulatedOn } from '../../../client/settings/not-simulated.ts';
 import { hostReader } from '../../host-reader.ts';
 import { applyModuleFiles, applySettingFiles, linuxOf } from '../../kernel/linux.ts';
+import { kubeletMachine } from '../../kubelet/startup/kubelet-machine.ts';
+import { planStart } from '../../kubelet/startup/start-plan.ts';
 import { loadInstalledProfiles } from '../../runtime/isolation/app-armor.ts';
 import type { Systemd } from '../../systemd/manager.ts';
 import { SYSTEM_SERVICES } from '../../systemd/system-services.ts';
@@ -15,7 +18,20 @@ const CHANGE_MS = 100;
 const READY_MS = 600;
 
 export const start: UnitVerb = (call, systemd, name) => runJob(call, systemd, name, 'start');
-export const restart: UnitVerb = (call, systemd, name) => runJob(call, systemd, name, 'restart');
+
+/** Also names the kubelet's new settings that have no effect, because few users read the journal after a restart that succeeds. */
+export const restart: UnitVerb = function* (call, systemd, name) {
+  const before = [...notSimulatedOn(call.machine).values()].flat();
+  const code = yield* runJob(call, systemd, name, 'restart');
+  const argv = name === 'kubelet' && code === 0 ? systemd.service(name).main?.argv : undefined;
+  // The job ends before the kubelet has read its files.
+  const plan = argv && planStart(argv, kubeletMachine(call.sim), () => {});
+  if (typeof plan !== 'object' || plan.type !== 'start') return code;
+  const added = plan.notSimulated.filter((setting) => !before.includes(setting));
+  return added.length === 0
+    ? code
+    : yield* call.fail(`kubelab: known but not simulated, so without effect here: ${added.join(', ')}`, code);
+};
 
 export const tryRestart: UnitVerb = function* (call, systemd, name) {
   return systemd.isActive(name) ? yield* restart(call, systemd, name) : 0;

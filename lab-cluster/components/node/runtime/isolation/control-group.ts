@@ -13,3 +13,8 @@ function podGroup({ podUid, qosClass }: SandboxConfig): string {
 export function containerGroup({ cgroupPrefix }: RuntimeProduct, sandbox: SandboxConfig, containerId: string): string {
   return `${podGroup(sandbox)}/${cgroupPrefix}-${containerId}.scope`;
 }
+
+/** The same group as an OCI runtime's configuration names it: `slice:prefix:name`. */
+export function cgroupsPathOf({ cgroupPrefix }: RuntimeProduct, sandbox: SandboxConfig, containerId: string): string {
+  return `${podGroup(sandbox).replace(/^.*\//, '')}:${cgroupPrefix}:${containerId}`;
+}
