@@ -19,7 +19,6 @@ const GROUPS: readonly (readonly [names: string, advice: string])[] = [
     'arkade asdf brew choco conda flatpak krew mise nix pacman rpm scoop snap winget zypper',
     'Skip this step: the computer has kubectl, helm, kustomize, docker, jq and yq.',
   ],
-  ['etcd', 'That applies only to starting it by hand. The presets kubeadm and stacked run it from /etc/kubernetes/manifests/etcd.yaml.'],
   [
     'cryptsetup dmsetup lvcreate mdadm parted pvcreate vgcreate',
     'The machines have no block devices to set up. Use a plain file or folder.',
@@ -72,6 +71,8 @@ const COMMON = 'bash cat chmod clear curl echo env exit grep hostname ls mkdir n
 /** Undefined for a name that is on no list. */
 export function noteOnProgram(name: Bytes, place: 'computer' | 'node'): Bytes | undefined {
   if (place === 'node' && OF_COMPUTER.includes(name)) return `this node has no ${name}, but the computer has. Type exit to return there.`;
+  if (name === 'etcd')
+    return 'starting etcd by hand is not simulated. The presets kubeadm and stacked run it from /etc/kubernetes/manifests/etcd.yaml.';
   const [, advice] = GROUPS.find(([names]) => names.split(' ').includes(name)) ?? [];
   return advice && `${name} is not simulated. ${advice}`;
 }
