@@ -6,6 +6,7 @@ says() { said=$(eval "$2" 2>&1); echo "$said" | grep -q "$1" || fail "$2: $said"
 says 'this cluster has control-plane' 'ssh kube-worker-2 true'
 says 'this cluster has control-plane' 'ssh control-plane kubectl cordon node01'
 says 'ssh control-plane' 'vagrant ssh'
+says '^  7$' 'echo "[7]" | jq'
 kubectl get node node77 2>&1 | grep kubelab && fail 'a name that no course uses'
 
 kubectl apply -f - <<EOF

@@ -48,8 +48,9 @@ const run = textTool({
     const operands = [...options.operands];
     const path = options.value('f');
     const program = path === undefined ? operands.shift() : yield* io.readAll(io.openOrFail(path));
-    if (program === undefined) throw new UsageFailure('');
-    const source = toText(program);
+    // In a pipeline, the filter is optional.
+    if (program === undefined && [0, 1].every((fd) => io.process.descriptors.get(fd)?.isTerminal === true)) throw new UsageFailure('');
+    const source = toText(program ?? '.');
     const filter = parseJq(source);
     const { clock } = io.process.system;
     const input = new JqInput(io, given.areArguments ? [] : operands, { isRaw: options.has('R'), isSlurped: options.has('s') });
