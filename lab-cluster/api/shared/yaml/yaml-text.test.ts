@@ -53,6 +53,16 @@ describe('YAML', () => {
     expect(yamlText({ k: text })).toBe(`k: ${written}\n`);
   });
 
+  it.each([
+    ['a block', 'one\ntwo\n', '|\n  one\n  two'],
+    ['a block that begins with a space', ' one\ntwo', '|2-\n   one\n  two'],
+    ['a long line', `${'x'.repeat(80)} end`, `${'x'.repeat(80)}\n  end`],
+  ])('indents %s in a list two spaces further than its dash', (_, text, written) => {
+    const document = yamlText({ args: [text] });
+    expect(document).toBe(`args:\n- ${written}\n`);
+    expect(parse(document)).toEqual({ args: [text] });
+  });
+
   it('sorts keys like go-yaml, with numbers by value', () => {
     expect(yamlText({ a10: 1, a2: 1, B: 1, 'f:b': 1, '.': 1 })).toBe('.: 1\nB: 1\na2: 1\na10: 1\nf:b: 1\n');
   });

@@ -19,7 +19,8 @@ function block(value: unknown, indent: number, column: number): string {
     const entries = entriesOf(value);
     return entries.length === 0 ? '{}' : entries.map(([key, part]) => `\n${' '.repeat(indent)}${entry(key, part, indent)}`).join('');
   }
-  return scalar(value, indent + 2, column);
+  // A document that is only a text also indents its further lines.
+  return scalar(value, Math.max(indent, 2), column);
 }
 
 /** The first field of a map in a list follows the dash on the same line. */
