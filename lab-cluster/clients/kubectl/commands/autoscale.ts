@@ -3,13 +3,14 @@ import { isQuantity } from '../../../api/shared/quantities/quantity.ts';
 import { defineCommand } from '../cli/command.ts';
 import { fail } from '../cli/errors.ts';
 import { createObject, requireFlags } from '../create/generator.ts';
-import type { JsonMap } from '../values.ts';
+import { type JsonMap, valueAt } from '../values.ts';
 import { findTargets, forEach } from '../write/targets.ts';
 import { fileFlags } from '../cli/builder.ts';
 import { createWriter, recordFlag, saveConfigFlag, writeFlags } from '../write/writer.ts';
 
 const DEPRECATED =
   "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n";
+const LOAD_ADVICE = 'To see scaling under load, use registry.k8s.io/hpa-example.';
 
 export const autoscale = defineCommand({
   name: 'autoscale',
@@ -40,16 +41,25 @@ export const autoscale = defineCommand({
     if (percent > 0 && flags.cpu !== '') fail('--cpu-percent and --cpu are mutually exclusive');
     const metrics = [...metricOf('cpu', percent > 0 ? `${percent}%` : flags.cpu), ...metricOf('memory', flags.memory)];
     const { targets, errors } = yield* findTargets(ctx, { ...flags, args });
-    yield* forEach(targets, errors, function* ({ object: { apiVersion, kind }, resource, name, namespace = ctx.namespace }) {
+    yield* forEach(targets, errors, function* ({ object, resource, name, namespace = ctx.namespace }) {
+      const { apiVersion, kind } = object;
       const type = `${resource.group}/${resource.version}, Resource=${resource.plural}`;
       if (!resource.subresources.includes('scale'))
         fail(`cannot autoscale a ${kind}: could not find scale subresource for ${type} in discovery information`);
       const spec = { scaleTargetRef: { apiVersion, kind, name }, minReplicas: min > 0 ? min : undefined, maxReplicas: max, metrics };
       const fields = { metadata: { name: flags.name || name }, spec };
       yield* writer.reportTyped(yield* createObject(writer, 'horizontalpodautoscalers', fields, { namespace }), 'autoscaled');
+      // Simplified: the placeholder for an unknown image does little work for a request.
+      for (const image of imagesOf(object).filter((one) => ctx.link.isUnknownImage?.(one) === true))
+        yield* ctx.complain(`kubelab does not know the image ${image}, and only assumes its CPU and memory use. ${LOAD_ADVICE}\n`);
     });
   },
 });
+
+function imagesOf(workload: unknown): readonly string[] {
+  const containers = valueAt(workload, ['spec', 'template', 'spec', 'containers']);
+  return Array.isArray(containers) ? containers.map((one) => valueAt(one, ['image'])).filter((image) => typeof image === 'string') : [];
+}
 
 /** A plain number means millicores or mebibytes. */
 function metricOf(name: 'cpu' | 'memory', text: string): readonly JsonMap[] {

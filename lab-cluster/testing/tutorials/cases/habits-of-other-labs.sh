@@ -20,6 +20,9 @@ spec:
 EOF
 says 'not know the image shop/api.*/alvie' 'kubectl describe pod shop'
 echo "$said" | grep 'not know the image nginx' && fail 'a known image'
+kubectl create deployment till --image=nginx --image=shop/till
+says 'not know the image shop/till.*CPU' 'kubectl autoscale deployment till --max=2'
+echo "$said" | grep 'not know the image nginx' && fail 'the load of a known image'
 
 kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml
 sleep 20
