@@ -29,7 +29,7 @@ test('an init container succeeds if its script loads a library of an unknown ima
 
 test('a script runs if it creates or looks for the library that it loads', () => {
   expect(output('echo A=1 > /vars; . /vars; echo $A')).toBe('1\n');
-  expect(output('[ -f /vars ] && . /vars; echo none')).toBe('none\n');
+  expect(output('[ -f /vars ] && . /vars; echo none')).toMatch(/^kubelab: .* unknown whether it has \/vars\..*\nnone\n$/);
 });
 
 test('a missing library or file stays an error in an image with known contents', () => {

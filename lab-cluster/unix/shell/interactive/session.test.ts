@@ -124,7 +124,7 @@ describe('an interactive shell', () => {
     const ofSh = builtinsOf('sh');
     expect(ofSh).toEqual(ofSh.toSorted());
     expect(builtinsOf('bash').filter((name) => !ofSh.includes(name))).toEqual(
-      'builtin declare dirs disown mapfile popd pushd readarray shopt typeset'.split(' '),
+      'builtin complete declare dirs disown mapfile popd pushd readarray shopt typeset'.split(' '),
     );
   });
 });
