@@ -9,8 +9,9 @@ export interface FlagSyntax<Flag> {
    * - `pflag`: also `-n=5`, as in Go programs that use spf13/pflag.
    * - `letters`: no long flags, as in the builtins of a shell.
    * - `words`: a word with one dash is one flag, and `--` has no special meaning.
+   * - `go`: also `-name=value`, as in Go's package flag, and `--` ends the flags.
    */
-  readonly style: 'getopt' | 'pflag' | 'letters' | 'words';
+  readonly style: 'getopt' | 'pflag' | 'letters' | 'words' | 'go';
   /** `written` has its dashes: `-n`, `--name`. */
   readonly find: (written: string) => Flag | undefined;
   readonly valueKind: (flag: Flag) => ValueKind;
@@ -44,7 +45,7 @@ export function* scanFlags<Flag>(words: readonly string[], syntax: FlagSyntax<Fl
     if (word.length < 2 || !word.startsWith('-')) {
       yield { type: 'operand', word };
       if (stopsAtOperand) break;
-    } else if (style === 'words' || (word.startsWith('--') && style !== 'letters')) yield longFlag(word, rest, syntax);
+    } else if (style === 'words' || style === 'go' || (word.startsWith('--') && style !== 'letters')) yield longFlag(word, rest, syntax);
     else yield* shortFlags(word, rest, syntax);
   }
   for (const word of rest.reverse()) yield { type: 'operand', word };
@@ -60,8 +61,8 @@ export function pflagProblem({ type, written, word }: FlagProblem): string {
 }
 
 /** `rest` has the next word at its end. */
-function longFlag<Flag>(word: string, rest: string[], { find, valueKind }: FlagSyntax<Flag>): FlagToken<Flag> {
-  const equals = word.startsWith('--') ? word.indexOf('=') : -1;
+function longFlag<Flag>(word: string, rest: string[], { style, find, valueKind }: FlagSyntax<Flag>): FlagToken<Flag> {
+  const equals = word.startsWith('--') || style === 'go' ? word.indexOf('=') : -1;
   const written = equals < 0 ? word : word.slice(0, equals);
   const flag = find(written);
   if (flag === undefined) return { type: 'unknown', written, word };

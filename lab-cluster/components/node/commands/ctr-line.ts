@@ -29,7 +29,7 @@ export function readCtrLine(words: readonly string[]): CtrLine | string {
   // Each round reads up to the next operand. The container's own command follows `run IMAGE ID`.
   while (rest.length > 0 && !(operands[0] === 'run' && operands.length > 3)) {
     const later: string[] = [];
-    for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), { style: 'words', find, valueKind, stopsAtOperand: true })) {
+    for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), { style: 'go', find, valueKind, stopsAtOperand: true })) {
       if (token.type === 'unknown') return `flag provided but not defined: ${token.written}, or one that kubelab does not simulate`;
       if (token.type === 'missing-value') return `flag needs an argument: ${token.written}`;
       if (token.type === 'operand') later.push(token.word);
