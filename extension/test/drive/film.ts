@@ -55,7 +55,8 @@ export class Film {
 }
 
 export async function takePicture({ page, shoot }: StepContext, name: string): Promise<void> {
-  await page.mouse.move(300, 5);
+  // Nothing in the middle of the activity bar has a tooltip.
+  await page.mouse.move(20, 450);
   await untilDrawn(page);
   await shoot(name);
 }
