@@ -56,7 +56,8 @@ only 'unknown flag: --nmae' 'docker run --nmae web nginx'
 only 'unknown flag: --nmae' 'podman run --nmae web nginx'
 says 'does not simulate' 'podman run --replace nginx'
 says 'not simulated' '! docker login -u a -p b >/dev/null'
-says 'option --forest, so it has no effect' '! ps -e --forest'
+says 'option -M, so it has no effect' '! ps -eM'
+only '\_ ps' '! ps -e --forest'
 only 'PID' '! ps auxww | grep ^USER'
 image=docker.io/library/busybox:1.36
 says 'option --platform here' "! ssh node-1 ctr image pull --platform linux/arm64 $image"

@@ -9,6 +9,7 @@ export interface PsColumn {
   readonly header: string;
   readonly width: number;
   readonly isLeft?: boolean;
+  readonly showsTree?: boolean;
   value(shown: ProcessFacts): Bytes | number;
 }
 
@@ -123,9 +124,9 @@ export class PsColumns {
       value: (shown: ProcessFacts) => (shown.state === 'zombie' ? `${commandLine(shown)} <defunct>` : commandLine(shown)),
     };
     return {
-      args: { ...args, header: 'COMMAND' },
-      cmd: { ...args, header: 'CMD' },
-      comm: { header: 'COMMAND', width: 15, isLeft: true, value: (shown) => programName(shown).slice(0, 15) },
+      args: { ...args, showsTree: true, header: 'COMMAND' },
+      cmd: { ...args, showsTree: true, header: 'CMD' },
+      comm: { header: 'COMMAND', width: 15, isLeft: true, showsTree: true, value: (shown) => programName(shown).slice(0, 15) },
       group: { header: 'GROUP', width: 8, isLeft: true, value: ({ gid }) => name(this.#accounts.groupName(gid)) },
       // The size in pages. Its header is too narrow, so that of the address gives it room.
       addrsz: { header: 'ADDR SZ', width: 7, value: (shown) => `- ${String(Math.ceil(shown.memoryBytes / 4096)).padStart(5)}` },

@@ -7,6 +7,7 @@ import { Accounts } from '../shared/accounts.ts';
 import { PLAIN_ARGUMENTS } from '../shared/plain-arguments.ts';
 import { programName } from '../shared/process-names.ts';
 import { type PsColumn, PsColumns } from './ps-columns.ts';
+import { processTree } from './ps-tree.ts';
 
 interface Request {
   readonly columns: PsColumn[];
@@ -30,7 +31,7 @@ const LAYOUTS = {
   bsdUser: 'user pid pcpu pmem vsz rss tty stat start_time bsdtime args',
 } as const;
 
-const SIMULATED_FLAG = /^(?:-[AFLaefjlw]|[ahluwx]|ppid .*)$/;
+const SIMULATED_FLAG = /^(?:-[AFHLaefjlw]|[afhluwx]|--forest|ppid .*)$/;
 
 export const gnuPs = textTool({
   options: PLAIN_ARGUMENTS,
@@ -46,7 +47,14 @@ export const gnuPs = textTool({
     const width = request.width || (isWide ? undefined : io.process.descriptors.get(1)?.terminal?.columns);
     if (request.hasHeaders && !request.flags.has('h') && request.columns.some(({ header }) => header !== ''))
       io.print(`${line(request.columns, (column) => column.header).slice(0, width)}\n`);
-    for (const shown of found) io.print(`${line(request.columns, (column) => String(column.value(shown))).slice(0, width)}\n`);
+    const hasBranches = request.flags.has('f') || request.flags.has('--forest');
+    const tree = hasBranches || request.flags.has('-H') ? processTree(found, hasBranches ? 'branches' : 'spaces') : undefined;
+    for (const shown of tree?.keys() ?? found) {
+      const before = tree?.get(shown) ?? '';
+      io.print(
+        `${line(request.columns, (column) => `${column.showsTree === true ? before : ''}${column.value(shown)}`).slice(0, width)}\n`,
+      );
+    }
     return found.length === 0 ? 1 : 0;
   },
 });
