@@ -62,7 +62,7 @@ commands: |
   kubectl diff -f second.yaml | grep '^[-+] '
   kubectl diff -f first.yaml --server-side --show-managed-fields | grep -c '^+ *manager: kubectl$'
   KUBECTL_EXTERNAL_DIFF=ls kubectl diff -f first.yaml -f set.yaml | grep v1
-  KUBECTL_EXTERNAL_DIFF=no-such-diff kubectl diff -f first.yaml
+  KUBECTL_EXTERNAL_DIFF=no-such-diff kubectl diff -f first.yaml # differs: ours adds that the program may be real, but not simulated
   kubectl diff -f frozen.yaml --server-side | grep '^[-+] .*one'
   kubectl apply -f frozen.yaml --field-manager=me -o jsonpath='{.metadata.managedFields[*].manager}'
   sed s/one/two/ frozen.yaml | kubectl apply -f -
