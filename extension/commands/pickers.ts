@@ -56,7 +56,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
   share: {
     id: 'kubelab.sharePicker',
     title: 'Save or Share…',
-    keywords: 'Link, Export Diagram, Backup, Import, Downloads',
+    keywords: 'Link, Export Diagram, Backup, Import',
     group: '8_manage@1',
   },
   cluster: {
