@@ -4,7 +4,13 @@ import { type Analogy, COMPARISON_NOTE, DEFAULT_PRESET, NEWEST_RELEASE, presets,
 import { analogies, analogyLabels } from '../webview/lesson/protocol.ts';
 
 export const settings = {
-  'kubelab.workers': { type: 'integer', default: 3, minimum: 1, maximum: 200, description: 'Number of worker nodes in a new cluster.' },
+  'kubelab.workers': {
+    type: 'integer',
+    default: 3,
+    minimum: 1,
+    maximum: 200,
+    description: 'Number of worker nodes in a new cluster. If you do not set it, the preset cka has one.',
+  },
   'kubelab.maxWorkers': {
     type: 'integer',
     default: 0,

@@ -25,7 +25,8 @@ export {
 } from './components/apiserver/webhooks/dial.ts';
 export type { StoredChange } from './cluster/observe/observe-store.ts';
 export type { Preset } from './cluster/presets/preset.ts';
-export { DEFAULT_PRESET, presetNamed, presets } from './cluster/presets/registry.ts';
+export { workerName } from './cluster/wiring/machines.ts';
+export { DEFAULT_PRESET, defaultWorkers, presetNamed, presets } from './cluster/presets/registry.ts';
 export { failureLines } from './cluster/observe/observe-failure.ts';
 export { acceptsClients } from './cluster/observe/etcd-reach.ts';
 export { etcdSignature } from './cluster/observe/observe-etcd.ts';

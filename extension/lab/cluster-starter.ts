@@ -177,13 +177,16 @@ async function readImages(log: (line: string) => void): Promise<readonly ImageDe
 
 function options(): LabOptions {
   const configuration = vscode.workspace.getConfiguration();
+  const preset = presetNamed(readSetting(configuration, 'kubelab.preset')) ?? DEFAULT_PRESET;
+  const workers = configuration.inspect('kubelab.workers');
+  const hasOwnSize = (workers?.workspaceValue ?? workers?.globalValue) !== undefined;
   return {
     seed: readSetting(configuration, 'kubelab.seed'),
     // kubectl and other tools compute the ages of objects from the real clock.
     timeOfDay: true,
-    workers: readSetting(configuration, 'kubelab.workers'),
+    workers: (hasOwnSize ? undefined : preset.workers) ?? readSetting(configuration, 'kubelab.workers'),
     ...(readSetting(configuration, 'kubelab.maxWorkers') === 0 ? {} : { maxWorkers: readSetting(configuration, 'kubelab.maxWorkers') }),
-    preset: presetNamed(readSetting(configuration, 'kubelab.preset'))?.name ?? DEFAULT_PRESET.name,
+    preset: preset.name,
     runtime: readSetting(configuration, 'kubelab.runtime'),
     ...(readSetting(configuration, 'kubelab.etcdMembers') > 0 && { etcdMembers: readSetting(configuration, 'kubelab.etcdMembers') }),
     ...(readSetting(configuration, 'kubelab.standby') && { standby: true }),

@@ -39,7 +39,7 @@ import { applyWorkerChange } from './wiring/worker-changes.ts';
 import { KubectlProcess } from './inputs/kubectl-process.ts';
 import { RunningCluster } from './running-cluster.ts';
 import type { Preset } from './presets/preset.ts';
-import { presetNamed } from './presets/registry.ts';
+import { defaultWorkers, presetNamed } from './presets/registry.ts';
 import { createSharedFiles } from './presets/shared-files.ts';
 import { withCurrentCertificates } from './saved/saved-certificates.ts';
 import { savedMemberCount } from './saved/saved-etcd.ts';
@@ -62,8 +62,6 @@ import { kubeadmObjects } from './presets/kubeadm-objects.ts';
 import { emptyEtcd } from './wiring/machine-roles.ts';
 import { loadLocalParts } from './presets/load-local-parts.ts';
 
-const DEFAULT_WORKERS = 3;
-
 /**
  * Creates a cluster at instant 0, or at the instant of the saved state. Its processes have not started yet: run the cluster until
  * every step of `boot()` is done.
@@ -77,7 +75,7 @@ function assemble(options: ClusterOptions): Cluster {
   const kernel = kernelOf(options, starts);
   const release = installedRelease(kernel);
   const preset = options.local === undefined ? presetOf(options) : loadLocalParts().localPreset(options.local);
-  const machines = createMachines(kernel, options.workers ?? DEFAULT_WORKERS, preset);
+  const machines = createMachines(kernel, options.workers ?? defaultWorkers(preset.name), preset);
   const signing = signingOf(options);
   fillDisks(kernel, machines, options, signing);
   const kubectl = new KubectlProcess();
@@ -183,8 +181,9 @@ function signingOf(options: ClusterOptions): Signing & ClusterKeys {
 }
 
 function presetOf({ preset: name, resume, chosenParts, etcdMembers = savedMemberCount(resume?.files) }: ClusterOptions): Preset {
-  const preset = presetNamed(name);
-  invariant(preset !== undefined, () => `no preset has the name ${name}`);
+  const named = presetNamed(name);
+  invariant(named !== undefined, () => `no preset has the name ${name}`);
+  const preset = named.hasLocalPath === true ? loadLocalParts().withLocalPath(named) : named;
   if (chosenParts !== undefined) return { ...preset, hasCloud: false, addons: () => [] };
   return etcdMembers === undefined || preset.isBare === true ? preset : { ...preset, etcdMembers };
 }
@@ -258,7 +257,7 @@ function startProvider(sources: NetworkSources, software: Software, { workers, m
     },
   };
   kernel.start(machines.cloud, { name: 'cloud', run: (sim) => startCloud(sim, fleet) });
-  const limits = { minimum: workers ?? DEFAULT_WORKERS, maximum: maxWorkers ?? 0 };
+  const limits = { minimum: workers ?? defaultWorkers(software.preset.name), maximum: maxWorkers ?? 0 };
   if (limits.maximum <= limits.minimum) return;
   const run = program('cluster-autoscaler', (sim) => startAutoscaler(sim, limits));
   kernel.start(machines.controlPlane, { name: 'cluster-autoscaler', run });

@@ -10,7 +10,9 @@ import {
   DEFAULT_PRESET,
   DEFAULT_RUNTIME,
   isRuntimeName,
+  defaultWorkers,
   presetNamed,
+  workerName,
   presets,
   type ReleaseChoice,
   type RuntimeName,
@@ -301,7 +303,7 @@ function parse(command: Command, rest: readonly string[]): Parsed {
   if (command === 'lesson') return lessonArguments(files, choice);
   if (command === 'page') return pageArguments(files, values);
   const seed = wholeNumber(values.get('--seed') ?? '1');
-  const nodes = wholeNumber(values.get('--nodes') ?? '3');
+  const nodes = wholeNumber(values.get('--nodes') ?? String(defaultWorkers(values.get('--preset'))));
   if (seed === undefined) return `--seed takes a whole number, not "${values.get('--seed')}"`;
   if (nodes === undefined || nodes < 1) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}"`;
   if (nodes > MAX_NODES) return `--nodes takes 1 to ${MAX_NODES}, not "${values.get('--nodes')}". Kubernetes supports at most 5,000 nodes`;
@@ -336,8 +338,9 @@ interface NewCluster extends ReleaseChoice {
 function runArguments(sources: SourceArguments, values: Values, { seed, nodes, runtime }: NewCluster): RunArguments | string {
   if (sources.files.length === 0) return 'name at least one manifest file, or - for standard input';
   const fail = values.get('--fail');
-  const number = /^node-([1-9]\d*)$/.exec(fail ?? 'node-1')?.[1];
-  if (number === undefined || Number(number) > nodes) return `--fail takes a node of the cluster, node-1 to node-${nodes}, not "${fail}"`;
+  const names = Array.from({ length: nodes }, (_, index) => workerName(presetNamed(values.get('--preset')) ?? DEFAULT_PRESET, index + 1));
+  if (fail !== undefined && !names.includes(fail))
+    return `--fail takes a node of the cluster, ${names[0]}${nodes > 1 ? ` to ${names.at(-1)}` : ''}, not "${fail}"`;
   return {
     command: 'run',
     ...sources,

@@ -7,6 +7,7 @@ import { createSecret } from '../host/node/platform.ts';
 import {
   CONTROL_PLANE_NODES,
   DEFAULT_PRESET,
+  presets,
   DEFAULT_RUNTIME,
   type KubeObject,
   runtimeNames,
@@ -104,16 +105,17 @@ function filesOf({ keys }: SavedState['etcd']): SavedState['files'] {
 /** A snapshot has only objects. Its Nodes and static pods show which machines the cluster had. */
 function headOf({ keys }: SavedState['etcd']): StateHead {
   const controlPlanes = controlPlanesOf(keys);
-  const numberOf = (key: string): number => Number(/^\/registry\/minions\/node-([1-9]\d*)$/.exec(key)?.[1]);
+  const numberOf = (key: string): number => Number(/^\/registry\/minions\/node[-0]?([1-9]\d*)$/.exec(key)?.[1]);
   const workers = keys.filter(({ key, value }) => numberOf(key) <= MAX_NODES && typeof value === 'object');
   const nodes = Math.max(0, ...workers.map(({ key }) => numberOf(key)));
   const version = (workers[0]?.value as Node | undefined)?.status?.nodeInfo?.containerRuntimeVersion ?? '';
   const hasOwnEtcd = keys.some(({ key }) => key.startsWith('/registry/pods/kube-system/etcd-control-plane'));
   const own = hasOwnEtcd ? (controlPlanes.join() === 'control-plane' ? 'kubeadm' : 'stacked') : 'external';
+  const other = presets.find(({ names }) => names && keys.some(({ key }) => key === `/registry/minions/${names.controlPlane}`));
   return {
     seed: 1,
     nodes: nodes === 0 ? 3 : nodes,
-    preset: controlPlanes.length > 0 ? own : DEFAULT_PRESET.name,
+    preset: controlPlanes.length > 0 ? own : (other ?? DEFAULT_PRESET).name,
     runtime: runtimeNames.find((name) => version.startsWith(name)) ?? DEFAULT_RUNTIME,
   };
 }

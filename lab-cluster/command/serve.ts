@@ -14,6 +14,7 @@ import {
   type Cluster,
   COMPACTION_INTERVAL_MS,
   DEFAULT_PRESET,
+  defaultWorkers,
   DEFAULT_RUNTIME,
   releaseToInstall,
 } from '../index.ts';
@@ -137,7 +138,12 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         // The cluster of a session replaces the first one, which is not saved.
         const isFirst = ++clusters === 1;
         if (args.session === undefined) state?.follow(withDate(cluster));
-        else if (!isFirst) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes: options.workers ?? 3 });
+        else if (!isFirst)
+          state?.follow(withDate(cluster), {
+            ...options,
+            seed: options.seed ?? 1,
+            nodes: options.workers ?? defaultWorkers(options.preset),
+          });
         if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
       onState: ({ failure }) => {
@@ -226,7 +232,7 @@ function settingsOf(args: ServeArguments, saved: SavedCluster | undefined, dir: 
   if (saved !== undefined && args.session !== undefined)
     throw new Error(`${dir} has a saved cluster, which the session would replace: leave out --session, or use another directory`);
   const seed = args.seed ?? saved?.seed ?? 1;
-  const nodes = args.nodes ?? saved?.nodes ?? 3;
+  const nodes = args.nodes ?? saved?.nodes ?? defaultWorkers(args.preset);
   const savedPreset = saved?.preset ?? DEFAULT_PRESET.name;
   const preset = args.preset ?? savedPreset;
   const savedRuntime = saved?.runtime ?? DEFAULT_RUNTIME;

@@ -62,7 +62,7 @@ that has any of these.
                      put a namespace other than default before the name: pod/shop/web-0:deleted
   --fail NODE        then switch off this node, for example node-1, and show how the cluster replaces its pods
   --seed N           another seed gives another history; the same seed gives the same one (default 1)
-  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3)
+  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or 1 with the preset cka)
   --max-nodes N      let an autoscaler add worker nodes for pods without room, up to N (default: it adds none)
   --pod-limit N      the most pods that the cluster accepts, with those of kube-system: up to ${MAX_POD_LIMIT} (default ${DEFAULT_POD_LIMIT}).
                      A higher limit needs 40 KB of Node's heap for each pod
@@ -102,7 +102,7 @@ With SCRIPT, - or a pipe, it runs that script as fast as it can, for at most 2 s
 ${PRESET_LINES}
   --files DIR        copy the content of DIR into the working folder: at most 2000 files and folders, with 16 MB together.
                      Nothing is written back
-  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3)
+  --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or 1 with the preset cka)
   --seed N           another seed gives another history (default 1)
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
   --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)

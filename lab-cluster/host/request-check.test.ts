@@ -13,7 +13,7 @@ test.each<[method: string, others: object, field: string, words: string, valid: 
   ['start', {}, 'workers', 'a whole number from 1 to 5000', [1, 5000], [0, 5001, 1.5, '2']],
   ['start', {}, 'etcdMembers', '1, 3 or 5', [1, 3, 5], [0, 2, 4]],
   ['start', {}, 'speed', 'between 0.01 and 1000 or max', [0.01, 1000, 'max'], [0.009, 1001, 'fast']],
-  ['start', {}, 'preset', 'managed or kubeadm or stacked or external or bare', ['kubeadm'], ['kind', 1]],
+  ['start', {}, 'preset', 'managed or kubeadm or stacked or external or bare or cka', ['kubeadm'], ['kind', 1]],
   ['start', {}, 'images', 'a list of images', [[], [{ repository: 'a' }]], [{}, [null], [{ repository: 'a' }, {}]]],
   ['skip', {}, 'ms', 'between 0 and 86,400,000', [0, 86_400_000], [-1, 86_400_001, undefined]],
   ['api', { path: '/' }, 'method', 'GET, POST, PUT, PATCH or DELETE', ['GET', 'DELETE'], ['get', 'GETS', ['GET']]],

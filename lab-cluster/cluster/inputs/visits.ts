@@ -27,8 +27,11 @@ export interface Visit {
   readonly service: string;
   /** The port of the Service. */
   readonly port: number;
-  /** The address that clients outside the cluster use, and its port: those of the load balancer, or of a node. `via`: the node that the computer has a route through. */
-  readonly to: { readonly address: string; readonly port: number; readonly via?: string };
+  /**
+   * The address that clients outside the cluster use, and its port: those of the load balancer, or of a node.
+   * `via`: the node that the computer has a route through. `from`: the name of a node that connects in the computer's place.
+   */
+  readonly to: { readonly address: string; readonly port: number; readonly via?: string; readonly from?: string };
 }
 
 /** A program in the simulated shell knows only the address. */
@@ -81,8 +84,9 @@ function* connect(sim: Sim, sources: NetworkSources, exchange: SessionExchange):
   const visit = exchange.request as AnyVisit;
   const { to } = visit;
   if (siteAt(to.address) !== undefined) return yield* visitSite(sim, sources, exchange, to);
-  const title = `Request to ${targetOf(visit)} from this computer`;
-  const request = { title, from: { kind: 'internet' }, to: to.address, via: to.via, port: to.port, protocol: 'tcp' } as const;
+  const title = `Request to ${targetOf(visit)} from ${to.from ?? 'this computer'}`;
+  const from = to.from === undefined ? ({ kind: 'internet' } as const) : ({ kind: 'node', node: to.from } as const);
+  const request = { title, from, to: to.address, via: to.via, port: to.port, protocol: 'tcp' } as const;
   const network = clusterNetwork(sources);
   const { walk, delivery } = routePacket(network, request, sim.rng);
   const sent = yield* sendRecorded(

@@ -1,5 +1,5 @@
 // The clusters of minikube and kind. Both tools run kubeadm, so these are its presets with other names and with local storage.
-import { kindStorage, minikubeStorage } from '../../components/addons/local-storage.ts';
+import { kindStorage, localPathStorage, minikubeStorage } from '../../components/addons/local-storage.ts';
 import type { ClusterOptions } from '../cluster-types.ts';
 import { kubeadm } from './kubeadm.ts';
 import type { LocalCluster } from './local-cluster.ts';
@@ -20,6 +20,10 @@ export function localPreset(local: LocalCluster): Preset {
     addons: (release) => [...base.addons(release), tool === 'kind' ? kindStorage() : minikubeStorage()],
     ...(runsWorkloads && base.controlPlane && { controlPlane: { ...base.controlPlane, labels, taints: [] } }),
   };
+}
+
+export function withLocalPath(preset: Preset): Preset {
+  return { ...preset, addons: (release) => [...preset.addons(release), localPathStorage()] };
 }
 
 /** The options that apply. The given ones keep the user's settings, for the time after `minikube delete`. */

@@ -21,6 +21,14 @@ export interface Preset {
   readonly controlPlaneNodes?: number;
   /** The number of etcd members on machines of their own. Absent: each machine of the control plane has one. */
   readonly etcdMembers?: number;
+  /** The number of workers, unless the user chooses one. */
+  readonly workers?: number;
+  /** Absent: `control-plane`, `node-1` and so on. A worker's name ends with its number. */
+  readonly names?: { readonly controlPlane: string; readonly worker: (number: number) => string };
+  /** The default StorageClass is `local-path`. Its provisioner loads on first use, so it is not among `addons`. */
+  readonly hasLocalPath?: boolean;
+  /** The terminal's connections start on the control-plane node. Simplified: its files and processes are still the computer's. */
+  readonly connectsFromControlPlane?: boolean;
   /** minikube or kind has made the cluster, and names its nodes. */
   readonly local?: LocalCluster;
 }

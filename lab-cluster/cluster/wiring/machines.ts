@@ -30,6 +30,7 @@ export interface Machines {
   readonly isBare: boolean;
   /** Present if minikube or kind has made the cluster. */
   readonly local: LocalCluster | undefined;
+  readonly preset: Preset;
   /** Adds a worker while the cluster runs. `name` comes from `workerName`. */
   readonly addWorker: (name: string) => Machine;
   /** Adds a control-plane node while the cluster runs. `name` comes from `controlPlaneName`. */
@@ -48,21 +49,21 @@ export const JOINS_ETCD = 'etcd/joins';
 export const LOAD_BALANCER_ADDRESS = '10.0.0.9';
 
 export function createMachines(kernel: Kernel, count: number, preset: Preset): Machines {
-  const { controlPlaneNodes, etcdMembers, hasCloud, local } = preset;
+  const { controlPlaneNodes, etcdMembers, hasCloud, local, names } = preset;
   const laptop = kernel.machine('laptop', '203.0.113.50');
   const controlPlanes: Machine[] = [];
   const etcd: Machine[] = [];
   const workers: Machine[] = [];
   const nodes: Machine[] = [];
   const addControlPlane = (name: string): Machine => {
-    const machine = kernel.machine(name, `10.0.0.${9 + (local ? localNodeNumber(local, name) : controlPlaneNumber(name))}`);
+    const machine = kernel.machine(name, `10.0.0.${9 + (local ? localNodeNumber(local, name) : numberIn(name))}`);
     controlPlanes.push(machine);
     if (etcdMembers === undefined) etcd.push(machine);
     if (preset.controlPlane !== undefined) nodes.push(machine);
     return machine;
   };
   const addWorker = (name: string): Machine => {
-    const machine = kernel.machine(name, addressOf(local ? localNodeNumber(local, name) : Number(name.slice(name.lastIndexOf('-') + 1))));
+    const machine = kernel.machine(name, addressOf(local ? localNodeNumber(local, name) : numberIn(name)));
     for (const list of [workers, nodes]) list.push(machine);
     return machine;
   };
@@ -79,10 +80,10 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     kernel.remove(machine);
   };
   for (let number = 1; number <= (controlPlaneNodes ?? 1); number++)
-    addControlPlane(local ? localNodeName(local, CONTROL_PLANE, number) : controlPlaneName(number));
+    addControlPlane(local ? localNodeName(local, CONTROL_PLANE, number) : (names?.controlPlane ?? controlPlaneName(number)));
   const cloud = kernel.machine('cloud', '192.0.2.10');
   const internet = kernel.machine('internet', MACHINE_DNS);
-  for (let number = 1; number <= count; number++) addWorker(workerName(local, number));
+  for (let number = 1; number <= count; number++) addWorker(workerName(preset, number));
   for (let index = 0; index < (etcdMembers ?? 0); index++) addEtcd(`etcd-${index}`);
   // A provider has routers of its own.
   const router = hasCloud ? undefined : kernel.machine('router', ROUTER_ADDRESS);
@@ -93,6 +94,7 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
     },
     isBare: preset.isBare === true,
     local,
+    preset,
     laptop,
     controlPlanes,
     loadBalancer,
@@ -110,8 +112,8 @@ export function createMachines(kernel: Kernel, count: number, preset: Preset): M
   };
 }
 
-export function workerName(local: LocalCluster | undefined, number: number): string {
-  return local ? localNodeName(local, 'worker', number) : `node-${number}`;
+export function workerName({ local, names }: Preset, number: number): string {
+  return local ? localNodeName(local, 'worker', number) : (names?.worker(number) ?? `node-${number}`);
 }
 
 /** `control-plane`, `control-plane-2` and so on. */
@@ -119,8 +121,9 @@ export function controlPlaneName(number: number): string {
   return number === 1 ? CONTROL_PLANE : `${CONTROL_PLANE}-${number}`;
 }
 
-function controlPlaneNumber(name: string): number {
-  return name === CONTROL_PLANE ? 1 : Number(name.slice(CONTROL_PLANE.length + 1));
+/** The first control-plane node has no digits in its name. */
+function numberIn(name: string): number {
+  return Number(/\d+$/.exec(name)?.[0] ?? 1);
 }
 
 /** The process of the etcd member on a machine: `etcd-0` on `control-plane` or `etcd-0`, `etcd-1` on `control-plane-2` or `etcd-1`. */
@@ -128,8 +131,8 @@ export function memberName({ name, address = '' }: { readonly name: string; read
   // A control-plane node of minikube or kind can have any name.
   if (/^10\.0\.0\.1\d$/.test(address)) return `etcd-${address.slice(-1)}`;
   // kubeadm can make a worker a control plane: node-1 then has etcd-11.
-  if (name.startsWith('node-')) return `etcd-${10 + Number(name.slice('node-'.length))}`;
-  return name.startsWith(CONTROL_PLANE) ? `etcd-${controlPlaneNumber(name) - 1}` : name;
+  if (name.startsWith('node')) return `etcd-${10 + numberIn(name)}`;
+  return name.startsWith(CONTROL_PLANE) ? `etcd-${numberIn(name) - 1}` : name;
 }
 
 /** The process of a component on a machine of the control plane. It has the machine's name behind a load balancer, or if it has joined another one. */

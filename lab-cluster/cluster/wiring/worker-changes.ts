@@ -57,7 +57,7 @@ export function applyWorkerChange(tools: InstallerTools, admin: Sim, input: Work
 }
 
 function nextName({ machines }: NetworkSources): string {
-  return workerName(machines.local, knownOrders(machines.cloud)?.next ?? machines.workers.length + 1);
+  return workerName(machines.preset, knownOrders(machines.cloud)?.next ?? machines.workers.length + 1);
 }
 
 function refusalOf(sources: NetworkSources, { change, node }: WorkerChange): string | undefined {

@@ -10,7 +10,7 @@ import { unsavedCertificates } from '../../host/node/disk/data-directory.ts';
 import { serveHeldDirectory } from '../../host/node/https/serve-directory.ts';
 import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-for-tests.ts';
 import { terminalOutput } from '../../host/node/terminal-output.ts';
-import { choiceIn, chosenRelease, DEFAULT_PRESET, gateMistake, gateWarnings, presets } from '../../index.ts';
+import { choiceIn, chosenRelease, DEFAULT_PRESET, defaultWorkers, gateMistake, gateWarnings, presets } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { apply } from './apply.ts';
@@ -33,7 +33,12 @@ const OPTIONS = {
 
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions('startCluster', options, OPTIONS);
-  const { nodes = 3, preset = DEFAULT_PRESET.name, seed = 1, onWarning = (message) => terminalOutput.err(`kubelab: ${message}`) } = options;
+  const {
+    preset = DEFAULT_PRESET.name,
+    nodes = defaultWorkers(preset),
+    seed = 1,
+    onWarning = (message) => terminalOutput.err(`kubelab: ${message}`),
+  } = options;
   const choice = choiceIn(options);
   const release = chosenRelease(choice);
   const mistake = gateMistake(release);

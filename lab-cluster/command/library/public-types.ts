@@ -4,7 +4,7 @@
 export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;
 
 export interface ClusterOptions {
-  /** The number of worker nodes, which are named `node-1`, `node-2` and so on. Default: 3. */
+  /** The number of worker nodes, which are named `node-1`, `node-2` and so on. Default: 3. The preset `cka` has one, `node01`. */
   readonly nodes?: number | undefined;
   /** The kind of cluster, as for `kubelab serve --preset`. Default: `managed`. */
   readonly preset?: string | undefined;

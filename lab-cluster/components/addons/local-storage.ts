@@ -1,4 +1,4 @@
-// The default StorageClass `standard` of minikube and of kind, each with the provisioner that makes folders for it.
+// The default StorageClass of minikube, of kind and of the preset cka, each with the provisioner that makes folders for it.
 import { type Addon, NAMESPACE } from './addon.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -8,10 +8,19 @@ export function minikubeStorage(): Addon {
   const containers = [{ name, image: 'gcr.io/k8s-minikube/storage-provisioner:v5' }];
   const spec = { serviceAccountName: name, hostNetwork: true, nodeSelector: { 'minikube.k8s.io/primary': 'true' }, containers };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: NAMESPACE }, spec };
-  return { name, objects: [...account(name, NAMESPACE), standardClass('k8s.io/minikube-hostpath', 'Immediate'), pod] };
+  return { name, objects: [...account(name, NAMESPACE), defaultClass('standard', 'k8s.io/minikube-hostpath', 'Immediate'), pod] };
 }
 
 export function kindStorage(): Addon {
+  return localPathProvisioner('standard');
+}
+
+/** Simplified: it runs kind's image of the provisioner. Its binding has its own name, so that a user can apply Rancher's manifest over it. */
+export function localPathStorage(): Addon {
+  return localPathProvisioner('local-path', 'local-path-storage');
+}
+
+function localPathProvisioner(className: string, binding?: string): Addon {
   const [name, namespace] = ['local-path-provisioner', 'local-path-storage'];
   const labels = { app: name };
   const spec = {
@@ -23,8 +32,8 @@ export function kindStorage(): Addon {
   };
   const objects = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
-    ...account(name, namespace),
-    standardClass('rancher.io/local-path', 'WaitForFirstConsumer'),
+    ...account(name, namespace, binding),
+    defaultClass(className, 'rancher.io/local-path', 'WaitForFirstConsumer'),
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -35,19 +44,19 @@ export function kindStorage(): Addon {
   return { name, objects };
 }
 
-function standardClass(provisioner: string, volumeBindingMode: string): Addon['objects'][number] {
-  const metadata = { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } };
+function defaultClass(name: string, provisioner: string, volumeBindingMode: string): Addon['objects'][number] {
+  const metadata = { name, annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } };
   return { apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata, provisioner, volumeBindingMode };
 }
 
-function account(name: string, namespace: string): Addon['objects'] {
+function account(name: string, namespace: string, binding = name): Addon['objects'] {
   const roleRef = { apiGroup: RBAC, kind: 'ClusterRole', name: 'system:persistent-volume-provisioner' };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } },
     {
       apiVersion: `${RBAC}/v1`,
       kind: 'ClusterRoleBinding',
-      metadata: { name },
+      metadata: { name: binding },
       roleRef,
       subjects: [{ kind: 'ServiceAccount', name, namespace }],
     },

@@ -1,11 +1,12 @@
 // Explains the commands and paths that tutorials expect and the computer lacks. Many tutorials assume a shell on the control plane.
 import { isInRange } from '../../base/sim/address.ts';
+import type { Machine } from '../../base/sim/machine.ts';
 import { arpAnswers } from '../../components/network/arp.ts';
 import { LOCAL_RANGE } from '../../components/network/router.ts';
 import { baseCommands } from '../../components/node/images/base-commands.ts';
 import { loadPrograms } from '../../unix/load-programs.ts';
 import type { GapNotes } from '../../unix/system/gap-notes.ts';
-import { type ComputerLink, machinesOf } from './computer-link.ts';
+import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
 
 const NODE_COMMANDS =
   `aa-status apparmor_parser apparmor_status apt-cache apt-mark containerd cri-dockerd crio ctr dockerd dpkg halt journalctl kubeadm
@@ -34,7 +35,18 @@ export function computerGapNotes(link: ComputerLink): GapNotes {
 /** Tutorials give MetalLB the addresses of their own network. */
 export function noteOnAddress(link: ComputerLink, address: string): string | undefined {
   if (machinesOf(link)?.nodes.some((node) => arpAnswers(node).has(address)) !== true || isInRange(address, LOCAL_RANGE)) return undefined;
-  return `MetalLB's address ${address} is outside the machines' network ${LOCAL_RANGE}, so only nodes and pods reach it. ${loginAdvice(link)}`;
+  const origin = connectingNode(link);
+  const other = isUsersCluster(link)
+    ? '\nkubelab: with the preset cka, this terminal connects from the control plane, as in many courses.'
+    : '';
+  const advice = origin === undefined ? `${loginAdvice(link)}${other}` : `This terminal connects from ${origin.name}.`;
+  return `MetalLB's address ${address} is outside the machines' network ${LOCAL_RANGE}, so only nodes and pods reach it. ${advice}`;
+}
+
+/** The node on which the terminal's connections start. Undefined if they come from outside the cluster. */
+export function connectingNode(link: ComputerLink): Machine | undefined {
+  const machines = machinesOf(link);
+  return machines?.preset.connectsFromControlPlane === true ? machines.controlPlane : undefined;
 }
 
 export function loginAdvice(link: ComputerLink): string {

@@ -69,6 +69,11 @@ export function isUnknownImage({ parts }: Cluster, image: string): boolean {
   return found !== undefined && 'definition' in found && found.definition.isUnlisted === true;
 }
 
+/** False in lessons, exams and links, and in their scripts. */
+export function isUsersCluster({ owner }: ComputerLink): boolean {
+  return owner !== undefined && owner.neededBy === undefined;
+}
+
 /** A request without credentials is one of the administrator. */
 export function withUser(request: ApiRequest): ApiRequest {
   return request.user !== undefined || request.headers?.['authorization'] !== undefined ? request : { ...request, user: ADMIN };

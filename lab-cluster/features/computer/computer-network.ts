@@ -1,6 +1,6 @@
 // The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
 // simulation: a download is a request to the computer's owner.
-import { noteOnAddress } from './computer-gaps.ts';
+import { connectingNode, noteOnAddress } from './computer-gaps.ts';
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
@@ -71,7 +71,7 @@ export class ComputerNetwork implements Network {
     if (printing !== undefined) yield* printing;
     if (!isOwn(address))
       return protocol === 'tcp'
-        ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? { address, port } }, to)
+        ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? this.#target(address, port) }, to)
         : { ok: false, error: 'ETIMEDOUT' };
     const own = protocol === 'udp' ? this.#own.udp : this.#own;
     const service = protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
@@ -85,13 +85,20 @@ export class ComputerNetwork implements Network {
     return isOwn(address) || isUp ? [address] : 'silent';
   }
 
-  /** Where minikube or kind leads a port of the computer. */
+  #target(address: string, port: number): Visit['to'] {
+    const node = connectingNode(this.#link);
+    return { address, port, ...(node && { from: node.name }) };
+  }
+
+  /** Where minikube, kind or the preset leads a port of the computer. */
   #mapped(port: number): AnyVisit | undefined {
     const { nodes = [], local } = machinesOf(this.#link) ?? {};
     for (const { name, address } of nodes) {
       const mapping = localNode(local, name)?.ports?.find(({ hostPort }) => hostPort === port);
       if (mapping !== undefined) return { to: { address, port: mapping.containerPort } };
     }
+    const node = connectingNode(this.#link);
+    if (node !== undefined && this.#link.serviceAt?.(port) === undefined) return { to: this.#target(node.address, port) };
     const to = this.tunnel?.('127.0.0.1', port);
     return to && { to };
   }

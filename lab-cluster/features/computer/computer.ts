@@ -24,6 +24,7 @@ import { computerGapNotes } from './computer-gaps.ts';
 import type { ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { withNodeNotes } from './node-notes.ts';
+import { notingOtherLabs } from './other-labs.ts';
 import { announceImages, announcingImages, createEngines } from './programs/docker.ts';
 import { createEtcdTools } from './programs/etcd.ts';
 import { git } from './programs/git.ts';
@@ -88,8 +89,8 @@ export class Computer {
     const sim = startProcess(this.kernel);
     const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
     const own = [
-      withStartTime(announcingImages(waitingForFirstMetrics(createKubectl(link), link), link), link),
-      announcingImages(createHelm(link), link),
+      withStartTime(announcingImages(waitingForFirstMetrics(notingOtherLabs(createKubectl, link), link), link), link),
+      announcingImages(notingOtherLabs(createHelm, link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
       ...createCompanions(link),
       createKustomize(link),

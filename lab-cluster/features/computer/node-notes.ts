@@ -5,7 +5,7 @@ import type { Process } from '../../unix/program.ts';
 import { wholePath } from '../../unix/system/gap-notes.ts';
 import type { Tool } from '../../unix/tool.ts';
 import { computerGapNotes, loginAdvice } from './computer-gaps.ts';
-import { type ComputerLink, machinesOf } from './computer-link.ts';
+import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
 
 const EDITORS = ['nano', 'vi', 'vim'];
 const KERNEL_TOOLS = ['iptables', 'iptables-save', 'ipvsadm', 'nft', 'sysctl'];
@@ -27,7 +27,8 @@ export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): reado
   return tools.map((tool): Tool => {
     const isAmong = (names: readonly string[]): boolean => tool.names.some((name) => names.includes(name));
     if (isAmong(EDITORS)) return refusingNodePaths(tool, link);
-    if (isAmong(['kubectl', 'ssh'])) return { ...tool, run: (process) => namingNodes(process, machinesOf(link), tool.run(process)) };
+    if (isAmong(['kubectl', 'ssh']))
+      return { ...tool, run: (process) => namingNodes(process, machinesOf(link), tool.run(process), () => isUsersCluster(link)) };
     if (isAmong(KERNEL_TOOLS)) return noting(tool, () => true);
     if (isAmong(['pgrep', 'pidof'])) return noting(tool, seeksComponent);
     // The parts of a pipeline get consecutive numbers.

@@ -107,7 +107,9 @@ function beginFault(cluster: Cluster, rng: Rng): void {
 
 /** Two of three sessions have the default preset. The other presets take turns. */
 function optionsOf(seed: number, rng: Rng): LabOptions {
-  const { name } = presets[seed % 3 === 2 ? 1 + (Math.floor(seed / 3) % (presets.length - 1)) : 0] ?? { name: '' };
+  // The commands use the usual names of nodes.
+  const usable = presets.filter(({ names }) => names === undefined);
+  const { name } = usable[seed % 3 === 2 ? 1 + (Math.floor(seed / 3) % (usable.length - 1)) : 0] ?? { name: '' };
   // A bare cluster has no API server for these commands, and no state to save.
   const preset = name === 'bare' ? 'kubeadm' : name;
   return { seed, preset, runtime: pick(rng, runtimeNames), calendarMs: 1_700_000_000_000 + rng.below(2 ** 31) * 100, paused: true };

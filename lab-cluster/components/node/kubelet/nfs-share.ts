@@ -24,7 +24,7 @@ export function openShare({ reach }: KubeletOptions, { server, path, readOnly = 
 
 /** The stand-in for the user's file servers has every folder, open to all users. Simplified: the first worker that answers has them. */
 function standInShare(reach: KubeletOptions['reach'], path: string, isReadOnly: boolean): PodVolume | undefined {
-  const machine = reach?.('node-1') ?? reach?.('node-2');
+  const machine = reach?.('10.0.1.1') ?? reach?.('10.0.1.2');
   if (machine === undefined) return undefined;
   const volume = hostFiles(machine);
   const folder = toBytes(`/var/stand-in${path.replace(/\W+/g, '-')}`);

@@ -36,7 +36,7 @@ export function createCrictl(link: ComputerLink): Tool {
         return 1;
       }
       const machines = machinesOf(link);
-      const usual = machines?.local === undefined ? DEFAULT_NODE : machines.controlPlane.name;
+      const usual = machines && (machines.local ?? machines.preset.names) ? machines.controlPlane.name : DEFAULT_NODE;
       if (chosen === undefined && process.descriptors.get(2)?.isTerminal === true)
         yield* process.complain(`crictl runs on ${usual}. Choose another node with: crictl --node NAME\n`);
       const command = ['crictl', ...words.map(shellWord)].join(' ');

@@ -5,6 +5,7 @@ fail() { echo "FAIL: $*"; exit 1; }
 says() { said=$(eval "$2" 2>&1); echo "$said" | grep -q "$1" || fail "$2: $said"; }
 says 'this cluster has control-plane' 'ssh kube-worker-2 true'
 says 'this cluster has control-plane' 'ssh control-plane kubectl cordon node01'
+says 'preset cka' 'ssh node01 true'
 says 'ssh control-plane' 'vagrant ssh'
 says '^  7$' 'echo "[7]" | jq'
 kubectl get node node77 2>&1 | grep kubelab && fail 'a name that no course uses'
@@ -39,5 +40,6 @@ EOF
 kubectl expose pod shop --port 80 --type LoadBalancer
 sleep 20
 says 'only nodes and pods reach it' 'curl -s -m 2 172.30.0.8'
+echo "$said" | grep -q 'preset cka' || fail 'the way to the address'
 says 'Welcome to nginx' 'ssh control-plane curl -s -m 2 172.30.0.8'
 echo PASS
