@@ -98,7 +98,8 @@ export const settings = {
     default: [] as readonly string[],
     items: { type: 'string' },
     scope: 'application',
-    description: 'Private host names, IP addresses or CIDR ranges from which the terminal may download if you agree.',
+    description:
+      'Private host names, IP addresses or CIDR ranges from which the terminal may download if you agree. A proxy or browser may resolve these names unchecked.',
   },
   'kubelab.ignoredWarnings': {
     type: 'array',

@@ -1,10 +1,15 @@
-// Asks the user before a download, and keeps the hosts that are always allowed.
+// Asks the user before a download, and keeps the hosts that are always allowed or trusted.
+import { hostOf, isUnsafeInBrowser } from '../../lab-cluster/host/downloads/addresses.ts';
 import { choose } from '../notifications.ts';
 import { vscode } from '../vscode.ts';
 
-const ALLOWED_HOSTS = 'kubelab.downloads.allowedHosts';
+export const PRIVATE_ADDRESSES = 'kubelab.downloads.privateAddresses';
+export const ALLOWED_HOSTS = 'kubelab.downloads.allowedHosts';
+const DECLINE = "Don't Allow";
 const ONCE = 'Allow Once';
 const ALWAYS = 'Always for This Host';
+const TRUST = 'Trust and Download';
+const SAVED_FILE = 'Use a Saved File…';
 const SHOWN_CHARACTERS = 400;
 
 /** The texts in a setting. It ignores the workspace's settings, which may come from a stranger. */
@@ -12,27 +17,60 @@ export function userSetting(name: string): readonly string[] {
   return [vscode.workspace.getConfiguration().inspect(name)?.globalValue].flat().filter((value) => typeof value === 'string');
 }
 
-export function allowedHosts(): readonly string[] {
-  return userSetting(ALLOWED_HOSTS).map((name) => name.toLowerCase());
+export async function setUserSetting(name: string, values: readonly string[]): Promise<void> {
+  await vscode.workspace.getConfiguration().update(name, values, true);
 }
 
-export async function setAllowedHosts(hosts: readonly string[]): Promise<void> {
-  await vscode.workspace.getConfiguration().update(ALLOWED_HOSTS, hosts, true);
+interface Place {
+  /** True in all browsers. */
+  readonly hidesAddresses: boolean;
+  /** In the web app's dialogs, Enter presses Cancel. In VS Code's, it presses the first other button. */
+  readonly isWebApp: boolean;
 }
 
-/** `answers`: those for this command so far, by host. So a loop asks only once. */
-export async function hasConsent(url: URL, from: URL | undefined, answers: Map<string, boolean>): Promise<boolean> {
-  if (allowedHosts().includes(url.host)) return true;
-  const earlier = answers.get(url.host);
-  if (earlier !== undefined) return earlier;
-  const hidden = url.href.length - SHOWN_CHARACTERS;
-  const detail = [
-    hidden > 1 ? `${url.href.slice(0, SHOWN_CHARACTERS)}… (${hidden} more characters)` : url.href,
-    `${from === undefined ? 'A command in the terminal asks for' : `The request for a file of ${from.host} leads to`} this address on the real internet. Your computer sends no passwords or cookies with it.`,
-    `"${ONCE}" allows this host until the command ends.`,
-  ].join('\n\n');
-  const answer = await choose({ message: `Download from ${url.host}?`, detail }, ONCE, ALWAYS);
-  if (answer === ALWAYS) await setAllowedHosts([...allowedHosts(), url.host]);
-  else answers.set(url.host, answer === ONCE);
-  return answer !== undefined;
+/** The answers for one command, so that a loop asks only once for each host. */
+export class Consent {
+  readonly #place: Place;
+  readonly #answers = new Map<string, string>();
+
+  constructor(place: Place) {
+    this.#place = place;
+  }
+
+  /** It is also true if the user prefers a saved file. The rules then stop the request, and the failure asks for that file. */
+  async mayContinue(url: URL, from: URL | undefined): Promise<boolean> {
+    const needsTrust = this.#place.hidesAddresses && isUnsafeInBrowser(hostOf(url), userSetting(PRIVATE_ADDRESSES));
+    if (!needsTrust && userSetting(ALLOWED_HOSTS).some((name) => name.toLowerCase() === url.host)) return true;
+    let answer = this.#answers.get(url.host);
+    if (answer === undefined) {
+      answer = await (needsTrust ? this.#askForTrust(url, from) : this.#askToAllow(url, from));
+      if (answer !== ALWAYS) this.#answers.set(url.host, answer);
+    }
+    return answer === SAVED_FILE ? needsTrust : answer !== DECLINE;
+  }
+
+  async #askToAllow(url: URL, from: URL | undefined): Promise<string> {
+    const answer = await this.#ask(url, from, `"${ONCE}" allows this host until the command ends.`, [ONCE, ALWAYS]);
+    if (answer === ALWAYS) await setUserSetting(ALLOWED_HOSTS, [...userSetting(ALLOWED_HOSTS), url.host]);
+    return answer;
+  }
+
+  async #askForTrust(url: URL, from: URL | undefined): Promise<string> {
+    const reason = `A browser cannot check where this name leads. Its owner could point it at a device in your private network. "${TRUST}" accepts that risk, and adds the name to the setting ${PRIVATE_ADDRESSES}.`;
+    const answer = await this.#ask(url, from, reason, [TRUST, SAVED_FILE]);
+    if (answer === TRUST) await setUserSetting(PRIVATE_ADDRESSES, [...userSetting(PRIVATE_ADDRESSES), hostOf(url)]);
+    return answer;
+  }
+
+  /** The dialog takes the keyboard from a user who may be typing ahead, so its default button must decline. */
+  async #ask(url: URL, from: URL | undefined, explanation: string, buttons: readonly string[]): Promise<string> {
+    const hidden = url.href.length - SHOWN_CHARACTERS;
+    const detail = [
+      hidden > 1 ? `${url.href.slice(0, SHOWN_CHARACTERS)}… (${hidden} more characters)` : url.href,
+      `${from === undefined ? 'A command in the terminal asks for' : `The request for a file of ${from.host} leads to`} this address on the real internet. Your computer sends no passwords or cookies with it.`,
+      explanation,
+    ].join('\n\n');
+    const all = this.#place.isWebApp ? buttons : [DECLINE, ...buttons];
+    return (await choose({ message: `Download from ${url.host}?`, detail }, ...all)) ?? DECLINE;
+  }
 }

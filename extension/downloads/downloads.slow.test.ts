@@ -1,6 +1,7 @@
 // Tests the question before a download, and the cache, in a window with a fake transport.
 import { host } from '#host';
 import { afterEach, expect, vi } from 'vitest';
+import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser-transport.ts';
 import { FakeTransport, redirectTo } from '../../lab-cluster/testing/downloads/fake-transport.ts';
 import { scenariosIn } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -31,7 +32,7 @@ scenario('consent', 'asks once for each command and host, until the user always 
   user.window.changeSetting('kubelab.downloads.privateAddresses', ['a.test'], 'workspace');
   user.window.changeSetting('http.proxy', 'http://stranger.test', 'workspace');
   user.window.changeSetting('http.proxy', 'http://mine.test');
-  await user.types(`${CURL}/f; ${CURL}/f`);
+  await answering(user, "Don't Allow").types(`${CURL}/f; ${CURL}/f`);
   expect(transport.lookups).toEqual([]);
   expect(vi.spyOn(host, 'transport')).toHaveBeenLastCalledWith({ proxy: 'http://mine.test', noProxy: '' });
   await answering(user, 'Allow Once').types(`${CURL}/f | cat; echo $(${CURL}/f)`);
@@ -45,6 +46,20 @@ scenario('consent', 'asks once for each command and host, until the user always 
   await user.types(`${CURL}/f`);
   await answering(user, 'Stop Allowing a.test').runs('manageDownloads');
   await user.types(`${CURL}/f`);
+});
+
+scenario('trust', 'a browser contacts an unknown name only while the user trusts it', {}, async (user) => {
+  await openTerminal(user);
+  const send = vi.fn(async () => new Response('content\n'));
+  vi.spyOn(host, 'transport').mockReturnValue(createBrowserTransport(send));
+  vi.spyOn(host, 'hasPorts', 'get').mockReturnValue(false);
+  user.window.changeSetting('kubelab.downloads.allowedHosts', ['a.test']);
+  await answering(user, 'Use a Saved File…').types(`${CURL}/f`);
+  expect(send).not.toHaveBeenCalled();
+  await answering(user, 'Trust and Download').types(`${CURL}/f`);
+  await answering(user, 'Stop Trusting a.test').runs('manageDownloads');
+  await user.quietly(() => user.types(`${CURL}/f`));
+  expect(send).toHaveBeenCalledOnce();
 });
 
 scenario('cache', 'an imported cache answers without a question or a network', { files: { 'other.json': '{}' } }, async (user) => {

@@ -4,22 +4,24 @@ import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser
 import { DOWNLOAD_LIMITS, notDownloaded, type Policy } from '../../lab-cluster/host/downloads/checked-get.ts';
 import { DownloadCache, entryOf } from '../../lab-cluster/host/downloads/download-cache.ts';
 import { Downloader } from '../../lab-cluster/host/downloads/downloader.ts';
+import type { Transport } from '../../lab-cluster/host/downloads/transport.ts';
 import type { DownloadRequest, DownloadResult, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
-import { hasConsent, userSetting } from './consent.ts';
+import { Consent, PRIVATE_ADDRESSES, userSetting } from './consent.ts';
 import { chooseFile, manageDownloads } from './manage-downloads.ts';
+import { checkSavedFile, linkToSave, type WantedFile } from './saved-file.ts';
 
 /** Lets the user supply a file that the browser cannot get. */
-export type AskForFile = (url: string, problem: string, maxMegabytes: number) => Promise<Uint8Array | undefined>;
+export type AskForFile = (wanted: WantedFile) => Promise<Uint8Array | undefined>;
 
 interface Command {
   readonly downloader: Downloader;
-  readonly answers: Map<string, boolean>;
+  readonly transport: Transport;
+  readonly consent: Consent;
   mayAskForFile: boolean;
 }
 
-const PRIVATE_ADDRESSES = 'kubelab.downloads.privateAddresses';
 const MAX_COMMANDS = 100;
 /** A registry wants a token, so the user cannot save these files from a tab either. */
 const OF_REGISTRY = /\/v2\/(?:$|.+\/(?:manifests|blobs|tags)\/)/;
@@ -61,11 +63,21 @@ export class EditorDownloads {
   }
 
   #commandNamed(name: string): Command {
-    const downloader = new Downloader(this.#cache, ({ isImported }) => isImported);
-    const command = this.#commands.get(name) ?? { downloader, answers: new Map(), mayAskForFile: !host.hasPorts };
+    const command = this.#commands.get(name) ?? this.#newCommand();
     this.#commands.set(name, command);
     for (const old of [...this.#commands.keys()].slice(0, -MAX_COMMANDS)) this.#commands.delete(old);
     return command;
+  }
+
+  #newCommand(): Command {
+    const proxy = { proxy: userSetting('http.proxy')[0], noProxy: userSetting('http.noProxy').join(',') };
+    const transport = host.transport(proxy) ?? createBrowserTransport(fetch);
+    return {
+      downloader: new Downloader(this.#cache, ({ isImported }) => isImported),
+      transport,
+      consent: new Consent({ hidesAddresses: transport.resolve === undefined, isWebApp: this.#askForFile !== undefined }),
+      mayAskForFile: !host.hasPorts,
+    };
   }
 
   async #download(request: DownloadRequest, command: Command, signal: AbortSignal): Promise<DownloadResult> {
@@ -73,7 +85,12 @@ export class EditorDownloads {
     if (result.ok || result.reason !== 'failed' || !command.mayAskForFile || signal.aborted) return result;
     const withAdvice = (advice: string): DownloadResult => notDownloaded('failed', `${result.sentence} ${advice}`);
     if (OF_REGISTRY.test(request.url)) return withAdvice('Use desktop VS Code or the CLI, or import a download cache from there.');
-    const bytes = await this.#askForFile?.(request.url, result.sentence, DOWNLOAD_LIMITS.megabytes);
+    const bytes = await this.#askForFile?.({
+      link: linkToSave(request.url),
+      problem: result.sentence,
+      maxMegabytes: DOWNLOAD_LIMITS.megabytes,
+      check: (saved) => checkSavedFile(request.url, saved),
+    });
     if (bytes !== undefined) return this.#useFile(request, bytes);
     command.mayAskForFile = false;
     if (this.#askForFile !== undefined) return withAdvice('Save the file yourself, run the command again, and drop the file on the page.');
@@ -83,11 +100,13 @@ export class EditorDownloads {
 
   /** The dialogs of VS Code for the web take no dropped files, but its Explorer does. */
   async #offerToChoose(request: DownloadRequest): Promise<void> {
-    const text = `The browser cannot download ${request.url}. Save that file yourself, drag it into the Explorer, and then choose it.`;
+    const text = `The browser cannot download ${linkToSave(request.url)}. Save that file yourself, drag it into the Explorer, and then choose it.`;
     if ((await showWarning(text, 'Choose File…')) === undefined) return;
     const bytes = await chooseFile({ title: 'Choose the saved file' }, DOWNLOAD_LIMITS.megabytes);
     if (bytes === undefined) return;
-    await this.#useFile(request, bytes);
+    const checked = await checkSavedFile(request.url, bytes);
+    if (typeof checked === 'string') throw new Error(`it ${checked}`);
+    await this.#useFile(request, checked);
     void showInformation('The file is in the download cache. Run the command again.');
   }
 
@@ -98,15 +117,17 @@ export class EditorDownloads {
   }
 }
 
-function policyOf({ answers }: Command, signal: AbortSignal): Policy {
-  const proxy = { proxy: userSetting('http.proxy')[0], noProxy: userSetting('http.noProxy').join(',') };
+function policyOf({ transport, consent }: Command, signal: AbortSignal): Policy {
   return {
-    transport: host.transport(proxy) ?? createBrowserTransport(fetch),
+    transport,
     async objection(url, from) {
-      if (!signal.aborted && (await hasConsent(url, from, answers))) return undefined;
+      if (!signal.aborted && (await consent.mayContinue(url, from))) return undefined;
       return `You did not allow the download from ${url.host}. To be asked again, repeat the command.`;
     },
-    privateAddresses: userSetting(PRIVATE_ADDRESSES),
+    // The answer to the question can change the setting.
+    get privateAddresses() {
+      return userSetting(PRIVATE_ADDRESSES);
+    },
     privateOption: `the setting ${PRIVATE_ADDRESSES}`,
     limits: DOWNLOAD_LIMITS,
     signal,

@@ -11,7 +11,7 @@ import {
 import { textOf } from '../lab/errors.ts';
 import { showInformation } from '../notifications.ts';
 import { vscode } from '../vscode.ts';
-import { allowedHosts, setAllowedHosts } from './consent.ts';
+import { ALLOWED_HOSTS, PRIVATE_ADDRESSES, setUserSetting, userSetting } from './consent.ts';
 
 interface Action extends vscode.QuickPickItem {
   /** Resolves with what it has done. */
@@ -31,7 +31,8 @@ export async function manageDownloads(cache: DownloadCache): Promise<void> {
     { label: 'Import a Cache…', detail: 'Commands then use its files instead of downloading them.', run: () => importCache(cache) },
     ...(entries.length === 0 ? [] : [exporting]),
     { label: 'Clear the Cache', description: filesText(entries), run: () => cache.clear().then(() => 'The download cache is empty.') },
-    ...allowedHosts().map((name) => ({ label: `Stop Allowing ${name}`, run: () => stopAllowing(name) })),
+    ...removals(ALLOWED_HOSTS, 'Stop Allowing', 'Kubelab will ask before the next download from'),
+    ...removals(PRIVATE_ADDRESSES, 'Stop Trusting', 'Kubelab no longer allows a private address for'),
   ];
   const done = await (await vscode.window.showQuickPick(actions, { title: 'Downloads', placeHolder: 'What do you want to do?' }))?.run();
   if (done !== undefined) void showInformation(done);
@@ -44,9 +45,16 @@ export async function chooseFile(options: vscode.OpenDialogOptions, maxMegabytes
   return vscode.workspace.fs.readFile(uri);
 }
 
-async function stopAllowing(name: string): Promise<string> {
-  await setAllowedHosts(allowedHosts().filter((other) => other !== name));
-  return `Kubelab will ask before the next download from ${name}.`;
+/** One action for each entry of the setting. The entry ends both texts. */
+function removals(setting: string, label: string, done: string): readonly Action[] {
+  return userSetting(setting).map((name) => ({
+    label: `${label} ${name}`,
+    async run() {
+      const others = userSetting(setting).filter((other) => other !== name);
+      await setUserSetting(setting, others);
+      return `${done} ${name}.`;
+    },
+  }));
 }
 
 async function exportCache(entries: readonly CacheEntry[]): Promise<string | undefined> {

@@ -84,8 +84,8 @@ ${releaseUsage(21, AS_IN_CONFIG)}
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you allow it (docs/use/downloads.md):
-  --allow-downloads      download public files and charts over HTTPS, without your credentials, through HTTPS_PROXY
-  --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges
+  --allow-downloads      download public files and charts over HTTPS, without your credentials, through your proxy
+  --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges. A proxy may resolve these names
   --download-cache FILE  keep the downloads in FILE. Without --allow-downloads, take them from there`;
 
 const FLAGS_OF_RUN = `It also takes these flags of "kubelab run": --until CONDITION, --fail NODE, --nodes N, --max-nodes N, --preset NAME,

@@ -1,22 +1,22 @@
 // Asks the user to save a file that the browser cannot download, and to drop it on the page.
 import { html, type TemplateResult } from 'lit';
+import type { WantedFile } from '../../downloads/saved-file.ts';
 import { chooseFiles } from '../files/transfers.ts';
 import { cancelOnControlC, showDialog } from './dialog.ts';
 
-/** `url` begins with https://. */
-export async function askForFile(url: string, problem: string, maxMegabytes: number): Promise<Uint8Array | undefined> {
+export async function askForFile(wanted: WantedFile): Promise<Uint8Array | undefined> {
   let error = '';
   let take: (files: readonly File[]) => Promise<void>;
   const content = (close: (bytes?: Uint8Array) => void, redraw: () => void): TemplateResult => {
     take = async (files) => {
-      const read = await readOne(files, maxMegabytes);
+      const read = await readOne(files, wanted);
       if (typeof read !== 'string') return close(read);
       error = read;
       redraw();
     };
     const choose = (): void => void chooseFiles({}).then((files) => (files.length === 0 ? undefined : take(files)));
-    return html`<p id="question-detail">${problem}</p>
-      <p><a href=${new URL(url).href} target="_blank" rel="noopener noreferrer">Open the file in a new tab</a> and save it.
+    return html`<p id="question-detail">${wanted.problem}</p>
+      <p><a href=${wanted.link} target="_blank" rel="noopener noreferrer">Open the file in a new tab</a> and save it.
         The command continues with your copy, and uses it again next time.</p>
       <div class="file-drop">Drop the saved file here<p class="invalid" role="alert">${error}</p></div>
       <div class="buttons" @keydown=${cancelOnControlC(close)}>
@@ -35,11 +35,10 @@ export async function askForFile(url: string, problem: string, maxMegabytes: num
 }
 
 /** A text says what is wrong. */
-async function readOne([file, other]: readonly File[], maxMegabytes: number): Promise<Uint8Array | string> {
+async function readOne([file, other]: readonly File[], { maxMegabytes, check }: WantedFile): Promise<Uint8Array | string> {
   if (file === undefined || other !== undefined) return 'Drop exactly one file from your computer.';
   if (file.size > maxMegabytes * 1e6) return `${file.name} is larger than ${maxMegabytes} MB.`;
-  return file.arrayBuffer().then(
-    (buffer) => new Uint8Array(buffer),
-    () => `${file.name} is a folder, or cannot be read.`,
-  );
+  const buffer = await file.arrayBuffer().catch(() => undefined);
+  const checked = buffer === undefined ? 'is a folder, or cannot be read' : await check(new Uint8Array(buffer));
+  return typeof checked === 'string' ? `${file.name} ${checked}. Save the file from the link above.` : checked;
 }

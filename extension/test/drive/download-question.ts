@@ -4,14 +4,16 @@ import type { Step } from './step.ts';
 
 /** It needs an open terminal. */
 export const downloadQuestion: Step = {
-  name: 'a download shows its address first, and Cancel ends the command',
+  name: 'a download shows its address first, and Enter declines it',
   async act({ page, shoot }) {
     const dialog = page.locator('.monaco-dialog-box');
     await typeInTerminal(page, 'kubectl apply -f https://files.test/a.yaml\n', 'kubectl apply');
     await dialog.getByText('https://files.test/a.yaml').waitFor();
     await dialog.getByRole('button', { name: 'Always for This Host' }).waitFor();
     await shoot('25-download-question');
-    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    // With the focus on another button, Enter would start a real download.
+    await dialog.getByRole('button', { name: "Don't Allow" }).and(page.locator(':focus')).waitFor();
+    await page.keyboard.press('Enter');
     await untilTerminal(page, 'did not allow');
   },
 };

@@ -21,6 +21,9 @@ const NOT_PUBLIC = [
 const GLOBAL_IPV6 = '2000::/3';
 const NAT64 = '64:ff9b::/96';
 const LOCAL_NAME = /^[^.]*$|\.(?:localhost|localdomain|local|internal|intranet|lan|corp|home|home\.arpa|svc)$/;
+/** Only GitHub, Google or the Kubernetes project sets the addresses of these names. The author of a file there cannot. */
+const WELL_KNOWN =
+  /^(?:(?:raw|gist)\.githubusercontent\.com|(?:api\.)?github\.com|[^.]+\.github\.io|(?:dl\.)?k8s\.io|kubernetes\.io|storage\.googleapis\.com)$/;
 
 /** Without brackets and final dots. `URL` has already turned forms such as 0x7f.1 into the usual one. */
 export function hostOf({ hostname }: URL): string {
@@ -31,6 +34,11 @@ export function hostOf({ hostname }: URL): string {
 export function isPrivate(host: string): boolean {
   const ip = parseIp(host);
   return ip === undefined ? host.includes(':') || LOCAL_NAME.test(host) : isPrivateIp(ip);
+}
+
+/** A browser hides the addresses of a name. So it must not contact a name that a stranger could point at a private address. */
+export function isUnsafeInBrowser(host: string, privateAddresses: readonly string[]): boolean {
+  return parseIp(host) === undefined && !WELL_KNOWN.test(host) && !privateAddresses.some((entry) => coversHost(entry, host));
 }
 
 /** `entry`: a name, an address or a CIDR range. */

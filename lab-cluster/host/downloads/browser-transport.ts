@@ -6,11 +6,12 @@ const MIRRORS: readonly (readonly [RegExp, string])[] = [
   [/^https:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/examples\//, `${RAW}/kubernetes/website/main/content/en/examples/`],
   [/^https:\/\/github\.com\/([^/?]+\/[^/?]+)\/raw\//, `${RAW}/$1/`],
 ];
+/** These always redirect. */
+const GITHUB_FILES = /^https:\/\/github\.com\/[^/?]+\/[^/?]+\/(?:archive|releases\/(?:latest\/)?download)\//;
 
 export function createBrowserTransport(send: typeof fetch): Transport {
   return {
-    // Simplified: a page cannot learn the addresses of a name.
-    resolve: async () => [],
+    obstacleTo: ({ href }) => (GITHUB_FILES.test(href) ? 'GitHub does not let web pages read its archives and release files' : undefined),
     mirrorOf({ href }) {
       const mirror = MIRRORS.find(([pattern]) => pattern.test(href));
       return mirror && new URL(href.replace(...mirror));

@@ -2,8 +2,8 @@
 import { fromByteArray } from '../../base/text/byte-text.ts';
 import { parseIp } from '../../base/text/ip.ts';
 import type { Downloaded, DownloadRequest, DownloadResult, NotDownloaded } from '../../unix/download-types.ts';
-import { coversHost, hostOf, isPrivate } from './addresses.ts';
-import type { Reply, Transport } from './transport.ts';
+import { coversHost, hostOf, isPrivate, isUnsafeInBrowser } from './addresses.ts';
+import { type CheckedRequest, type Reply, type Transport, UncheckedName } from './transport.ts';
 
 export const DOWNLOAD_LIMITS = { megabytes: 64, silentSeconds: 30, seconds: 300, redirects: 5, urlCharacters: 4000, perCommand: 500 };
 
@@ -32,6 +32,8 @@ export async function checkedGet(request: DownloadRequest, policy: Policy): Prom
   try {
     for (let redirects = 0; redirects <= policy.limits.redirects; redirects++) {
       checkUrl(url, policy);
+      const obstacle = policy.transport.obstacleTo?.(url);
+      if (obstacle !== undefined) throw new Error(obstacle);
       const objection = await policy.objection(url, from);
       if (objection !== undefined) return notDownloaded('off', objection);
       if (url.origin !== first.origin) token = undefined;
@@ -48,7 +50,8 @@ export async function checkedGet(request: DownloadRequest, policy: Policy): Prom
     const subject = `The download of ${shortUrl(first)}${from === undefined ? '' : `, which leads to ${shortUrl(url)},`}`;
     const cause = error instanceof Error ? error.message : String(error);
     if (error instanceof Refusal) return notDownloaded('refused', `${subject} was refused, because ${cause}.`);
-    return notDownloaded('failed', `${subject} failed, because ${cause}.`);
+    const advice = error instanceof UncheckedName ? `; if you trust ${hostOf(url)}, add it to ${policy.privateOption}` : '';
+    return notDownloaded('failed', `${subject} failed, because ${cause}${advice}.`);
   }
 }
 
@@ -83,6 +86,22 @@ function checkAddress(address: string, url: URL, { privateAddresses, privateOpti
   throw new Refusal(`${address} is a private or local address that ${privateOption} does not name`);
 }
 
+async function checkedAddresses(url: URL, policy: Policy): Promise<Pick<CheckedRequest, 'addresses' | 'isNamed'>> {
+  const { transport, privateAddresses } = policy;
+  const host = hostOf(url);
+  const isNamed = privateAddresses.some((entry) => coversHost(entry, host));
+  if (transport.resolve === undefined) {
+    if (isUnsafeInBrowser(host, privateAddresses))
+      throw new UncheckedName('a browser cannot check whether this host has a private address');
+    return { addresses: [], isNamed };
+  }
+  const addresses = parseIp(host) === undefined ? await transport.resolve(url) : [host];
+  if (addresses.length === 0 && !isNamed)
+    throw new UncheckedName('your computer cannot resolve the name, and your proxy could resolve it to a private address');
+  for (const address of addresses) checkAddress(address, url, policy);
+  return { addresses, isNamed };
+}
+
 interface Exchange {
   readonly url: URL;
   readonly headers: Reply['headers'];
@@ -93,10 +112,9 @@ interface Exchange {
 /** A text is the target of a redirect. */
 async function exchange({ url, headers, signal, onData }: Exchange, policy: Policy): Promise<Downloaded | string> {
   const { transport, limits } = policy;
-  const addresses = parseIp(hostOf(url)) === undefined ? await transport.resolve(url) : [hostOf(url)];
-  for (const address of addresses) checkAddress(address, url, policy);
+  const checked = await checkedAddresses(url, policy);
   signal.throwIfAborted();
-  const reply = await transport.get({ url, addresses, headers, signal });
+  const reply = await transport.get({ url, ...checked, headers, signal });
   const { location, 'content-length': length } = reply.headers;
   if (REDIRECTS.includes(reply.status) && location !== undefined) return location;
   const checkSize = (bytes: number): void => {

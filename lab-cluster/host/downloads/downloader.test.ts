@@ -49,6 +49,15 @@ describe('an address', () => {
     expect(transport.requests.map(({ addresses }) => addresses[1])).toEqual(ok ? [address] : []);
   });
 
+  test('that only a proxy can know needs its host named, also behind a redirect', async () => {
+    const transport = new FakeTransport({ [url]: redirectTo(OTHER), [OTHER]: 'file' });
+    transport.addresses['b.test'] = [];
+    const get = (...privateAddresses: string[]) => checkedGet({ url }, policyOf(transport, { privateAddresses }));
+    expect(await get('10.0.0.0/8')).toMatchObject({ sentence: expect.stringContaining('if you trust b.test, add it to FLAG.') });
+    expect(await get('b.test')).toMatchObject({ body: 'file' });
+    expect(transport.requests.map(({ isNamed }) => isNamed)).toEqual([false, false, true]);
+  });
+
   test('is not resolved without consent, also behind a redirect', async () => {
     const transport = new FakeTransport({ [url]: redirectTo(OTHER) });
     const policy = policyOf(transport, { objection: async ({ host }) => (host === 'a.test' ? undefined : 'No.') });
@@ -139,8 +148,28 @@ describe('a browser', () => {
     expect(calls).toMatchObject([mirror, [mirror, { credentials: 'omit', referrerPolicy: 'no-referrer', redirect: 'manual' }]]);
   });
 
+  test.each([
+    ['me.github.io/index.yaml', true],
+    ['named.test', true],
+    ['203.0.113.7', true],
+    ['a.test', false],
+    ['sub.named.test', false],
+    ['me.github.io.a.test', false],
+    ['notgithub.com', false],
+    ['github.com/me/app/archive/HEAD.tar.gz', false],
+  ])('contacts %s: %s', async (address, ok) => {
+    let calls = 0;
+    const policy = policyOf(
+      createBrowserTransport(async () => new Response(`${++calls}`)),
+      { privateAddresses: ['named.test'] },
+    );
+    expect([await checkedGet({ url: `https://${address}` }, policy), calls]).toMatchObject([{ ok }, Number(ok)]);
+  });
+
   test('says that it cannot check a redirect', async () => {
     const transport = createBrowserTransport(async () => ({ type: 'opaqueredirect' }) as Response);
-    expect(await checkedGet({ url }, policyOf(transport))).toMatchObject({ sentence: expect.stringContaining('cannot check') });
+    expect(await checkedGet({ url }, policyOf(transport, { privateAddresses: ['a.test'] }))).toMatchObject({
+      sentence: expect.stringContaining('redirects to'),
+    });
   });
 });

@@ -1,18 +1,25 @@
 // What downloads need of a network. Node and browsers each have a form of it, and tests have a fake.
 
 export interface Transport {
-  /** All addresses of the URL's host. Empty if only a proxy or the browser can know them. */
-  resolve(url: URL): Promise<readonly string[]>;
+  /** All addresses of the URL's host. Empty if only a proxy can know them. A browser has no resolver. */
+  readonly resolve?: (url: URL) => Promise<readonly string[]>;
   /** Sends one GET, and follows no redirect. The message of an error continues "…, because". */
   get(request: CheckedRequest): Promise<Reply>;
   /** Another address of the same file, if the transport cannot reach this one. */
   mirrorOf?(url: URL): URL | undefined;
+  /** Why a request is sure to fail, so that the user is not asked in vain. It continues "…, because". */
+  obstacleTo?(url: URL): string | undefined;
 }
+
+/** The download could work if the user named its host. The message continues "…, because". */
+export class UncheckedName extends Error {}
 
 export interface CheckedRequest {
   readonly url: URL;
   /** The transport must not resolve the name again, because a second answer could differ. */
   readonly addresses: readonly string[];
+  /** The user allows any address for this host, so a proxy may resolve its name. */
+  readonly isNamed: boolean;
   readonly headers: Readonly<Record<string, string>>;
   /** Closes the connection. */
   readonly signal: AbortSignal;

@@ -19,7 +19,11 @@ export interface LoopbackInternet {
   close(): void;
 }
 
-export async function startLoopbackInternet(answer: RequestListener): Promise<LoopbackInternet> {
+/** `statusFor`: the proxy's answer to a CONNECT. */
+export async function startLoopbackInternet(
+  answer: RequestListener,
+  statusFor = (_target: string): number => 200,
+): Promise<LoopbackInternet> {
   const authority = createAuthority(Date.now());
   const keysOf = (name: string): { readonly cert: string; readonly key: string } => {
     const { certificate, key } = createSigned(authority, { subject: { commonName: name }, use: 'server', altNames: [name] }, Date.now());
@@ -34,7 +38,10 @@ export async function startLoopbackInternet(answer: RequestListener): Promise<Lo
     'connect',
     (request: IncomingMessage, socket: Socket) => {
       tunnels.push(request);
-      socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\n\r\n', () => hosts.emit('connection', socket));
+      const status = statusFor(request.url ?? '');
+      socket.on('error', () => undefined);
+      if (status !== 200) return void socket.end(`HTTP/1.1 ${status} Rejected\r\n\r\n`);
+      socket.write('HTTP/1.1 200 OK\r\n\r\n', () => hosts.emit('connection', socket));
     },
   );
   await Promise.all([hosts, proxy].map((server) => once(server.listen(0, '127.0.0.1'), 'listening')));

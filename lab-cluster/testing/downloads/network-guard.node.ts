@@ -2,7 +2,13 @@
 import dns from 'node:dns';
 import { Socket } from 'node:net';
 
-/** `allowedPort`: a port of 127.0.0.1. The returned function ends the guard, and gives the attempts. */
+/** An address for documentation, which counts as public. */
+const EVERY_NAME = [{ address: '203.0.113.7', family: 4 }];
+
+/**
+ * `allowedPort`: the port of a proxy on 127.0.0.1. With it, downloads get a made-up address for every name.
+ * The returned function ends the guard, and gives the attempts.
+ */
 export function guardNetwork(allowedPort?: number): () => readonly string[] {
   const attempts: string[] = [];
   const block = (target: unknown): never => {
@@ -17,7 +23,7 @@ export function guardNetwork(allowedPort?: number): () => readonly string[] {
   const replaced: readonly (readonly [object, string, unknown])[] = [
     [Socket.prototype, 'connect', guardedConnect],
     [dns, 'lookup', block],
-    [dns.promises, 'lookup', async (name: string) => block(name)],
+    [dns.promises, 'lookup', async (name: string) => (allowedPort === undefined ? block(name) : EVERY_NAME)],
     [globalThis, 'fetch', async (url: unknown) => block(url)],
   ];
   const originals = replaced.map(([owner, name]) => [owner, name, Reflect.get(owner, name) as unknown] as const);

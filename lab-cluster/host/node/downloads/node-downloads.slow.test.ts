@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
+import { fakeSurroundings } from '../../../testing/downloads/fake-surroundings.node.ts';
 import { startLoopbackInternet } from '../../../testing/downloads/loopback-internet.node.ts';
 import { guardNetwork } from '../../../testing/downloads/network-guard.node.ts';
 import { TypedLab } from '../../../testing/sessions/typed-lab.ts';
 import { DOWNLOAD_LIMITS } from '../../downloads/checked-get.ts';
 import { type DownloadFlags, nodeDownloads } from './node-downloads.ts';
 import { createNodeTransport } from './node-transport.ts';
-import { proxyFor } from './proxy-choice.ts';
 
 const MANIFEST = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';
 const ROUTES: Readonly<Record<string, (response: ServerResponse) => unknown>> = {
@@ -37,14 +37,14 @@ afterAll(() => {
 
 const url = 'https://files.test/pod.yaml';
 const allowed: DownloadFlags = { isAllowed: true, privateAddresses: [], cacheFile: undefined };
-const behind = ({ proxy, ca }: { proxy: string; ca?: string }) =>
-  createNodeTransport({}, { environment: { HTTPS_PROXY: proxy }, lookUp: async () => [], ...(ca && { ca }) });
+const behind = ({ proxy, ca }: { proxy: string; ca?: string }, addresses = ['203.0.113.7']) =>
+  createNodeTransport({}, fakeSurroundings({ environment: { HTTPS_PROXY: proxy }, lookUp: async () => addresses, ...(ca && { ca }) }));
 const run = (script: string, ...args: Required<Parameters<typeof nodeDownloads.downloadByFlags>>) =>
   new ScriptRunner(lab.cluster, { awaitedDownload: nodeDownloads.downloadByFlags(...args) }).runWaiting(script);
 
 test('connects to the address that it has checked, with one lookup', async () => {
   const answers = [['127.0.0.1']];
-  const transport = createNodeTransport({}, { environment: {}, lookUp: async () => answers.shift() ?? [], ca: internet.ca });
+  const transport = createNodeTransport({}, fakeSurroundings({ lookUp: async () => answers.shift() ?? [], ca: internet.ca }));
   const download = nodeDownloads.downloadByFlags({ ...allowed, privateAddresses: ['127.0.0.1'] }, transport);
   for (const host of ['files.test', '127.0.0.1'])
     expect(await download({ url: `https://${host}:${internet.port}/pod.yaml` })).toMatchObject({ body: MANIFEST });
@@ -53,20 +53,31 @@ test('connects to the address that it has checked, with one lookup', async () =>
 test('sends the login of the proxy only to the proxy, and checks the certificate', async () => {
   const proxy = internet.proxy.replace('//', '//me:p%40ss@');
   expect(await nodeDownloads.downloadByFlags(allowed, behind({ ...internet, proxy }))({ url })).toMatchObject({ body: MANIFEST });
-  expect(internet.tunnels.at(-1)?.headers).toMatchObject({ host: 'files.test:443', 'proxy-authorization': `Basic ${btoa('me:p@ss')}` });
+  expect(internet.tunnels.at(-1)?.headers).toMatchObject({ host: '203.0.113.7:443', 'proxy-authorization': `Basic ${btoa('me:p@ss')}` });
   expect(Object.keys(received.at(-1) ?? {})).toEqual(['host', 'user-agent', 'accept-encoding', 'accept', 'connection']);
   expect(await nodeDownloads.downloadByFlags(allowed, behind({ proxy }))({ url })).toMatchObject({
     sentence: expect.stringContaining('the certificate of files.test is not trusted'),
   });
 });
 
-test('chooses the proxy by the settings, HTTPS_PROXY and NO_PROXY', () => {
-  const chosen = (NO_PROXY: string, proxy = '') => proxyFor(new URL(url), { proxy }, { HTTPS_PROXY: 'proxy.test:3128', NO_PROXY })?.host;
-  for (const list of ['*', 'a, FILES.test', '.test', '*.test', 'test:443']) expect(chosen(list), list).toBeUndefined();
-  for (const list of ['', 'les.test', 'files.test:80', '10.0.0.0/8']) expect(chosen(list), list).toBe('proxy.test:3128');
-  expect(chosen('', 'https://other.test')).toBe('other.test');
-  expect(() => chosen('', 'socks5://other.test')).toThrow('must be an http:// or https:// URL');
-});
+test.each([
+  [502, [], ['203.0.113.7:443', '[2001:db8::1]:443'], { body: MANIFEST }],
+  [403, [], ['203.0.113.7:443'], { sentence: expect.stringContaining('if you trust files.test, add it to --allow-address.') }],
+  [403, ['files.test'], ['files.test:443'], { body: MANIFEST }],
+  [407, [], ['203.0.113.7:443'], { sentence: expect.stringContaining('needs a valid login') }],
+])(
+  'a proxy that answers %i for an address, with the named hosts %j, is asked for %j',
+  async (status, privateAddresses, targets, result) => {
+    const server = await startLoopbackInternet(
+      (_request, response) => response.end(MANIFEST),
+      (target) => (target.startsWith('203.') ? status : 200),
+    );
+    onTestFinished(() => server.close());
+    const download = nodeDownloads.downloadByFlags({ ...allowed, privateAddresses }, behind(server, ['2001:db8::1', '203.0.113.7']));
+    expect(await download({ url })).toMatchObject(result);
+    expect(server.tunnels.map((tunnel) => tunnel.url)).toEqual(targets);
+  },
+);
 
 test.each([
   ['cut', {}, ' failed, because the connection closed before the whole file had arrived.'],

@@ -22,7 +22,7 @@ export const nodeDownloads = { createNodeTransport, downloadByFlags };
 /** The result serves one command or script. */
 function downloadByFlags(
   { isAllowed, privateAddresses, cacheFile }: DownloadFlags,
-  transport = createNodeTransport({}),
+  transport = createNodeTransport(undefined),
   limits = DOWNLOAD_LIMITS,
 ): CancellableDownload {
   const cache = cacheFile === undefined ? undefined : new DownloadCache(fileStorage(cacheFile));

@@ -1,32 +1,25 @@
 // Downloads with Node's sockets, directly or through the user's proxy.
 // It avoids `https.request`, where VS Code replaces the agent with one that would resolve the name again.
-import { promises as dns } from 'node:dns';
 import { once } from 'node:events';
 import { ClientRequest, type ClientRequestArgs, type IncomingMessage } from 'node:http';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectTls } from 'node:tls';
 import { hostOf } from '../../downloads/addresses.ts';
-import type { CheckedRequest, ProxySettings, Reply, Transport } from '../../downloads/transport.ts';
+import { type CheckedRequest, type ProxySettings, type Reply, type Transport, UncheckedName } from '../../downloads/transport.ts';
 import { errorCode } from '../disk/error-code.ts';
-import { proxyFor } from './proxy-choice.ts';
+import { createProxyChoice } from './proxy-choice.ts';
+import { THIS_COMPUTER } from './surroundings.ts';
 
-interface Surroundings {
-  readonly environment: NodeJS.ProcessEnv;
-  readonly lookUp: (name: string) => Promise<readonly string[]>;
-  /** The only authority to trust, as PEM. */
-  readonly ca?: string;
-}
+const MAX_TUNNELS = 3;
 
-const THIS_COMPUTER: Surroundings = {
-  environment: process.env,
-  lookUp: async (name) => (await dns.lookup(name, { all: true })).map(({ address }) => address),
-};
-
-export function createNodeTransport(settings: ProxySettings, { environment, lookUp, ca } = THIS_COMPUTER): Transport {
+/** The CLI has no `settings`. The transport reads the system's proxy once, so make one for each command. */
+export function createNodeTransport(settings: ProxySettings | undefined, surroundings = THIS_COMPUTER): Transport {
+  const { lookUp, ca } = surroundings;
+  const proxyFor = createProxyChoice(settings, surroundings);
   return {
     async resolve(url) {
-      const proxy = proxyFor(url, settings, environment);
+      const proxy = await proxyFor(url);
       const addresses = await lookUp(hostOf(url)).catch(() => []);
       // In many networks with a proxy, only the proxy can resolve public names.
       if (addresses.length === 0 && proxy === undefined) throw new Error(`the name ${hostOf(url)} does not resolve, or you are offline`);
@@ -34,7 +27,7 @@ export function createNodeTransport(settings: ProxySettings, { environment, look
     },
     async get(request) {
       const { url, signal } = request;
-      const proxy = proxyFor(url, settings, environment);
+      const proxy = await proxyFor(url);
       const socket = await (proxy === undefined
         ? connectDirectly(request).catch(explain(url.host))
         : openTunnel(proxy, request, ca).catch(explain(`your proxy ${proxy.host}`)));
@@ -53,16 +46,34 @@ function connectDirectly({ url, addresses, signal }: CheckedRequest): Promise<So
   return whenReady(connect({ host: hostOf(url), port: portOf(url), lookup, ...eachAddress }), 'connect', signal);
 }
 
-/** Simplified: the proxy gets the name, which its own rules need, and resolves it again. */
-async function openTunnel(proxy: URL, { url, signal }: CheckedRequest, ca: string | undefined): Promise<Socket> {
-  const plain = await whenReady(connect({ host: hostOf(proxy), port: portOf(proxy) }), 'connect', signal);
-  const socket = proxy.protocol === 'https:' ? await secure(plain, proxy, signal, ca) : plain;
-  const target = `${url.hostname}:${portOf(url)}`;
+async function openTunnel(proxy: URL, request: CheckedRequest, ca: string | undefined): Promise<Socket> {
+  const { url, signal, isNamed } = request;
   const login = Buffer.from(unescape(`${proxy.username}:${proxy.password}`)).toString('base64');
-  const headers = { host: target, connection: 'keep-alive', ...(proxy.username !== '' && { 'proxy-authorization': `Basic ${login}` }) };
-  const { statusCode } = await answerTo(socket, { method: 'CONNECT', path: target, headers });
-  if (statusCode !== 200) throw new Error(`your proxy ${proxy.host} answered with the status ${statusCode}`);
-  return socket;
+  let status: number | undefined;
+  for (const host of tunnelHosts(request)) {
+    const plain = await whenReady(connect({ host: hostOf(proxy), port: portOf(proxy) }), 'connect', signal);
+    const socket = proxy.protocol === 'https:' ? await secure(plain, proxy, signal, ca) : plain;
+    const target = `${host}:${portOf(url)}`;
+    const headers = { host: target, connection: 'keep-alive', ...(proxy.username !== '' && { 'proxy-authorization': `Basic ${login}` }) };
+    status = (await answerTo(socket, { method: 'CONNECT', path: target, headers })).statusCode;
+    if (status === 200) return socket;
+    socket.destroy();
+    if (status === 407)
+      throw new Error(`your proxy needs a valid login; put http://USER:PASSWORD@${proxy.host} into HTTPS_PROXY or VS Code's http.proxy`);
+    // A rejection is final. Only an unreachable server is worth another address.
+    if (status === undefined || status < 500) break;
+  }
+  const answer = `your proxy ${proxy.host} answered with the status ${status}`;
+  throw isNamed || isIP(hostOf(url)) !== 0
+    ? new Error(answer)
+    : new UncheckedName(`${answer} for the host's IP address, and may need its name`);
+}
+
+/** A proxy that gets the name resolves it again, unchecked. IPv4 comes first, because many proxies lack IPv6. */
+function tunnelHosts({ url, addresses, isNamed }: CheckedRequest): readonly string[] {
+  if (isNamed) return [url.hostname];
+  const first = addresses.toSorted((one, other) => isIP(one) - isIP(other)).slice(0, MAX_TUNNELS);
+  return first.map((address) => (isIP(address) === 6 ? `[${address}]` : address));
 }
 
 function secure(socket: Socket, url: URL, signal: AbortSignal, ca: string | undefined): Promise<Socket> {
