@@ -57,7 +57,7 @@ export class Consent {
 
   async #askForTrust(url: URL, from: URL | undefined): Promise<string> {
     const reason = `A browser cannot check where this name leads. Its owner could point it at a device in your private network. "${TRUST}" accepts that risk, and adds the name to the setting ${PRIVATE_ADDRESSES}.`;
-    const answer = await this.#ask(url, from, reason, [TRUST, SAVED_FILE]);
+    const answer = await this.#ask(url, from, reason, [SAVED_FILE, TRUST]);
     if (answer === TRUST) await setUserSetting(PRIVATE_ADDRESSES, [...userSetting(PRIVATE_ADDRESSES), hostOf(url)]);
     return answer;
   }

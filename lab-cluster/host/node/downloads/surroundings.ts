@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promises as dns } from 'node:dns';
 import { readFile } from 'node:fs/promises';
+import { decodeText } from '../../../base/text/file-text.ts';
 
 export interface Surroundings {
   readonly platform: NodeJS.Platform;
@@ -28,5 +29,5 @@ export const THIS_COMPUTER: Surroundings = {
         else reject(new Error(error.message));
       });
     }),
-  textOf: (file) => readFile(file, 'utf8').catch(() => undefined),
+  textOf: (file) => readFile(file).then(decodeText, () => undefined),
 };
