@@ -131,7 +131,7 @@ export class RunningCluster implements Cluster {
       const server = apiServer();
       return (release = typeof server === 'object' ? server.release : release);
     });
-    const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue);
+    const application = new ApplicationObserver(packets.requests, this.#store, assembly.catalogue, assembly);
     this.parts = { kernel, machines, kubectl, store: this.#store, application, images: assembly.catalogue, packets, answers: {} };
     this.#pictures = new PictureMaker({ kernel, machines, observer: this.#store, controllers, hidesCauses: () => this.faults.hidesCauses });
     const world = { ...this.parts, switches: new Switches(kernel, this.#pictures) };

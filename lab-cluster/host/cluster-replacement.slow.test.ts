@@ -1,5 +1,9 @@
 // Tests minikube and kind in a terminal of the editor: the question, and what saving and time travel do afterwards.
 import { expect, test } from 'vitest';
+import type { KubeObject } from '../api/shared/object/object.ts';
+import { createApplication } from '../clients/application/application.ts';
+import { diagramOf } from '../clients/application/diagram/diagram.ts';
+import { objectsBeside } from '../clients/manifests/warnings/cluster-objects.ts';
 import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
 import type { ListChange } from './stored/record-folder.ts';
 import { storedClusters } from './stored/stored-cluster.ts';
@@ -38,7 +42,12 @@ test('asks before it replaces a used cluster, and the new one can be rewound, re
   const lists = new Map<string, unknown[]>();
   const { lab, type } = await openWindow(lists);
   await type('kubectl create configmap old');
-  expect(await type('minikube start --nodes 2')).toContain('with configmap/old.');
+  expect(await type('minikube start & wait')).toContain('A background job cannot ask');
+  for (const line of ['echo | kind create cluster | cat', 'bash -c "timeout 99 minikube start"']) {
+    expect(await type(line)).toContain('[y/N]');
+    await type('n');
+  }
+  expect(await type('minikube start --nodes 2')).toContain('including configmap/old.');
   expect(await type('')).toContain('The cluster has not changed');
   expect(await type('minikube start --nodes 2 < /dev/null\rkubectl create configmap kept')).toContain('[y/N]');
   expect(await type('y')).toContain('runs on minikube and minikube-m02');
@@ -73,3 +82,50 @@ test('leaves the cluster of a lesson alone, also with --yes', async () => {
   expect(await type('minikube stop --all; minikube delete --all --yes; kubectl create cm a')).toContain('configmap/a created');
   expect(lab.events('lesson').at(-1)?.state?.tasks[0]?.status).toBe('done');
 }, 60_000);
+
+test.each([
+  ['minikube start', 'minikube', 'minikube status', 'apiserver: Running'],
+  ['kind create cluster --name shop', 'kind-shop', 'kind get nodes --name shop', 'shop-control-plane'],
+])(
+  'another user opens a link and a session file that were made after "%s"',
+  async (start, context, status, expected) => {
+    const author = await openWindow(new Map());
+    await author.type(`${start}; kubectl create deployment web --image=nginx; kubectl rollout status deployment web`);
+    const { fragment } = await author.lab.ask('makeLink', { files: {}, commands: [start] });
+    const { text } = await author.lab.ask('saveSessionFile', null);
+    for (const isLink of [true, false]) {
+      const lab = new HostedLab();
+      await lab.ask('start', { workers: 1 });
+      const type = await openTerminal(lab);
+      if (isLink) expect(await lab.ask('openLink', { address: fragment })).toEqual({ type: 'exact' });
+      else expect(await lab.ask('openSessionFile', { text })).toMatchObject({ outcome: 'replayed' });
+      await lab.ask('resume', null);
+      expect(await type(status)).toContain(expected);
+      expect(await type(`kubectl --context ${context} get deployment web`)).toContain('1/1');
+    }
+  },
+  120_000,
+);
+
+test.each([
+  ['', true],
+  ['--cni=calico', false],
+])(
+  'says whether the cluster of "minikube start %s" ignores a NetworkPolicy',
+  async (flag, isIgnored) => {
+    const { lab, type } = await openWindow(new Map());
+    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec: { podSelector: {} } };
+    await type(`minikube start ${flag}; kubectl run web --image=nginx`);
+    for (const line of [`echo '${JSON.stringify(policy)}' | kubectl apply -f -`, 'kubelab why netpol/closed'])
+      expect((await type(line)).includes('does not enforce'), line).toBe(isIgnored);
+    expect(await type('sleep 5; kubelab why pod/web')).not.toContain('may fail');
+    const objects = JSON.parse((await lab.ask('objectsAround', {})).objects ?? '') as KubeObject[];
+    const own = objects.filter(({ metadata }) => metadata.name === 'closed' || metadata.name === 'web');
+    const model = createApplication({ scope: 'files', objects: [...own, ...objectsBeside({ objects, namespace: 'default' }, own, [])] });
+    expect(own.flatMap((object) => model.mistakesOf(object)).map(({ name }) => name)).toEqual(isIgnored ? ['policy-not-enforced'] : []);
+    expect(JSON.stringify(diagramOf(createApplication({ scope: 'cluster', objects })))).toContain(
+      isIgnored ? '"not enforced"' : '"no calls in"',
+    );
+  },
+  60_000,
+);

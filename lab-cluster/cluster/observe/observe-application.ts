@@ -4,6 +4,8 @@ import type { ImageCatalogue } from '../../components/node/images/image-catalogu
 import type { RequestLog } from '../../components/network/request-log.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { StoreObserver } from './observe-store.ts';
+import { withIgnoredPolicies } from '../../clients/application/hazards/network/ignored-policy.ts';
+import { hasNoEnforcingNode, type PolicySources } from '../wiring/policy-enforcement.ts';
 import { SeenCalls } from './seen-calls.ts';
 
 /** These change all the time, and no rule of the model reads them. */
@@ -21,10 +23,12 @@ export class ApplicationObserver {
   readonly #store: StoreObserver;
   readonly #images: ImageCatalogue;
   readonly #calls: SeenCalls;
+  readonly #nodes: PolicySources;
   #present: KeptModel | undefined;
   #past: KeptModel | undefined;
 
-  constructor(requests: RequestLog, store: StoreObserver, images: ImageCatalogue) {
+  constructor(requests: RequestLog, store: StoreObserver, images: ImageCatalogue, nodes: PolicySources) {
+    this.#nodes = nodes;
     this.#calls = new SeenCalls(requests, store);
     this.#store = store;
     this.#images = images;
@@ -61,7 +65,8 @@ export class ApplicationObserver {
     const stored = new Set(this.#store.catalogAt(timeUs).kinds.map(({ collection }) => collection));
     const objects = [...stored].flatMap((plural) => (IRRELEVANT.has(plural) ? [] : this.#store.listAt(plural, timeUs)));
     return createApplication({
-      objects,
+      // Simplified: an earlier instant also gets the present network plugin.
+      objects: hasNoEnforcingNode(this.#nodes) ? withIgnoredPolicies(objects) : objects,
       scope: 'cluster',
       release: this.#store.release,
       images: this.#images,

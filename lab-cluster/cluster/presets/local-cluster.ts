@@ -34,6 +34,10 @@ export function localNameProblem(tool: LocalCluster['tool'], name: string): stri
   return tool === 'minikube' && TAKEN_NAME.test(name) ? 'is taken by another simulated machine' : undefined;
 }
 
+export function contextName({ tool, name }: Pick<LocalCluster, 'tool' | 'name'>): string {
+  return tool === 'kind' ? `kind-${name}` : name;
+}
+
 /** `number` counts the nodes of one role from 1: `minikube`, `minikube-m02`, `kind-control-plane`, `kind-worker2`. */
 export function localNodeName({ tool, name }: LocalCluster, role: 'control-plane' | 'worker', number: number): string {
   if (tool === 'kind') return `${name}-${role}${number === 1 ? '' : number}`;

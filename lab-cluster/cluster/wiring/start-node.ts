@@ -11,7 +11,7 @@ import type { ClusterOptions } from '../cluster-types.ts';
 import { createCni } from '../../components/network/cni.ts';
 import { startPolicyAgent } from '../../components/network/policy/policy-agent.ts';
 import type { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
-import { enforcesPolicies } from '../../components/node/cni-files.ts';
+import { isEnforcingNode } from './policy-enforcement.ts';
 import { startKubeProxy } from '../../components/node/kube-proxy/kube-proxy.ts';
 import { startKubelet } from '../../components/node/kubelet/kubelet.ts';
 import { installRuntime, type RuntimeName, runtimeOf } from '../../components/node/runtime/products/registry.ts';
@@ -112,10 +112,8 @@ function startAgents({ sources: { kernel, machines }, machine, software: { addon
   const start = (name: 'kube-proxy' | 'network-agent', run: (sim: Sim) => void): void =>
     kernel.start(machine, { name: `${name}/${nodeName}`, run: program(name, run) }, cause);
   if (addons.length === 0) start('kube-proxy', (sim) => startKubeProxy(sim, { nodeName, transport: createNetTransport(sim) }));
-  const hasEnforcer = (): boolean => machines.local?.ignoresPolicies !== true || kernel.isRunning(`calico-node/${nodeName}`);
-  start('network-agent', (sim) =>
-    startPolicyAgent(sim, { nodeName, transport: createNetTransport(sim), isEnforcing: () => hasEnforcer() && enforcesPolicies(machine) }),
-  );
+  const isEnforcing = (): boolean => isEnforcingNode({ kernel, machines }, machine);
+  start('network-agent', (sim) => startPolicyAgent(sim, { nodeName, transport: createNetTransport(sim), isEnforcing }));
 }
 
 interface Node {

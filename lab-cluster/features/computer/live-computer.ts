@@ -1,6 +1,8 @@
 // Runs the user's computer for the terminals of the editor. Its programs compute at once, also while the cluster is paused. Only waiting,
 // as in `sleep`, follows the cluster's time.
-import { initialKubeconfig } from '../../clients/kubectl/config/kubeconfig.ts';
+import { yamlText } from '../../api/shared/yaml/yaml-text.ts';
+import { contextName } from '../../cluster/presets/local-cluster.ts';
+import { adminKubeconfig, initialKubeconfig, kubeconfigObject, SECTIONS } from '../../clients/kubectl/config/kubeconfig.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { Micros, Task, Timer } from '../../base/sim/sim.ts';
 import { toBytes } from '../../unix/bytes.ts';
@@ -142,10 +144,20 @@ export class LiveComputer {
     this.#computer.writeText(`${HOME}/.kube/config`, initialKubeconfig);
   }
 
+  /** A link or a session file brings a cluster of minikube or kind without its author's kubeconfig. A changed file stays as it is. */
+  #addLocalContext({ parts }: Cluster): void {
+    const [{ local }, path] = [parts.machines, `${HOME}/.kube/config`];
+    if (local === undefined || this.#computer.readText(path) !== initialKubeconfig) return;
+    const [config, usual] = [adminKubeconfig(contextName(local)), adminKubeconfig()];
+    for (const section of SECTIONS) for (const [name, entry] of usual[section]) config[section].set(name, entry);
+    this.#computer.writeText(path, yamlText(kubeconfigObject(config)));
+  }
+
   /** Lets as much time pass as has passed in the cluster. After a rewind, the computer's clock goes on from where it is. */
   follow(cluster: Cluster): void {
     const { kernel } = this.#computer;
     const passedUs = this.#followed?.cluster === cluster ? cluster.nowUs - this.#followed.nowUs : 0;
+    if (this.#followed?.cluster !== cluster) this.#addLocalContext(cluster);
     this.#followed = { cluster, nowUs: cluster.nowUs };
     kernel.runUntil(kernel.nowUs + passedUs);
     this.#computer.followDate();

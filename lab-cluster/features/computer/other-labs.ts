@@ -1,4 +1,5 @@
-// Explains objects that wait for a node or a StorageClass of another lab. Lessons, exams and links get no note: the cause may be their task.
+// Explains objects that wait for a node or a StorageClass of another lab, and policies that need another network plugin.
+// Lessons, exams and links get no note: the cause may be their task.
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
@@ -6,12 +7,15 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { listed } from '../../base/text/phrases.ts';
 import { podSpecOf } from '../../clients/kubectl/write/pod-spec.ts';
 import type { StoreObserver } from '../../cluster/observe/observe-store.ts';
+import { hasNoEnforcingNode } from '../../cluster/wiring/policy-enforcement.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Tool } from '../../unix/tool.ts';
 import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
+const IGNORED_POLICY =
+  'the network plugin of this cluster does not enforce NetworkPolicies, so they block nothing. Use Calico: with minikube, create the cluster with --cni=calico.';
 const MAX_NOTES = 3;
 const MAX_READ_BYTES = 100_000;
 
@@ -50,6 +54,7 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
       const { store } = link.cluster.parts;
       const objects = [...written, ...pendingIn(shown, store)];
       const notes = new Set(objects.flatMap((object) => [...nodeNotes(object, store), ...classNotes(object, store)]));
+      if (written.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
       if (notes.size === 0 || !isUsersCluster(link)) return code;
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;

@@ -1,5 +1,7 @@
 // Lists the objects that manifests can refer to, for the warnings in the editor.
 import { collectionsAround, isWritten, objectsInList } from '../../clients/manifests/warnings/cluster-objects.ts';
+import { withIgnoredPolicies } from '../../clients/application/hazards/network/ignored-policy.ts';
+import { hasNoEnforcingNode } from '../../cluster/wiring/policy-enforcement.ts';
 import type { ObjectList } from '../../index.ts';
 import { optional, whole } from './checks.ts';
 import { defineMethod } from './method.ts';
@@ -19,10 +21,11 @@ export const objectsAround = defineMethod({
     const isKnown = since !== undefined && since <= revision && since >= cluster.parts.store.compactRevision;
     if (isKnown && cluster.changesSince(since).every(({ plural, next }) => IRRELEVANT.has(plural) || (next && !isWritten(next))))
       return { revision, objects: null };
-    const objects = collectionsAround().flatMap((collection) => {
+    const stored = collectionsAround().flatMap((collection) => {
       const { code, body } = cluster.read({ method: 'GET', path: collection.path });
       return code === 200 ? objectsInList(collection, body as ObjectList) : [];
     });
+    const objects = hasNoEnforcingNode(cluster.parts) ? withIgnoredPolicies(stored) : stored;
     return { revision, objects: JSON.stringify(objects.length > MAX_OBJECTS ? [] : objects) };
   },
 });

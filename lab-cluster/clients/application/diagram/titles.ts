@@ -81,6 +81,7 @@ export const titles: Readonly<Record<MistakeName, string>> = {
   'pod-security-violated': 'Pod Security rejects the pods.',
   'policy-blocks-call': 'The policy drops this call.',
   'policy-has-service-port': 'The policy has the wrong port.',
+  'policy-not-enforced': 'The policy is not enforced.',
   'policy-misses-peer': 'The policy’s peer is wrong.',
   'port-taken': 'The port is taken.',
   'probe-gives-up-early': 'The probe gives up too early.',

@@ -50,6 +50,7 @@ export const hazardNames = {
   'policy-blocks-call': 'NetworkPolicies block a connection that a workload or an Ingress needs.',
   'policy-has-service-port': 'A NetworkPolicy names the port of a Service instead of that of its pods.',
   'policy-misses-peer': 'A NetworkPolicy rule does not select the namespace of the intended pods.',
+  'policy-not-enforced': 'The network plugin of the running cluster ignores NetworkPolicies.',
   'port-taken': 'Two containers of a pod listen on one port, or two Services ask for one node port.',
   'probe-gives-up-early': 'A probe restarts a container before its program has had time to start.',
   'probe-misses-container': 'A probe checks a port or host on which the container does not listen.',

@@ -41,6 +41,7 @@ import { blockedCall, blockedIngress } from './network/blocked-call.ts';
 import { blockedDns } from './network/blocked-dns.ts';
 import { nodePortRange } from './network/node-port-range.ts';
 import { nodeResolver } from './network/node-resolver.ts';
+import { ignoredPolicy } from './network/ignored-policy.ts';
 import { policyRules } from './network/policy-rules.ts';
 import { sharedPort } from './network/shared-port.ts';
 import { takenAddress } from './network/taken-address.ts';
@@ -118,6 +119,7 @@ export const hazardRules: readonly Rule<Mistake>[] = [
   blockingBudget,
   blockedIngress,
   blockedDns,
+  ignoredPolicy,
   policyRules,
   takenAddress,
   nodePortRange,

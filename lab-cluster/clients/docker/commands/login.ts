@@ -20,11 +20,11 @@ export const login: DockerCommand = {
     const { tool, host, catalogue } = call;
     if (hasFlag(call, 'password-stdin') && !call.flags.has('username'))
       throw new EngineError('Must provide --username with --password-stdin');
-    // Simplified: it succeeds as with valid credentials, so that a tutorial's script reaches its push.
+    // Simplified: it exits with 0, so that a tutorial's script reaches its push.
     if (serverOf(call) !== REGISTRY_HOST) {
       yield* warn(
         call,
-        `kubelab: a login to ${serverOf(call)} is not simulated, and "${tool} push" needs none. Type no real password here. Only ${REGISTRY_HOST} checks logins.`,
+        `kubelab: you are not logged in to ${serverOf(call)}: that login is not simulated, and no password was sent or checked. Do not type a real one here.\nkubelab: "${tool} push" needs no login, and its images stay in the simulation. Only ${REGISTRY_HOST} checks logins.`,
       );
       return 0;
     }
@@ -60,6 +60,7 @@ export const logout: DockerCommand = {
   run(call) {
     const server = serverOf(call);
     const { auths } = readLoginFile(call, loginFileOf(call));
+    if (call.tool === 'docker' && server !== REGISTRY_HOST && !Object.hasOwn(auths, server)) return say(call, `Not logged in to ${server}`);
     if (call.tool === 'podman' && !Object.hasOwn(auths, server)) throw new EngineError(`not logged into ${server}`);
     storeLogins(call, Object.fromEntries(Object.entries(auths).filter(([name]) => name !== server)));
     return say(call, `${call.tool === 'docker' ? 'Removing' : 'Removed'} login credentials for ${server}`);

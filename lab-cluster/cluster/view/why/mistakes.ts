@@ -41,7 +41,9 @@ export function nearbyMistakes(object: KubeObject, source: WhySource): readonly 
     const ofBindings = role === 'needs' ? targets.flatMap((target) => bindingMistakes(target, application)) : [];
     return [...mistakes.filter(({ path }) => part === undefined || path.includes(part)), ...ofBindings];
   });
-  return [...new Set([...needed, ...governorsOf(owner, application).flatMap((governor) => application.mistakesOf(governor))])];
+  const governing = governorsOf(owner, application).flatMap((governor) => application.mistakesOf(governor));
+  // A policy without effect cannot make a pod fail.
+  return [...new Set([...needed, ...governing.filter(({ name }) => name !== 'policy-not-enforced')])];
 }
 
 /** A binding that was meant for the account, and misses it. */

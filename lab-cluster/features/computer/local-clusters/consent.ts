@@ -25,17 +25,21 @@ export function* confirmDiscard({ process, link, terminal }: Context, action: st
   const isUntouched = link.owner?.options.resume === undefined && cluster.inputs.every(onlyReads) && cluster.inputsEndUs === undefined;
   if (process.environment.get('KUBELAB_YES') === '1' || (isUntouched && !isLocal)) return;
   const objects = usersObjects(cluster);
-  const loss = `${action}${objects.length === 0 ? '' : `, with ${printable(listed(objects))}`}.`;
+  const loss = `${action}${objects.length === 0 ? '' : `, including ${printable(listed(objects))}`}.`;
   if (terminal === undefined) {
     // A script that has cleaned up can delete its cluster.
     if (isLocal && objects.length === 0) return;
     fail(`${loss} There is no terminal to ask in, so nothing has changed. To agree, add --yes or run: export KUBELAB_YES=1`);
   }
+  // A background job would take a line that is meant for the shell.
+  if (process.group !== terminal.foreground) fail(`${loss} A background job cannot ask, so nothing has changed. To agree, add --yes`);
   // The next pasted line is not an answer.
   const release = atExit(process, terminal.holdTypedAhead());
   terminal.show(toBytes(`${loss}\nContinue? [y/N] `));
   const answer = yield* terminal.read();
   release();
+  // Ctrl+D does not end the line.
+  if (!answer.endsWith('\n')) terminal.show('\n');
   if (!/^y(?:es)?$/i.test(answer.trim())) fail('Cancelled. The cluster has not changed.');
   if (link.cluster !== cluster) fail('Another cluster has started since the question. Run the command again.');
 }

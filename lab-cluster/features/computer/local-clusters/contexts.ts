@@ -9,14 +9,10 @@ import {
   loadKubeconfigFiles,
   SECTIONS,
 } from '../../../clients/kubectl/config/kubeconfig.ts';
-import type { LocalCluster } from '../../../cluster/presets/local-cluster.ts';
+import { contextName, type LocalCluster } from '../../../cluster/presets/local-cluster.ts';
 import { type Caller, fail } from './context.ts';
 
 type Named = Pick<LocalCluster, 'tool' | 'name'>;
-
-export function contextName({ tool, name }: Named): string {
-  return tool === 'kind' ? `kind-${name}` : name;
-}
 
 export function kubeconfigText(cluster: Named): string {
   return yamlText(kubeconfigObject(adminKubeconfig(contextName(cluster))));

@@ -19,7 +19,8 @@ import {
   readInput,
   say,
 } from './context.ts';
-import { contextName, kubeconfigText, switchContext } from './contexts.ts';
+import { contextName } from '../../../cluster/presets/local-cluster.ts';
+import { kubeconfigText, switchContext } from './contexts.ts';
 import { type KindConfiguration, readKindConfiguration } from './kind-configuration.ts';
 import { createLocal, deleteLocal, versionChoice } from './life-cycle.ts';
 import { loadArchive, savedImage } from './node-images.ts';

@@ -13,7 +13,7 @@ user() {
     "containers": [{"name": "c", "image": "busybox", "command": ["sleep", "1d"], "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}}'
 }
 kubectl create configmap mine
-shows 'with configmap/mine\. .*--yes' minikube start
+shows 'including configmap/mine\. .*--yes' minikube start
 shows 'nothing was deleted' minikube delete --all
 shows 'node-1 stands in' minikube ip
 shows 'from 1 to 20' minikube start --yes --nodes 0

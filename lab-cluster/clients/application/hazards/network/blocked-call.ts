@@ -12,6 +12,7 @@ import { type Workload, workloadOf } from '../../workload.ts';
 import { nameOf } from '../reading/neighbours.ts';
 import { forWorkloads } from '../reading/pod-rule.ts';
 import { isTopLevel } from '../reading/replicas.ts';
+import { canPoliciesBlock } from './ignored-policy.ts';
 import { policyNote } from './policy-note.ts';
 import {
   allowsPeer,
@@ -143,7 +144,7 @@ function blockersOf(
   blocks: (server: Workload, port: Port) => Blockers | undefined,
 ): Blockers | undefined {
   const servers = workloadsOf(service, around);
-  if (servers.length > MAX_WORKLOADS) return undefined;
+  if (servers.length > MAX_WORKLOADS || !canPoliciesBlock(around)) return undefined;
   const results = servers.flatMap((server) =>
     ports.map((port) => {
       const target = podPortOf(port, server);

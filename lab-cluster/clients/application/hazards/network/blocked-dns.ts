@@ -4,6 +4,7 @@ import { isUnreadable } from '../../look-up.ts';
 import type { Mistake } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
 import { nameOf } from '../reading/neighbours.ts';
+import { canPoliciesBlock } from './ignored-policy.ts';
 import { allowsPeer, allowsPort, NAMESPACE_NAME, policiesFor, rulesOf, workloadsIn } from './policy-reach.ts';
 
 const DNS_PORT = { number: 53, protocol: 'UDP', name: 'dns' };
@@ -25,7 +26,7 @@ export const blockedDns = defineRule<Mistake, NetworkPolicy>({
   *find(object, around) {
     // A policy without rules is meant to block everything.
     const own = rulesOf(object, 'Egress');
-    if (own.length === 0 || isUnreadable({ kind: 'NetworkPolicy', name: '' }, around)) return;
+    if (own.length === 0 || !canPoliciesBlock(around) || isUnreadable({ kind: 'NetworkPolicy', name: '' }, around)) return;
     const allowsDns = (policy: NetworkPolicy): boolean =>
       rulesOf(policy, 'Egress').some(
         (rule) =>
