@@ -102,6 +102,8 @@ scenario(
     await user.answers('kubeadm').runs('startPreset');
     await user.answers('kubeadm', 'Replace Cluster').runs('startPreset');
     user.sees('nodes', ...(await nodes(user)));
+    await user.quietly(() => user.answers('cka', 'Replace Cluster').runs('startPreset'));
+    user.sees('nodes of cka', ...(await nodes(user)));
   },
 );
 

@@ -41,3 +41,17 @@ test('restores as many workers as a cluster can have, and takes no higher number
   expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', dir], { out: () => {}, err: () => {} })).toBe(0);
   expect(readStateFile(path.join(dir, 'state.jsonl'))).toMatchObject({ nodes: 5000 });
 });
+
+test('recognises the preset cka by the names of its nodes', async () => {
+  const keys = ['controlplane', 'node01', 'node02'].map((name, at) => {
+    const [value, commit] = [
+      { apiVersion: 'v1', kind: 'Node', metadata: { name } },
+      { span: 0, background: true },
+    ];
+    return { key: `/registry/minions/${name}`, value, createRevision: at + 2, modRevision: at + 2, version: 1, lease: 0, commit };
+  });
+  const [file, dir] = [path.join(folder, 'cka.db'), path.join(folder, 'cka')];
+  writeFileSync(file, snapshotFileOf({ revision: 10, keys, leases: [] }), 'latin1');
+  expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', dir], { out: () => {}, err: () => {} })).toBe(0);
+  expect(readStateFile(path.join(dir, 'state.jsonl'))).toMatchObject({ preset: 'cka', nodes: 2 });
+});

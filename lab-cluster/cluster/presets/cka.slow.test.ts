@@ -4,9 +4,9 @@ import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { createCluster } from '../create-cluster.ts';
 
 test('replays a connection from the control plane exactly, and saves an added worker under its name', async () => {
-  const lab = await TypedLab.start({ preset: 'cka' });
-  lab.type('kubelab worker add; kubectl run web --image=nginx; kubectl wait pod/web --for=condition=Ready');
-  expect(lab.type(`curl -s -m 2 $(kubectl get pod web -o jsonpath='{.status.podIP}')`)).toContain('Welcome to nginx');
+  const lab = await TypedLab.start({ preset: 'cka', workers: 1 });
+  lab.type('kubelab worker add; kubectl run web --image=nginx; kubectl wait pod/web --for=condition=Ready; sleep 3');
+  expect(lab.type(`curl -sS -m 2 $(kubectl get pod web -o jsonpath='{.status.podIP}')`)).toContain('Welcome to nginx');
   const { fragment } = await lab.call('makeLink', { files: {}, commands: [] });
   expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'exact' });
   const { nodes } = createCluster({ preset: 'cka', resume: lab.cluster.save() ?? expect.unreachable() }).parts.machines;

@@ -1,3 +1,4 @@
+// Tests when the terminal explains the nodes and StorageClasses of other labs, and when it stays silent.
 import { expect, test } from 'vitest';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import type { ClusterOwner } from './computer-link.ts';
