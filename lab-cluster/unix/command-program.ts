@@ -15,6 +15,7 @@ import {
 import { checkFlags, type CommandLine, type Flags, parseFlags } from '../base/text/commands/typed-flags.ts';
 import { toBytes, toText } from './bytes.ts';
 import type { Process } from './program.ts';
+import { noteOnUnlisted } from './unsimulated.ts';
 
 export interface ProgramCommand<Context, F extends Flags = Flags> extends CommandNode<ProgramCommand<Context>> {
   readonly flags?: F;
@@ -56,6 +57,8 @@ function* runLine<Context>(process: Process, program: CommandProgram<Context>, w
   if (command === program.root && command.subcommands !== undefined && found.argument !== undefined)
     throw new CommandError(`${unknownCommandText(found)}\nRun '${found.path} --help' for usage.`);
   const line = parseFlags(found.flags, found.words, program);
+  if (command.subcommands !== undefined && command.usage === undefined && found.argument !== undefined)
+    yield* process.complain(toBytes(noteOnUnlisted(found.path, found.argument)));
   if (line.flags['help'] === true || command.run === undefined) return yield* print(process, commandHelp(found));
   yield* process.complain(toBytes(checkFlags(found.flags, line)));
   checkArgumentCount(found, line.args.length);

@@ -4,6 +4,8 @@ import { describedServer } from './servers/described-server.ts';
 import { servers } from './servers/registry.ts';
 import { isRealOption } from './text/real-options.ts';
 import { isMistypedProgram, noteOnProgram, noteOnUnlistedProgram } from './tools/gaps/real-programs.ts';
+import { noteOnRejection } from './tools/gaps/rejected-words.ts';
+import { withOptionNotes } from './tools/gaps/unread-options.ts';
 import { runOldNslookup } from './tools/network/old-nslookup.ts';
 import { tools } from './tools/registry.ts';
 
@@ -12,8 +14,9 @@ export const programs = {
   isMistypedProgram,
   isRealOption,
   noteOnProgram,
+  noteOnRejection,
   noteOnUnlistedProgram,
   runOldNslookup,
-  servers,
-  tools,
+  servers: servers.map(withOptionNotes),
+  tools: tools.map(withOptionNotes),
 } as const;

@@ -41,6 +41,12 @@ export function ignoredOptionLimit(written: string): Limit {
   return `the option ${written}, so it has no effect.`;
 }
 
+/** The line for an option or subcommand that is on none of our lists. It may be a typing mistake, so no container records it. */
+export function noteOnUnlisted(program: string, word: string): string {
+  const [kind, advice] = /^[-+]/.test(word) ? ['option', 'try without it'] : ['command', 'skip this step'];
+  return `kubelab: if the real ${program} has the ${kind} ${word.replace(/=.*/s, '')}, it is not simulated. Check the spelling, or ${advice}.\n`;
+}
+
 /** Like `process.notSimulated`, for a program that prints the returned message in its own way. */
 export function recordLimit(process: Recorder, limit: Limit, prefix = ''): string {
   const text = prefix + limitText(limit);

@@ -56,7 +56,11 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   const { command, path } = found;
   if (found.argument !== undefined && (command === root || path === 'kubectl create')) yield* runPlugin(process, words, found.argument);
   rejectGaps(tree, found);
-  if (command === root && found.argument !== undefined) fail(unknownCommandText(found, synonymsIn(release)));
+  if (command === root && found.argument !== undefined) {
+    const note = `kubelab: if ${found.argument} is a plugin of kubectl, it is not simulated. Check the spelling, or skip this step.`;
+    const text = unknownCommandText(found, synonymsIn(release));
+    fail(text.includes('Did you mean') ? text : `${text}\n${note}`);
+  }
   const line = parseCommandLine(tree, found);
   const ctx = new Context(process, link, globalsOf(command, line), path);
   if (ctx.globals.help || command.run === undefined) {

@@ -16,6 +16,7 @@ const NODE_PATH =
 
 export function computerGapNotes(link: ComputerLink): GapNotes {
   return {
+    onRejection: loadPrograms().noteOnRejection,
     onCommand(name) {
       if (NODE_COMMANDS.includes(name)) return `${name} runs on the nodes, and this is your computer. ${loginAdvice(link)}`;
       if (name === 'vagrant') return `vagrant is not simulated, and the nodes already run. ${loginAdvice(link)}`;

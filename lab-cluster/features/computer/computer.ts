@@ -36,6 +36,7 @@ import { type SavedDisk, saveDisk } from './saved-disk.ts';
 import { waitingForFirstMetrics } from './first-metrics.ts';
 import { withStartTime } from './start-time.ts';
 import { createLocalClusterTools } from './programs/local-clusters.ts';
+import { noteOnUnlisted } from '../../unix/unsimulated.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -65,7 +66,10 @@ const sudo = defineTool({
   folder: '/usr/bin',
   *run(process) {
     const words = process.argv.slice(1);
-    while (words[0]?.startsWith('-') === true) words.splice(0, words[0] === '-u' ? 2 : 1);
+    while (words[0]?.startsWith('-') === true) {
+      const [option = ''] = words.splice(0, words[0] === '-u' ? 2 : 1);
+      if (!/^-(?:[EHSinsu]+|-|-login|-preserve-env.*|-shell)$/.test(option)) yield* process.complain(noteOnUnlisted('sudo', option));
+    }
     yield* process.exec(words.length === 0 ? ['bash'] : /^\w+=/.test(words[0] ?? '') ? ['env', ...words] : words);
     yield* process.complain(`sudo: ${words[0]}: command not found\n`);
     return 1;

@@ -97,7 +97,10 @@ test.each([
   ['crictl pods --name "it\'s" -q', '0 '],
   ['sudo -E -u root A=1 printenv A', '0 1\n'],
   ['echo hostname | sudo -i', '0 computer\n'],
-  ['sudo crul', '1 sudo: crul: command not found\n'],
+  [
+    'sudo crul',
+    '1 sudo: crul: command not found\nkubelab: if the name crul is right, this program is not simulated. Use another tool, or skip this step.\n',
+  ],
   ['etcdctl get /registry/pods/default/web --keys-only', '0 /registry/pods/default/web\n\n'],
   ['etcdutl version | cut -d: -f1 | head -1', '0 etcdutl version\n'],
 ])('runs "%s"', (script, result) => {

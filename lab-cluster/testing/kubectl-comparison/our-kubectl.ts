@@ -32,7 +32,9 @@ export function runOurKubectl(group: Group, dateMs: number): readonly OurAnswer[
     // Each command starts at a whole second, so that both programs see the same ages.
     const startUs = Math.ceil(cluster.nowUs / SECOND_US + 0.5) * SECOND_US;
     cluster.runUntil(startUs);
-    const transcript = transcriptOf(runner.run(text, COMMAND_LIMIT_MS));
+    const result = runner.run(text, COMMAND_LIMIT_MS);
+    // This note follows the real error, which must still match.
+    const transcript = transcriptOf({ ...result, stderr: result.stderr.replace(/^kubelab: if \S+ is a plugin .*\n/m, '') });
     const endUs = cluster.nowUs;
     cluster.runToIdle(group.settleSeconds * SECOND_US);
     return { transcript, startUs, endUs };

@@ -25,6 +25,22 @@ test.each([
   expect(lines.flatMap((line) => forgottenIn(line, prefix))).toEqual([]);
 });
 
+// The help lists no deprecated flags. kubectl's source marks only these, so its error about a flag needs no note.
+test('kubectl and helm know the flags that their help hides', () => {
+  const recording =
+    'annotate,apply,autoscale,create,edit,expose,label,patch,run,scale,set image,set resources,set selector,set serviceaccount';
+  const lines = [
+    ...recording.split(',').map((command) => `kubectl ${command} --record`),
+    'kubectl autoscale --cpu-percent=',
+    'kubectl run --filename= -f=',
+    'helm install --atomic --force',
+    'helm rollback --force',
+    'helm template --atomic --force --validate --hide-notes',
+    'helm upgrade --atomic --force',
+  ];
+  expect(lines.flatMap((line) => forgottenIn(line, ''))).toEqual([]);
+});
+
 function forgottenIn(line: string, prefix: string): readonly string[] {
   const [command = '', ...all] = line.split(/ (?=-)/);
   const forgotten: string[] = [];

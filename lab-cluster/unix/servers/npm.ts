@@ -1,7 +1,7 @@
 // npm: runs the scripts of package.json. Packages of the registry are not simulated.
 import { toBytes, toText } from '../bytes.ts';
 import { defineServer } from '../tool.ts';
-import { recordLimit } from '../unsimulated.ts';
+import { recordLimit, noteOnUnlisted } from '../unsimulated.ts';
 
 export const npm = defineServer({
   names: ['npm', 'npx', 'yarn'],
@@ -20,7 +20,8 @@ export const npm = defineServer({
     }
     const isInstall = /^(?:install|ci|i|add)$/.test(name);
     const why = isInstall ? recordLimit(process, 'packages of the npm registry') : `Missing script: "${name}"`;
-    yield* process.complain(toBytes(`npm error ${why}\n`));
+    const note = isInstall || /^(?:|run|start|test)$/.test(words[0] ?? '') ? '' : noteOnUnlisted(process.argv[0] ?? 'npm', name);
+    yield* process.complain(toBytes(`npm error ${why}\n${note}`));
     return 1;
   },
 });

@@ -1,9 +1,11 @@
-// Adds a line to an error about a missing command or file, if the simulation is the cause and the user is not.
+// Adds a line to an error about a missing command, file or option, if the simulation may be the cause.
 import type { Bytes, Process } from '../program.ts';
 
 /** Each returns undefined if a real system would lack the thing, too. */
 export interface GapNotes {
-  onCommand(name: Bytes): Bytes | undefined;
+  /** Returns a whole line, if the error rejects an option or subcommand. */
+  onRejection(process: Process, error: Bytes): Bytes | undefined;
+  onCommand?(name: Bytes): Bytes | undefined;
   /** The path is absolute. */
   onPath?(path: Bytes): Bytes | undefined;
 }
@@ -18,9 +20,10 @@ const SAYS_ABSENT = /not found|no such file|does not exist|can't cd|could not op
 
 /** Empty if the error is about something else. */
 export function noteAfter(process: Process, notes: GapNotes, error: Bytes, { command, path }: Missing): Bytes {
-  if (!error.endsWith('\n') || !SAYS_ABSENT.test(error)) return '';
+  if (!error.endsWith('\n')) return '';
+  if (!SAYS_ABSENT.test(error)) return notes.onRejection(process, error) ?? '';
   let note: Bytes | undefined;
-  if (command?.includes('/') === false && error.includes(command)) note = notes.onCommand(command);
+  if (command?.includes('/') === false && error.includes(command)) note = notes.onCommand?.(command);
   else if (path !== undefined && error.includes(path.replace(/^.*\/(?=.)/, ''))) note = notes.onPath?.(wholePath(process, path));
   if (note === undefined) return '';
   process.record({ type: 'feature', text: note });

@@ -231,16 +231,16 @@ export class RunningProcess implements Process, ShownProcess {
   *complain(text: Bytes): Task<void> {
     const [command, path] = [this.#missingCommand, this.files.missingPath];
     this.#missingCommand = this.files.missingPath = undefined;
-    const notes = command === undefined && path === undefined ? undefined : this.#host.gapNotes;
+    const notes = this.#host.gapNotes;
     yield* this.#write(2, notes === undefined ? text : text + noteAfter(this, notes, text, { command, path }));
   }
 
   *noteIfUnknown(path: Bytes): Task<void> {
     const notes = this.#host.gapNotes;
-    if (notes === undefined || this.#notedPaths?.has(path) === true) return;
+    if (notes?.onPath === undefined || this.#notedPaths?.has(path) === true) return;
     this.files.missingPath = undefined;
     const isMissing = !this.files.linkFacts(path).ok && this.files.missingPath !== undefined;
-    const note = isMissing ? notes.onPath?.(wholePath(this, path)) : undefined;
+    const note = isMissing ? notes.onPath(wholePath(this, path)) : undefined;
     if (note === undefined) return;
     (this.#notedPaths ??= new Set()).add(path);
     this.record({ type: 'feature', text: note });

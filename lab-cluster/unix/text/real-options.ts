@@ -235,6 +235,10 @@ const ALIASES: ReadonlyMap<string, string> = new Map(
   Object.entries({ egrep: 'grep', fgrep: 'grep', gunzip: 'gzip', mariadb: 'mysql', mongo: 'mongosh', netcat: 'nc', zcat: 'gzip' }),
 );
 
+export function isOfBusybox(name: string): boolean {
+  return BUSYBOX.split(/\s/).some((entry) => entry.startsWith(`${ALIASES.get(name) ?? name}:`));
+}
+
 /** `written`: `-x` or `--name`. Undefined if the options of the program are unknown. */
 export function isRealOption(program: string, written: string, toolkit: Toolkit): boolean | undefined {
   const file = program.replace(/^.*\//, '');

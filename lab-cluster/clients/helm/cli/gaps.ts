@@ -10,5 +10,6 @@ export const helmGaps: readonly Gap[] = [
   { commands: ['plugin'], advice: 'this helm runs no plugins. "helm --help" lists its commands' },
   { commands: ['push'], advice: 'this helm uploads nothing. "helm package" makes a file that you can install' },
   { commands: ['registry'], advice: 'this helm pulls only public charts, which need no login' },
+  { commands: ['template'], flags: '--hide-notes', advice: 'leave it out. This command prints no notes' },
   { commands: ['verify'], advice: 'this helm neither signs charts nor checks signatures. Skip this step' },
 ];

@@ -13,6 +13,11 @@ export const kubectlGaps: readonly Gap[] = [
       'it is a plugin that installs compiled programs. kubectx, kubens and stern are installed, and a script kubectl-NAME on the PATH is a plugin',
   },
   { commands: ['ctx', 'ns', 'stern'], advice: 'it is a plugin. Run kubectx, kubens or stern instead' },
+  // Well-known plugins with short names, which a suggestion could take for typing mistakes.
+  {
+    commands: ['cnpg', 'cost', 'df-pv', 'hns', 'mc', 'neat', 'tap', 'tree'],
+    advice: 'it is a plugin. Use the commands of "kubectl --help", or skip this step',
+  },
   { commands: ['convert'], advice: 'it is a plugin. Change the apiVersion in the file, and see "kubectl explain" for the new fields' },
   { commands: [''], flags: '--username --password', advice: 'the API server has no passwords. Use --token, or --as' },
   { commands: [''], flags: '--log-flush-frequency --profile --profile-output --vmodule', advice: 'leave it out. -v=6 shows the requests' },
@@ -35,6 +40,7 @@ export const kubectlGaps: readonly Gap[] = [
     flags: '--api-prefix --append-server-path --keepalive --unix-socket -u --www -w --www-prefix -P',
     advice: 'leave it out. This proxy serves only the API, at / on a TCP port',
   },
+  { commands: ['patch'], flags: '--record', advice: 'leave it out, and set kubernetes.io/change-cause with "kubectl annotate"' },
   { commands: ['debug'], flags: '--custom', advice: 'use --profile and --env' },
   { commands: ['diff'], flags: '--concurrency', advice: 'leave it out. The result is the same' },
   { commands: ['apply'], flags: '--openapi-patch', advice: 'leave it out' },

@@ -69,7 +69,9 @@ function restartOfAll({ metadata, spec }: Pod): End {
 }
 
 function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
-  return message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
+  const lines = message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
+  // Our note on an unknown option would hide the program's own error.
+  return lines.filter((line) => !line.startsWith('kubelab: if the real '));
 }
 
 /** The line that most probably says why a container crashed, or empty. */

@@ -32,8 +32,12 @@ export function* chooseCommand<Command extends CommandSyntax>(
   rejectGaps<Branch<Command>>(tree, found);
   const [command] = found.command.subcommands === undefined ? found.command.members : [];
   if (command === undefined) {
-    if (argument === undefined) return { text: groupHelp(found) + flagLines('OPTIONS', typedFlags(flags)) };
-    throw new Failure(`unknown command ${goQuote(argument)} for "${path}"\nRun '${path} --help' for the commands that kubelab simulates.`);
+    if (argument === undefined) {
+      // Fails for an unknown flag.
+      parseFlags(found.flags, found.words);
+      return { text: groupHelp(found) + flagLines('OPTIONS', typedFlags(flags)) };
+    }
+    throw new Failure(`unknown command ${goQuote(argument)} for "${path}"\nRun '${path} --help' for usage.`);
   }
   if (!parseFlags(found.flags, found.words).given.has('help')) return { command, words: found.words };
   const usage = `NAME:\n\t${command.name} - ${command.summary}\n\nUSAGE:\n\t${path} ${command.operands ?? '[flags]'}\n`;

@@ -4,6 +4,7 @@ import { errorText } from '../../../unix/files/error-text.ts';
 import type { Bytes, Process } from '../../../unix/program.ts';
 import { loadedProfiles, parseProfiles, showProfiles } from '../runtime/isolation/app-armor.ts';
 import type { NodeCommand } from './command.ts';
+import { noteOnUnlisted } from '../../../unix/unsimulated.ts';
 
 export const appArmorParser: NodeCommand = ({ sim: { machine } }) =>
   function* run(process) {
@@ -11,6 +12,8 @@ export const appArmorParser: NodeCommand = ({ sim: { machine } }) =>
     const has = (letter: string, name: string): boolean =>
       words.some((word) => word === `--${name}` || (/^-\w+$/.test(word) && word.includes(letter)));
     const paths = words.filter((word) => !word.startsWith('-'));
+    const unread = words.find((word) => /^-(?!(?:[KRTWaqr]+|-add|-quiet|-remove|-replace)$)/.test(word));
+    if (unread !== undefined) yield* process.complain(noteOnUnlisted('apparmor_parser', unread));
     const loaded = loadedProfiles(machine);
     const fail = function* (message: Bytes): Task<number> {
       yield* process.complain(`${message}\n`);

@@ -30,7 +30,7 @@ export function readCtrLine(words: readonly string[]): CtrLine | string {
   while (rest.length > 0 && !(operands[0] === 'run' && operands.length > 3)) {
     const later: string[] = [];
     for (const token of scanFlags(rest.slice(rest[0] === '--' ? 1 : 0), { style: 'go', find, valueKind, stopsAtOperand: true })) {
-      if (token.type === 'unknown') return `flag provided but not defined: ${token.written}, or one that kubelab does not simulate`;
+      if (token.type === 'unknown') return `flag provided but not defined: ${token.written}`;
       if (token.type === 'missing-value') return `flag needs an argument: ${token.written}`;
       if (token.type === 'operand') later.push(token.word);
       else if (token.type === 'flag' && token.value !== 'false') flags.set(token.flag, token.value ?? '');

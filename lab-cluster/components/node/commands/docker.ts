@@ -9,10 +9,22 @@ import type { CommandHost, NodeCommand } from './command.ts';
 import { loadImages } from './load-image.ts';
 import { askRuntime, findLocal, followOutput, KUBERNETES_NAMESPACE, printLog, takeNamespace } from './local-runtime.ts';
 import { humanAge } from './table.ts';
+import { noteOnUnlisted } from '../../../unix/unsimulated.ts';
 
 const GAP = 3;
 const STOP_MS = 10_000;
 const WITH_VALUE = /^(?:--name|-e|--env|-p|--publish|-v|--volume|--network|--net|-t|--time|--tail)$/;
+const READ_FLAGS = new Map<string, readonly string[]>(
+  Object.entries({
+    load: ['-i', '--input'],
+    logs: [],
+    ps: ['-a', '--all'],
+    pull: [],
+    rm: ['-f'],
+    run: ['-d', '--detach', '--name', '--rm'],
+    stop: [],
+  }),
+);
 
 /** `seesPods`: the kubelet's containers are its own, too. */
 export const dockerLike =
@@ -25,6 +37,8 @@ export const dockerLike =
       const isForKubernetes = isLoad && tool === 'nerdctl' && takeNamespace(all) === KUBERNETES_NAMESPACE;
       const [command = '', ...words] = all;
       const { flags, name, operands } = parse(words);
+      const unread = [...flags].find((flag) => READ_FLAGS.get(command)?.includes(flag) === false);
+      if (unread !== undefined) yield* process.complain(toBytes(noteOnUnlisted(tool, unread)));
       const fail = function* (problem: string): Task<number> {
         const prefix = tool === 'docker' ? 'Error response from daemon: ' : 'Error: ';
         yield* process.complain(toBytes(`${problem.startsWith(prefix) ? '' : prefix}${problem}\n`));

@@ -103,7 +103,7 @@ export function readOptions(
 function unknownOptionText(process: Process, written: string): string {
   const isReal = loadPrograms().isRealOption(process.argv[0] ?? '', written, 'gnu');
   if (isReal === true) return recordLimit(process, optionLimit(written));
-  return `unrecognized option '${written}'${isReal === undefined ? ', or one that kubelab does not simulate' : ''}`;
+  return `unrecognized option '${written}'`;
 }
 
 /** Pads all columns but the last to their widest cell. */

@@ -45,6 +45,7 @@ import { ownPrograms, type ProgramHost } from './own-programs.ts';
 import { runtimeOf } from './products/registry.ts';
 import { programsOfRelease } from './release-programs.ts';
 import { confinementOf } from './security-profiles.ts';
+import { loadPrograms } from '../../../unix/load-programs.ts';
 
 export interface ContainerUnixOptions extends ProgramHost {
   /** The container's. */
@@ -177,11 +178,11 @@ export class ContainerUnix extends ContainerSystem {
     return kernelSettingsOf(sim.machine, sandbox, config);
   }
 
-  override get gapNotes(): GapNotes | undefined {
+  override get gapNotes(): GapNotes {
     const { isUnlisted, built, project } = this.options.image;
     // An image file or a build says what the image's own programs need, so their errors stand.
     const isGuessed = isUnlisted === true && built === undefined && project === undefined;
-    return isGuessed || this.client !== undefined ? imageGapNotes(this.options) : undefined;
+    return isGuessed || this.client !== undefined ? imageGapNotes(this.options) : { onRejection: loadPrograms().noteOnRejection };
   }
 
   override get capabilities(): string {

@@ -20,6 +20,7 @@ export function imageGapNotes(container: Container): GapNotes {
   const unknown = (name: Bytes): Bytes | undefined =>
     possibleCommands(image, [name]).length === 0 ? undefined : unknownText(container, `it is unknown whether it has ${name}`);
   return {
+    onRejection: loadPrograms().noteOnRejection,
     onCommand(name) {
       if (WITH_BUILD_TOOLS.test(config.image) && BUILD_TOOLS.includes(name))
         return `the real image has ${name}, but it is not simulated. Skip this step, or bring its result in with kubectl cp.`;

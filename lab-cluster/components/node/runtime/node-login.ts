@@ -117,6 +117,7 @@ export class LoginSystem extends ContainerSystem {
 
   override get gapNotes(): GapNotes {
     return {
+      onRejection: loadPrograms().noteOnRejection,
       onPath: (path) => (/^\/sys\/fs\/cgroup\/.*kubepods/.test(path) ? POD_GROUPS_NOTE : undefined),
       onCommand: (name) => loadPrograms().noteOnProgram(name, 'node') ?? loadPrograms().noteOnUnlistedProgram(name),
     };

@@ -107,7 +107,7 @@ function* run(
   if (!started.ok) {
     const [name = ''] = command;
     const isAbsent = started.error === 'ENOENT' && started.missing === undefined;
-    const note = !isAbsent ? undefined : name.startsWith('/') ? notes?.onPath?.(toBytes(name)) : notes?.onCommand(toBytes(name));
+    const note = !isAbsent ? undefined : name.startsWith('/') ? notes?.onPath?.(toBytes(name)) : notes?.onCommand?.(toBytes(name));
     const errors = descriptors.get(2);
     if (note !== undefined && errors !== undefined) yield* errors.write(`kubelab: ${note}\n`);
     const startError = product.commandError(name, started.error);

@@ -1,5 +1,5 @@
 # Preset: kubeadm
-# Right: what the simulation lacks gets a note. A typing mistake, and what a real image lacks, get only the real error.
+# Right: what the simulation lacks gets a note. A name on no list gets a general one. What a real image lacks gets only the real error.
 # For the simulated terminal only, never for a real shell.
 result=PASS
 says() { ! said=$(eval "$2" 2>&1) && [[ $said == *"$1"* ]] || { echo "$2: $said"; result=FAIL; }; }
@@ -12,7 +12,9 @@ says 'k3d is not simulated' 'k3d cluster create'
 says 'make is not simulated' 'sudo make install'
 says 'gcloud is not simulated' 'echo a | xargs gcloud'
 says 'tput is not simulated' 'tput bold'
-only 'command not found' 'kubetcl get pods'
+says 'if the name kubetcl is right' 'kubetcl get pods'
+only 'Did you mean' 'kubectl gte pods'
+only 'unknown flag' 'kubectl get pods --wacth'
 only '' 'command -v brew'
 says 'if the name rakkess is right' 'rakkess'
 says 'if the name numactl is right' 'ssh node-1 numactl'
@@ -29,10 +31,10 @@ says 'tcpdump is not simulated' 'ssh node-1 sudo tcpdump'
 says 'the computer has' 'ssh node-1 kustomize version'
 only 'command not found' 'ssh node-1 docker ps'
 says 'does not simulate the option --verify' 'ssh node-1 journalctl --verify'
-only 'unrecognized option' 'ssh node-1 journalctl --folow'
+says 'if the real journalctl has the option --folow' 'ssh node-1 journalctl --folow'
 says 'does not simulate the option --no-upgrade' 'ssh node-1 apt-get install --no-upgrade jq'
 says 'package nfs-common is not simulated' 'ssh node-1 apt-get install -y nfs-common'
-only 'Unable to locate' 'ssh node-1 apt-get install -y kubaedm'
+says 'If the name kubaedm is right' 'ssh node-1 apt-get install -y kubaedm'
 
 says 'unknown whether it has /app/main.js' 'kubectl exec unknown -- cat /app/main.js'
 says 'unknown whether it has migrate' 'kubectl exec unknown -- migrate'
@@ -51,9 +53,9 @@ only '' 'kubectl exec known -- test -f /app/main.js'
 for line in 'ssh root@controlplane' 'scp /etc/hosts node01:/tmp' 'kubectl drain node01' 'kubectl describe node/controlplane'; do
   says 'this cluster has control-plane' "$line"
 done
-only 'unknown command: docker biuld' 'docker biuld .'
-only 'unknown flag: --nmae' 'docker run --nmae web nginx'
-only 'unknown flag: --nmae' 'podman run --nmae web nginx'
+says 'unknown command: docker biuld' 'docker biuld .'
+says $'unknown flag: --nmae\nkubelab: if the real' 'docker run --nmae web nginx'
+says $'unknown flag: --nmae\nkubelab: if the real' 'podman run --nmae web nginx'
 says 'does not simulate' 'podman run --replace nginx'
 says 'not logged in to docker.io: that login is not simulated' '! docker login -u a -p b >/dev/null'
 says 'Not logged in' '! docker logout'

@@ -17,6 +17,7 @@ import { finishSubstitutions, fork } from './processes.ts';
 import { keepRedirects, redirect } from './redirect.ts';
 import { runLines } from './script.ts';
 import { trace } from './trace.ts';
+import { noteOptionsOfBuiltin } from '../../tools/gaps/unread-options.ts';
 
 type Target =
   | { readonly kind: 'function'; readonly found: ShellFunction }
@@ -143,6 +144,7 @@ function* runBuiltin(shell: Shell, builtin: Builtin, argv: readonly Bytes[], pla
   // What `eval` and `.` run uses more of the stack than other commands in commands.
   shell.depth += 2;
   try {
+    if (argv[1]?.startsWith('-') === true) yield* noteOptionsOfBuiltin(shell.process, argv);
     return yield* builtin.run(shell, argv, place);
   } catch (error) {
     if (!(error instanceof ShellError)) throw error;

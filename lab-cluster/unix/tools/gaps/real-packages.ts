@@ -1,6 +1,6 @@
-// Tells a real package that kubelab lacks from a typing mistake.
+// Words the note on a package that kubelab lacks.
 import type { Bytes, Process } from '../../program.ts';
-import { isNearAny, noteOnProgram } from './real-programs.ts';
+import { noteOnProgram } from './real-programs.ts';
 
 const REAL =
   `apache2 apparmor-utils auditd bash-completion bridge-utils build-base build-essential chrony cron default-jdk docker-ce docker-ce-cli
@@ -10,8 +10,8 @@ nfs-utils nodejs open-iscsi openssh-client openssh-server psmisc py3-pip python3
   );
 const OF_NODES = 'containerd cri-dockerd cri-tools etcd-client kubeadm kubelet kubernetes-cni'.split(' ');
 
-/** The line that follows the package manager's error. Empty for a typing mistake. */
-export function noteOnPackage({ files }: Process, name: Bytes, simulated: readonly Bytes[]): Bytes {
+/** The line that follows the package manager's error. */
+export function noteOnPackage({ files }: Process, name: Bytes): Bytes {
   // A real apt needs Docker's repository for it, and so does the apt of a node.
   if (name === 'containerd.io') return '';
   const lacking = `kubelab: the package ${name} is not simulated`;
@@ -19,6 +19,5 @@ export function noteOnPackage({ files }: Process, name: Bytes, simulated: readon
     return `${lacking}, but its command is already there. Install the other packages without it.\n`;
   if (OF_NODES.includes(name)) return `${lacking} here. Log in to a node with ssh, and install it there.\n`;
   if (REAL.includes(name) || noteOnProgram(name, 'node') !== undefined) return `${lacking}. Try to continue without it.\n`;
-  if (isNearAny(name, [...simulated, ...REAL, ...OF_NODES, 'kubectl'])) return '';
   return `kubelab: most packages are not simulated. If the name ${name} is right, try to continue without it.\n`;
 }

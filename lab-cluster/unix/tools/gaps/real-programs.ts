@@ -77,9 +77,10 @@ export function noteOnProgram(name: Bytes, place: 'computer' | 'node'): Bytes | 
   return advice && `${name} is not simulated. ${advice}`;
 }
 
-/** No list has all real programs. Undefined for a typing mistake, and for a simulated program that is not installed here. */
+/** No list has all real programs. Even `bat` is one. Undefined for a simulated program that is not installed here. */
 export function noteOnUnlistedProgram(name: Bytes): Bytes | undefined {
-  if (!/^[a-z][a-z\d_-]+$/.test(name) || isNearAny(name, [...COMMON, ...OF_COMPUTER, ...OF_CLUSTERS])) return undefined;
+  if (!/^(?!.*\.(?:sh|py|ya?ml)$)[a-z\d][\w.+-]+$/.test(name) || [...COMMON, ...OF_COMPUTER, ...OF_CLUSTERS].includes(name))
+    return undefined;
   return `if the name ${name} is right, this program is not simulated. Use another tool, or skip this step.`;
 }
 
@@ -88,7 +89,7 @@ export function isMistypedProgram(name: Bytes): boolean {
 }
 
 /** Whether one wrong letter, or two swapped ones, explain the name. */
-export function isNearAny(name: Bytes, known: readonly Bytes[]): boolean {
+function isNearAny(name: Bytes, known: readonly Bytes[]): boolean {
   const sorted = (word: Bytes): Bytes => word.split('').sort().join('');
   return known.some(
     (other) => Math.abs(other.length - name.length) <= 1 && distance(name, other) <= (sorted(name) === sorted(other) ? 2 : 1),

@@ -7,6 +7,7 @@ import { askServers, namesToTry, lookUpHost, resolverSettings } from '../../sock
 import { unsimulatedOption } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
 import { reverseName } from './reverse-name.ts';
+import { noteOnUnlisted } from '../../unsimulated.ts';
 
 const TYPES = /^(?:A|AAAA|ANY|CNAME|MX|NS|PTR|SOA|SRV|TXT)$/i;
 
@@ -23,6 +24,8 @@ export const dig = defineTool({
   *run(process) {
     const { name, type, server, flags } = parseDig(process.argv.slice(1));
     if (process.argv.includes('+trace')) throw unsimulatedOption('+trace');
+    const unread = [...flags].find((flag) => !/^(?:answer|noall|(?:no)?search|short|(?:retry|time|timeout|tries)=\d+)$/.test(flag));
+    if (unread !== undefined) yield* process.complain(noteOnUnlisted('dig', `+${unread}`));
     const settings = resolverSettings(process);
     const found = server === undefined ? undefined : yield* lookUpHost(process, server);
     if (found?.ok === false) {

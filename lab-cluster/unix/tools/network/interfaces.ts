@@ -6,7 +6,7 @@ import type { Bytes, Process } from '../../program.ts';
 import { hasCapability } from '../../system/capabilities.ts';
 import { defineTool } from '../../tool.ts';
 import { hardwareAddress, ifconfigOfMachine, ipOfMachine, routeTable } from './machine-interfaces.ts';
-import { recordLimit } from '../../unsimulated.ts';
+import { recordLimit, noteOnUnlisted } from '../../unsimulated.ts';
 
 function ownAddress({ system }: Process): Bytes {
   return system.network.addresses[0] ?? '127.0.0.1';
@@ -78,7 +78,7 @@ function* ipOfPod(process: Process, args: readonly Bytes[], address: Bytes): Tas
   } else if (object !== '' && ('neighbor'.startsWith(object) || object === 'neigh')) {
     yield* process.print(`${gateway} dev eth0 lladdr ${hardwareAddress(gateway)} REACHABLE\n`);
   } else {
-    yield* process.complain('Usage: ip [OPTIONS] address|route|link|neigh [ARGS]\n');
+    yield* process.complain(`Usage: ip [OPTIONS] address|route|link|neigh [ARGS]\n${object && noteOnUnlisted('ip', object)}`);
     return 1;
   }
   return 0;

@@ -144,8 +144,7 @@ export const packageManagers = defineTool({
       yield* process.print('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
     const packages = given.map((text) => ({ text, name: text.replace(/[=:@<>~].*$/, '') }));
     const unknown = packages.filter((found) => !Object.hasOwn(PACKAGES, found.name) && !WITHOUT_PROGRAMS.includes(found.name));
-    for (const found of unknown)
-      yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name, Object.keys(PACKAGES)));
+    for (const found of unknown) yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name));
     for (const found of unknown) recordLimit(process, `the package ${found.name}`);
     if (unknown.length > 0) return words.unknownCode;
     for (const found of packages) for (const program of (PACKAGES[found.name] ?? '').split(' ')) installProgram(process, program);

@@ -61,7 +61,7 @@ function* run(process: Process, words: readonly string[], renderChart: ChartRend
   const edit = command === 'edit' ? editCommands.find(({ name }) => `${rest.join(' ')} `.startsWith(`${name} `)) : undefined;
   if (edit === undefined) {
     if (!['edit', 'cfg', 'fn', 'localize', 'completion'].includes(command)) fail(`unknown command "${command}" for "kustomize"`);
-    fail(`"kustomize ${words.slice(0, 3).join(' ')}" is not implemented. "kustomize --help" lists the commands.`);
+    fail(`"kustomize ${words.slice(0, 3).join(' ')}" is not simulated. "kustomize --help" lists the commands.`);
   }
   editKustomization(process, edit.edit(parseFlags(edit.flags ?? {}, rest.slice(edit.name.split(' ').length)), sourceFilesOf(process)));
   return edit.name === 'fix' ? FIXED : '';

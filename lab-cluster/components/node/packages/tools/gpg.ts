@@ -6,12 +6,15 @@ import type { Bytes, Process } from '../../../../unix/program.ts';
 import { readAll } from '../../../../unix/read-all.ts';
 import { readLine } from '../../commands/read-line.ts';
 import { refuse } from './tool.ts';
+import { noteOnUnlisted } from '../../../../unix/unsimulated.ts';
 
 export function* runGpg(process: Process): Task<number> {
   const { files, descriptors } = process;
   const words = process.argv.slice(1).flatMap((word) => (word.startsWith('--output=') ? ['-o', word.slice('--output='.length)] : [word]));
   const fail = (line: Bytes): Task<number> => refuse({ process }, [`gpg: ${line}`], 2);
   if (!words.includes('--dearmor') && !words.includes('--dearmour')) return yield* fail('kubelab simulates only --dearmor');
+  const unread = words.find((word) => /^-(?!(?:o|-batch|-dearmou?r|-no-tty|-output|-yes)?$)/.test(word));
+  if (unread !== undefined) yield* process.complain(noteOnUnlisted('gpg', unread));
   const at = words.findIndex((word) => word === '-o' || word === '--output');
   const source = words.find((word, index) => !word.startsWith('-') && (at < 0 || index !== at + 1));
   const target = at < 0 ? source && `${source}.gpg` : words[at + 1];

@@ -13,6 +13,7 @@ import { runGpg } from './gpg.ts';
 import { list, madison, mark, policy, search, show, showHolds } from './questions.ts';
 import { type Action, type PackageCall, readAptLine, READING, refuse, say } from './tool.ts';
 import { DOCKER_INDEX_FILE, update } from './update.ts';
+import { noteOnUnlisted } from '../../../../unix/unsimulated.ts';
 
 const withOption =
   (option: string, action: Action): Action =>
@@ -100,6 +101,8 @@ export function* runPackageTool(tool: (typeof PACKAGE_TOOLS)[number], process: P
   if (tool === 'dpkg') {
     const [option = '', ...operands] = words;
     const action = dpkgActions.get(option);
+    const unread = words.slice(1).find((word) => word.startsWith('-'));
+    if (action !== undefined && unread !== undefined) yield* base.process.complain(noteOnUnlisted(tool, unread));
     if (action !== undefined) return yield* action({ ...base, operands });
     return yield* refuse(base, [`dpkg: error: kubelab simulates only these actions: ${[...dpkgActions.keys()].join(' ')}`], 2);
   }

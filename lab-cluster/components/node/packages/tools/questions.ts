@@ -87,7 +87,7 @@ export function mark({ isHeld }: { readonly isHeld: boolean }): Action {
       if (state === undefined) {
         errors.push(
           packageNamed(name) === undefined
-            ? `E: Unable to locate package ${name}`
+            ? `E: Unable to locate package ${name}\nkubelab: holding the package ${name} is not simulated. Check the spelling, or skip this step.`
             : `E: kubelab holds only installed packages, and ${name} is not installed`,
         );
       } else if (state.isHeld === isHeld) yield* say(call, `${name} was already ${isHeld ? 'set' : 'not'} on hold.`);
