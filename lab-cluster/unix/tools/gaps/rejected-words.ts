@@ -1,5 +1,6 @@
 // Words the note after a program's error about an unknown option or subcommand. Real programs have hidden and newer ones, so our lists
 // cannot prove a typing mistake.
+import { scanFlags } from '../../../base/text/flags.ts';
 import type { Bytes, Process } from '../../program.ts';
 import { noteOnUnlisted } from '../../unsimulated.ts';
 import { isOfBusybox } from '../../text/real-options.ts';
@@ -34,14 +35,16 @@ export function noteOnRejection({ argv: [path = '', ...words], toolkit }: Proces
 
 function rejectedIn(message: Bytes, words: readonly Bytes[]): Bytes | undefined {
   // ps does not name the option.
-  if (/^(?:unknown gnu long|unsupported SysV) option/.test(message))
-    return words
-      .filter((word) => /^-.*[^a-z]/i.test(word))
-      .map((word) => word.split('=')[0])
-      .join(' or ');
+  if (/^(?:unknown gnu long|unsupported SysV) option/.test(message)) return longOrOddOptions(words);
   const option = OPTION_ERRORS.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
   // A program without long options rejects their second dash.
-  if (option === '-') return words.find((word) => word.startsWith('--'));
+  if (option === '-') return longOrOddOptions(words);
   if (option !== undefined) return option.startsWith('-') ? option : `-${option}`;
   return COMMAND_ERROR.exec(message)?.[1];
+}
+
+/** The options that are more than a dash and letters. */
+function longOrOddOptions(words: readonly Bytes[]): Bytes {
+  const tokens = [...scanFlags(words, { style: 'words', find: () => undefined, valueKind: () => 'none' })];
+  return tokens.flatMap((token) => (token.type === 'unknown' && !/^-[a-z]+$/i.test(token.written) ? [token.written] : [])).join(' or ');
 }
