@@ -3,10 +3,12 @@ import { createRequire } from 'node:module';
 import { vscode } from './vscode.ts';
 import { createApp, registerCommands } from './activation.ts';
 import { shippedPath } from './host/places.ts';
+import { offerStorage, otherHosts, reclaimStorage } from './host/storage-handover.node.ts';
 import { createAccessNotices } from './lab/access-notices.ts';
 import { textOf } from './lab/errors.ts';
 import { KubectlServer } from './lab/kubectl-server.ts';
 import type { Course } from './lessons/course.ts';
+import { showWarning } from './notifications.ts';
 import { Forwards } from './pods/forwards.ts';
 import type { DesktopApp } from './ports/desktop-app.ts';
 import { portCommands } from './ports/registry.ts';
@@ -19,8 +21,23 @@ export interface Exports {
 }
 
 let stopCluster: (() => Promise<void>) | undefined;
+let stopOffering: (() => void) | undefined;
 
-export function activate(extension: vscode.ExtensionContext): Exports {
+export function activate(extension: vscode.ExtensionContext): Exports | Thenable<Exports> {
+  // Only a remote extension host can outlive its window.
+  const given = vscode.env.remoteName === undefined ? undefined : extension.storageUri?.fsPath;
+  if (given === undefined) return start(extension);
+  const startIn = (used: string): Exports => {
+    // Only the window knows all commands. The host answers many other calls itself.
+    stopOffering = offerStorage({ given, used, pingWindow: () => vscode.commands.getCommands(), stop: () => handOver(extension) });
+    return start(Object.create(extension, { storageUri: { value: vscode.Uri.file(used) } }) as vscode.ExtensionContext);
+  };
+  if (otherHosts(given).length === 0) return startIn(given);
+  const progress = { location: vscode.ProgressLocation.Window, title: 'Looking for your saved cluster' };
+  return vscode.window.withProgress(progress, () => reclaimStorage(given)).then(startIn);
+}
+
+function start(extension: vscode.ExtensionContext): Exports {
   const courseFile = shippedPath(extension, 'dist/extension/course.cjs');
   const shared = createApp(extension, () => (createRequire(courseFile)(courseFile) as { readonly Course: typeof Course }).Course);
   const { lab, clusterView } = shared;
@@ -43,6 +60,16 @@ export function activate(extension: vscode.ExtensionContext): Exports {
 /** VS Code waits for the result, so the cluster is saved before the window closes. */
 export async function deactivate(): Promise<void> {
   await stopCluster?.();
+  stopOffering?.();
+}
+
+/** The user sees the message only if the window connects again. */
+async function handOver({ subscriptions }: vscode.ExtensionContext): Promise<void> {
+  const stopping = stopCluster?.();
+  for (const subscription of subscriptions.splice(0)) subscription.dispose();
+  await stopping;
+  const text = 'This window lost its connection, so its cluster was saved for a newer window. Reload to use Kubelab here again.';
+  void showWarning(text, 'Reload Window').then((choice) => choice && vscode.commands.executeCommand('workbench.action.reloadWindow'));
 }
 
 function reachComputer({ addresses, lab }: DesktopApp): void {

@@ -20,6 +20,7 @@ import { pathToFileURL } from 'node:url';
 import { bundleForNode } from './lib/bundle.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { codeServerObstacle, installCodeServer, isOldestVscode } from './lib/code-server-install.mjs';
+import { lastHostLines } from './lib/code-server.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
@@ -136,9 +137,9 @@ function splitOnce(text) {
 async function runInNewWindow(file, name, { wish = undefined, ...options } = {}) {
   const { [name]: steps } = await import(pathToFileURL(await bundleForNode(file)).href);
   await mkdir(screenshots, { recursive: true });
-  await withVscode(options, async ({ folder, server }) => {
+  await withVscode(options, async ({ profile, folder, server }) => {
     const { page, problems } = await openWorkbench(browser, server, { folder });
-    await runSteps(wish === undefined ? steps : steps(wish), { page, folder, screenshots, problems });
+    await runSteps(wish === undefined ? steps : steps(wish), { page, folder, screenshots, problems }, profile);
     // An open window would go on painting beside all later ones.
     await page.context().close();
   });
@@ -167,7 +168,7 @@ async function solveLessons() {
   });
 }
 
-async function runSteps(steps, context) {
+async function runSteps(steps, context, profile = undefined) {
   const shoot = async (name, page = context.page) => themes !== 'none' && page.screenshot({ path: path.join(screenshots, `${name}.png`) });
   let broken = '';
   for (const { name, act } of steps) {
@@ -182,8 +183,8 @@ async function runSteps(steps, context) {
     } catch (error) {
       broken = name;
       await context.page.screenshot({ path: path.join(screenshots, 'failed.png') });
-      const consoleErrors = context.problems.slice(-5).join('\n');
-      report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${await windowText(context.page)}\n${consoleErrors}`);
+      const logs = [...(profile ? lastHostLines(profile) : []), ...context.problems.slice(-5)].join('\n');
+      report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${await windowText(context.page)}\n${logs}`);
     }
   }
 }

@@ -1,6 +1,6 @@
 // Starts VS Code for the browser with a new profile, and stops all processes that it started.
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeServerEntry, codeServerNode } from './code-server-install.mjs';
@@ -32,6 +32,14 @@ export function profileIn(folder, settings) {
 
 export function removeProfile(profile) {
   rmSync(profile.folder, { recursive: true, force: true, maxRetries: 20 });
+}
+
+/** What the extension hosts have logged about their start, their end and the lock of their storage. */
+export function lastHostLines({ userData }) {
+  const folder = path.join(userData, 'logs');
+  const logs = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith('remoteexthost.log'));
+  const lines = logs.flatMap((file) => readFileSync(path.join(folder, file), 'utf8').match(/.*\] (Extension host|Lock) .*/g) ?? []);
+  return lines.sort().slice(-8);
 }
 
 const profileFlags = (profile) => ['--config', profile.config, '--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];

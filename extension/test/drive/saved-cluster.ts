@@ -24,6 +24,14 @@ export const keptCluster: readonly Step[] = [
       await isReady();
     },
   },
+  {
+    name: 'the cluster also continues if the connection breaks before the reload',
+    async act({ page }) {
+      await page.evaluate('void (WebSocket.prototype.send = () => {})');
+      await page.reload();
+      await codeLens(page, '3/3 ready').first().waitFor();
+    },
+  },
 ];
 
 export const keptLesson: readonly Step[] = [

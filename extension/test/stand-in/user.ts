@@ -6,7 +6,7 @@ import { parseAllDocuments } from 'yaml';
 import { applyManifests } from '../../../lab-cluster/clients/kubectl/apply.ts';
 import type { LabMethod, LabMethods } from '../../../lab-cluster/host/protocol.ts';
 import type { ToView } from '../../../webview/protocol.ts';
-import { activate, deactivate } from '../../main.ts';
+import { activate, deactivate, type Exports } from '../../main.ts';
 import type { DesktopApp } from '../../ports/desktop-app.ts';
 import { finish, finishOutside, passTime } from './clock.ts';
 import type { Contents, Installation } from './installation.ts';
@@ -70,7 +70,7 @@ export class User {
     });
     useWorkbench(window);
     await finish(Promise.resolve(prepare?.(window)));
-    this.app = activate(this.#context() as api.ExtensionContext).app;
+    this.app = (activate(this.#context() as api.ExtensionContext) as Exports).app;
   }
 
   /** Also checks that the extension has disposed all that it registered, and has ended its threads. */

@@ -108,7 +108,7 @@ export interface Learner {
   readonly runningExam?: ExamName | undefined;
 }
 
-/** The learner's clock: `Date.now()` and `getTimezoneOffset()`. */
+/** The learner's time and time zone, as the host reads them from a `Date`. */
 export interface Today {
   readonly nowMs: number;
   readonly offsetMinutes: number;

@@ -44,7 +44,7 @@ export function isHeld(dir: string, holder = ''): boolean {
 }
 
 /** The content of the lock: `<pid> <start> <holder>`. Earlier versions wrote no start. */
-function lockText(holder: string): string {
+export function lockText(holder: string): string {
   return `${`${process.pid} started:${startOf(process.pid) ?? 'unknown'} ${holder}`.trimEnd()}\n`;
 }
 
@@ -110,7 +110,7 @@ function read(file: string): string | undefined {
 }
 
 /** The running process that holds a lock. Undefined if this process holds it for the same `holder`. */
-function livingHolder(text: string, holder: string): number | undefined {
+export function livingHolder(text: string, holder: string): number | undefined {
   const [, number = '', , started, name = ''] = /^(\d+)( started:(\S+))?(?: (.*))?$/.exec(text.trim()) ?? [];
   const pid = Number(number);
   if (pid === 0) return undefined;
