@@ -46,6 +46,8 @@ export interface ClusterLink {
   dial?(server: string): Task<string | undefined>;
   /** Checks address and certificates as a TLS connection would. Undefined while no cluster runs. */
   handshake(credentials: Credentials): Checked<Connected> | undefined;
+  /** The link that this one wraps. Both share one discovery cache, so a wrapper causes no extra requests. */
+  readonly wrapped?: ClusterLink;
   /** Whether a placeholder runs in place of the image's program. */
   isUnknownImage?(image: string): boolean;
   /** The release of the kubectl at this end. The default is the oldest. */

@@ -33,6 +33,13 @@ test('names the StorageClass of another lab for a claim and for its pending pod'
   for (const object of ['pod/d', 'pvc/gp2']) expect(errorsOf(`kubectl get ${object}`)).toContain('StorageClass gp2');
 });
 
+test('sends no extra request for a note', () => {
+  own.run(pod('g', { nodeName: 'node01' }));
+  const before = cluster.inputs.length;
+  expect(errorsOf('kubectl get pod g')).toContain('node node01');
+  expect(cluster.inputs.slice(before)).toHaveLength(1);
+});
+
 test('explains the workloads that helm installs', () => {
   expect(errorsOf(`helm create w; helm install w ./w --set 'nodeSelector.kubernetes\\.io/hostname=node01'`)).toContain('node node01');
 });

@@ -50,12 +50,11 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         return print(bytes);
       };
       const code = yield* create(recordingWrites(link, written)).run(process);
-      if (machinesOf(link) === undefined) return code;
+      if (machinesOf(link) === undefined || !isUsersCluster(link)) return code;
       const { store } = link.cluster.parts;
       const objects = [...written, ...pendingIn(shown, store)];
       const notes = new Set(objects.flatMap((object) => [...nodeNotes(object, store), ...classNotes(object, store)]));
       if (written.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
-      if (notes.size === 0 || !isUsersCluster(link)) return code;
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
     },
@@ -69,7 +68,7 @@ function recordingWrites(link: ComputerLink, written: KubeObject[]): ComputerLin
       if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid'])) written.push(result.body as KubeObject);
       done(result);
     });
-  return Object.create(link, { send: { value: send } }) as ComputerLink;
+  return Object.create(link, { send: { value: send }, wrapped: { value: link } }) as ComputerLink;
 }
 
 /** The pending pods and claims that the text names, and the claims of those pods. */

@@ -214,7 +214,8 @@ export class Context {
     const { server } = this.config;
     const timeoutMs = this.#timeoutMs;
     const credentials = yield* this.identity(request);
-    if (request.method !== 'GET' && /^\/apis\/api(?:extensions|registration)\.k8s\.io\//.test(request.path)) extendingLinks.add(this.link);
+    if (request.method !== 'GET' && /^\/apis\/api(?:extensions|registration)\.k8s\.io\//.test(request.path))
+      extendingLinks.add(this.link.wrapped ?? this.link);
     const whole = {
       ...credentials,
       ...request,

@@ -46,14 +46,16 @@ const cache = new WeakMap<ClusterLink | Context, readonly ApiResource[]>();
 
 /** All versions of all resources, in the server's order of preference. */
 export function* discover(ctx: Context): Task<readonly ApiResource[]> {
-  return cache.get(ctx) ?? (extendingLinks.has(ctx.link) ? undefined : cache.get(ctx.link)) ?? (yield* discoverAgain(ctx));
+  const link = ctx.link.wrapped ?? ctx.link;
+  return cache.get(ctx) ?? (extendingLinks.has(link) ? undefined : cache.get(link)) ?? (yield* discoverAgain(ctx));
 }
 
 export function* discoverAgain(ctx: Context): Task<readonly ApiResource[]> {
   const resources = yield* servedResources(ctx);
+  const link = ctx.link.wrapped ?? ctx.link;
   cache.set(ctx, resources);
-  if (resources.every(({ group }) => isBuiltInGroup(group) || group === 'metrics.k8s.io')) cache.set(ctx.link, resources);
-  else cache.delete(ctx.link);
+  if (resources.every(({ group }) => isBuiltInGroup(group) || group === 'metrics.k8s.io')) cache.set(link, resources);
+  else cache.delete(link);
   return resources;
 }
 
