@@ -123,9 +123,9 @@ test.each([
     const own = objects.filter(({ metadata }) => metadata.name === 'closed' || metadata.name === 'web');
     const model = createApplication({ scope: 'files', objects: [...own, ...objectsBeside({ objects, namespace: 'default' }, own, [])] });
     expect(own.flatMap((object) => model.mistakesOf(object)).map(({ name }) => name)).toEqual(isIgnored ? ['policy-not-enforced'] : []);
-    expect(JSON.stringify(diagramOf(createApplication({ scope: 'cluster', objects })))).toContain(
-      isIgnored ? '"not enforced"' : '"no calls in"',
-    );
+    const live = createApplication({ scope: 'cluster', objects });
+    expect(JSON.stringify(diagramOf(live, { hidesCauses: true }))).not.toContain('not enforced');
+    expect(JSON.stringify(diagramOf(live))).toContain(isIgnored ? '"not enforced"' : '"no calls in"');
   },
   60_000,
 );

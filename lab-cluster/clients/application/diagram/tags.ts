@@ -5,7 +5,6 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import type { Tag } from '../../drawing/diagram-types.ts';
-import { arePoliciesIgnored } from '../hazards/network/ignored-policy.ts';
 import { type Direction, rulesOf } from '../hazards/network/policy-reach.ts';
 import { kindKeyOf } from '../surroundings.ts';
 import type { Sketch } from './sketch.ts';
@@ -25,13 +24,12 @@ export function addTags(sketch: Sketch): void {
       for (const target of targets) sketch.change(sketch.keyOf(target), ({ tags }) => ({ tags: [...tags, tag] }));
     }
   }
-  const isIgnored = arePoliciesIgnored(sketch.application.around);
   // Policies add up, so "no calls in" of one is wrong beside another that allows some.
   for (const { key, tags } of sketch.cards.values()) {
     const policies = tags.filter(({ role }) => role === 'policy');
     const [first] = policies;
-    if (first === undefined || (policies.length === 1 && !isIgnored)) continue;
-    const text = isIgnored ? 'not enforced' : policyText(policies.map((tag) => sketch.objects.get(tag.key) as NetworkPolicy));
+    if (first === undefined || policies.length === 1) continue;
+    const text = policyText(policies.map((tag) => sketch.objects.get(tag.key) as NetworkPolicy));
     sketch.change(key, () => ({ tags: [...tags.filter(({ role }) => role !== 'policy'), { ...first, text }] }));
   }
 }

@@ -1,6 +1,7 @@
 // Chooses the cards and lines that a diagram shows: in a preview what concerns the files, and in a drill nothing that tells a cause.
 import type { Card, CardKey, Diagram, Line, Problem } from '../../drawing/diagram-types.ts';
 import { OUTSIDE } from '../../drawing/line-key.ts';
+import { arePoliciesIgnored } from '../hazards/network/ignored-policy.ts';
 import { grouped } from '../surroundings.ts';
 import { isData } from './data-cards.ts';
 import type { Sketch } from './sketch.ts';
@@ -19,7 +20,7 @@ export function visiblePart(
   if (hidesCauses) {
     cards = cards.filter(({ presence }) => presence !== 'missing');
     lines = lines.flatMap(({ isBroken: _, ...line }) => (sketch.guesses.has(line.key) ? [] : [line]));
-  }
+  } else if (arePoliciesIgnored(sketch.application.around)) cards = cards.map(withIgnoredPolicy);
   // An object that has no card, such as an autoscaler without its target, gets one while it has a problem.
   for (const key of new Set(problems.flatMap(({ card }) => (card === undefined || sketch.cards.has(card) ? [] : [card])))) {
     const object = sketch.objects.get(key);
@@ -30,6 +31,10 @@ export function visiblePart(
   const isEntered = lines.some(({ from }) => from === OUTSIDE);
   // The order of objects differs between files and a cluster, and the layout must not.
   return { cards: cards.filter(({ key }) => key !== OUTSIDE || isEntered).sort(byKey), lines: lines.sort(byKey) };
+}
+
+function withIgnoredPolicy(card: Card): Card {
+  return { ...card, tags: card.tags.map((tag) => (tag.role === 'policy' ? { ...tag, text: 'not enforced' } : tag)) };
 }
 
 function byKey(a: Card | Line, b: Card | Line): number {
