@@ -47,6 +47,11 @@ export function noteOnUnlisted(program: string, word: string): string {
   return `kubelab: if the real ${program} has the ${kind} ${word.replace(/=.*/s, '')}, it is not simulated. Check the spelling, or ${advice}.\n`;
 }
 
+/** Checks and explanations skip that note, because the program did not print it. */
+export function isNoteOnUnlisted(line: string): boolean {
+  return line.startsWith('kubelab: if the real ');
+}
+
 /** Like `process.notSimulated`, for a program that prints the returned message in its own way. */
 export function recordLimit(process: Recorder, limit: Limit, prefix = ''): string {
   const text = prefix + limitText(limit);

@@ -9,6 +9,7 @@ import type { Machine } from '../../base/sim/machine.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { listeningSocketsAt } from '../../unix/sockets/machine-sockets.ts';
 import type { OpenPorts, RunningContainer } from '../view/why/question.ts';
+import { isNoteOnUnlisted } from '../../unix/unsimulated.ts';
 import { toText } from '../../unix/bytes.ts';
 
 /** An error is often followed by a usage text or a stack trace. */
@@ -27,7 +28,8 @@ interface Located {
 export function lastWords(kernel: Kernel, pod: Pod, name: string, untilUs: Micros): readonly string[] {
   const { state, lastState, containerID } = statusesOf(pod).find((status) => status.name === name) ?? {};
   const found = locate(kernel, pod, (state?.terminated ?? lastState?.terminated)?.containerID ?? containerID);
-  return found === undefined ? [] : printed(kernel, pod, found, -1, untilUs).slice(-LAST_LINES);
+  const lines = found === undefined ? [] : printed(kernel, pod, found, -1, untilUs);
+  return lines.filter((line) => !isNoteOnUnlisted(line)).slice(-LAST_LINES);
 }
 
 /** The newest run of each container. */
