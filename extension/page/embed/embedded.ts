@@ -31,6 +31,6 @@ export function embedSnippet(page: string, fragment: string): string {
   url.search += url.search === '' ? 'embed' : '&embed';
   const source = `${url.href}#${fragment}`.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
   const rights =
-    'sandbox="allow-scripts allow-same-origin allow-forms allow-downloads allow-top-navigation-to-custom-protocols" allow="clipboard-write"';
+    'sandbox="allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-top-navigation-to-custom-protocols" allow="clipboard-write"';
   return `<iframe title="A simulated Kubernetes cluster" style="width:100%;height:640px;border:1px solid #8888" loading="lazy" ${rights} src="${source}"></iframe>`;
 }
