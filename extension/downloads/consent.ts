@@ -10,6 +10,8 @@ const ONCE = 'Allow Once';
 const ALWAYS = 'Always for This Host';
 const TRUST = 'Trust and Download';
 const SAVED_FILE = 'Use a Saved File…';
+const MISSED_PROXY =
+  'If only DHCP or a Windows VPN connection sets your proxy, Kubelab bypasses it. Name it in the setting http.proxy first.';
 const SHOWN_CHARACTERS = 400;
 
 /** The texts in a setting. It ignores the workspace's settings, which may come from a stranger. */
@@ -69,6 +71,7 @@ export class Consent {
       hidden > 1 ? `${url.href.slice(0, SHOWN_CHARACTERS)}… (${hidden} more characters)` : url.href,
       `${from === undefined ? 'A command in the terminal asks for' : `The request for a file of ${from.host} leads to`} this address on the real internet. Your computer sends no passwords or cookies with it.`,
       explanation,
+      ...(this.#place.hidesAddresses || userSetting('http.proxy')[0] ? [] : [MISSED_PROXY]),
     ].join('\n\n');
     const all = this.#place.isWebApp ? buttons : [DECLINE, ...buttons];
     return (await choose({ message: `Download from ${url.host}?`, detail }, ...all)) ?? DECLINE;

@@ -84,7 +84,8 @@ ${releaseUsage(21, AS_IN_CONFIG)}
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
 const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you allow it (docs/use/downloads.md):
-  --allow-downloads      download public files and charts over HTTPS, without your credentials, through your proxy
+  --allow-downloads      download public files and charts over HTTPS, without your credentials, through your proxy.
+                         If only DHCP or a Windows VPN connection sets the proxy, kubelab bypasses it: set HTTPS_PROXY
   --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges. A proxy may resolve these names
   --download-cache FILE  keep the downloads in FILE. Without --allow-downloads, take them from there`;
 

@@ -53,6 +53,7 @@ function readerFor({ platform, environment }: Surroundings): (surroundings: Surr
   return environment['XDG_CURRENT_DESKTOP']?.includes('KDE') === true ? readKde : readGnome;
 }
 
+/** Simplified: it reads the settings of the LAN, not those of a VPN connection. */
 async function readWindows({ outputOf, environment }: Surroundings): Promise<Configured | undefined> {
   // Without the full path, Windows would first look in the current folder.
   const program = `${environment['SystemRoot'] ?? 'C:\\Windows'}\\System32\\reg.exe`;
