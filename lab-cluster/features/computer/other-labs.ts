@@ -2,9 +2,11 @@
 // Lessons, exams and links get no note: the cause may be their task.
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
+import { groupOf } from '../../api/custom/catalog-for.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { listed } from '../../base/text/phrases.ts';
+import { isBuiltInGroup } from '../../clients/kubectl/resources.ts';
 import { podSpecOf } from '../../clients/kubectl/write/pod-spec.ts';
 import type { StoreObserver } from '../../cluster/observe/observe-store.ts';
 import { hasNoEnforcingNode } from '../../cluster/wiring/policy-enforcement.ts';
@@ -52,9 +54,11 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
       const code = yield* create(recordingWrites(link, written)).run(process);
       if (machinesOf(link) === undefined || !isUsersCluster(link)) return code;
       const { store } = link.cluster.parts;
-      const objects = [...written, ...pendingIn(shown, store)];
+      // A custom kind can have a built-in kind's name, with other fields.
+      const builtIn = written.filter(({ apiVersion }) => isBuiltInGroup(groupOf(apiVersion)));
+      const objects = [...builtIn, ...pendingIn(shown, store)];
       const notes = new Set(objects.flatMap((object) => [...nodeNotes(object, store), ...classNotes(object, store)]));
-      if (written.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
+      if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
     },
