@@ -17,11 +17,13 @@ const DEVICES_PER_NODE = '1000';
 const ZONES = 3;
 const IS_DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 
-/** Leaves out what the cluster has. A need that changes a manifest always stays. */
+/** Leaves out what the cluster has. A need that changes a manifest stays, if the change can help. */
 export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly Need[]> {
   const mapper = new RestMapper(api);
   const nodes = await itemsOf(api, '/api/v1/nodes');
   const has = async ({ kind, name, neededBy, standIn: { manifests: [first] = [], label } }: Need): Promise<boolean> => {
+    // The stand-in for a node is node-1, which minikube, kind and the preset cka lack.
+    if (kind === 'node') return !nodes.some(({ metadata }) => metadata.name === 'node-1');
     if (neededBy.some(({ edits }) => edits !== undefined)) return false;
     if (label !== undefined) return nodes.some(({ metadata }) => metadata.labels?.[label[0]] === label[1]);
     if (kind === 'device') return nodes.some((node) => valueAt(node, ['status', 'capacity', name]) !== undefined);

@@ -214,3 +214,8 @@ test('refuses a folder without manifests, and too many pods', async () => {
   await expect(triedFiles({ 'README.md': [] })).rejects.toThrow('found no manifest');
   await expect(triedFiles({ 'app.yaml': [workload('web', { spec: 'replicas: 2001,' })] })).rejects.toThrow('ask for 2001 pods');
 });
+
+test('refuses files that name a node with the preset cka, which lacks the stand-in node-1', async () => {
+  const files = { 'app.yaml': [workload('web', { pod: 'nodeName: nas' })] };
+  await expect(triedFiles(files, { cluster: { preset: 'cka', workers: 1 } })).rejects.toThrow('Use --preset kubeadm');
+});

@@ -53,6 +53,9 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const cluster = createCluster({ ...(request.cluster.workers === undefined && size), ...request.cluster, ...project.choice, images });
   if (!bootToIdle(cluster) || cluster.parts.machines.isBare)
     return refused('error: this preset has no running cluster to try the files in');
+  const { preset } = cluster.parts.machines;
+  if (preset.names !== undefined && needs.some(({ kind, name }) => kind === 'node' || name.includes('/hostname=node-')))
+    return refused(`error: a try with the preset ${preset.name} does not support files that name a node. Use --preset kubeadm`);
   const trial: Trial = { request, release, model, needs, cluster, applied: new Map(), rejected: [], skipped: [] };
   await progress('supplying the stand-ins');
   await prepareCluster(trial);
