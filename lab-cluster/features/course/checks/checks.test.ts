@@ -19,7 +19,7 @@ beforeAll(() => {
     kubelab fault apply switch-off node-2; kubelab fault repair all; kubectl cordon node-2
     kubectl create deployment shop --image=nginx
     kubectl run web --image=nginx:1.27 --port=80 -l app=web,tier=front; kubectl expose pod web
-    kubectl run crash --image=busybox -l app=web -- sh -c 'echo no database; export -z; exit 1'
+    kubectl run crash --image=busybox -l app=web -- sh -c 'echo no database; export -z A=1; exit 1'
     kubectl create configmap old; sleep 2; kubectl create configmap new --from-literal=color=red
     kubectl create configmap far -n kube-public
     kubectl create secret generic leaving; kubectl patch secret leaving -p 'metadata: {finalizers: [a.example/b]}'
