@@ -1,7 +1,7 @@
 // Gives a reloaded remote window its storage back. If the connection breaks before a reload, the earlier extension host runs on for hours.
 // It keeps VS Code's lock on the workspace's storage folder `ID`, so the new one gets the empty folder `ID-1`.
 // The new host therefore asks the others, through files, whether they still have a window.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { livingHolder, lockText } from '../../lab-cluster/host/node/disk/directory-lock.ts';
 
@@ -9,7 +9,9 @@ import { livingHolder, lockText } from '../../lab-cluster/host/node/disk/directo
 const LISTENER = 'window.pid';
 /** The host deletes it when it has checked its window. */
 const QUESTION = 'window.question';
-/** Exists after the host has stopped. It names the folder that the host has used. */
+/** Names the folder that the host uses. */
+const USED = 'window.used';
+/** The host renames USED to this when it has stopped. */
 const RELEASED = 'window.released';
 /** VS Code tries this many folders for a workspace. */
 const FOLDERS = 10;
@@ -35,7 +37,8 @@ export function otherHosts(given: string): readonly string[] {
 /** Stops the hosts that have lost their window. Returns the first folder of the workspace that is then free. */
 export async function reclaimStorage(given: string): Promise<string> {
   const released = await Promise.all(otherHosts(given).map((folder) => ask(folder).catch(() => '')));
-  return foldersOfWorkspace(given).find((folder) => folder === given || released.includes(folder)) ?? given;
+  const taken = otherHosts(given).map((folder) => textIn(folder, USED));
+  return foldersOfWorkspace(given).find((folder) => folder === given || (released.includes(folder) && !taken.includes(folder))) ?? given;
 }
 
 /** Answers the questions of later hosts, until the returned function is called. */
@@ -45,24 +48,25 @@ export function offerStorage(user: StorageUser): () => void {
   const answer = async (): Promise<void> => {
     if (!existsSync(file(RELEASED)) && !(await hasWindow(user))) {
       await user.stop();
-      writeFileSync(file(RELEASED), user.used);
+      renameSync(file(USED), file(RELEASED));
     }
     rmSync(file(QUESTION), { force: true });
   };
   const clear = (): void => {
-    for (const name of [LISTENER, QUESTION, RELEASED]) rmSync(file(name), { force: true });
+    for (const name of [LISTENER, QUESTION, USED, RELEASED]) rmSync(file(name), { force: true });
   };
   try {
     mkdirSync(user.given, { recursive: true });
     clear();
+    writeFileSync(file(USED), user.used);
     writeFileSync(file(LISTENER), lockText(''));
   } catch {
     // The cluster's start reports a folder that cannot be written.
     return () => undefined;
   }
-  const done = (): void => (answering = undefined);
+  const listenAgain = (): void => (answering = undefined);
   const timer = setInterval(() => {
-    if (existsSync(file(QUESTION))) answering ??= answer().then(done, done);
+    if (existsSync(file(QUESTION))) answering ??= answer().then(listenAgain, listenAgain);
   }, POLL_MS);
   return () => {
     clearInterval(timer);

@@ -46,6 +46,12 @@ it('gives a second window its own folder back', async () => {
   expect(await reclaimed('-2')).toBe(folder('-1'));
 });
 
+it('keeps its own folder if another window has taken over the released one', async () => {
+  startHost('');
+  startHost('-2', { used: '', answersAfterMs: 0 });
+  expect(await reclaimed('-1')).toBe(folder('-1'));
+});
+
 it('stops a host that has taken over the first folder, and then lost its window', async () => {
   const { stop } = startHost('-1', { used: '' });
   expect(await reclaimed('')).toBe(folder(''));
