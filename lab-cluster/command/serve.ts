@@ -137,13 +137,9 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         audit?.follow(cluster);
         // The cluster of a session replaces the first one, which is not saved.
         const isFirst = ++clusters === 1;
+        const nodes = options.workers ?? defaultWorkers(options.preset);
         if (args.session === undefined) state?.follow(withDate(cluster));
-        else if (!isFirst)
-          state?.follow(withDate(cluster), {
-            ...options,
-            seed: options.seed ?? 1,
-            nodes: options.workers ?? defaultWorkers(options.preset),
-          });
+        else if (!isFirst) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes });
         if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
       onState: ({ failure }) => {

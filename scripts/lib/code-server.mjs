@@ -37,7 +37,7 @@ export function removeProfile(profile) {
 /** What the extension hosts have logged about their start, their end and the lock of their storage. */
 export function lastHostLines({ userData }) {
   const folder = path.join(userData, 'logs');
-  const logs = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith('remoteexthost.log'));
+  const logs = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('remoteexthost.log'));
   const lines = logs.flatMap((file) => readFileSync(path.join(folder, file), 'utf8').match(/.*\] (Extension host|Lock) .*/g) ?? []);
   return lines.sort().slice(-8);
 }
