@@ -3,6 +3,7 @@
 // The new host therefore asks the others, through files, whether they still have a window.
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
 import { livingHolder, lockText } from '../../lab-cluster/host/node/disk/directory-lock.ts';
 
 /** Names the process of the host that answers in this folder. */
@@ -99,7 +100,7 @@ function hasListener(folder: string): boolean {
 
 function textIn(folder: string, name: string): string {
   try {
-    return readFileSync(path.join(folder, name), 'utf8');
+    return decodeText(readFileSync(path.join(folder, name)));
   } catch {
     return '';
   }

@@ -1,3 +1,4 @@
+// Tests which storage folder a new extension host gets while earlier ones still run.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -3,7 +3,6 @@ import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { hasRuleForAll, matchingRule, RESTARTING_ALL, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { allContainers } from '../../../api/core/pod/spec/used-features.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../api/core/pod/types.ts';
-import { isNoteOnUnlisted } from '../../../unix/unsimulated.ts';
 import { isAboutContainer, newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
 import { inNamespace, lowerFirst, quoted, rootMessage } from './words.ts';
@@ -71,7 +70,8 @@ function restartOfAll({ metadata, spec }: Pod): End {
 
 function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
   const lines = message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
-  return lines.filter((line) => !isNoteOnUnlisted(line));
+  // A message from the log can end with our note on an unknown option, which would hide the program's own error.
+  return lines.filter((line) => !line.startsWith('kubelab: if the real '));
 }
 
 /** The line that most probably says why a container crashed, or empty. */
