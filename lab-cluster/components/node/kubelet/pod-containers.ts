@@ -48,7 +48,7 @@ export function* startContainer(
 ): Task<StartResult> {
   const { init } = action;
   const { pod } = worker;
-  const container = withPodLimits(action.container, pod.spec, kubelet.release);
+  const container = withPodLimits(action.container, pod.spec);
   const fieldPath = fieldPathOf(pod, container.name);
   const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
     kubelet.recorder.event(ctx, pod, type, reason, message, { fieldPath });

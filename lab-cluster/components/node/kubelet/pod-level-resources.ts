@@ -5,15 +5,14 @@ import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { PodSpec } from '../../../api/core/pod/spec/pod-spec.ts';
 import type { PodStatus } from '../../../api/core/pod/types.ts';
-import type { Release } from '../../../api/shared/releases/release.ts';
 
 type Sums = Pick<PodStatus, 'allocatedResources' | 'resources'>;
 
 const NO_SUMS: Sums = { resources: {} };
 
 /** Simplified: each container may use the pod's whole limit. In Kubernetes they share it. */
-export function withPodLimits(container: Container, { resources }: PodSpec, release: Release): Container {
-  if (resources?.limits === undefined || !release.has('ContainersInheritPodLimits')) return container;
+export function withPodLimits(container: Container, { resources }: PodSpec): Container {
+  if (resources?.limits === undefined) return container;
   return { ...container, resources: { ...container.resources, limits: { ...resources.limits, ...container.resources?.limits } } };
 }
 

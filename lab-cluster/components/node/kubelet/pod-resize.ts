@@ -131,7 +131,7 @@ export function* resizeContainers(kubelet: Kubelet, worker: PodWorker, ctx: Cont
   let isComplete = true;
   for (const running of kubelet.cache.get(worker.uid).containers) {
     const own = resizableContainers(worker.pod, kubelet.release).find(({ name }) => name === running.name);
-    const container = own && withPodLimits(own, worker.pod.spec, kubelet.release);
+    const container = own && withPodLimits(own, worker.pod.spec);
     const change = container && running.state === 'running' ? resizeOf(container, running) : undefined;
     if (change === undefined || container === undefined) continue;
     if (change.restarts) {

@@ -75,7 +75,7 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
     unhealthy: worker.unhealthy,
     isStarted: (container) => isStarted(worker, container),
     restartsToResize: (container, running) =>
-      worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec, kubelet.release), running)?.restarts === true,
+      worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec), running)?.restarts === true,
   });
   if (actions.ended) {
     worker.ended = true;

@@ -70,7 +70,6 @@ export const minor35 = defineMinor({
     'NodeEventsWithoutUid', // Before, kubelet and kube-proxy wrote the node's name as its uid.
     'SyncAtBackOffEnd', // A crashed container keeps the status Error during a short back-off.
     'ContainerEventsOmitName', // `Container created`, `Container started`
-    'ContainersInheritPodLimits', // Simplified: upstream has it in 1.34, too.
     'ProbeResultsSurviveKubeletRestart',
     'ResizeProgressEvents',
     'InitRestartRulesNeedPolicy',
