@@ -68,6 +68,12 @@ describe('ImageCatalogue reports an image as missing', () => {
     },
   );
 
+  test('when the name of its repository says so', () => {
+    const missing = ['nonexistent/api', 'shop/doesnotexist:1', 'ghcr.io/shop/no-such-app', 'shop/wrong-image'];
+    const names = [...missing, 'existdb/existdb', 'shop/not-found-page', 'shop/cache-invalidator'];
+    expect(names.filter((name) => describeResult(name).includes('repository does not exist'))).toEqual(missing);
+  });
+
   test('but not for kubectl, whose name resembles that of a component', () => {
     expect(new ImageCatalogue().find('registry.k8s.io/kubectl:v1.34.1')).toHaveProperty('definition');
   });

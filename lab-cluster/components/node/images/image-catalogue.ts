@@ -11,7 +11,7 @@ import { readImage } from './image-file.ts';
 import { type ImageReference, parseImageReference } from './image-reference.ts';
 import { officialImages } from './official-images.ts';
 import { placeholderOf } from './program-traits.ts';
-import { hasInventedTag, hasMovedToLegacy, isMissingLatest } from './registries.ts';
+import { hasInventedName, hasInventedTag, hasMovedToLegacy, isMissingLatest } from './registries.ts';
 import { hasTag } from './tag-rule.ts';
 import { unlistedImage, sizeFromName, withTiming } from './unlisted-image.ts';
 import { imageOfVersion } from './versions.ts';
@@ -127,6 +127,7 @@ export class ImageCatalogue {
       const host = repository.slice(0, repository.indexOf('/')).replace(/:\d+$/, '');
       if (RESERVED_HOST.test(host)) return { ...reference, missing: 'host' };
       if (isMisspeltComponent(canonical)) return { ...reference, missing: 'tag' };
+      if (hasInventedName(reference)) return { ...reference, missing: 'repository' };
       const official = /^docker\.io\/library\/(.+)$/.exec(canonical)?.[1];
       if (official !== undefined && !officialImages.has(official)) return { ...reference, missing: 'repository' };
     } else if (tag !== '' && definition.tags !== undefined && !hasTag(definition.tags, tag)) return { ...reference, missing: 'tag' };

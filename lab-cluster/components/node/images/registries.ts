@@ -5,6 +5,8 @@ const BITNAMI = /^(?:registry-1\.)?docker\.io\/bitnami\/(?!sealed-secrets|minide
 const WITHOUT_LATEST = /^(?:docker\.elastic\.co\/|docker\.io\/library\/(?:elasticsearch|kibana|logstash|consul|vault|jenkins|java)$)/;
 const INVENTED_TAG =
   /(?:no[nt]?|doesnt)[-_]?exist|no[-_]?such|not[-_]?found|not[-_](?:an?[-_])?(?:real|valid|version|tag)|(?:^|[-_.])(?:invalid|wrong|missing|bogus)(?:[-_]?(?:tag|version))?\d*$/i;
+const INVENTED_NAME =
+  /(?:^|[-_./])(?:(?:no[nt]|does[-_]?no?t)[-_]?exist|no[-_]?such|(?:invalid|wrong|missing|bogus)[-_]?(?:image|repo|registry))/;
 const PRIVATE_HOST =
   /^(?:\d+\.dkr\.ecr\.[\w-]+\.amazonaws\.com|[\w-]+\.azurecr\.io|[\w.-]+\.ocir\.io|registry\.digitalocean\.com|registry\.redhat\.io)\//;
 
@@ -21,6 +23,11 @@ export function isMissingLatest({ repository, tag, digest }: ImageReference): bo
 /** Simplified: the tags of an unknown image are unknown, except those that exercises invent to make a pull fail. */
 export function hasInventedTag({ tag, digest }: ImageReference): boolean {
   return digest === '' && INVENTED_TAG.test(tag);
+}
+
+/** Simplified: an unknown repository exists, unless its name says otherwise. */
+export function hasInventedName({ repository }: ImageReference): boolean {
+  return INVENTED_NAME.test(repository);
 }
 
 export function isOnPrivateRegistry({ repository }: ImageReference): boolean {
