@@ -45,15 +45,20 @@ export function startExampleDriver(sim: Sim, client: Client, container: Componen
   if (
     container.mounted(`${container.variable('KUBELET_REGISTRAR_DIRECTORY_PATH') || REGISTRY}/socket`)?.hostPath === `${REGISTRY}/socket`
   ) {
-    registerDevicePlugin(sim, driver, ({ device, adminAccess = false }) => {
-      const index = devices.findIndex(({ name }) => name === device);
-      if (index < 0) return `requested GPU is not allocatable: ${device}`;
-      return new Map([
-        [`GPU_DEVICE_${index}`, device],
-        ['DRA_ADMIN_ACCESS', `${adminAccess}`],
-        ['DRA_RESOURCE_DRIVER_NAME', driver],
-        ['KUBERNETES_NODE_NAME', nodeName],
-      ]);
+    // Simplified: the log has one line for each call, in our own words.
+    registerDevicePlugin(sim, driver, {
+      prepare({ device, adminAccess = false }, claim) {
+        const index = devices.findIndex(({ name }) => name === device);
+        if (index < 0) return `requested GPU is not allocatable: ${device}`;
+        container.print(`PrepareResourceClaims: prepared ${device} on ${nodeName} for the claim ${claim}`);
+        return new Map([
+          [`GPU_DEVICE_${index}`, device],
+          ['DRA_ADMIN_ACCESS', `${adminAccess}`],
+          ['DRA_RESOURCE_DRIVER_NAME', driver],
+          ['KUBERNETES_NODE_NAME', nodeName],
+        ]);
+      },
+      unprepare: (claim) => container.print(`UnprepareResourceClaims: released the devices of the claim ${claim}`),
     });
   } else container.print(`kubelab: the kubelet cannot find this driver, because the pod does not mount ${REGISTRY} of its node`);
   const spec = { driver, nodeName, pool: { name: nodeName, generation: 1, resourceSliceCount: 1 }, devices };

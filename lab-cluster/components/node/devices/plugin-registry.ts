@@ -8,7 +8,8 @@ export type DeviceVariables = ReadonlyMap<string, string>;
 interface DevicePlugin {
   isAlive(): boolean;
   /** Returns the variables for the containers that use the device, or an error. */
-  prepare(device: AllocatedDevice): DeviceVariables | string;
+  prepare(device: AllocatedDevice, claim: string): DeviceVariables | string;
+  unprepare(claim: string): void;
 }
 
 interface PluginRegistry {
@@ -21,8 +22,8 @@ export function pluginRegistryOf({ machine }: Pick<Sim, 'machine'>): PluginRegis
   return slot(machine.kernel, 'device plugins', (): PluginRegistry => ({ plugins: new Map() }));
 }
 
-export function registerDevicePlugin(sim: Sim, driver: string, prepare: DevicePlugin['prepare']): void {
+export function registerDevicePlugin(sim: Sim, driver: string, calls: Omit<DevicePlugin, 'isAlive'>): void {
   const { plugins, onNew } = pluginRegistryOf(sim);
   if (!plugins.has(driver)) onNew?.(driver);
-  plugins.set(driver, { isAlive: () => sim.isAlive(), prepare });
+  plugins.set(driver, { isAlive: () => sim.isAlive(), ...calls });
 }

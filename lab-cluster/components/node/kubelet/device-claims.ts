@@ -13,6 +13,7 @@ import type { Kubelet, PodWorker } from './kubelet-state.ts';
 
 interface PreparedDevice {
   readonly claim: string;
+  readonly driver: string;
   readonly request: string;
   readonly variables: DeviceVariables;
 }
@@ -50,12 +51,25 @@ function* askDrivers({ sim, client }: Kubelet, { pod, key }: PodWorker, ctx: Con
       const { driver, request } = device;
       const plugin = pluginRegistryOf(sim).plugins.get(driver);
       if (plugin?.isAlive() !== true) return `DRA driver ${driver} is not registered`;
-      const variables = plugin.prepare(device);
+      const variables = plugin.prepare(device, claim);
       if (typeof variables === 'string') return `NodePrepareResources failed for ResourceClaim ${claim}: ${variables}`;
-      devices.push({ claim, request, variables });
+      devices.push({ claim, driver, request, variables });
     }
   }
   return devices;
+}
+
+/** A claim stays prepared while another pod on the node uses it. */
+export function unprepareClaims({ sim, workers }: Kubelet, worker: PodWorker): void {
+  const devices = prepared.get(worker);
+  if (devices === undefined) return;
+  prepared.delete(worker);
+  const neighbours = [...workers.values()].filter(({ pod }) => pod.metadata.namespace === worker.pod.metadata.namespace);
+  const inUse = new Set(neighbours.flatMap((other) => prepared.get(other) ?? []).map(({ claim }) => claim));
+  for (const [name, plugin] of pluginRegistryOf(sim).plugins) {
+    const unused = devices.filter(({ claim, driver }) => driver === name && !inUse.has(claim)).map(({ claim }) => claim);
+    if (plugin.isAlive()) for (const claim of new Set(unused)) plugin.unprepare(claim);
+  }
 }
 
 /** A container gets only the devices that it names under `resources`. */

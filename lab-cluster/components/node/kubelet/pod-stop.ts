@@ -4,6 +4,7 @@ import type { Context, SpanEnd, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
 import type { CriContainer } from '../runtime/cri.ts';
 import { isPastDeadline } from './active-deadline.ts';
+import { unprepareClaims } from './device-claims.ts';
 import { fieldPathOf, type Kubelet, type PodWorker } from './kubelet-state.ts';
 import { MIN_GRACE_MS, runPreStop } from './lifecycle-hooks.ts';
 import { retryResizes } from './pod-resize.ts';
@@ -45,6 +46,7 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
     kubelet.cache.putSandbox({ ...sandbox, state: 'notready' });
   }
   stopProbes(worker);
+  unprepareClaims(kubelet, worker);
   worker.stage = 'stopped';
   const wrote = reportStatus(kubelet, worker, ctx, true);
   retryResizes(kubelet, ctx);
