@@ -115,7 +115,7 @@ export const lazyBundles = [
     entry: 'lab-cluster/components/node/commands/system-tools.ts',
     file: 'node/tools.cjs',
     loaders: [{ source: 'lab-cluster/components/node/commands/load-system-tools.ts', load: 'loadSystemTools', exported: 'systemTools' }],
-    ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\//,
+    ownModules: /^lab-cluster\/(components\/node\/commands\/(crictl|linux|systemd)|unix\/text|clients\/go-template)\/|\/configz-page\.ts$/,
   }),
   lazyBundle({
     what: 'The TOML reader',

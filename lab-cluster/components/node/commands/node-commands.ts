@@ -12,7 +12,7 @@ import { loadSystemTools } from './load-system-tools.ts';
 import { remoteLogin } from './remote-login.ts';
 
 const systemTool =
-  (name: keyof ReturnType<typeof loadSystemTools>): NodeCommand =>
+  (name: Exclude<keyof ReturnType<typeof loadSystemTools>, 'configzPage'>): NodeCommand =>
   (host) =>
     loadSystemTools()[name](host);
 

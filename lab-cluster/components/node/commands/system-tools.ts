@@ -1,4 +1,5 @@
 // The tools with which an administrator looks after a node. `load-system-tools.ts` loads them when a user first runs one.
+import { configzPage } from '../kubelet/configz-page.ts';
 import { crictl } from './crictl/crictl.ts';
 import { aaStatus } from './linux/aa-status.ts';
 import { lsmod, modprobe } from './linux/modules.ts';
@@ -11,6 +12,7 @@ import { power, service, systemctl } from './systemd/systemctl.ts';
 
 export const systemTools = {
   aaStatus,
+  configzPage,
   crictl,
   journalctl,
   lsmod,

@@ -4,6 +4,7 @@ import type { KubeletLogAnswer, KubeletLogRequest } from '../../../api/core/pod/
 import { featureMetric } from '../../../api/shared/requests/feature-gates.ts';
 import type { TextFrame } from '../../../api/shared/requests/request.ts';
 import type { Exchange, Task } from '../../../base/sim/sim.ts';
+import { loadSystemTools } from '../commands/load-system-tools.ts';
 import { answerLogs } from './container-logs.ts';
 import type { Kubelet } from './kubelet-state.ts';
 import { resourceMetricsPage, summaryPage } from './resource-usage.ts';
@@ -37,10 +38,11 @@ export function refusalOfStranger({ authentication, authorization }: KubeletConf
 }
 
 export function pageAt(kubelet: Kubelet, path: string): KubeletPage {
+  const { settings, release, options } = kubelet;
   if (/^\/healthz(?:\/(?:ping|log|syncloop))?$/.test(path)) return { code: 200, contentType: PLAIN, text: 'ok' };
   if (path === '/pods' || path === '/pods/') return { code: 200, contentType: 'application/json', text: podList(kubelet) };
-  // Simplified: the page has only the settings that have an effect.
-  if (path === '/configz') return { code: 200, contentType: 'application/json', text: JSON.stringify({ kubeletconfig: kubelet.settings }) };
+  if (path === '/configz')
+    return { code: 200, contentType: 'application/json', text: loadSystemTools().configzPage(settings, release, options.givenFields) };
   // Simplified: the page has only this metric.
   if (path === '/metrics') return { code: 200, contentType: METRICS, text: featureMetric(releaseOf(kubelet.sim)) };
   if (NOT_SIMULATED.test(path)) return { code: 501, contentType: PLAIN, text: `kubelab does not simulate ${path} of kubelets\n` };

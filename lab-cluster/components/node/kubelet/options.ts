@@ -25,6 +25,8 @@ export interface KubeletOptions {
   readonly labels?: Readonly<Record<string, string>>;
   /** `--node-labels`. Only a new Node gets them. */
   readonly registerLabels?: Readonly<Record<string, string>>;
+  /** The settings of its files and flags. Undefined if they are as installed. */
+  readonly givenFields?: Readonly<Record<string, unknown>> | undefined;
   readonly taints?: readonly NodeTaint[];
   /** That of its program. Default: the release of the cluster. */
   readonly version?: string;

@@ -62,6 +62,7 @@ export function begin(sim: Sim, given: KubeletOptions, start: Context): Begun | 
     transport: connect(sim, given, plan, start),
     trustsApiServer: trustsCluster(settings, machine),
     registerLabels: labels,
+    givenFields: plan.fields,
     taints: [...(given.taints ?? []), ...settings.registerWithTaints],
     ...(settings.providerID !== '' && { providerId: settings.providerID }),
   });

@@ -5,7 +5,7 @@ import { certificatesIn } from '../../../../base/x509/certificate.ts';
 import { readAuthorities, readKeyPair } from '../../../client/credentials/certificate-files.ts';
 import { type Credentials, readKubeconfig } from '../../../client/credentials/kubeconfig.ts';
 import type { Exit } from '../../../client/settings/read-flags.ts';
-import { fieldAt } from '../../component-configuration.ts';
+import { fieldAt, type Fields } from '../../component-configuration.ts';
 import type { KubeletConfiguration } from '../settings.ts';
 import { type CommandLine, readCommandLine } from './command-line.ts';
 import { type Configured, type KubeletFiles, readConfiguration } from './configuration.ts';
@@ -32,6 +32,8 @@ export interface StartPlan {
   readonly release: Release;
   readonly nodeName: string;
   readonly settings: KubeletConfiguration;
+  /** All given fields, also those without an effect. Absent if the kubelet is as installed. */
+  readonly fields?: Fields;
   readonly labels: Readonly<Record<string, string>>;
   readonly access: Access;
   readonly notSimulated: readonly string[];
@@ -46,7 +48,7 @@ export function planStart(argv: readonly string[], machine: KubeletMachine, log:
   if (typeof line === 'string' || line.type === 'exit') return line;
   const configured = readConfiguration(line, machine);
   if (typeof configured === 'string') return configured;
-  const { release, settings, warnings, notSimulated } = configured;
+  const { release, settings, fields, warnings, notSimulated } = configured;
   for (const warning of warnings) log('I', 'codec.go:102', 'Using lenient decoding as strict decoding failed', warning);
   const missing = dependencyProblem(configured, machine);
   if (missing !== undefined) return `failed to construct kubelet dependencies: ${missing}`;
@@ -55,7 +57,7 @@ export function planStart(argv: readonly string[], machine: KubeletMachine, log:
   const problem = authorizationProblem(configured, access) ?? machineProblem(configured, machine);
   if (problem !== undefined) return `failed to run Kubelet: ${problem}`;
   const nodeName = (line.flags.text('hostname-override')?.trim() || machine.hostname).toLowerCase();
-  return { type: 'start', release, nodeName, settings, labels: line.labels, access, notSimulated };
+  return { type: 'start', release, nodeName, settings, fields, labels: line.labels, access, notSimulated };
 }
 
 /** The error of a kubelet whose container runtime does not listen. */
