@@ -211,7 +211,7 @@ function managerProgram(machines: Machines, machine: Machine, address: string, o
         });
       const start = readStart(sim, machines, container, STATIC_PROGRAMS.controllerManager);
       if (start === undefined) return;
-      const { client, controllers, podRanges } = start;
+      const { client, controllers, podRanges, rootCertificate } = start;
       announceControllers(machine, controllers);
       startControllerManager(sim, {
         ...signing,
@@ -219,6 +219,7 @@ function managerProgram(machines: Machines, machine: Machine, address: string, o
         contest,
         controllers,
         podRanges,
+        ...(rootCertificate !== undefined && { rootCertificate }),
       });
     },
   };

@@ -8,7 +8,7 @@ export const controllerManagerFlags = defineSettings({
   shorthands: { v: 'v' },
   takesEffect: `
     allocate-node-cidrs:bool bind-address:ip cluster-cidr controllers:strings kubeconfig master node-cidr-mask-size:int32
-    feature-gates:strings node-cidr-mask-size-ipv4:int32 secure-port:int use-service-account-credentials:bool`,
+    feature-gates:strings node-cidr-mask-size-ipv4:int32 root-ca-file secure-port:int use-service-account-credentials:bool`,
   notSimulated: `${COMMON_FLAGS}
     attach-detach-reconcile-sync-period:duration=1m0s authentication-kubeconfig=/etc/kubernetes/controller-manager.conf
     authentication-skip-lookup:bool=false authentication-token-webhook-cache-ttl:duration=10s
@@ -46,7 +46,7 @@ export const controllerManagerFlags = defineSettings({
     pv-recycler-timeout-increment-hostpath:int32=30 pvclaimbinder-sync-period:duration=15s requestheader-allowed-names:strings
     requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt requestheader-extra-headers-prefix:strings=x-remote-extra-
     requestheader-group-headers:strings=x-remote-group requestheader-username-headers:strings=x-remote-user
-    resource-quota-sync-period:duration=5m0s root-ca-file=/etc/kubernetes/pki/ca.crt route-reconciliation-period:duration=10s
+    resource-quota-sync-period:duration=5m0s route-reconciliation-period:duration=10s
     secondary-node-eviction-rate:float=0.01 service-account-private-key-file=/etc/kubernetes/pki/sa.key service-cluster-ip-range
     terminated-pod-gc-threshold:int32=12500 tls-cert-file tls-private-key-file unhealthy-zone-threshold:float=0.55`,
   remarks: () => ({ controllers: controllersRemark() }),

@@ -44,7 +44,9 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
     lines: [klogLine(place.sim, 'E', 'controllermanager.go:250', `"Error starting controllers" err=${JSON.stringify(problem)}`)],
     exitCode: 1,
   });
-  checkKeys(start, wording);
+  checkTokenKey(start, wording);
+  const rootCertificate = otherRootOf(start, wording);
+  checkSigner(start, wording);
   const allocates = flags.bool('allocate-node-cidrs') === true && chosen.some(({ name }) => name === IPAM);
   const podRanges = allocates ? podRangesOf(start, wording) : undefined;
   return {
@@ -54,6 +56,7 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
     },
     controllers: chosen.filter(({ name }) => allocates || name !== IPAM),
     podRanges,
+    rootCertificate,
     sockets,
     // They change nothing that the simulation has: a cloud's names, and a range that the pod ranges must avoid.
     notSimulated: notSimulatedOf(start).filter((flag) => flag !== '--cluster-name' && flag !== '--service-cluster-ip-range'),
@@ -81,20 +84,32 @@ export function chosenControllers(words: readonly string[], release: Release, no
   return [...controllers, ...controllersOffByDefault].filter(({ name }) => enabled.some(({ simulated }) => simulated === name));
 }
 
-function checkKeys(start: Start, wording: Wording): void {
+function checkTokenKey(start: Start, wording: Wording): void {
   const forTokens = 'error reading key for service account token controller: ';
   const key = fileOf(start, 'service-account-private-key-file', (problem) => forTokens + problem, wording);
   const keyProblem = privateKeyProblem(key, start.flags.text('service-account-private-key-file') ?? '');
   if (keyProblem !== undefined) fail(forTokens + keyProblem, wording);
+}
+
+function otherRootOf(start: Start, wording: Wording): string | undefined {
   const forRoot = `error parsing root-ca-file at ${start.flags.text('root-ca-file')}: `;
-  const rootProblem = authoritiesProblem(fileOf(start, 'root-ca-file', (problem) => forRoot + problem, wording));
+  const root = fileOf(start, 'root-ca-file', (problem) => forRoot + problem, wording);
+  const rootProblem = authoritiesProblem(root);
   if (rootProblem !== undefined) fail(forRoot + rootProblem, wording);
+  if (root === undefined || isInstalledAs(root, 'pki/ca.crt')) return undefined;
+  return publicKeyPins(root.text()).every((pin) => pin === ownPin(start)) ? undefined : root.text();
+}
+
+function ownPin({ sim }: Start): string | undefined {
+  return publicKeyPins(clusterPkiOf(sim.machine).authority('ca').certificate)[0];
+}
+
+function checkSigner(start: Start, wording: Wording): void {
   const file = start.flags.text('cluster-signing-cert-file');
   const forSigner = `failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file "${file}": `;
   const signer = keyPairOf(start, 'cluster-signing-cert-file', 'cluster-signing-key-file', forSigner, wording);
   if (signer === undefined || isInstalledAs(signer, 'pki/ca.crt')) return;
-  const [own] = publicKeyPins(clusterPkiOf(start.sim.machine).authority('ca').certificate);
-  if (publicKeyPins(signer.text())[0] !== own) start.notes.push('another authority in --cluster-signing-cert-file');
+  if (publicKeyPins(signer.text())[0] !== ownPin(start)) start.notes.push('another authority in --cluster-signing-cert-file');
 }
 
 /** Undefined for the installer's range. */

@@ -52,6 +52,8 @@ export interface ControllerManagerStart extends Started {
   readonly client: ClientSettings;
   readonly controllers: readonly Controller[];
   readonly podRanges?: PodRanges | undefined;
+  /** The text of --root-ca-file, unless it holds only the cluster's own authority. */
+  readonly rootCertificate?: string | undefined;
 }
 
 export interface SchedulerStart extends Started {
