@@ -135,3 +135,9 @@ describe('a downloaded binary', () => {
     expect(run(script)).toMatchObject({ stdout: 'namespace/default\n', stderr });
   });
 });
+
+test('kubectl asks for an http address only over HTTPS, and says so', () => {
+  const { output, requests } = run('kubectl create --dry-run=client -o name -f http://files.test/a.yaml');
+  expect(output).toMatch(/^kubelab: downloads need HTTPS.*\nconfigmap\/a\n$/);
+  expect(requests).toHaveLength(1);
+});

@@ -51,7 +51,10 @@ export function* readManifestFiles(
 function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> {
   const text = loadDownloads().find(url);
   if (text !== undefined) return { source: url, text };
-  const response = yield* download(ctx.process, { url });
+  // Simplified: downloads need HTTPS, which most public hosts also offer at their default port.
+  const secure = url.replace(/^http(?=:\/\/[^/:@]+\/)/, 'https');
+  if (secure !== url) yield* ctx.complain('kubelab: downloads need HTTPS, so kubectl tries this address with https://.\n');
+  const response = yield* download(ctx.process, { url: secure });
   const failure = `unable to read URL "${withoutLogin(url)}"`;
   if (!response.ok) return new KubectlError(`${failure}: ${response.sentence}`);
   const { status, body } = response;
