@@ -6,6 +6,7 @@ import { wholePath } from '../../unix/system/gap-notes.ts';
 import type { Tool } from '../../unix/tool.ts';
 import { computerGapNotes, loginAdvice } from './computer-gaps.ts';
 import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
+import { notingIgnoredFlags } from './ignored-flags.ts';
 
 const EDITORS = ['nano', 'vi', 'vim'];
 const KERNEL_TOOLS = ['iptables', 'iptables-save', 'ipvsadm', 'nft', 'sysctl'];
@@ -24,7 +25,7 @@ export function withNodeNotes(tools: readonly Tool[], link: ComputerLink): reado
       return code;
     },
   });
-  return tools.map((tool): Tool => {
+  return notingIgnoredFlags(tools, link).map((tool): Tool => {
     const isAmong = (names: readonly string[]): boolean => tool.names.some((name) => names.includes(name));
     if (isAmong(EDITORS)) return refusingNodePaths(tool, link);
     if (isAmong(['kubectl', 'ssh']))

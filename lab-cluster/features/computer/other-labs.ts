@@ -18,6 +18,7 @@ const HOSTNAME = 'kubernetes.io/hostname';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const IGNORED_POLICY =
   'the network plugin of this cluster does not enforce NetworkPolicies, so they block nothing. Use Calico: with minikube, create the cluster with --cni=calico.';
+const OTHER_PLATFORM = /^(?:beta\.)?kubernetes\.io\/(?:os=windows|arch=(?:arm|arm64|ppc64le|s390x))$/;
 const MAX_NOTES = 3;
 const MAX_READ_BYTES = 100_000;
 
@@ -57,7 +58,9 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
       // A custom kind can have a built-in kind's name, with other fields.
       const builtIn = written.filter(({ apiVersion }) => isBuiltInGroup(groupOf(apiVersion)));
       const objects = [...builtIn, ...pendingIn(shown, store)];
-      const notes = new Set(objects.flatMap((object) => [...nodeNotes(object, store), ...classNotes(object, store)]));
+      const notes = new Set(
+        objects.flatMap((object) => [...nodeNotes(object, store), ...platformNotes(object, store), ...classNotes(object, store)]),
+      );
       if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
@@ -96,6 +99,16 @@ function nodeNotes(object: KubeObject, store: StoreObserver): readonly string[] 
   return [
     `pods that need the node ${name} cannot start. Some courses have that node, but this cluster has ${present}. Change the name${otherWay(known)}.`,
   ];
+}
+
+function platformNotes(object: KubeObject, store: StoreObserver): readonly string[] {
+  const { kind, metadata } = object;
+  // Charts often bring a DaemonSet for each platform, which then has no pods.
+  const selector = kind === 'DaemonSet' ? undefined : podSpecOf(object)?.nodeSelector;
+  return Object.entries(selector ?? {})
+    .filter(([key, value]) => OTHER_PLATFORM.test(`${key}=${value}`))
+    .filter(([key, value]) => !store.listAt('nodes').some((node) => node.metadata.labels?.[key] === value))
+    .map(([, value]) => `${value} nodes are not simulated, so ${kind} ${metadata.name} cannot run. All nodes have Linux on amd64.`);
 }
 
 /** The object needs one of these nodes. Empty if it names none. */

@@ -71,6 +71,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
 const WITHOUT_PROGRAMS = [
   'apt-transport-https',
   'apt-utils',
+  'bash-completion',
   'ca-certificates',
   'coreutils',
   'gnupg',
