@@ -65,6 +65,8 @@ export interface Process extends Credentials {
   notSimulated(limit: Limit, prefix?: Bytes): Task<void>;
   /** For a program that misses a file without an error message. If a real system may have the file, it says so, once in each process. */
   noteIfUnknown(path: Bytes): Task<void>;
+  /** Whether a user has started it or an ancestor in a container, as with `kubectl exec`. */
+  readonly isOfSession: boolean;
   /** Adds a fact to the container, unless a user has started the process in a session. */
   record(fact: Unsimulated): void;
   /** Starts a program by its name or path, as execvp finds it. Descriptors that are not named are inherited. */

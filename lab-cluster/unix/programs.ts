@@ -5,7 +5,7 @@ import { servers } from './servers/registry.ts';
 import { isRealOption } from './text/real-options.ts';
 import { isMistypedProgram, noteOnProgram, noteOnUnlistedProgram } from './tools/gaps/real-programs.ts';
 import { noteOnRejection } from './tools/gaps/rejected-words.ts';
-import { withOptionNotes } from './tools/gaps/unread-options.ts';
+import { withOptionNotes, withSkippedOptions } from './tools/gaps/unread-options.ts';
 import { runOldNslookup } from './tools/network/old-nslookup.ts';
 import { tools } from './tools/registry.ts';
 
@@ -17,6 +17,6 @@ export const programs = {
   noteOnRejection,
   noteOnUnlistedProgram,
   runOldNslookup,
-  servers: servers.map(withOptionNotes),
+  servers: servers.map(withOptionNotes).map(withSkippedOptions),
   tools: tools.map(withOptionNotes),
 } as const;

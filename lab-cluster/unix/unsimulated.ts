@@ -1,4 +1,6 @@
 // What a container did not really run. Verdicts read these facts and never the log, which a script can redirect or imitate.
+import type { Task } from '../base/sim/sim.ts';
+import { noteOnIgnored } from '../base/text/commands/ignored-note.ts';
 
 export type Unsimulated =
   /** A placeholder ran instead of an unknown program. */
@@ -11,6 +13,11 @@ export type Limit = string | { readonly only: string };
 
 interface Recorder {
   record(fact: Unsimulated): void;
+}
+
+interface Speaker {
+  readonly argv: readonly string[];
+  complain(text: string): Task<void>;
 }
 
 const MAX_FACTS = 8;
@@ -47,9 +54,9 @@ export function noteOnUnlisted(program: string, word: string): string {
   return `kubelab: if the real ${program} has the ${kind} ${word.replace(/=.*/s, '')}, it is not simulated. Check the spelling, or ${advice}.\n`;
 }
 
-/** Checks and explanations skip that note, because the program did not print it. */
-export function isNoteOnUnlisted(line: string): boolean {
-  return line.startsWith('kubelab: if the real ');
+/** Names the options that a program accepts and ignores, if there are any. */
+export function* noteIgnored(process: Speaker, options: readonly string[], program = process.argv[0] ?? ''): Task<void> {
+  if (options.length > 0) yield* process.complain(noteOnIgnored(program.replace(/^.*\/|^-/, ''), options));
 }
 
 /** Like `process.notSimulated`, for a program that prints the returned message in its own way. */

@@ -59,7 +59,7 @@ function* runCommandLine(process: Process, link: ClusterLink, words: readonly st
   if (command === root && found.argument !== undefined) {
     const note = `kubelab: if ${found.argument} is a plugin of kubectl, it is not simulated. Check the spelling, or skip this step.`;
     const text = unknownCommandText(found, synonymsIn(release));
-    fail(text.includes('Did you mean') ? text : `${text}\n${note}`);
+    fail(`${text.trimEnd()}\n${note}`);
   }
   const line = parseCommandLine(tree, found);
   const ctx = new Context(process, link, globalsOf(command, line), path);

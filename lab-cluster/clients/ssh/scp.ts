@@ -3,7 +3,7 @@ import type { Task } from '../../base/sim/sim.ts';
 import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Bytes, OpenFile, Process } from '../../unix/program.ts';
 import { copyStreams } from '../kubectl/client-session.ts';
-import { type OpenLogin, shellWord, SSH_FAILED, takeOptions, withSession } from './ssh.ts';
+import { noteIgnoredOptions, type OpenLogin, shellWord, SSH_FAILED, takeOptions, withSession } from './ssh.ts';
 
 interface Place {
   /** Undefined: the machine that runs scp. */
@@ -30,6 +30,7 @@ export function* runScp(process: Process, open: OpenLogin): Task<number> {
     yield* process.complain(toBytes(`${wrong === undefined ? '' : `scp: ${problem}\n`}${USAGE}`));
     return 1;
   }
+  yield* noteIgnoredOptions(process, letters, /^(?:[6JSlv]|P (?!22$))/);
   const copy = `cp -R${letters.includes('p') ? 'p' : ''}`;
   let exitCode = 0;
   for (const source of sources) {

@@ -5,6 +5,7 @@ import { toBytes, toText } from '../../unix/bytes.ts';
 import type { Process } from '../../unix/program.ts';
 import { ClientSession, joinProcess } from '../kubectl/client-session.ts';
 import type { SessionLink, SessionReceiver } from '../kubectl/cluster-link.ts';
+import { noteIgnored } from '../../unix/unsimulated.ts';
 
 export interface Login {
   /** The name or the address of a node. */
@@ -33,6 +34,7 @@ export function* runSsh(process: Process, open: OpenLogin): Task<number> {
     yield* process.complain(toBytes(`${wrong === undefined ? '' : `ssh: the option -${wrong} is not simulated\n`}${USAGE}`));
     return SSH_FAILED;
   }
+  yield* noteIgnoredOptions(process, letters, /^(?:[6EJOQv]|p (?!22$))/);
   const command = words.join(' ');
   const stdin = !letters.includes('n');
   const wantsTerminal = (command === '' || letters.includes('t')) && !letters.includes('T');
@@ -46,7 +48,18 @@ export function* runSsh(process: Process, open: OpenLogin): Task<number> {
   return code;
 }
 
-/** Moves the options at the start of `words` to `letters`. Returns the first unknown one. */
+/** `visible` matches the options that would change the result. Settings for ports, proxies and commands always do. */
+export function noteIgnoredOptions(process: Process, letters: readonly string[], visible: RegExp): Task<void> {
+  const ignored = letters.filter(
+    (option) => visible.test(option) || /^o (?:Port\W+(?!22$)\d|Proxy|\w+Forward\b|RemoteCommand|Se(?:t|nd)Env)/i.test(option),
+  );
+  return noteIgnored(
+    process,
+    ignored.map((option) => toBytes(`-${option}`)),
+  );
+}
+
+/** Moves the options at the start of `words` to `letters`, as `q` or `p 22`. Returns the first unknown one. */
 export function takeOptions(words: string[], letters: string[], { withValue, withoutValue }: typeof OPTIONS): string | undefined {
   while (/^-./.test(words[0] ?? '')) {
     const word = words.shift() ?? '';
@@ -54,7 +67,7 @@ export function takeOptions(words: string[], letters: string[], { withValue, wit
     for (let at = 1; at < word.length; at++) {
       const letter = word.charAt(at);
       if (withValue.includes(letter)) {
-        if (at === word.length - 1) words.shift();
+        letters.push(`${letter} ${word.slice(at + 1) || words.shift()}`);
         break;
       }
       if (!withoutValue.includes(letter)) return letter;

@@ -9,7 +9,7 @@ import type { Machine } from '../../base/sim/machine.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { listeningSocketsAt } from '../../unix/sockets/machine-sockets.ts';
 import type { OpenPorts, RunningContainer } from '../view/why/question.ts';
-import { isNoteOnUnlisted } from '../../unix/unsimulated.ts';
+import { isNoteOnOption } from '../../base/text/commands/ignored-note.ts';
 import { toText } from '../../unix/bytes.ts';
 
 /** An error is often followed by a usage text or a stack trace. */
@@ -29,7 +29,7 @@ export function lastWords(kernel: Kernel, pod: Pod, name: string, untilUs: Micro
   const { state, lastState, containerID } = statusesOf(pod).find((status) => status.name === name) ?? {};
   const found = locate(kernel, pod, (state?.terminated ?? lastState?.terminated)?.containerID ?? containerID);
   const lines = found === undefined ? [] : printed(kernel, pod, found, -1, untilUs);
-  return lines.filter((line) => !isNoteOnUnlisted(line)).slice(-LAST_LINES);
+  return lines.filter((line) => !isNoteOnOption(line)).slice(-LAST_LINES);
 }
 
 /** The newest run of each container. */

@@ -37,6 +37,7 @@ import { waitingForFirstMetrics } from './first-metrics.ts';
 import { withStartTime } from './start-time.ts';
 import { createLocalClusterTools } from './programs/local-clusters.ts';
 import { noteOnUnlisted } from '../../unix/unsimulated.ts';
+import { withServerNotes } from './server-notes.ts';
 
 export interface ComputerOptions {
   /** Programs that replace the usual ones of the same name. */
@@ -93,7 +94,7 @@ export class Computer {
     const sim = startProcess(this.kernel);
     const cpuClock = options.afterCpu && clockWith(sim.clock, options.afterCpu);
     const own = [
-      withStartTime(announcingImages(waitingForFirstMetrics(notingOtherLabs(createKubectl, link), link), link), link),
+      withStartTime(announcingImages(waitingForFirstMetrics(notingOtherLabs(createKubectl, withServerNotes(link)), link), link), link),
       announcingImages(notingOtherLabs(createHelm, link), link),
       ...createEngines(link, { sim, cpuClock }, () => this.files),
       ...createCompanions(link),

@@ -75,7 +75,7 @@ function recordingWrites(link: ComputerLink, written: KubeObject[]): ComputerLin
       if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid'])) written.push(result.body as KubeObject);
       done(result);
     });
-  return Object.create(link, { send: { value: send }, wrapped: { value: link } }) as ComputerLink;
+  return Object.create(link, { send: { value: send }, wrapped: { value: link.wrapped ?? link } }) as ComputerLink;
 }
 
 /** The pending pods and claims that the text names, and the claims of those pods. */

@@ -89,7 +89,7 @@ test.each([
   ['ssh', `255 ${USAGE}`],
   ['ssh -L 1:a:2 node-1', `255 ssh: the option -L is not simulated\n${USAGE}`],
   ['ssh node-1 -vD 1', `255 ssh: the option -D is not simulated\n${USAGE}`],
-  ['ssh -vp 22 -ikey node-1 -l root -- echo -n a', '0 a'],
+  ['ssh -Cp 22 -ikey node-1 -l root -- echo -n a', '0 a'],
   ['echo a | ssh -n node-1 cat', '0 '],
   ["ssh __complete '' | grep -c node-; ssh __complete node-1 ''", '0 2\n:4\n'],
   ['crictl --node', '1 crictl: --node needs the name of a node\n'],

@@ -5,6 +5,7 @@ import { bootWithAddons, createCluster, ScriptRunner } from '../../index.ts';
 import { programs } from '../../unix/programs.ts';
 import { builtins } from '../../unix/shell/builtins/registry.ts';
 import { programFile } from '../../unix/system/executable.ts';
+import { skipsOptions } from '../../base/text/commands/server-options.ts';
 
 const EXCEPTIONS = {
   'the real one takes the word as data': ': [ [[ echo expr false let nologin printf test true',
@@ -12,9 +13,6 @@ const EXCEPTIONS = {
   'it knows all flags of the real one': 'kubectl',
   'only kubelab has it': 'gateway-proxy kubelab not-simulated script-server traffic',
 };
-/** Simplified: they skip the flags that they do not read. Manifests pass many, and a note would change the logs of working pods. */
-const LENIENT_SERVERS = `echo-basic etcd go-stress http-echo httpd httpd-foreground kube-webhook-certgen mariadbd memcached mongod mysqld
-nginx-ingress-controller podinfo postgres rabbitmq-server redis-server whoami wordpress`.split(/\s/);
 /** Only a node may read the kernel's log, whatever the options are. */
 const FORBIDDEN = /^dmesg: .*Operation not permitted/;
 const NAMES_LIMIT = /not simulate|kubelab (?:simulates|knows only|only lists)/;
@@ -48,7 +46,7 @@ test('every program of the computer notes an unknown option', () => {
 });
 
 test('every program of containers notes an unknown option', () => {
-  const strict = programs.servers.filter(({ names }) => !names.every((name) => LENIENT_SERVERS.includes(name)));
+  const strict = programs.servers.filter(({ names }) => !names.every(skipsOptions));
   const paths = [...programs.tools, ...strict].flatMap(({ names, program }, at) => names.map((name) => install(`/${at}`, name, program)));
   expect(withoutNote(paths)).toEqual([]);
 });
@@ -93,3 +91,57 @@ test.each(['getopts a name -b', 'echo "unknown flag: --x" >&2', 'ssh node-1 kube
   '%s gets no note',
   (line) => expect(runner.run(line).output).not.toContain('kubelab'),
 );
+
+test('every server that skips options notes them when a user starts it', () => {
+  const paths = programs.servers.flatMap(({ names, program }) =>
+    names.filter(skipsOptions).map((name) => install('/opt/servers', name, program)),
+  );
+  runner.run('kubectl run b --image=busybox:1.36 -- sleep 999; kubectl wait --for=condition=Ready pod/b');
+  expect(
+    runner.run('kubectl exec b -- mkdir -p /opt && kubectl cp /opt/servers b:/opt/ && kubectl exec b -- chmod -R +x /opt').exitCode,
+  ).toBe(0);
+  expect(
+    withoutNote(
+      paths.map((path) => `kubectl exec b -- timeout 1 ${path}`),
+      ['--made-up'],
+    ),
+  ).toEqual([]);
+});
+
+test('describe and why name the skipped options of a server, and its log does not', () => {
+  runner.run('kubectl run c --image=traefik/whoami -- --port=81 --key=hidden; kubectl run d --image=traefik/whoami -- --port=81');
+  expect(runner.run('kubectl wait --for=condition=Ready pod/c pod/d').exitCode).toBe(0);
+  expect(runner.run('kubectl describe pod c')).toMatchObject({
+    exitCode: 0,
+    stderr: 'kubelab: --key is not simulated, so whoami runs without it. Use a real system to see the effect.\n',
+  });
+  expect(runner.run('kubelab why pod/c')).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('--key') });
+  expect(runner.run('kubectl logs c; kubectl describe pod d; kubectl describe pods -n kube-system').output).not.toContain('not simulated');
+});
+
+test.each([
+  ['echo a | sort --random-sort', '--random-sort'],
+  ['echo a | xargs -L1', '-L'],
+  ['free -s 1 -c 2', '-s and -c'],
+  ['curl -kc /tmp/jar https://kube-apiserver:6443/healthz', '-c'],
+  ['docker run -d redis:7 redis-server --cluster-enabled yes', '--cluster-enabled'],
+  ['docker run -d memcached:1.6 -m 64', '-m'],
+  ['ssh -p 2222 node-1 true', '-p 2222'],
+  ['ssh node-1 modprobe -v overlay', '--verbose'],
+  ['bash -c "set -P"', 'set -P'],
+  ['bash +o braceexpand -c :', 'set +o braceexpand'],
+  ['bash -O globstar -c :', 'shopt -s globstar'],
+  ['sh -c "set -i"', 'set -i'],
+])('%s succeeds, and names what it ignores', (line, option) => {
+  expect(runner.run(line)).toMatchObject({ exitCode: 0, stderr: expect.stringContaining(`kubelab: ${option} `) });
+});
+
+test.each(['ssh -i key -p22 node-1 true', 'ls --color', 'bash -O extglob -c "set -Eeuo pipefail +H -B; shopt -u globstar"'])(
+  '%s stays silent, because the result is the same',
+  (line) => expect(runner.run(line)).toMatchObject({ exitCode: 0, stderr: '' }),
+);
+
+test.each(['find / -madeup', 'sort -R /etc/passwd; false'])('the build step %s gets a note, and still fails', (step) => {
+  const result = runner.run(`mkdir -p /tmp/b; printf 'FROM busybox:1.36\\nRUN ${step}' > /tmp/b/Dockerfile; docker build /tmp/b`);
+  expect(result).toMatchObject({ exitCode: 1, output: expect.stringMatching(/kubelab: .* not simulated/) });
+});

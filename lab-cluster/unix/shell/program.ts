@@ -2,7 +2,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import { errorText } from '../files/error-text.ts';
 import type { Bytes, OpenFile, Process } from '../program.ts';
-import { readOptions } from './builtins/options.ts';
+import { readOptions, switchShopt } from './builtins/options.ts';
 import { ShellError } from './errors.ts';
 import { runInteractively } from './interactive/interactive.ts';
 import { interpreter } from './interpreter.ts';
@@ -93,7 +93,9 @@ function* readArguments(shell: Shell): Task<{ readonly letters: ReadonlySet<stri
     if (word.startsWith('--')) continue;
     for (const letter of word.slice(1)) if ('csil'.includes(letter)) letters.add(letter);
     const others = word.replace(/(?!^)[csil]/g, '');
-    if (others.endsWith('o')) yield* readOptions(shell, [others, words[++at] ?? '']);
+    if (shell.dialect === 'bash' && /^.O$/.test(others) && at + 1 < words.length)
+      yield* switchShopt(shell, words[++at] ?? '', others === '-O');
+    else if (others.endsWith('o')) yield* readOptions(shell, [others, words[++at] ?? '']);
     else if (others.length > 1) yield* readOptions(shell, [others]);
   }
   if (words[at] === '--' || words[at] === '-') at++;

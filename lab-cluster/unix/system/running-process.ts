@@ -111,7 +111,7 @@ export class RunningProcess implements Process, ShownProcess {
   #isStopped = false;
   #isAdopted = false;
   readonly #isDetached: boolean;
-  readonly #isOfSession: boolean;
+  readonly isOfSession: boolean;
   /** Number of children that it waits for. */
   #waits = 0;
   #isWaiting = false;
@@ -130,7 +130,7 @@ export class RunningProcess implements Process, ShownProcess {
   constructor(host: ProcessHost, start: Beginnings) {
     this.#host = host;
     this.#isDetached = start.isDetached === true;
-    this.#isOfSession = start.parent === undefined ? start.isOfSession === true : start.parent.#isOfSession;
+    this.isOfSession = start.parent === undefined ? start.isOfSession === true : start.parent.isOfSession;
     this.#owedUs = start.isThread ? THREAD_US : host.cpu.startUs();
     this.pid = start.pid;
     this.parent = start.parent;
@@ -252,7 +252,7 @@ export class RunningProcess implements Process, ShownProcess {
   }
 
   record(fact: Unsimulated): void {
-    if (!this.#isOfSession) keepFact(this.#host.unsimulated, fact);
+    if (!this.isOfSession) keepFact(this.#host.unsimulated, fact);
   }
 
   *pause(): Task<void> {

@@ -10,6 +10,8 @@ export interface OptionSpec {
   readonly letters: string;
   /** More letters that only the GNU tool has. */
   readonly gnuLetters?: string;
+  /** Simplified: these letters change what the real tool does, and nothing here. The user gets a note. */
+  readonly ignored?: string;
   /** Long names, with the letter that each stands for: those of the GNU tools, which most images have. */
   readonly long?: Readonly<Record<string, string>>;
   /** Rewrites the arguments first, for old forms such as `head -5`. */
@@ -27,8 +29,11 @@ export class Options {
   /** In the order of the command line. */
   readonly given: readonly GivenOption[];
   readonly operands: readonly Bytes[];
+  /** The given options that need a note, as the user wrote them. */
+  readonly ignored: readonly Bytes[];
 
-  constructor(given: readonly GivenOption[], operands: readonly Bytes[]) {
+  constructor(given: readonly GivenOption[], operands: readonly Bytes[], ignored: readonly Bytes[] = []) {
+    this.ignored = ignored;
     this.given = given;
     this.operands = operands;
   }
@@ -62,9 +67,14 @@ function readArguments(argv: readonly Bytes[], spec: OptionSpec, isReal: (writte
   const words = spec.prepare?.(argv.slice(1)) ?? argv.slice(1);
   const given: GivenOption[] = [];
   const operands: Bytes[] = [];
+  const ignored: Bytes[] = [];
   const syntax: FlagSyntax<string> = {
     style: 'getopt',
-    find: (written) => letterOf(written, spec, isReal),
+    find(written) {
+      const letter = letterOf(written, spec, isReal);
+      if (letter !== undefined && spec.ignored?.includes(letter) === true) ignored.push(written);
+      return letter;
+    },
     valueKind: (letter) => valueKind(spec.letters, letter),
     stopsAtOperand: spec.stopsAtOperand === true,
   };
@@ -74,7 +84,7 @@ function readArguments(argv: readonly Bytes[], spec: OptionSpec, isReal: (writte
     else if (token.type === 'unknown' && isReal(token.written)) throw unsimulatedOption(token.written);
     else if (token.type !== 'dashes') throw new UsageFailure(problemText(token));
   }
-  return new Options(given, operands);
+  return new Options(given, operands, ignored);
 }
 
 /** A long name may be shortened, but not to the name of another real option. */

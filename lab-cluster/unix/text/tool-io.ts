@@ -9,7 +9,7 @@ import { helpHint, missingOperand, sayLikeGnu, versionText } from './gnu-message
 import { LineReader } from './line-reader.ts';
 import { type Options, type OptionSpec, parseOptions } from './options.ts';
 import { ToolFailure, UsageFailure } from './tool-failure.ts';
-import { recordError } from '../unsimulated.ts';
+import { noteIgnored, recordError } from '../unsimulated.ts';
 
 const FULL = 1 << 16;
 
@@ -152,7 +152,9 @@ export function textTool(tool: TextTool): Program {
     const io = new ToolIo(process, tool.folderError);
     if (process.argv.length === 2 && (yield* describeTool(io, tool, process.argv[1]))) return 0;
     try {
-      const exitCode = yield* tool.run(io, parseOptions(process.argv, tool.options, io.isGnu));
+      const options = parseOptions(process.argv, tool.options, io.isGnu);
+      yield* noteIgnored(process, options.ignored);
+      const exitCode = yield* tool.run(io, options);
       yield* io.flush();
       return exitCode;
     } catch (error) {

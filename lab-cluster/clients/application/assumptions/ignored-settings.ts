@@ -2,31 +2,26 @@
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { listed } from '../../../base/text/phrases.ts';
 import { metConditions } from '../../../components/node/images/conditions/met-conditions.ts';
-import { ImageCatalogue } from '../../../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { type ContainerSettings, settingsOf } from '../container-settings.ts';
-import { isShellName } from '../hazards/reading/command-lines.ts';
-import { statementsOf } from '../hazards/reading/script.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { startFactsOf } from '../start-facts.ts';
 import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
 import { definitionOf, mentions } from './known-image.ts';
-import { REDIS_SETTINGS, unreadDirectives } from './unread-directives.ts';
+import { unreadDirectives } from './unread-directives.ts';
 import { untestedNeeds } from './untested-needs.ts';
 import { settingsWithDockerfile } from '../dockerfile-settings.ts';
+import { isBuiltInProgram, ownOptions, unreadOptions } from './program-options.ts';
 
 /** What the real program reads, and the simulated one does not. */
 interface Gaps {
-  /** The options that have an effect. Absent: all. */
-  readonly readOptions?: readonly string[];
   /** Matches the mount paths of configuration files. */
   readonly files?: RegExp;
   readonly variables?: RegExp;
 }
 
 const MYSQL: Gaps = {
-  readOptions: ['port', 'server-id', 'datadir'],
   files: /^\/etc\/(?:mysql|my\.cnf)/,
   variables: /^(?:MARIADB|MYSQL)_(?:REPLICATION_|MASTER_|ROOT_HOST$|TCP_PORT$|ONETIME_|AUTO_UPGRADE$|\w*PASSWORD_HASH$)/,
 };
@@ -35,13 +30,11 @@ const MYSQL: Gaps = {
 const SERVERS: Readonly<Record<string, Gaps>> = {
   mysqld: MYSQL,
   mariadbd: MYSQL,
-  postgres: { readOptions: ['p', 'D'], files: /^\/etc\/postgres|\.conf$/, variables: /^POSTGRES_INITDB_/ },
-  mongod: { readOptions: ['port', 'dbpath', 'bind_ip', 'bind_ip_all'], files: /^\/etc\/mongo|^\/docker-entrypoint-initdb/ },
-  'redis-server': { readOptions: REDIS_SETTINGS },
-  'rabbitmq-server': { readOptions: [], files: /^\/etc\/rabbitmq/, variables: /^RABBITMQ_(?!DEFAULT_(?:USER|PASS)$)/ },
-  memcached: { readOptions: ['p', 'port', 'v', 'vv'] },
+  postgres: { files: /^\/etc\/postgres|\.conf$/, variables: /^POSTGRES_INITDB_/ },
+  mongod: { files: /^\/etc\/mongo|^\/docker-entrypoint-initdb/ },
+  'rabbitmq-server': { files: /^\/etc\/rabbitmq/, variables: /^RABBITMQ_(?!DEFAULT_(?:USER|PASS)$)/ },
   nginx: { files: /^\/docker-entrypoint\.d/ },
-  httpd: { readOptions: ['D', 'DFOREGROUND'], files: /^\/usr\/local\/apache2\/conf|\.htaccess$/ },
+  httpd: { files: /^\/usr\/local\/apache2\/conf|\.htaccess$/ },
   wordpress: {
     files: /^\/etc\/apache2|^\/usr\/local\/etc\/php|wp-config|\.htaccess$/,
     variables: /^(?:WORDPRESS_CONFIG_EXTRA$|APACHE_)/,
@@ -54,8 +47,6 @@ const BITNAMI: Gaps = {
   variables:
     /_(?:REPLICATION_MODE|REPLICA_SET_MODE|EXTRA_FLAGS|ENABLE_TLS|TLS_ENABLED|ENABLE_LDAP|DISABLE_COMMANDS|AUTHENTICATION_PLUGIN)$/,
 };
-
-const builtInImages = new ImageCatalogue();
 
 export const ignoredSettings = defineRule<Assumption>({
   kinds: kindsWithPods,
@@ -70,7 +61,7 @@ export const ignoredSettings = defineRule<Assumption>({
       const gaps = gapsOf(image);
       const settings = settingsOf(workload, placed, around);
       const ignored = [
-        ...named('option', unreadOptions(options, gaps, image)),
+        ...named('option', unreadOptions(options, image)),
         ...unreadFiles(container, workload, gaps).map((folder) => `the configuration in ${folder}`),
         ...named('directive', unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around))),
         ...named('variable', unreadVariables(container, settings, gaps, image)),
@@ -100,40 +91,12 @@ export function endsAtStart(...input: Parameters<typeof startFactsOf>): boolean 
   return facts !== undefined && [...metConditions(input[0], facts)].some(({ effect, isCertain }) => effect === 'exit' && isCertain);
 }
 
-/** Operators say themselves what they leave out, and a user's image file is the user's own statement. */
-function isBuiltInProgram(image: ImageDefinition, { image: name = '' }: Container): boolean {
-  if (image.isUnlisted === true || image.component !== undefined || image.operator !== undefined) return false;
-  if (image.project !== undefined) return image.project.runs === 'server';
-  const builtIn = builtInImages.find(name);
-  return builtIn !== undefined && 'definition' in builtIn && builtIn.definition === image;
-}
-
-/** The arguments of the image's own program. Undefined if the container starts another one. */
-function ownOptions(image: ImageDefinition, { command = [], args = [] }: Container): readonly string[] | undefined {
-  const isOwn = (word: string): boolean => image.executables.includes(word) || image.executables.includes(word.replace(/^.*\//, ''));
-  const words = [...command, ...args];
-  const [first] = words;
-  if (first !== undefined && isOwn(first)) return words.filter((word) => !isOwn(word));
-  const script = isShellName(first ?? '') && image.server !== undefined ? statementsOf(words[2] ?? '') : undefined;
-  const started = script?.find((statement) => isOwn(statement.words[0] ?? '') && !statement.words.includes('--version'));
-  if (started !== undefined) return started.words.filter((word) => !isOwn(word));
-  const isCommand = /^(?:\/\S*\/)?(?:sh|bash|sleep|tail)$/.test(first ?? '') || image.tools.includes(first ?? '');
-  return command.length > 0 || image.args === 'command' || image.entrypoint !== undefined || isCommand ? undefined : args;
-}
-
 function gapsOf({ server, repository, configuredBy }: ImageDefinition): Gaps {
   if (server !== undefined) return /\/bitnami\w*\//.test(repository) ? BITNAMI : (SERVERS[server[0] ?? ''] ?? {});
   // Without a server, the image file is all that runs. Programs begin their variables with their name.
   const words = [repository.replace(/^.*\//, '').toUpperCase(), ...configuredBy.filter((by) => !by.startsWith('/'))];
   const prefixes = words.map((word) => word.replace(/[^A-Z].*$/, '')).filter((word) => word !== '');
-  return { readOptions: [], files: /conf|^\/etc\//, variables: new RegExp(`^(?:${[...prefixes, 'JAVA'].join('|')})_`) };
-}
-
-/** Only their names, because a value may be a password. */
-function unreadOptions(words: readonly string[], { readOptions }: Gaps, image: ImageDefinition): readonly string[] {
-  const options = words.flatMap((word) => /^--?[A-Za-z][\w.-]*/.exec(word)?.[0] ?? []);
-  const scripts = JSON.stringify([image.files, image.routes]);
-  return options.filter((option) => readOptions?.includes(option.replace(/^-+/, '')) === false && !scripts.includes(option));
+  return { files: /conf|^\/etc\//, variables: new RegExp(`^(?:${[...prefixes, 'JAVA'].join('|')})_`) };
 }
 
 function unreadFiles({ volumeMounts = [] }: Container, { spec }: Workload, { files }: Gaps): readonly string[] {

@@ -1,12 +1,7 @@
 // Finds the directives in mounted configuration files that the simulated nginx and Redis accept, but do not follow.
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import type { ContainerSettings } from '../container-settings.ts';
-
-/** The settings that the simulated Redis follows, and those that only tune the real one. */
-export const REDIS_SETTINGS: readonly string[] = [
-  ...'port bind protected-mode requirepass dir dbfilename save appendonly replicaof slaveof masterauth primaryauth'.split(' '),
-  ...'appendfsync databases loglevel maxmemory maxmemory-policy tcp-keepalive tcp-backlog timeout'.split(' '),
-];
+import { REDIS_SETTINGS } from '../../../base/text/commands/server-options.ts';
 
 /** These decide whether nginx starts or a request succeeds. */
 const NGINX_UNREAD =

@@ -20,6 +20,7 @@ import { toBytes, toText } from '../../../unix/bytes.ts';
 import { Volume } from '../../../unix/files/volume.ts';
 import type { Bytes, Program } from '../../../unix/program.ts';
 import { ContainerSystem } from '../../../unix/system/container-system.ts';
+import type { GapNotes } from '../../../unix/system/gap-notes.ts';
 import type { MountRequest } from '../../../unix/system/mount-table.ts';
 import { onInterrupt, Relay } from '../containers/relay.ts';
 import type { Call } from '../command.ts';
@@ -30,6 +31,8 @@ import { ExpectedCommands, mayHaveCommand } from './expected-commands.ts';
 import { managePackages, PACKAGE_MANAGERS } from './packages.ts';
 import { accountOf, filesOfStage, folderOfStage, mayExist, type Stage, type StepResult } from './stage.ts';
 import { expandWord, type Scope } from './words.ts';
+import { isNoteOnIgnored } from '../../../base/text/commands/ignored-note.ts';
+import { loadPrograms } from '../../../unix/load-programs.ts';
 
 export interface RunOrder {
   readonly call: Call;
@@ -163,7 +166,13 @@ function* execute(
   const name = stage.recipe.settings.user || String(stage.base.user?.uid ?? 0);
   const account = accountOf(stage, name);
   if (account === undefined) throw new BuildError(`unable to find user ${name}: no matching entries in passwd file`);
-  const own = { volume, mounts, programs, background: false, ...(cpuClock && { cpuClock }) };
+  const notes = new Set<Bytes | undefined>();
+  const onRejection: GapNotes['onRejection'] = (process, error) => {
+    const note = loadPrograms().noteOnRejection(process, error);
+    notes.add(note);
+    return note;
+  };
+  const own = { volume, mounts, programs, gapNotes: { onRejection }, background: false, ...(cpuClock && { cpuClock }) };
   const system = new ContainerSystem(sim, { ...own, hostname: 'buildkitsandbox', network: isolatedNetwork('127.0.0.1') });
   const relay = new Relay();
   const environment = new Map([['HOME', account.home] as const, ...scope.variables].map(([key, value]) => [toBytes(key), toBytes(value)]));
@@ -191,7 +200,9 @@ function* execute(
   });
   stopListening();
   if (isInterrupted) throw new BuildError('Canceled: context canceled', { podman: 'interrupted', exitCode: INTERRUPTED });
-  return { code, errors: toText(errors), hasMetLimit: system.unsimulated.length > 0 };
+  // A note on an option must not turn a failed step into an assumed one.
+  const lines = errors.split('\n').filter((line) => !notes.has(`${line}\n`) && !isNoteOnIgnored(line));
+  return { code, errors: toText(lines.join('\n')), hasMetLimit: system.unsimulated.length > 0 };
 }
 
 /** Whether the last error may come from what the simulation lacks: a file, a command, a user, an option, or the output of a command. */

@@ -5,7 +5,7 @@ import type { ImageDefinition } from '../../../components/node/images/image-defi
 import { builtImageProblem } from '../../../components/node/runtime/built-entry.ts';
 import type { ContainerConfig, CriUser } from '../../../components/node/runtime/cri.ts';
 import { hexIdentifier } from '../../../components/node/runtime/identifier.ts';
-import { imageFiles } from '../../../components/node/runtime/image-files.ts';
+import { SERVER_ENTRY, imageFiles } from '../../../components/node/runtime/image-files.ts';
 import { crunError, runcError } from '../../../components/node/runtime/products/low-level.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { Errno } from '../../../unix/open-file.ts';
@@ -20,6 +20,8 @@ import type { StoredImage } from '../image-store.ts';
 import { referenceOf } from '../remote-images.ts';
 import { assumptionLines, givenVariables } from './build.ts';
 import { pullImage } from './transfers.ts';
+import { noteIgnored } from '../../../unix/unsimulated.ts';
+import { skippedOptions } from '../../../base/text/commands/server-options.ts';
 
 const MOODS = ['brave', 'calm', 'eager', 'gentle', 'happy', 'jolly', 'keen', 'quirky'];
 const PEOPLE = ['curie', 'euler', 'gauss', 'hopper', 'kepler', 'lovelace', 'noether', 'turing'];
@@ -58,6 +60,8 @@ function* runContainer(call: Call): Task<number> {
   yield* warn(call, ...assumptionLines({ steps: order.image.unknowns.steps }));
   if (runs === 'placeholder' || (runs === 'own' && order.image.unknowns.program !== undefined))
     yield* warn(call, `kubelab: a placeholder runs instead of "${argv.join(' ').slice(0, 80)}", which is not simulated.`);
+  const [server] = call.catalogue.describe(order.image).definition.server ?? [];
+  if (argv[0] === SERVER_ENTRY && server !== undefined) yield* noteIgnored(call.process, skippedOptions(server, argv.slice(2)), server);
   const { system } = container;
   const code = yield* runAttached(call, system, {
     argv: container.entry(),

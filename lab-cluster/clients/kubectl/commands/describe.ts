@@ -44,26 +44,29 @@ kubectl describe pods web`,
       const all = yield* findObjects(ctx, { args: [type], listsByDefault: true });
       const matching = all.targets.filter(({ name }) => name.startsWith(prefix));
       for (const target of matching) yield* ctx.print(`${yield* textOf(target)}\n`);
-      if (matching.length > 0) return yield* noteAssumedProbes(ctx, matching);
+      if (matching.length > 0) return yield* noteAssumptions(ctx, matching);
     }
     for (const [at, target] of targets.entries()) {
       const text = yield* textOf(target);
       yield* ctx.print(at === 0 ? text : `\n\n${text}`);
     }
-    yield* noteAssumedProbes(ctx, targets);
+    yield* noteAssumptions(ctx, targets);
     failIfAny(errors);
     if (targets.length === 0)
       yield* ctx.complain(flags['all-namespaces'] ? 'No resources found\n' : `No resources found in ${ctx.namespace} namespace.\n`);
   },
 });
 
-/** Simplified: the placeholder for an unknown image answers every path, so a probe with a wrong path passes. */
-function* noteAssumedProbes(ctx: Context, targets: readonly Target[]): Task<undefined> {
+/** Simplified: the placeholder for an unknown image answers every path, so a probe with a wrong path passes. Servers skip options. */
+function* noteAssumptions(ctx: Context, targets: readonly Target[]): Task<undefined> {
   const notes = new Set<string>();
   for (const { object } of targets) {
     const { kind, spec } = object as { readonly kind?: string; readonly spec?: { readonly containers?: readonly Container[] } };
     if (kind !== 'Pod') continue;
-    for (const { image = '', startupProbe, readinessProbe, livenessProbe } of spec?.containers ?? []) {
+    for (const container of spec?.containers ?? []) {
+      const { image = '', startupProbe, readinessProbe, livenessProbe } = container;
+      const skipped = ctx.link.noteOnServer?.(container);
+      if (skipped !== undefined) notes.add(skipped);
       const paths = new Set([startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet?.path ?? []));
       if (paths.size > 0 && ctx.link.isUnknownImage?.(image) === true)
         notes.add(`kubelab does not know the image ${image}, and assumes that it serves each probe's path: ${[...paths].join(', ')}\n`);

@@ -6,6 +6,7 @@ import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../ap
 import { isAboutContainer, newestEvent } from './object-events.ts';
 import type { Finding, WhySource } from './question.ts';
 import { inNamespace, lowerFirst, quoted, rootMessage } from './words.ts';
+import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
 
 /** Exit codes with one usual meaning, by the conventions of shells and of the kernel (128 + signal). */
 const MEANINGS: Readonly<Record<number, string>> = {
@@ -70,8 +71,8 @@ function restartOfAll({ metadata, spec }: Pod): End {
 
 function lastLines(pod: Pod, name: string, { message }: ContainerStateTerminated, source: WhySource): readonly string[] {
   const lines = message?.trim() ? message.trim().split('\n') : source.lastWords(pod, name);
-  // A message from the log can end with our note on an unknown option, which would hide the program's own error.
-  return lines.filter((line) => !line.startsWith('kubelab: if the real '));
+  // A message from the log can end with our note on an option, which would hide the program's own error.
+  return lines.filter((line) => !isNoteOnOption(line));
 }
 
 /** The line that most probably says why a container crashed, or empty. */

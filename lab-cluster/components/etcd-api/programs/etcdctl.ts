@@ -14,6 +14,7 @@ import { leaseCommands } from './lease-commands.ts';
 import { maintenanceCommands } from './maintenance-commands.ts';
 import { memberCommands } from './member-commands.ts';
 import { watchCommand } from './watch-command.ts';
+import { noteIgnored } from '../../../unix/unsimulated.ts';
 
 const FLAGS = [
   ...['endpoints=', 'cacert=', 'cert=', 'key=', 'insecure-skip-tls-verify', 'write-out,w=', 'hex', 'command-timeout='],
@@ -77,6 +78,7 @@ function* run(process: Process, host: EtcdHost): Task<unknown> {
   );
   // A wrong format must fail before a write.
   formatOf(line);
+  yield* noteIgnored(process, line.has('debug') ? ['--debug'] : []);
   const etcd = new Connection(process, host, line);
   return yield* found.command.run({ process, line, etcd, host, show: (output) => process.print(outputText(line, output)) });
 }

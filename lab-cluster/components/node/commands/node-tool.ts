@@ -5,7 +5,7 @@ import { scanFlags } from '../../../base/text/flags.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { loadPrograms } from '../../../unix/load-programs.ts';
 import type { Process } from '../../../unix/program.ts';
-import { optionLimit, recordLimit } from '../../../unix/unsimulated.ts';
+import { noteIgnored, optionLimit, recordLimit } from '../../../unix/unsimulated.ts';
 import type { CommandHost, NodeCommand } from './command.ts';
 
 export class Call {
@@ -60,6 +60,8 @@ export class Call {
 export interface NodeTool {
   /** Separated by spaces. Each has its names, and `=` if it takes a value: `u,unit= f,follow no-pager`. */
   readonly options: string;
+  /** Simplified: these options, by their last names, change only what the real program does. The user gets a note. */
+  readonly ignored?: readonly string[];
   /** Rewrites the arguments first. */
   readonly prepare?: (words: readonly string[]) => readonly string[];
   /** With `pflag`, as in programs written in Go, `-o=json` has the value `json`. */
@@ -71,12 +73,16 @@ export interface NodeTool {
 }
 
 export function nodeTool(tool: NodeTool): NodeCommand {
-  return (host) => (process) => {
-    const call = new Call(host, process);
-    const [path = '', ...words] = process.argv.map(toText);
-    const problem = readOptions(call, tool, tool.prepare?.(words) ?? words);
-    return problem === undefined ? tool.run(call) : call.fail(`${path.replace(/^.*\//, '')}: ${problem}`);
-  };
+  return (host) =>
+    function* (process) {
+      const call = new Call(host, process);
+      const [path = '', ...words] = process.argv.map(toText);
+      const problem = readOptions(call, tool, tool.prepare?.(words) ?? words);
+      if (problem !== undefined) return yield* call.fail(`${path.replace(/^.*\//, '')}: ${problem}`);
+      const ignored = (tool.ignored ?? []).filter((name) => call.has(name)).map((name) => `--${name}`);
+      yield* noteIgnored(process, ignored);
+      return yield* tool.run(call);
+    };
 }
 
 /** Adds the words to the options and operands of the call. Returns what is wrong with them. */

@@ -3,7 +3,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { loggedBetween } from '../../../components/node/runtime/container-output.ts';
 import { containerTable } from '../../../components/node/runtime/container-table.ts';
-import { isNoteOnUnlisted } from '../../../unix/unsimulated.ts';
+import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
 import { defineCheck } from '../check.ts';
 import { absenceOf } from '../misses/absence.ts';
 import { contrast, shownLines } from '../misses/shown.ts';
@@ -50,6 +50,6 @@ function logsOf(
     const record = table.containers.get(id?.replace(/^[\w-]+:\/\//, '') ?? '');
     if (record === undefined || (which.container ?? status.name) !== status.name) return [];
     const lines = loggedBetween(table, record, { name: pod.metadata.name, calendar: kernel.calendar }, -1, kernel.nowUs);
-    return [lines.flatMap(({ text }) => (isNoteOnUnlisted(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
+    return [lines.flatMap(({ text }) => (isNoteOnOption(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
   });
 }

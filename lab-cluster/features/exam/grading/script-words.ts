@@ -1,5 +1,5 @@
 // Describes what a script of the examiner looks at, and how it failed, without showing the script.
-import { isNoteOnUnlisted } from '../../../unix/unsimulated.ts';
+import { isNoteOnOption } from '../../../base/text/commands/ignored-note.ts';
 import { shownLines } from '../../course/misses/shown.ts';
 import { namedKind } from '../../course/selection.ts';
 import { linesOf } from './expected-text.ts';
@@ -29,7 +29,7 @@ export function targetOf(script: string): string | undefined {
 /** The last error message, without the name of the program. */
 export function errorOf(stderr: string): string | undefined {
   const last = linesOf(stderr).findLast(
-    (line) => !isNoteOnUnlisted(line) && !/^(?:command terminated with|Defaulted container|Warning:)/.test(line),
+    (line) => !isNoteOnOption(line) && !/^(?:command terminated with|Defaulted container|Warning:)/.test(line),
   );
   return last && `the error ${shownLines([last.replace(/^(?:Error from server[^:]*|[\w-]+): (?:\(\d+\) )?/, '')])}`;
 }

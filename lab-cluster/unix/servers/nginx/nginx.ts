@@ -16,6 +16,7 @@ import { nginxReasons } from './reasons.ts';
 import { fillTemplates } from './templates.ts';
 import { nameForProtocols } from './tls-versions.ts';
 import { nginxVersion } from './variables.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 const HEADER_ORDER = [
   'server',
@@ -37,7 +38,8 @@ export const nginx = defineServer({
   folder: '/usr/sbin',
   files: nginxFiles,
   *run(process) {
-    const options = parseOptions(process.argv, { letters: 'c:g:p:s:e:tTqvVh?' });
+    const options = parseOptions(process.argv, { letters: 'c:g:p:s:e:tTqvVh?', ignored: 'hp?' });
+    yield* noteIgnored(process, options.ignored);
     if (options.has('v') || options.has('V')) {
       yield* process.complain(`nginx version: nginx/${nginxVersion(process)}\n`);
       return 0;

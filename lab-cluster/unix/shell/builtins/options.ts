@@ -10,6 +10,8 @@ import { runComplete } from './complete.ts';
 import { describeCommands, findProgram } from './describe.ts';
 import { runLimit } from './limits.ts';
 import { changeMask, formatMask } from './umask.ts';
+import { noteIgnored } from '../../unsimulated.ts';
+import { fixedState, isIgnoredShopt } from './fixed-options.ts';
 
 const optionNames = Object.keys(OPTION_LETTERS) as OptionName[];
 
@@ -107,27 +109,29 @@ export function* readOptions(shell: Shell, words: readonly Bytes[]): Task<readon
     if (!/^[-+]./.test(word)) return words.slice(at);
     const isOn = word.startsWith('-');
     for (const letter of word.slice(1)) {
-      if (letter !== 'o') {
-        const name = optionNames.find((option) => OPTION_LETTERS[option] === letter);
-        if (name === undefined && !(shell.dialect === 'bash' && 'hBHTkpt'.includes(letter)))
-          throw new ShellError(`illegal option ${word[0]}${letter}`);
-        if (name !== undefined) switchOption(shell, name, isOn);
-        continue;
-      }
-      const name = words[++at];
-      if (name === undefined) yield* printOptions(shell, isOn);
-      else if (name === 'pipefail' && shell.isDash) throw new ShellError(`illegal option ${word[0]}o pipefail`);
-      else if ((optionNames as readonly string[]).includes(name)) switchOption(shell, name as OptionName, isOn);
-      else if (shell.dialect === 'sh' || !/^(posix|hashall|history|emacs|physical|functrace)$/.test(name))
-        throw new ShellError(`illegal option ${word[0]}o ${name}`);
+      const option = letter === 'o' ? words[++at] : letter;
+      if (option === undefined) yield* printOptions(shell, isOn);
+      else yield* switchOption(shell, option, letter !== 'o', isOn);
     }
   }
   return undefined;
 }
 
-function switchOption(shell: Shell, name: OptionName, isOn: boolean): void {
+function* switchOption(shell: Shell, option: Bytes, isLetter: boolean, isOn: boolean): Task<void> {
+  const written = `${isOn ? '-' : '+'}${isLetter ? '' : 'o '}${option}`;
+  const name = optionNames.find((each) => option === (isLetter ? OPTION_LETTERS[each] : each));
+  const state = fixedState(shell, option, isLetter);
+  if ((name ?? state) === undefined || (name === 'pipefail' && shell.isDash)) throw new ShellError(`illegal option ${written}`);
+  if (state === (isOn ? 'off' : 'on')) yield* noteIgnored(shell.process, [`set ${written}`], shell.dialect);
+  if (name === undefined) return;
   if (isOn) shell.options.add(name);
   else shell.options.delete(name);
+}
+
+export function* switchShopt(shell: Shell, name: Bytes, isOn: boolean): Task<void> {
+  if (isIgnoredShopt(name, isOn)) yield* noteIgnored(shell.process, [`shopt ${isOn ? '-s' : '-u'} ${name}`], 'bash');
+  if (isOn) shell.bashOptions.add(name);
+  else shell.bashOptions.delete(name);
 }
 
 function* printOptions(shell: Shell, asTable: boolean): Task<void> {
@@ -140,8 +144,7 @@ function* printOptions(shell: Shell, asTable: boolean): Task<void> {
 function* runShopt(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   const [option, names] = /^-[suqpo]+$/.test(words[0] ?? '') ? [words[0] ?? '', words.slice(1)] : ['', words];
   for (const name of names) {
-    if (option.includes('s')) shell.bashOptions.add(name);
-    else if (option.includes('u')) shell.bashOptions.delete(name);
+    if (/[su]/.test(option)) yield* switchShopt(shell, name, option.includes('s'));
     else if (!option.includes('q')) yield* shell.process.print(`${name.padEnd(15)}\t${shell.bashOptions.has(name) ? 'on' : 'off'}\n`);
   }
   return /[su]/.test(option) || names.every((name) => shell.bashOptions.has(name)) ? 0 : 1;
@@ -198,6 +201,7 @@ function* runTrap(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
     const name = findSignal(shell, word);
     if (name === undefined) {
       yield* shell.complain(`${word}: invalid signal specification`);
+      if (shell.dialect === 'bash' && /^(?:DEBUG|RETURN)$/i.test(word)) yield* noteIgnored(shell.process, [`trap ${word}`], 'bash');
       return 1;
     }
     setTrap(shell, name, text);

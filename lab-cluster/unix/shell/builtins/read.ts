@@ -6,6 +6,7 @@ import { ShellError } from '../errors.ts';
 import { type LineOptions, readLine, readLineInTime } from '../run/read-line.ts';
 import type { Builtin, Shell } from '../shell.ts';
 import { splitLine } from './split-line.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 export const readBuiltins: Readonly<Record<string, Builtin>> = {
   read: { run: runRead },
@@ -54,6 +55,7 @@ function* runRead(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   }
   const input = shell.process.descriptors.get(Number(values.get('u') ?? 0));
   if (input === undefined) return 1;
+  if (input.isTerminal) yield* noteIgnored(shell.process, [...(flags.has('s') ? ['-s'] : []), ...(values.has('i') ? ['-i'] : [])], 'read');
   const prompt = values.get('p');
   if (prompt !== undefined && input.isTerminal) yield* shell.process.complain(prompt);
   const isRaw = flags.has('r');
@@ -90,6 +92,7 @@ function* store(shell: Shell, names: readonly Bytes[], text: Bytes, isRaw: boole
 
 function* runMapfile(shell: Shell, [, ...words]: readonly Bytes[]): Task<number> {
   const { flags, values, operands } = parseOptions(words, 't', 'dnOsuCc');
+  if (values.has('C')) yield* noteIgnored(shell.process, ['-C'], 'mapfile');
   const input = shell.process.descriptors.get(Number(values.get('u') ?? 0));
   if (input === undefined) return 1;
   const delimiter = values.has('d') ? (values.get('d') ?? '').slice(0, 1) || '\0' : '\n';

@@ -10,7 +10,11 @@ import { forTree } from '../shared/for-tree.ts';
 export const chown = defineTool({
   names: ['chown', 'chgrp'],
   run: textTool({
-    options: { letters: 'RhLHPcvf', long: { recursive: 'R', changes: 'c', verbose: 'v', quiet: 'f', 'no-dereference': 'h' } },
+    options: {
+      letters: 'RhLHPcvf',
+      ignored: 'HLcv',
+      long: { recursive: 'R', changes: 'c', verbose: 'v', quiet: 'f', 'no-dereference': 'h' },
+    },
     usage: '[-RhLHPcvf]... USER[:[GRP]] FILE...',
     *run(io, options) {
       const [owner, ...paths] = options.operands;

@@ -15,7 +15,7 @@ export const df = defineTool({
   run: byToolkit({
     gnu: gnuDf,
     busybox: textTool({
-      options: { letters: 'PkmhTaiB:t:', long: { 'human-readable': 'h', 'print-type': 'T', type: 't', portability: 'P' } },
+      options: { letters: 'PkmhTaiB:t:', ignored: 'i', long: { 'human-readable': 'h', 'print-type': 'T', type: 't', portability: 'P' } },
       usage: '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
       *run(io, options) {
         const { files } = io.process;

@@ -13,6 +13,7 @@ export const du = defineTool({
   run: textTool({
     options: {
       letters: 'aHLd:clsxhmkbA',
+      ignored: 'x',
       long: { bytes: 'b', 'apparent-size': 'A', 'max-depth': 'd', 'human-readable': 'h', summarize: 's', all: 'a', total: 'c' },
     },
     usage: '[-aHLdclsxhmk] [FILE]...',

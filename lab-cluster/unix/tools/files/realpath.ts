@@ -11,6 +11,7 @@ export const realpath = defineTool({
   run: textTool({
     options: {
       letters: 'emqszLPR:',
+      ignored: 'sz',
       long: { 'canonicalize-existing': 'e', 'canonicalize-missing': 'm', quiet: 'q', 'relative-to': 'R', strip: 's', 'no-symlinks': 's' },
     },
     usage: 'FILE...',

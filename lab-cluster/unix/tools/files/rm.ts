@@ -9,7 +9,7 @@ import { removeTree } from '../shared/remove-tree.ts';
 export const rm = defineTool({
   names: ['rm'],
   run: textTool({
-    options: { letters: 'firRvdI', long: { force: 'f', recursive: 'r', verbose: 'v' } },
+    options: { letters: 'firRvdI', ignored: 'dI', long: { force: 'f', recursive: 'r', verbose: 'v' } },
     usage: '[-irf] FILE...',
     *run(io, options) {
       const { operands, given } = options;

@@ -9,7 +9,11 @@ import { defineTool } from '../../tool.ts';
 export const split = defineTool({
   names: ['split'],
   run: textTool({
-    options: { letters: 'b:l:a:dn:C:x', long: { bytes: 'b', lines: 'l', number: 'n', 'suffix-length': 'a', 'numeric-suffixes': 'd' } },
+    options: {
+      letters: 'b:l:a:dn:C:x',
+      ignored: 'C',
+      long: { bytes: 'b', lines: 'l', number: 'n', 'suffix-length': 'a', 'numeric-suffixes': 'd' },
+    },
     usage: '[-l N | -b N[k|m]] [-a N] [INPUT [PREFIX]]',
     *run(io, options) {
       const [path = '-', prefix = 'x'] = options.operands;

@@ -39,6 +39,7 @@ export const tar = defineTool({
   run: textTool({
     options: {
       letters: LETTERS,
+      ignored: 'NRT',
       long: LONG,
       prepare: withDashes,
     },

@@ -2,7 +2,8 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Tool } from '../../tool.ts';
-import { noteOnUnlisted } from '../../unsimulated.ts';
+import { noteIgnored, noteOnUnlisted } from '../../unsimulated.ts';
+import { skippedOptions, skipsOptions } from '../../../base/text/commands/server-options.ts';
 
 /** The names, and a pattern for the options that work, or that would change nothing here. It has one dash less than they have. */
 type Entry = readonly [names: string, known: string];
@@ -73,6 +74,20 @@ export function withOptionNotes(tool: Tool): Tool {
       const own = LAUNCHERS.has(name) || words.includes('exec') ? leadingOptions(words) : words;
       yield* noteUnread(process, name, own, TOOLS.get(name) ?? LAUNCHERS.get(name));
       return yield* tool.run(process);
+    },
+  };
+}
+
+/** Only a server that a user starts by hand prints the note, so the logs of pods stay the same. */
+export function withSkippedOptions(server: Tool): Tool {
+  const name = server.names.find(skipsOptions);
+  if (name === undefined) return server;
+  return {
+    ...server,
+    *run(process) {
+      const words = process.argv.slice(1);
+      if (process.isOfSession) yield* noteIgnored(process, skippedOptions(name, words));
+      return yield* server.run(process);
     },
   };
 }

@@ -31,6 +31,7 @@ export const gnuLs = textTool({
   options: {
     // `=`, `/`, `:` and digits stand for long options without a letter.
     letters: '1AaCxdLHRFgGplinohrstuvcSXUQmNkT:w:I:=::0::2:3:45',
+    ignored: 'I',
     long: {
       all: 'a',
       'almost-all': 'A',

@@ -16,7 +16,7 @@ const MIN_INTERVAL_US = 1_000_000;
 const DEFAULT_DELAY = '3';
 
 export const gnuTop = textTool({
-  options: { letters: 'bcHin:d:p:u:o:1w::S' },
+  options: { letters: 'bcHin:d:p:u:o:1w::S', ignored: '1Hiou' },
   usage: '-hv | -bcEeHiOSs1 -d secs -n max -u|U user -p pid(s) -o field -w [cols]',
   *run(io, options) {
     const { system } = io.process;

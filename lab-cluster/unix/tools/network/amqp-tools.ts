@@ -15,6 +15,7 @@ import { defineTool } from '../../tool.ts';
 
 const options = {
   letters: 'u:s:q:r:b:e:c:dpAx',
+  ignored: 'ex',
   long: {
     url: 'u',
     server: 's',

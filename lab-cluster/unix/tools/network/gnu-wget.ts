@@ -35,6 +35,7 @@ const NOT_IN_DOWNLOADS = ['header', 'user-agent', 'no-check-certificate'] as con
 export const runGnuWget = textTool({
   options: {
     letters: 'cqSO:o:P:T:t:U:Y:H:kd:sNvbR46αβγ:δ',
+    ignored: '6o',
     long: {
       ...WGET_OPTIONS,
       'connect-timeout': 'T',

@@ -19,7 +19,7 @@ export const busyboxHttpd = defineTool({
   program: 'busybox httpd',
   folder: '/usr/sbin',
   run: textTool({
-    options: { letters: 'ifvp:h:c:u:r:M:' },
+    options: { letters: 'ifvp:h:c:u:r:M:', ignored: 'ciu' },
     usage: '[-ifv[v]] [-c CONFFILE] [-p [IP:]PORT] [-h HOME]',
     *run({ name, process }, options) {
       const folder = options.value('h') ?? process.folder;

@@ -8,12 +8,14 @@ import { type Options, parseOptions } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
 import { mysqlTable } from './sql-table.ts';
 import { UNSUPPORTED } from '../../servers/sql/errors.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 const PING = 14;
 
 /** `-p` takes its value only without a space. */
 const spec = {
   letters: 'h:P:u:p::e:D:NBstfv',
+  ignored: 'fv',
   long: {
     host: 'h',
     port: 'P',
@@ -33,6 +35,7 @@ export const mysqlAdmin = defineTool({
   folder: '/usr/bin',
   *run(process) {
     const options = parseOptions(process.argv, spec);
+    yield* noteIgnored(process, options.ignored);
     const [command = ''] = options.operands;
     try {
       const session = yield* connect(process, options, '');
@@ -67,6 +70,7 @@ export const mysqlDump = defineTool({
       letters: `${spec.letters}AO`,
       long: { ...spec.long, 'all-databases': 'A', databases: 'B', 'single-transaction': 'O' },
     });
+    yield* noteIgnored(process, options.ignored);
     const [first = '', ...rest] = options.operands;
     try {
       const session = yield* connect(process, options, '');
@@ -117,6 +121,7 @@ export const mysqlClient = defineTool({
       return 0;
     }
     const options = parseOptions(process.argv, spec);
+    yield* noteIgnored(process, options.ignored);
     const isTerminal = process.descriptors.get(0)?.isTerminal === true;
     try {
       const session = yield* connect(process, options, options.value('D') ?? options.operands[0] ?? '');

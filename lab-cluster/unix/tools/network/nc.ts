@@ -40,6 +40,7 @@ interface Call {
 const run = textTool({
   options: {
     letters: 'lkp:w:i:vznus:4Ndq:t',
+    ignored: 'di',
     // Everything after -e is the program with its arguments.
     prepare: (words) => {
       const at = words.indexOf('-e');

@@ -18,6 +18,7 @@ interface Question {
 const run = textTool({
   options: {
     letters: 't:d',
+    ignored: 'd',
     long: { type: 't', querytype: 't', debug: 'd' },
     prepare: (words) => words.map((word) => word.replace(/^-(?=[a-z]{4})/, '--')),
   },

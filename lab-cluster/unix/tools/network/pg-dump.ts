@@ -3,6 +3,7 @@ import type { Bytes } from '../../program.ts';
 import { outputOf } from '../../servers/command-output.ts';
 import { parseOptions } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 const long = { host: 'h', port: 'p', username: 'U', dbname: 'd', file: 'f', 'no-password': 'w' };
 
@@ -12,7 +13,8 @@ export const pgDump = defineTool({
   folder: '/usr/bin',
   *run(process) {
     const name = (process.argv[0] ?? '').replace(/^.*\//, '');
-    const options = parseOptions(process.argv, { letters: 'h:p:U:d:f:wW', long });
+    const options = parseOptions(process.argv, { letters: 'h:p:U:d:f:wW', ignored: 'W', long });
+    yield* noteIgnored(process, options.ignored);
     const [operand = options.value('d')] = options.operands;
     const connection = ['h', 'p', 'U'].flatMap((letter) => {
       const value = options.value(letter);

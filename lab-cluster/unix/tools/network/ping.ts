@@ -13,7 +13,7 @@ const HEADER_BYTES = 8;
 const IP_HEADER_BYTES = 20;
 
 const run = textTool({
-  options: { letters: '46c:s:i:At:I:W:w:qp:n' },
+  options: { letters: '46c:s:i:At:I:W:w:qp:n', ignored: '6AIt' },
   usage: '[OPTIONS] HOST',
   *run(io, options) {
     const [host] = options.operands;
@@ -130,7 +130,7 @@ export const traceroute = defineTool({
   names: ['traceroute'],
   folder: '/usr/bin',
   run: textTool({
-    options: { letters: '46Flnrvf:m:q:p:t:w:s:i:z:I' },
+    options: { letters: '46Flnrvf:m:q:p:t:w:s:i:z:I', ignored: '6filsz' },
     usage: '[-46Flnrv] [-f 1ST_TTL] [-m MAXTTL] [-q PROBES] [-p PORT] [-w WAIT_SEC] HOST [BYTES]',
     *run(io, options) {
       const { process } = io;

@@ -12,6 +12,7 @@ import { defineTool } from '../../tool.ts';
 import { Accounts } from '../shared/accounts.ts';
 import { psqlTable, type TableStyle } from './sql-table.ts';
 import { UNSUPPORTED } from '../../servers/sql/errors.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 const DEFAULT_PORT = '5432';
 
@@ -35,6 +36,9 @@ function targetOf({ environment, files, uid }: Process, options: Options): Targe
     password: url?.[2] ?? environment.get('PGPASSWORD') ?? '',
   };
 }
+
+/** It matters only after an error, so its note waits for one. */
+const STOP_OPTION = '-v ON_ERROR_STOP';
 
 const long = {
   host: 'h',
@@ -76,7 +80,9 @@ export const psql = defineTool({
       yield* process.print(`psql (PostgreSQL) ${postgresVersion(process)}\n`);
       return 0;
     }
-    const options = parseOptions(process.argv, { letters: 'h:p:U:d:c:f:tAqlwWv:XF:', long });
+    const options = parseOptions(process.argv, { letters: 'h:p:U:d:c:f:tAqlwWv:XF:', ignored: 'FW', long });
+    const variables = options.values('v').map((each) => `-v ${each.replace(/=.*/s, '')}`);
+    yield* noteIgnored(process, [...options.ignored, ...variables.filter((each) => each !== STOP_OPTION)]);
     const target = targetOf(process, options);
     const found = yield* resolveHost(process, target.host);
     const isLocal = target.host === 'localhost' && options.value('h') === undefined;
@@ -105,7 +111,7 @@ export const psql = defineTool({
       return 2;
     }
     const commands = options.has('l') ? ['\\l'] : options.values('c');
-    if (commands.length === 0) return yield* session.converse(target.database, options.value('f'));
+    if (commands.length === 0) return yield* session.converse(target.database, options.value('f'), variables.includes(STOP_OPTION));
     let isOk = true;
     for (const command of commands) isOk = yield* session.run(command);
     return Number(!isOk);
@@ -141,7 +147,7 @@ class PsqlSession {
   }
 
   /** Reads statements from a file or standard input, which may be a terminal. */
-  *converse(database: Bytes, path: Bytes | undefined): Task<number> {
+  *converse(database: Bytes, path: Bytes | undefined, shouldStop: boolean): Task<number> {
     const isTerminal = path === undefined && this.#process.descriptors.get(0)?.isTerminal === true;
     const file = path === undefined ? undefined : this.#process.files.readFile(path);
     if (file?.ok === false) {
@@ -157,7 +163,7 @@ class PsqlSession {
       if (/^\s*\\q/.test(pending)) return 0;
       const isWhole = /;\s*$|^\s*\\\w+[^\n]*\n?$/.test(pending);
       if ((isWhole || part === '') && pending.trim() !== '') {
-        yield* this.run(pending);
+        if (!(yield* this.run(pending)) && shouldStop) yield* noteIgnored(this.#process, [STOP_OPTION]);
         pending = '';
       }
       if (part === '') return 0;

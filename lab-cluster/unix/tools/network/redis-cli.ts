@@ -9,6 +9,7 @@ import { LineReader } from '../../text/line-reader.ts';
 import { leadingNumber } from '../../text/numbers.ts';
 import { parseOptions } from '../../text/options.ts';
 import { defineTool } from '../../tool.ts';
+import { noteIgnored } from '../../unsimulated.ts';
 
 const DEFAULT_PORT = 6379;
 
@@ -21,7 +22,8 @@ export const redisCli = defineTool({
       return 0;
     }
     const long = { pass: 'a', raw: 'R', 'no-raw': 'F', 'no-auth-warning': 'w', scan: 'S' };
-    const options = parseOptions(process.argv, { letters: 'h:p:a:n:u:r:i:RFwSxe', long, stopsAtOperand: true });
+    const options = parseOptions(process.argv, { letters: 'h:p:a:n:u:r:i:RFwSxe', ignored: 'enux', long, stopsAtOperand: true });
+    yield* noteIgnored(process, options.ignored);
     if (options.has('a') && !options.has('w')) {
       yield* process.complain("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n");
     }

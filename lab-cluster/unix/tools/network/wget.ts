@@ -21,7 +21,7 @@ import { fileNameOf, WGET_OPTIONS, wgetRequest } from './wget-request.ts';
 const MAX_REDIRECTS = 5;
 const DEFAULT_TIMEOUT_S = 900;
 const HTTPS_PORT = 443;
-const OPTIONS = { letters: 'cqSO:o:P:T:t:U:Y:H:kd:s', long: WGET_OPTIONS };
+const OPTIONS = { letters: 'cqSO:o:P:T:t:U:Y:H:kd:s', ignored: 'o', long: WGET_OPTIONS };
 
 const run = textTool({
   options: OPTIONS,

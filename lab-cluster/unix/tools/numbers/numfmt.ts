@@ -12,6 +12,7 @@ export const numfmt = defineTool({
   run: textTool({
     options: {
       letters: 'd:f:t:F:s:p:gzh::i:r:a:',
+      ignored: 'az',
       long: {
         delimiter: 'd',
         field: 'F',

@@ -10,7 +10,7 @@ export const crontab = defineTool({
   names: ['crontab'],
   folder: '/usr/bin',
   run: textTool({
-    options: { letters: 'c:u:ler' },
+    options: { letters: 'c:u:ler', ignored: 'c' },
     usage: '[-c DIR] [-u USER] [-ler]|[FILE]',
     *run(io, options) {
       const name = options.value('u') ?? new Accounts(io.process.files).userName(io.process.uid);

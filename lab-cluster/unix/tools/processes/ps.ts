@@ -40,7 +40,7 @@ export const ps = defineTool({
     gnu: gnuPs,
     busybox: textTool({
       // Like busybox, it accepts the options of other systems, such as `aux` and `-ef`, and ignores them.
-      options: { letters: 'o:TaAdefFlwwyjuxp:' },
+      options: { letters: 'o:TaAdefFlwwyjuxp:', ignored: 'T' },
       usage: '[-o COL1,COL2=HEADER] [-T]',
       *run(io, options) {
         const { system, files } = io.process;

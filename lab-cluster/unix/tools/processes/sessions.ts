@@ -9,7 +9,7 @@ export const sessions = defineTool({
   names: ['who', 'w', 'users', 'last', 'logname'],
   folder: '/usr/bin',
   run: textTool({
-    options: { letters: 'aHbqrmuhsfinxw' },
+    options: { letters: 'aHbqrmuhsfinxw', ignored: 'Habqr' },
     usage: '[OPTION]...',
     *run(io) {
       const { files, system } = io.process;

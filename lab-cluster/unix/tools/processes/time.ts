@@ -8,7 +8,7 @@ import { runAndWait } from '../shared/run-and-wait.ts';
 export const time = defineTool({
   names: ['time'],
   run: textTool({
-    options: { letters: 'vpaf:o:', stopsAtOperand: true },
+    options: { letters: 'vpaf:o:', ignored: 'fov', stopsAtOperand: true },
     usage: '[-vpa] [-o FILE] PROG ARGS',
     *run(io, options) {
       if (options.operands.length === 0) throw new UsageFailure('');

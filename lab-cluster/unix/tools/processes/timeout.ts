@@ -16,6 +16,7 @@ export const timeout = defineTool({
   run: textTool({
     options: {
       letters: 's:k:vfp',
+      ignored: 'v',
       long: { 'preserve-status': 'p', foreground: 'f', verbose: 'v', signal: 's', 'kill-after': 'k' },
       stopsAtOperand: true,
     },

@@ -18,7 +18,7 @@ export const top = defineTool({
   run: byToolkit({
     gnu: gnuTop,
     busybox: textTool({
-      options: { letters: 'bHn:d:' },
+      options: { letters: 'bHn:d:', ignored: 'H' },
       usage: '[-bH] [-n COUNT] [-d SECONDS]',
       *run(io, options) {
         const { process } = io;

@@ -17,6 +17,7 @@ export const xargs = defineTool({
   run: textTool({
     options: {
       letters: '0a:rtpE:e::I:i::n:s:P:xL:l::',
+      ignored: 'Ll',
       long: { null: '0', 'no-run-if-empty': 'r', 'max-args': 'n', 'max-procs': 'P', replace: 'i', verbose: 't' },
       stopsAtOperand: true,
     },

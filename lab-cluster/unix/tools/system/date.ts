@@ -23,6 +23,7 @@ export const date = defineTool({
   run: textTool({
     options: {
       letters: 'us:d:D:r:RI::3:',
+      ignored: 'D',
       long: {
         utc: 'u',
         universal: 'u',

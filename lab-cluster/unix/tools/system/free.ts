@@ -7,7 +7,11 @@ import { humanSize } from '../shared/sizes.ts';
 export const free = defineTool({
   names: ['free'],
   run: textTool({
-    options: { letters: 'bkmghtwls:c:', long: { human: 'h', mega: 'm', mebi: 'm', giga: 'g', gibi: 'g', bytes: 'b', total: 't' } },
+    options: {
+      letters: 'bkmghtwls:c:',
+      ignored: 'clsw',
+      long: { human: 'h', mega: 'm', mebi: 'm', giga: 'g', gibi: 'g', bytes: 'b', total: 't' },
+    },
     usage: '[-bkmgh]',
     *run(io, options) {
       const { totalKb, freeKb, availableKb, cachedKb, swapKb } = readMemory(io.process.files);

@@ -9,7 +9,7 @@ export const lscpu = defineTool({
   names: ['lscpu'],
   folder: '/usr/bin',
   run: textTool({
-    options: { letters: 'abBcCeJpxys::' },
+    options: { letters: 'abBcCeJpxys::', ignored: 'BCJep' },
     usage: '[options]',
     *run(io) {
       const info = readText(io.process.files, '/proc/cpuinfo');

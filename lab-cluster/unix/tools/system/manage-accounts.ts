@@ -30,7 +30,7 @@ export const addUser = defineTool({
   names: ['adduser', 'useradd'],
   folder: '/usr/sbin',
   run: textTool({
-    options: { letters: 'DSHMmrh:d:g:G:s:u:c:k:b:e:f:p:No', long: LONG },
+    options: { letters: 'DSHMmrh:d:g:G:s:u:c:k:b:e:f:p:No', ignored: 'Nbekop', long: LONG },
     usage: '[OPTIONS] USER [GROUP]',
     *run(io, options) {
       const [name, group] = options.operands;
@@ -83,7 +83,7 @@ export const addGroup = defineTool({
   names: ['addgroup', 'groupadd'],
   folder: '/usr/sbin',
   run: textTool({
-    options: { letters: 'Srg:fo', long: { gid: 'g', system: 'S', force: 'f' } },
+    options: { letters: 'Srg:fo', ignored: 'o', long: { gid: 'g', system: 'S', force: 'f' } },
     usage: '[-g GID] [-S] [USER] GROUP',
     *run(io, options) {
       const [name, group] = options.operands;
@@ -112,7 +112,7 @@ export const removeAccount = defineTool({
   names: ['deluser', 'userdel', 'delgroup', 'groupdel'],
   folder: '/usr/sbin',
   run: textTool({
-    options: { letters: 'rf', long: { 'remove-home': 'r', remove: 'r', force: 'f' } },
+    options: { letters: 'rf', ignored: 'r', long: { 'remove-home': 'r', remove: 'r', force: 'f' } },
     usage: 'NAME',
     *run(io, { operands: [name] }) {
       if (name === undefined) throw new UsageFailure('');
@@ -133,7 +133,11 @@ export const changeUser = defineTool({
   names: ['usermod'],
   folder: '/usr/sbin',
   run: textTool({
-    options: { letters: 'aG:g:s:d:u:c:mL', long: { append: 'a', groups: 'G', gid: 'g', shell: 's', home: 'd', uid: 'u', comment: 'c' } },
+    options: {
+      letters: 'aG:g:s:d:u:c:mL',
+      ignored: 'Lm',
+      long: { append: 'a', groups: 'G', gid: 'g', shell: 's', home: 'd', uid: 'u', comment: 'c' },
+    },
     usage: '[options] LOGIN',
     *run(io, options) {
       const [name] = options.operands;

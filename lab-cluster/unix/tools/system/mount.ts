@@ -8,7 +8,7 @@ import { defineTool } from '../../tool.ts';
 export const mount = defineTool({
   names: ['mount', 'umount'],
   run: textTool({
-    options: { letters: 'afirt:T:O:o:lndD' },
+    options: { letters: 'afirt:T:O:o:lndD', ignored: 'a' },
     usage: '[OPTIONS] [-o OPT] DEVICE NODE',
     *run(io, options) {
       if (options.operands.length > 0) {

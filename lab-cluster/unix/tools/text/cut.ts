@@ -15,6 +15,7 @@ interface Range {
 const run = textTool({
   options: {
     letters: 'b:c:f:F:d:O:Dsnz!',
+    ignored: 'z',
     long: { bytes: 'b', characters: 'c', complement: '!', delimiter: 'd', fields: 'f', 'only-delimited': 's', 'output-delimiter': 'O' },
   },
   usage: '[OPTIONS] [FILE]...',

@@ -15,6 +15,7 @@ import { perlPattern } from '../gnu/perl-pattern.ts';
 const run = textTool({
   options: {
     letters: 'HhnlLoqvsrRiwxFEzce:f:m:A:B:C:=::',
+    ignored: 'ITb',
     gnuLetters: 'PGaIUbT1:2:3:',
     long: {
       'after-context': 'A',

@@ -28,7 +28,7 @@ const forms: Readonly<Record<string, Form>> = {
 const plainForm = numberForm(2, 16, 4, 1);
 
 const run = textTool({
-  options: { letters: 'bcdoxCve:f:n:s:', long: { canonical: 'C', length: 'n', 'no-squeezing': 'v', skip: 's' } },
+  options: { letters: 'bcdoxCve:f:n:s:', ignored: 'f', long: { canonical: 'C', length: 'n', 'no-squeezing': 'v', skip: 's' } },
   usage: '[-bcdoxCv] [-e FMT] [-n LEN] [-s OFS] [FILE]...',
   *run(io, options) {
     const files = [];

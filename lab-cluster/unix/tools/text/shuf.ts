@@ -7,7 +7,11 @@ import { textTool } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
 
 const run = textTool({
-  options: { letters: 'ei:n:o:zr', long: { echo: 'e', 'head-count': 'n', 'input-range': 'i', output: 'o', 'zero-terminated': 'z' } },
+  options: {
+    letters: 'ei:n:o:zr',
+    ignored: 'r',
+    long: { echo: 'e', 'head-count': 'n', 'input-range': 'i', output: 'o', 'zero-terminated': 'z' },
+  },
   usage: '[-n NUM] [-o FILE] [-z] [FILE | -e [ARG...] | -i L-H]',
   *run(io, options) {
     const { operands } = options;

@@ -10,6 +10,7 @@ import { type Call, nodeTool } from '../node-tool.ts';
 
 export const modprobe = nodeTool({
   options: 'a,all r,remove q,quiet v,verbose n,dry-run',
+  ignored: ['verbose'],
   *run(call) {
     const removes = call.has('remove') || call.process.argv[0]?.endsWith('rmmod') === true;
     // Without -a, the other words are parameters of the module.

@@ -12,6 +12,7 @@ const MIB = 1024 * 1024;
 
 export const mkswap = nodeTool({
   options: 'f,force q,quiet L,label=',
+  ignored: ['label'],
   *run(call) {
     const [path] = call.operands;
     if (path === undefined) return yield* call.fail('mkswap: error: Nowhere to set up swap on?');
@@ -26,6 +27,7 @@ export const mkswap = nodeTool({
 
 export const swapon = nodeTool({
   options: 'a,all s,summary show noheadings v,verbose',
+  ignored: ['verbose'],
   *run(call) {
     const { swaps } = linuxOf(call.machine);
     if (!call.has('all') && call.operands.length === 0) return yield* listSwaps(call);
@@ -46,6 +48,7 @@ export const swapon = nodeTool({
 
 export const swapoff = nodeTool({
   options: 'a,all v,verbose',
+  ignored: ['verbose'],
   *run(call) {
     const { swaps } = linuxOf(call.machine);
     if (call.has('all')) swaps.clear();

@@ -7,7 +7,7 @@ import type { Bytes, Process } from '../../../program.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import { defineTool } from '../../../tool.ts';
 import { makeParents } from '../../shared/make-parents.ts';
-import { isLimitError } from '../../../unsimulated.ts';
+import { noteIgnored, isLimitError } from '../../../unsimulated.ts';
 import { CURL_VERSION, CurlOptions, helpText } from './options.ts';
 import { Transfer, type Transferred } from './transfer.ts';
 import { expandUrl } from './url-patterns.ts';
@@ -44,6 +44,7 @@ export const curl = defineTool({
       yield* process.complain(`curl: (2) no URL specified\n${HELP}`);
       return 2;
     }
+    yield* noteIgnored(process, options.ignored);
     yield* options.readInput();
     let exitCode = 0;
     for (const [index, pattern] of options.urls.entries()) {

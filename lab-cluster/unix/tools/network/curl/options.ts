@@ -115,10 +115,14 @@ export class CurlOptions {
   constructor(process: Process) {
     this.#process = process;
     this.#boundary = `${'-'.repeat(24)}${Array.from({ length: 22 }, () => ALPHABET.charAt(process.system.rng.below(ALPHABET.length))).join('')}`;
-    this.#given = parseOptions(process.argv, { letters: LETTERS, long: LONG });
+    this.#given = parseOptions(process.argv, { letters: LETTERS, ignored: '26cnR', long: LONG });
     if (this.#numberError !== undefined) throw new ToolFailure(this.#numberError, 2);
     if (!TLS_MAXIMUMS.includes(this.value('τ') ?? 'default')) throw new ToolFailure('option --tls-max: is badly used here', 2);
     this.urls = [...this.#given.values('~'), ...this.#given.operands];
+  }
+
+  get ignored(): readonly Bytes[] {
+    return this.#given.ignored;
   }
 
   /** For `-d @-`. */

@@ -20,7 +20,7 @@ export const ab = defineTool({
   names: ['ab'],
   folder: '/usr/bin',
   run: textTool({
-    options: { letters: 'n:c:t:s:H:m:kqrlidS' },
+    options: { letters: 'n:c:t:s:H:m:kqrlidS', ignored: 'k' },
     usage: '[-n REQUESTS] [-c CONCURRENCY] [-t SECONDS] [-s TIMEOUT] [-H HEADER] [-m METHOD] http[s]://HOST[:PORT]/PATH',
     errorCode: INVALID_ARGUMENT,
     *run(io, options) {

@@ -16,6 +16,7 @@ import { unifiedDiff } from './unified.ts';
 const run = textTool({
   options: {
     letters: 'abBdiNqrTstwL:S:U:uyW:cC:=e:::',
+    ignored: 'STet',
     long: {
       brief: 'q',
       color: ':',

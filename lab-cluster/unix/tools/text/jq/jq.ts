@@ -20,6 +20,7 @@ const PROGRAM_ERROR = 5;
 const run = textTool({
   options: {
     letters: 'ncrjaSCMseRf:L:0IhV',
+    ignored: 'L',
     long: {
       'ascii-output': 'a',
       'color-output': 'C',

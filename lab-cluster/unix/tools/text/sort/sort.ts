@@ -10,6 +10,7 @@ import { createKeyReader, parseKey } from './key.ts';
 const run = textTool({
   options: {
     letters: 'ngMVhucszbrdfiRmo:k:t:T:S:C=:',
+    ignored: 'R',
     long: {
       check: 'c',
       'dictionary-order': 'd',
