@@ -48,9 +48,16 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
       if (found.value !== '') env.set(variable.name, found.value);
       continue;
     }
+    const resource = variable.valueFrom?.resourceFieldRef;
+    if (resource !== undefined) {
+      const source = resource.containerName ? containerNamed(pod, resource.containerName) : container;
+      if (source === undefined) return { ok: false, message: `container ${resource.containerName} not found` };
+      env.set(variable.name, resourceText(source, resource));
+      continue;
+    }
     const reference = referenceOf(variable);
     if (reference === undefined) {
-      env.set(variable.name, expand(variable.value ?? '') || fieldValue(pod, container, variable));
+      env.set(variable.name, expand(variable.value ?? '') || fieldText(pod, variable.valueFrom?.fieldRef?.fieldPath ?? ''));
       continue;
     }
     const { kind, name, key, optional } = reference;
@@ -78,9 +85,8 @@ function referenceOf({ valueFrom }: EnvVar): Reference | undefined {
   return { kind, name: selector.name ?? '', key: selector.key, optional: selector.optional ?? false };
 }
 
-function fieldValue(pod: Pod, container: Container, { valueFrom }: EnvVar): string {
-  if (valueFrom?.resourceFieldRef !== undefined) return resourceText(container, valueFrom.resourceFieldRef);
-  return fieldText(pod, valueFrom?.fieldRef?.fieldPath ?? '');
+export function containerNamed({ spec }: Pod, name: string | undefined): Container | undefined {
+  return [...spec.containers, ...(spec.initContainers ?? [])].find((container) => container.name === name);
 }
 
 /** Models ExtractFieldPathAsString of pkg/fieldpath/fieldpath.go. */

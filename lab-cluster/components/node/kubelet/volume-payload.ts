@@ -6,7 +6,7 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import type { PayloadFile } from '../../../unix/files/atomic-writer.ts';
 import type { Bytes } from '../../../unix/open-file.ts';
-import { fieldText, resourceText } from './environment.ts';
+import { containerNamed, fieldText, resourceText } from './environment.ts';
 import { fileData, type ReadKind } from './object-reader.ts';
 import { podCredential, trustAnchors } from './volume-certificates.ts';
 import type { VolumeReaders } from './volume-readers.ts';
@@ -167,7 +167,7 @@ function* addObject(
 
 function addFields(pod: Pod, files: Files, items: readonly DownwardAPIItem[] = [], mode: number): void {
   for (const { path, fieldRef, resourceFieldRef, mode: own = mode } of items) {
-    const container = pod.spec.containers.find(({ name }) => name === resourceFieldRef?.containerName);
+    const container = containerNamed(pod, resourceFieldRef?.containerName);
     const resource = resourceFieldRef === undefined || container === undefined ? '' : resourceText(container, resourceFieldRef);
     const text = fieldRef === undefined ? resource : fieldText(pod, fieldRef.fieldPath);
     files.set(toBytes(path), { content: toBytes(text), mode: own });
