@@ -7,7 +7,7 @@ startTime: 500ms
 memory: 40Mi
 executables: [minio, docker-entrypoint.sh]
 page: |
-  <?xml version="1.0" encoding="UTF-8"?><Error><Code>AccessDenied</Code></Error>
+  <?xml version="1.0" encoding="UTF-8"?><Error><Code>AccessDenied</Code><Message>kubelab does not simulate the API and the pages of MinIO.</Message></Error>
 logs:
   - { after: 490ms, line: "API: http://{ip}:9000  http://127.0.0.1:9000" }
 conditions:

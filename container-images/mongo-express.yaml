@@ -10,6 +10,7 @@ memory: 30Mi
 executables: [mongo-express]
 page: |
   <title>Home - Mongo Express</title>
+  kubelab does not simulate the pages of Mongo Express.
 logs:
   - { after: 100ms, line: "Waiting for mongo:27017..." }
   - { after: 1900ms, line: "Mongo Express server listening on 0.0.0.0:8081" }

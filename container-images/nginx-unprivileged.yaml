@@ -1,6 +1,6 @@
 # nginx for a user other than root, therefore on port 8080.
 image: nginxinc/nginx-unprivileged
-aliases: [ghcr.io/nginxinc/nginx-unprivileged, public.ecr.aws/nginx/unprivileged]
+aliases: [public.ecr.aws/nginx/nginx-unprivileged, ghcr.io/nginxinc/nginx-unprivileged, public.ecr.aws/nginx/unprivileged]
 sizeMB: 72
 ports: [8080]
 configuredBy: [/etc/nginx]

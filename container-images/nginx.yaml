@@ -1,6 +1,6 @@
 # The web server, as in Docker Hub's official image.
 image: nginx
-aliases: [registry.k8s.io/nginx, gcr.io/google-containers/nginx, registry.k8s.io/e2e-test-images/nginx]
+aliases: [public.ecr.aws/nginx/nginx, registry.k8s.io/nginx, gcr.io/google-containers/nginx, registry.k8s.io/e2e-test-images/nginx]
 tags:
   newest: ["1.31.4"]
   lines:
