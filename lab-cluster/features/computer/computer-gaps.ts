@@ -1,4 +1,5 @@
 // Explains the commands and paths that tutorials expect and the computer lacks. Many tutorials assume a shell on the control plane.
+import type { Service } from '../../api/core/service/types.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import type { Machine } from '../../base/sim/machine.ts';
 import { arpAnswers } from '../../components/network/arp.ts';
@@ -42,6 +43,18 @@ export function noteOnAddress(link: ComputerLink, address: string): string | und
     : '';
   const advice = origin === undefined ? `${loginAdvice(link)}${other}` : `This terminal connects from ${origin.name}.`;
   return `MetalLB's address ${address} is outside the machines' network ${LOCAL_RANGE}, so only nodes and pods reach it. ${advice}`;
+}
+
+/** Docker Desktop opens node ports and the ports of load balancers on localhost. */
+export function noteOnLocalPort(link: ComputerLink, port: number): string | undefined {
+  const [node] = machinesOf(link)?.nodes ?? [];
+  if (node === undefined || !isUsersCluster(link)) return undefined;
+  for (const { metadata, spec } of link.cluster.parts.store.listAt<Service>('services')) {
+    const nodePort = spec.ports?.find((each) => each.nodePort === port || (spec.type === 'LoadBalancer' && each.port === port))?.nodePort;
+    if (nodePort !== undefined)
+      return `unlike Docker Desktop, this cluster does not open this port on localhost. For the Service ${metadata.name}, use ${node.address}:${nodePort}.`;
+  }
+  return undefined;
 }
 
 /** The node on which the terminal's connections start. Undefined if they come from outside the cluster. */

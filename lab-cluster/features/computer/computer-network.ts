@@ -1,6 +1,6 @@
 // The network of the user's computer. It has its own ports, and reaches the cluster as a client outside of it. No packet leaves the
 // simulation: a download is a request to the computer's owner.
-import { connectingNode, noteOnAddress } from './computer-gaps.ts';
+import { connectingNode, noteOnAddress, noteOnLocalPort } from './computer-gaps.ts';
 import { CONNECTION_STREAM } from '../../api/shared/requests/session.ts';
 import { ClientSession, joinConnection } from '../../clients/kubectl/client-session.ts';
 import { type AnyVisit, type Visit, VISIT_REFUSED } from '../../cluster/inputs/visits.ts';
@@ -66,9 +66,7 @@ export class ComputerNetwork implements Network {
   /** Simplified: only TCP reaches the cluster. */
   *connect(address: Bytes, port: number, protocol: Protocol = 'tcp'): Task<Attempt<Connection>> {
     const to = `${address}:${port}`;
-    const note = noteOnAddress(this.#link, address);
-    const printing = note === undefined ? undefined : this.explain?.(note);
-    if (printing !== undefined) yield* printing;
+    yield* this.#print(noteOnAddress(this.#link, address));
     if (!isOwn(address))
       return protocol === 'tcp'
         ? yield* this.#visit({ to: this.tunnel?.(address, port) ?? this.#target(address, port) }, to)
@@ -76,6 +74,7 @@ export class ComputerNetwork implements Network {
     const own = protocol === 'udp' ? this.#own.udp : this.#own;
     const service = protocol === 'udp' || own.isListening(port) ? undefined : (this.#mapped(port) ?? this.#link.serviceAt?.(port));
     if (service !== undefined) return yield* this.#visit(service, to);
+    if (protocol === 'tcp' && !own.isListening(port)) yield* this.#print(noteOnLocalPort(this.#link, port));
     return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
   }
 
@@ -83,6 +82,11 @@ export class ComputerNetwork implements Network {
     const { kernel, machines } = this.#link.cluster.parts;
     const isUp = machines.nodes.some((node) => node.address === address && kernel.isOn(node) && kernel.isPlugged(node));
     return isOwn(address) || isUp ? [address] : 'silent';
+  }
+
+  *#print(note: string | undefined): Task<void> {
+    const printing = note === undefined ? undefined : this.explain?.(note);
+    if (printing !== undefined) yield* printing;
   }
 
   #target(address: string, port: number): Visit['to'] {

@@ -13,6 +13,7 @@ import { hasNoEnforcingNode } from '../../cluster/wiring/policy-enforcement.ts';
 import { toBytes } from '../../unix/bytes.ts';
 import type { Tool } from '../../unix/tool.ts';
 import { type ComputerLink, isUsersCluster, machinesOf } from './computer-link.ts';
+import { estimateNotes } from './estimate-notes.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
@@ -62,6 +63,7 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         objects.flatMap((object) => [...nodeNotes(object, store), ...platformNotes(object, store), ...classNotes(object, store)]),
       );
       if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
+      for (const note of estimateNotes(process.argv, written, store)) notes.add(note);
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
     },

@@ -37,7 +37,7 @@ export type Content =
 export const ROOT = 1;
 /** A JavaScript string can have about 512 million characters. */
 const MAX_FILE_BYTES = 256 * 1024 * 1024;
-const MAX_BYTES = 1024 * 1024 * 1024;
+export const MAX_VOLUME_BYTES = 1024 * 1024 * 1024;
 const MAX_FILES = 200_000;
 
 export class Volume {
@@ -59,7 +59,7 @@ export class Volume {
     invariant(base === undefined || base.#isFrozen, () => 'a volume has a base that can still change');
     this.#base = base;
     this.disk = options.disk;
-    this.maxBytes = options.maxBytes ?? MAX_BYTES;
+    this.maxBytes = options.maxBytes ?? MAX_VOLUME_BYTES;
     this.maxFiles = options.maxFiles ?? MAX_FILES;
     this.#isInMemory = options.isInMemory === true;
     this.#nextNumber = base === undefined ? ROOT : base.#nextNumber;

@@ -132,6 +132,9 @@ function hasCrds({ files, dependencies }: Chart): boolean {
   return files.some(({ name }) => name.startsWith('crds/')) || dependencies.some(hasCrds);
 }
 
+const CRD_CONFLICT_NOTE =
+  'kubelab: these CRDs already exist. Helm 3 skips them, but this is Helm 4, which applies them. To replace them, add --force-conflicts.';
+
 /** Without `writing`, it is a dry run. */
 function* installCrds(client: ReleaseClient, input: ChartInput, release: ReleaseFacts, writing: WriteOptions | undefined): Task<void> {
   // Only the values say which subcharts count.
@@ -143,7 +146,13 @@ function* installCrds(client: ReleaseClient, input: ChartInput, release: Release
   const all: ReleaseObject[] = [];
   const installFile = function* ({ text }: ChartDocument, options: WriteOptions): Task<void> {
     const objects = yield* buildObjects(client, text, { validates: false });
-    yield* createMissing(client, objects, options);
+    try {
+      yield* createMissing(client, objects, options);
+    } catch (thrown) {
+      const error = caught(thrown);
+      if (error.message.includes('conflict occurred')) error.message += `\n${CRD_CONFLICT_NOTE}`;
+      throw error;
+    }
     all.push(...objects);
   };
   for (const file of crds)

@@ -5,6 +5,7 @@ import type { Bytes } from '../../program.ts';
 import { textTool } from '../../text/tool-io.ts';
 import { byToolkit, defineTool } from '../../tool.ts';
 import { gnuDf } from '../gnu/df.ts';
+import { noteSizeLimit } from '../shared/size-limit-note.ts';
 import { humanSize } from '../shared/sizes.ts';
 
 /** File systems without space of their own, which df leaves out. */
@@ -50,6 +51,7 @@ export const df = defineTool({
           const numbers = [sizeBytes, usedBytes, free].map((bytes) => size(bytes).padStart(9)).join(' ');
           io.print(`${source.padEnd(20)}${type(name)} ${numbers} ${String(percent).padStart(3)}% ${path}\n`);
         }
+        yield* noteSizeLimit(io, mounts);
         return exitCode;
       },
     }),

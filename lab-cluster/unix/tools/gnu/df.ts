@@ -6,6 +6,7 @@ import type { Bytes } from '../../program.ts';
 import type { Options } from '../../text/options.ts';
 import { ToolFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
+import { noteSizeLimit } from '../shared/size-limit-note.ts';
 import { gnuSize } from '../shared/sizes.ts';
 
 /** File systems without space of their own, which df leaves out. */
@@ -56,6 +57,7 @@ export const gnuDf = textTool({
       });
       io.print(`${cells.join(' ')}\n`);
     }
+    yield* noteSizeLimit(io, mounts);
     return Number(io.hasFailed);
   },
 });
