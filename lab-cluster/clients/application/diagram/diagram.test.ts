@@ -197,6 +197,8 @@ test('the namespace of an add-on is folded only beside an application', () => {
     runningDiagramOf(all.join('\n---\n')).namespaces.flatMap(({ name, isSystem }) => (isSystem ? [name] : []));
   expect(folded(addOn, system)).toEqual(['kube-system']);
   expect(folded(addOn, system, workload('web'))).toEqual(['kube-system', 'metallb-system']);
+  const builtIn = ['kube-system', 'local-path-storage'];
+  expect(folded(...builtIn.map((namespace) => workload(`${namespace}/known`, 'image: "nginx:1.27"')))).toEqual(builtIn);
   const driver = workload('kube-system/driver', 'image: "example/driver:1"');
   expect(folded(driver)).toEqual([]);
   expect(folded(driver, workload('web'))).toEqual(['kube-system']);

@@ -3,6 +3,8 @@ import type { Card, DiagramNamespace, Line } from '../../drawing/diagram-types.t
 
 const ADD_ON =
   /-system$|^(?:kube-.*|ingress-nginx|cert-manager|local-path-storage|traefik|nginx-gateway|tigera-operator|kyverno|keda|external-secrets|kubernetes-dashboard)$/;
+/** A new cluster of kind, or with the preset cka, has workloads in both. */
+const OF_CLUSTER = /^(?:kube-system|local-path-storage)$/;
 
 export function namespacesOf(cards: readonly Card[], lines: readonly Line[]): readonly DiagramNamespace[] {
   const names = [...new Set(cards.map(({ namespace }) => namespace))].filter((name) => name !== '').sort();
@@ -15,7 +17,7 @@ export function namespacesOf(cards: readonly Card[], lines: readonly Line[]): re
   );
   // The simulation knows the images of its own add-ons, so the user has installed this workload.
   const isAdded = ({ role, kind, assumed }: Card): boolean => role === 'workload' && kind !== 'Pod' && assumed.length > 0;
-  if (names.length === 1 && cards.some(isAdded)) open.add('kube-system');
+  if (names.every((name) => OF_CLUSTER.test(name))) for (const { namespace } of cards.filter(isAdded)) open.add(namespace);
   const hasOwn = names.some((name) => !ADD_ON.test(name));
-  return names.map((name) => ({ name, isSystem: !open.has(name) && (hasOwn ? ADD_ON.test(name) : name === 'kube-system') }));
+  return names.map((name) => ({ name, isSystem: !open.has(name) && (hasOwn ? ADD_ON : OF_CLUSTER).test(name) }));
 }
