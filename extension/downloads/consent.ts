@@ -11,7 +11,7 @@ const ALWAYS = 'Always for This Host';
 const TRUST = 'Trust and Download';
 const SAVED_FILE = 'Use a Saved File…';
 const MISSED_PROXY =
-  'If only DHCP or a Windows VPN connection sets your proxy, Kubelab bypasses it. Name it in the setting http.proxy first.';
+  'On a company network or VPN, Kubelab may not find your proxy, and then connects directly. The setting http.proxy prevents that.';
 const SHOWN_CHARACTERS = 400;
 
 /** The texts in a setting. It ignores the workspace's settings, which may come from a stranger. */
@@ -58,7 +58,7 @@ export class Consent {
   }
 
   async #askForTrust(url: URL, from: URL | undefined): Promise<string> {
-    const reason = `A browser cannot check where this name leads. Its owner could point it at a device in your private network. "${TRUST}" accepts that risk, and adds the name to the setting ${PRIVATE_ADDRESSES}.`;
+    const reason = `A browser cannot check where this host is. Its owner could send the request to a device in your own network, such as your router. "${TRUST}" accepts that risk, and adds the host to the setting ${PRIVATE_ADDRESSES}. You can also save the file yourself.`;
     const answer = await this.#ask(url, from, reason, [SAVED_FILE, TRUST]);
     if (answer === TRUST) await setUserSetting(PRIVATE_ADDRESSES, [...userSetting(PRIVATE_ADDRESSES), hostOf(url)]);
     return answer;
@@ -69,7 +69,7 @@ export class Consent {
     const hidden = url.href.length - SHOWN_CHARACTERS;
     const detail = [
       hidden > 1 ? `${url.href.slice(0, SHOWN_CHARACTERS)}… (${hidden} more characters)` : url.href,
-      `${from === undefined ? 'A command in the terminal asks for' : `The request for a file of ${from.host} leads to`} this address on the real internet. Your computer sends no passwords or cookies with it.`,
+      `${from === undefined ? 'A command in the terminal wants to download from' : `The request for a file of ${from.host} leads to`} this address on the real internet. Your computer sends no passwords or cookies with it.`,
       explanation,
       ...(this.#place.hidesAddresses || userSetting('http.proxy')[0] ? [] : [MISSED_PROXY]),
     ].join('\n\n');

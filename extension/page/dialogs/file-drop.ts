@@ -16,7 +16,7 @@ export async function askForFile(wanted: WantedFile): Promise<Uint8Array | undef
     };
     const choose = (): void => void chooseFiles({}).then((files) => (files.length === 0 ? undefined : take(files)));
     return html`<p id="question-detail">${wanted.problem}</p>
-      <p><a href=${wanted.link} target="_blank" rel="noopener noreferrer">Open the file in a new tab</a> and save it.
+      <p><a href=${wanted.link} target="_blank" rel="noopener noreferrer">Open the file in a new tab</a>, save it, and drop it below.
         The command continues with your copy, and uses it again next time.</p>
       ${window.parent === window ? '' : html`<p>If this site blocks new tabs, copy the address: ${wanted.link}</p>`}
       <div class="file-drop">Drop the saved file here<p class="invalid" role="alert">${error}</p></div>
