@@ -1,4 +1,5 @@
 // Checks a manifest in the editor with the API server's decoder, defaults and validation, before it is sent.
+import { NEEDS_IPV6 } from './core/service/ip-families.ts';
 import { positionOf } from './authors-path.ts';
 import type { Catalog } from './catalog.ts';
 import { catalogAbout, type CatalogFor, groupOf, onlyBuiltIn } from './custom/catalog-for.ts';
@@ -187,8 +188,6 @@ function shapeProblem({ what, path, message, suggestion, isIgnored }: ShapeProbl
   const found = { ...problem(path, message, reason), ...(suggestion === undefined ? {} : { suggestion }) };
   return isIgnored === true ? { ...found, message: `${message}: the API server drops it silently`, severity: 'warning' } : found;
 }
-
-const NEEDS_IPV6 = /not configured (?:on this cluster|for dual-stack)/;
 
 function ruleProblem(kind: Kind, error: FieldError, object: unknown): ManifestProblem {
   const { path, field } = positionOf(error, object);

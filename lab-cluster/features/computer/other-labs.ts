@@ -1,5 +1,6 @@
 // Explains objects that wait for a node or a StorageClass of another lab, and policies that need another network plugin.
 // Lessons, exams and links get no note: the cause may be their task.
+import { NEEDS_IPV6 } from '../../api/core/service/ip-families.ts';
 import type { PersistentVolumeClaim } from '../../api/core/persistent-volume-claim/types.ts';
 import type { PersistentVolume } from '../../api/core/persistent-volume/types.ts';
 import { groupOf } from '../../api/custom/catalog-for.ts';
@@ -20,6 +21,7 @@ const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class';
 const IGNORED_POLICY =
   'the network plugin of this cluster does not enforce NetworkPolicies, so they block nothing. Use Calico: with minikube, create the cluster with --cni=calico.';
 const OTHER_PLATFORM = /^(?:beta\.)?kubernetes\.io\/(?:os=windows|arch=(?:arm|arm64|ppc64le|s390x))$/;
+const ONLY_IPV4 = 'IPv6 and dual-stack are not simulated. Use "ipFamilyPolicy: PreferDualStack" without IPv6, or skip this step.';
 const MAX_NOTES = 3;
 const MAX_READ_BYTES = 100_000;
 
@@ -47,13 +49,14 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
     ...create(link),
     *run(process) {
       const written: KubeObject[] = [];
+      const rejections: string[] = [];
       const print = process.print.bind(process);
       let shown = '';
       process.print = (bytes) => {
         if (shown.length < MAX_READ_BYTES && bytes.includes('Pending')) shown += `${bytes.slice(0, MAX_READ_BYTES)}\n`;
         return print(bytes);
       };
-      const code = yield* create(recordingWrites(link, written)).run(process);
+      const code = yield* create(recordingWrites(link, written, rejections)).run(process);
       if (machinesOf(link) === undefined || !isUsersCluster(link)) return code;
       const { store } = link.cluster.parts;
       // A custom kind can have a built-in kind's name, with other fields.
@@ -63,6 +66,7 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
         objects.flatMap((object) => [...nodeNotes(object, store), ...platformNotes(object, store), ...classNotes(object, store)]),
       );
       if (builtIn.some(({ kind }) => kind === 'NetworkPolicy') && hasNoEnforcingNode(link.cluster.parts)) notes.add(IGNORED_POLICY);
+      if (rejections.some((text) => NEEDS_IPV6.test(text))) notes.add(ONLY_IPV4);
       for (const note of estimateNotes(process.argv, written, store)) notes.add(note);
       for (const note of [...notes].slice(0, MAX_NOTES)) yield* process.complain(toBytes(`kubelab: ${note}\n`));
       return code;
@@ -70,11 +74,12 @@ export function notingOtherLabs(create: (link: ComputerLink) => Tool, link: Comp
   };
 }
 
-function recordingWrites(link: ComputerLink, written: KubeObject[]): ComputerLink {
+function recordingWrites(link: ComputerLink, written: KubeObject[], rejections: string[]): ComputerLink {
   const send: ComputerLink['send'] = (request, done) =>
     link.send(request, (result) => {
       const isWrite = request.method !== 'GET' && request.method !== 'DELETE' && request.query?.['dryRun'] === undefined;
       if (isWrite && typeof result !== 'string' && valueAt(result.body, ['metadata', 'uid'])) written.push(result.body as KubeObject);
+      if (isWrite && typeof result !== 'string' && result.code === 422) rejections.push(JSON.stringify(result.body));
       done(result);
     });
   return Object.create(link, { send: { value: send }, wrapped: { value: link.wrapped ?? link } }) as ComputerLink;

@@ -109,3 +109,6 @@ function checkCluster(errors: Errors, { ipFamilyPolicy, ipFamilies = [] }: Draft
     if (!FAMILIES.includes(family)) errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'));
   }
 }
+
+/** Matches the errors that a dual-stack cluster would not give. */
+export const NEEDS_IPV6 = /not configured (?:on this cluster|for dual-stack)/;

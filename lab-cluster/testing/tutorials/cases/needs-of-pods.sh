@@ -3,6 +3,7 @@
 says() { said=$(eval "$2" 2>&1); echo "$said" | grep -q -e "$1" || { echo "FAIL: $2: $said"; failed=1; }; }
 pod() { kubectl run $1 --image=nginx --overrides="{\"spec\": {$2}}"; }
 says 'windows nodes are not simulated' "pod other '\"nodeSelector\": {\"kubernetes.io/os\": \"windows\"}'"
+says 'IPv6 and dual-stack are not simulated' 'kubectl create service clusterip six --tcp=80 --clusterip=fd00::5'
 pod small '"resources": {"limits": {"cpu": "300m"}}'
 kubectl create namespace dra-tutorial
 for part in deviceclass serviceaccount clusterrole clusterrolebinding priorityclass daemonset; do
