@@ -50,8 +50,10 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     }
     const resource = variable.valueFrom?.resourceFieldRef;
     if (resource !== undefined) {
-      const source = resource.containerName ? containerNamed(pod, resource.containerName) : container;
-      if (source === undefined) return { ok: false, message: `container ${resource.containerName} not found` };
+      const name = resource.containerName || container.name;
+      // Unlike the entry in the spec, `container` includes the pod's limits.
+      const source = name === container.name ? container : containerNamed(pod, name);
+      if (source === undefined) return { ok: false, message: `container ${name} not found` };
       env.set(variable.name, resourceText(source, resource));
       continue;
     }
