@@ -36,6 +36,11 @@ export const logs = defineCheck({
   },
 });
 
+/** Earlier releases did not print these lines, and their hand-ins must keep their marks. */
+function isOwnNote(line: string): boolean {
+  return isNoteOnOption(line) || line.startsWith('df: kubelab limits ');
+}
+
 function logsOf(
   cluster: Cluster,
   pod: Pod,
@@ -50,6 +55,6 @@ function logsOf(
     const record = table.containers.get(id?.replace(/^[\w-]+:\/\//, '') ?? '');
     if (record === undefined || (which.container ?? status.name) !== status.name) return [];
     const lines = loggedBetween(table, record, { name: pod.metadata.name, calendar: kernel.calendar }, -1, kernel.nowUs);
-    return [lines.flatMap(({ text }) => (isNoteOnOption(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
+    return [lines.flatMap(({ text }) => (isOwnNote(text) ? [] : text.replace(/\n$/, ''))).join('\n')];
   });
 }
