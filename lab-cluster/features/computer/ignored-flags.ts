@@ -15,7 +15,8 @@ export function notingIgnoredFlags(tools: readonly Tool[], link: ComputerLink): 
       ...tool,
       *run(process) {
         const code = yield* tool.run(process);
-        if (!isUsersCluster(link)) return code;
+        // The Tab key discards errors, so it must not use up a note.
+        if (process.argv[1] === '__complete' || !isUsersCluster(link)) return code;
         const earlier = shown;
         shown = new Set(notesOf(link));
         for (const note of shown) if (!earlier.has(note)) yield* process.complain(toBytes(note));

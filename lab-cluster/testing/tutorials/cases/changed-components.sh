@@ -13,6 +13,7 @@ cat pki/ca.crt pki/front-proxy-ca.crt > pki/both.crt
 sed -i 's,--root-ca-file=.*,--root-ca-file=/etc/kubernetes/pki/both.crt\n    - --node-eviction-rate=2,' manifests/kube-controller-manager.yaml
 END
 sleep 60
+kubectl __complete get no >/dev/null 2>&1
 says 'without effect on kube-controller-manager: --node-eviction-rate$' 'kubectl get nodes'
 says '^0$' 'kubectl get nodes 2>&1 | grep -c kubelab'
 kubectl run client --image=nginx; sleep 10
