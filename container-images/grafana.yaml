@@ -6,6 +6,7 @@ configuredBy: [GF_SERVER_HTTP_PORT, /etc/grafana]
 startTime: 4s
 memory: 40Mi
 page: |
+  <a href="/login">Found</a>.
   kubelab simulates Grafana without its web pages and its API.
 logs:
   - { after: 3900ms, line: 'logger=http.server t={iso} level=info msg="HTTP Server Listen" address=[::]:3000 protocol=http' }

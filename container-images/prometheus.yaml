@@ -12,6 +12,7 @@ memory: 30Mi
 executables: [prometheus, /bin/prometheus]
 contents: busybox
 page: |
+  <a href="/query">Found</a>.
   kubelab simulates Prometheus without its web pages and queries. For CPU and memory use, run kubectl top.
 logs:
   - { after: 700ms, line: 'time={iso} level=INFO msg="Server is ready to receive web requests."' }
