@@ -2,18 +2,20 @@
 import { typeInTerminal, untilTerminal } from './inside-containers.ts';
 import type { Step } from './step.ts';
 
-/** It needs an open terminal. */
-export const downloadQuestion: Step = {
-  name: 'a download shows its address first, and Enter declines it',
-  async act({ page, shoot }) {
-    const dialog = page.locator('.monaco-dialog-box');
-    await typeInTerminal(page, 'kubectl apply -f https://files.test/a.yaml\n', 'kubectl apply');
-    await dialog.getByText('https://files.test/a.yaml').waitFor();
-    await dialog.getByRole('button', { name: 'Always for This Host' }).waitFor();
-    await shoot('25-download-question');
-    // With the focus on another button, Enter would start a real download.
-    await dialog.getByRole('button', { name: "Don't Allow" }).and(page.locator(':focus')).waitFor();
-    await page.keyboard.press('Enter');
-    await untilTerminal(page, 'did not allow');
-  },
-};
+/** It needs an open terminal. `consent` is the button that would agree: a browser asks for trust in a host that it cannot check. */
+export function downloadQuestion(consent: string): Step {
+  return {
+    name: 'a download shows its address first, and Enter declines it',
+    async act({ page, shoot }) {
+      const dialog = page.locator('.monaco-dialog-box');
+      await typeInTerminal(page, 'kubectl apply -f https://files.test/a.yaml\n', 'kubectl apply');
+      await dialog.getByText('https://files.test/a.yaml').waitFor();
+      await dialog.getByRole('button', { name: consent }).waitFor();
+      await shoot('25-download-question');
+      // With the focus on another button, Enter would start a real download.
+      await dialog.getByRole('button', { name: "Don't Allow" }).and(page.locator(':focus')).waitFor();
+      await page.keyboard.press('Enter');
+      await untilTerminal(page, 'did not allow');
+    },
+  };
+}

@@ -61,5 +61,13 @@ const restricted: readonly Step[] = [
 ];
 
 export function untrustedFolder(release: VscodeRelease): readonly Step[] {
-  return [...restricted, ...deleting, ...faults, untrustedFiles(release), ...lessonTerminal(release), trustedFiles, downloadQuestion];
+  return [
+    ...restricted,
+    ...deleting,
+    ...faults,
+    untrustedFiles(release),
+    ...lessonTerminal(release),
+    trustedFiles,
+    downloadQuestion('Always for This Host'),
+  ];
 }

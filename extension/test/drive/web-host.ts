@@ -24,8 +24,8 @@ export function inWebHost({ isWhole }: { readonly isWhole: boolean }): readonly 
   const lessons = isWhole ? [1, 2, 3, 4, 5, 6] : [3];
   const exam = (): readonly Step[] => sitExam({ exam: 'CKA', seed: 1, isWhole: false });
   const rest = isWhole
-    ? [solving('drills', 1), virtualWorkspace, downloadQuestion, session, chart, rehearsal, ...exam()]
-    : [virtualWorkspace, downloadQuestion];
+    ? [solving('drills', 1), virtualWorkspace, downloadQuestion('Trust and Download'), session, chart, rehearsal, ...exam()]
+    : [virtualWorkspace, downloadQuestion('Trust and Download')];
   return [...lessons.map((number) => solving('lessons', number)), withoutPorts, afterReload(lessons), ...rest];
 }
 
