@@ -80,13 +80,38 @@ describe('a container', () => {
     expect(statusOf(cluster, 'exec')?.phase).toBe('Succeeded');
   });
 
-  test('without limits gets the capacity of its node from limits.* variables', () => {
-    const cluster = bootedCluster();
+  test('without limits gets the size of its node from limits.* variables', () => {
+    const cluster = bootedCluster({ nodeCpus: 6, nodeMemoryGi: 3 });
     const resources = ['limits.cpu', 'limits.memory', 'limits.ephemeral-storage', 'requests.memory'];
     const env = resources.map((resource, at) => ({ name: `R${at}`, valueFrom: { resourceFieldRef: { resource } } }));
     createPod(cluster, 'c', { env, command: ['echo', '$(R0) $(R1) $(R2) $(R3)'] }, never);
     run(cluster, 10);
-    expect(logOf(cluster, 'c')).toBe(`4 ${8 * 1024 ** 3} ${100 * 1024 ** 3} 0\n`);
+    expect(logOf(cluster, 'c')).toBe(`6 ${3 * 1024 ** 3} ${100 * 1024 ** 3} 0\n`);
+  });
+
+  test('without limits gets the size of its node from a limits.* file', () => {
+    const cluster = bootedCluster({ nodeCpus: 6 });
+    const items = [{ path: 'cpu', resourceFieldRef: { containerName: 'c', resource: 'limits.cpu' } }];
+    const container = { command: ['cat', '/v/cpu'], volumeMounts: [{ name: 'v', mountPath: '/v' }] };
+    createPod(cluster, 'c', container, { ...never, volumes: [{ name: 'v', downwardAPI: { items } }] });
+    run(cluster, 10);
+    expect(logOf(cluster, 'c')).toBe('6');
+  });
+
+  test('gets the pod-level limit from a variable, unless the named container has its own', () => {
+    const cluster = bootedCluster();
+    const env = ['', 'c', 'free', 'limited'].map((containerName, at) => ({
+      name: `R${at}`,
+      valueFrom: { resourceFieldRef: { containerName, resource: 'limits.cpu' } },
+    }));
+    const containers = [
+      { name: 'c', image: 'busybox', env, command: ['sh', '-c', 'echo $R0 $R1 $R2 $R3 > /dev/termination-log'] },
+      { name: 'free', image: 'busybox' },
+      { name: 'limited', image: 'busybox', resources: { limits: { cpu: '1' } } },
+    ];
+    create(cluster, 'pods', { kind: 'Pod', metadata: { name: 'c' }, spec: { ...never, resources: { limits: { cpu: '2' } }, containers } });
+    run(cluster, 15);
+    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated?.message).toBe('2 2 2 1\n');
   });
 
   test('ends with StartError if its image lacks the command', () => {

@@ -9,7 +9,8 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
 import { variableFromFile } from './env-files.ts';
 import { type ObjectReader, type ReadKind, textData } from './object-reader.ts';
-import { machineResources } from './settings.ts';
+import { withPodLimits } from './pod-level-resources.ts';
+import type { NodeResources } from './settings.ts';
 
 export type EnvironmentResult =
   | { readonly ok: true; readonly env: ReadonlyMap<string, string> }
@@ -25,6 +26,7 @@ interface EnvironmentInputs {
   readonly hostIP: string;
   /** Has the pod's volumes. */
   readonly machine: Machine;
+  readonly allocatable: NodeResources;
 }
 
 export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: EnvironmentInputs): Task<EnvironmentResult> {
@@ -50,11 +52,9 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     }
     const resource = variable.valueFrom?.resourceFieldRef;
     if (resource !== undefined) {
-      const name = resource.containerName || container.name;
-      // Unlike the entry in the spec, `container` includes the pod's limits.
-      const source = name === container.name ? container : containerNamed(pod, name);
-      if (source === undefined) return { ok: false, message: `container ${name} not found` };
-      env.set(variable.name, resourceText(source, resource));
+      const source = resource.containerName ? containerNamed(pod, resource.containerName) : container;
+      if (source === undefined) return { ok: false, message: `container ${resource.containerName} not found` };
+      env.set(variable.name, resourceText(withPodLimits(source, pod.spec), resource, inputs.allocatable));
       continue;
     }
     const reference = referenceOf(variable);
@@ -129,16 +129,15 @@ function mapText(map: Readonly<Record<string, string>> = {}): string {
     .join('\n');
 }
 
-const NODE_RESOURCES: Readonly<Record<string, string>> = machineResources;
-
-/** In units of the divisor, rounded up. Without a limit, the capacity of the node. */
+/** In units of the divisor, rounded up. A missing limit defaults to the node's allocatable amount. */
 export function resourceText(
   { resources }: Container,
   { resource, divisor }: { readonly resource: string; readonly divisor?: string },
+  allocatable: Readonly<Record<string, string>>,
 ): string {
   const [part = '', name = ''] = resource.split('.', 2);
   const amount = (part === 'requests' ? resources?.requests : resources?.limits)?.[name];
-  const nodeAmount = part === 'requests' ? undefined : NODE_RESOURCES[name];
+  const nodeAmount = part === 'requests' ? undefined : allocatable[name];
   const unit = milliValue(divisor);
   return String(Math.ceil(milliValue(amount ?? nodeAmount ?? '0') / (unit === 0 ? 1_000 : unit)));
 }

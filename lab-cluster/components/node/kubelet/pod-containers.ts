@@ -65,7 +65,7 @@ export function* startContainer(
   }
   const services = yield* kubelet.serviceVariables.of(pod);
   const inputs = { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp, machine: kubelet.sim.machine };
-  const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs);
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, { ...inputs, allocatable: kubelet.allocatable });
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
   const problem = environment.ok

@@ -279,7 +279,7 @@ test.each([
   ['requests.memory', '1', '0'],
   ['limits.memory', '1Mi', '8192'],
 ])('%s in units of %s is %s for a container that requests 250m', (resource, divisor, expected) => {
-  expect(resourceText({ name: 'c', resources: { requests: { cpu: '250m' } } }, { resource, divisor })).toBe(expected);
+  expect(resourceText({ name: 'c', resources: { requests: { cpu: '250m' } } }, { resource, divisor }, { memory: '8Gi' })).toBe(expected);
 });
 
 test.each([

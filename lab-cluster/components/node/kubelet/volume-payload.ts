@@ -66,7 +66,7 @@ export function* volumePayload(ctx: Context, sources: PayloadSources, volume: Vo
   let error: string | undefined;
   if (configMap !== undefined) error = yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
   else if (secret !== undefined) error = yield* addObject(ctx, sources, files, objectSource('secret', secret.secretName, secret), mode);
-  else if (downwardAPI !== undefined) addFields(sources.pod, files, downwardAPI.items, mode);
+  else if (downwardAPI !== undefined) addFields(sources, files, downwardAPI.items, mode);
   else if (projected === undefined) return undefined;
   for (const source of projected?.sources ?? []) {
     if (source.podCertificate === undefined) error ??= yield* addProjection(ctx, sources, files, source, mode);
@@ -111,7 +111,7 @@ function* addProjection(
   }
   if (configMap !== undefined) return yield* addObject(ctx, sources, files, objectSource('configmap', configMap.name, configMap), mode);
   if (secret !== undefined) return yield* addObject(ctx, sources, files, objectSource('secret', secret.name, secret), mode);
-  addFields(sources.pod, files, downwardAPI?.items, mode);
+  addFields(sources, files, downwardAPI?.items, mode);
   if (serviceAccountToken === undefined) return undefined;
   const path = toBytes(serviceAccountToken.path);
   const kept = sources.keptFiles?.fileAt(path);
@@ -165,10 +165,11 @@ function* addObject(
   return undefined;
 }
 
-function addFields(pod: Pod, files: Files, items: readonly DownwardAPIItem[] = [], mode: number): void {
+function addFields({ pod, readers }: PayloadSources, files: Files, items: readonly DownwardAPIItem[] = [], mode: number): void {
   for (const { path, fieldRef, resourceFieldRef, mode: own = mode } of items) {
     const container = containerNamed(pod, resourceFieldRef?.containerName);
-    const resource = resourceFieldRef === undefined || container === undefined ? '' : resourceText(container, resourceFieldRef);
+    const resource =
+      resourceFieldRef === undefined || container === undefined ? '' : resourceText(container, resourceFieldRef, readers.allocatable);
     const text = fieldRef === undefined ? resource : fieldText(pod, fieldRef.fieldPath);
     files.set(toBytes(path), { content: toBytes(text), mode: own });
   }

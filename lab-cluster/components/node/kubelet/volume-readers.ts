@@ -5,6 +5,7 @@ import type { EventRecorder } from '../../client/event-recorder.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import type { ObjectReader } from './object-reader.ts';
 import type { KubeletOptions } from './options.ts';
+import type { NodeResources } from './settings.ts';
 
 export interface VolumeReaders {
   readonly sim: Sim;
@@ -12,6 +13,7 @@ export interface VolumeReaders {
   readonly recorder: EventRecorder;
   readonly reader: ObjectReader;
   readonly options: KubeletOptions;
+  readonly allocatable: NodeResources;
   /** The newest version of this node, as the watch shows it. */
   readonly node: KubeNode | undefined;
 }
