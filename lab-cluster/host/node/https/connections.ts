@@ -27,9 +27,9 @@ export interface TimeLimits {
 export class Connections {
   readonly #most: number;
   /**
-   * Connections by the client's port, which stays the same after the TLS handshake. The one that was idle for longest comes first.
+   * Connections by the client's address and port, which outlast the TLS handshake. The one that was idle for longest comes first.
    */
-  readonly #uses = new Map<number, Use>();
+  readonly #uses = new Map<string, Use>();
 
   constructor(most: number) {
     this.#most = most;
@@ -38,12 +38,14 @@ export class Connections {
   add(socket: Socket): void {
     // Broken pipes and resets are normal. Without a listener, the error would end the process.
     socket.on('error', () => socket.destroy());
-    const { remotePort: port } = socket;
     // The client has already closed the connection.
-    if (port === undefined) return void socket.destroy();
+    if (socket.remotePort === undefined) return void socket.destroy();
+    const client = clientOf(socket);
+    // An earlier connection from this port is dead, but Node does not notice that on a socket that it no longer reads.
+    this.#drop(client);
     const use: Use = { socket, busy: 0, sinceMs: performance.now(), probe: 'none' };
-    this.#uses.set(port, use);
-    socket.on('close', () => this.#uses.get(port) === use && this.#uses.delete(port));
+    this.#uses.set(client, use);
+    socket.on('close', () => this.#uses.get(client) === use && this.#uses.delete(client));
     if (this.#uses.size <= this.#most) return;
     for (const [idle, { busy }] of this.#uses) {
       if (busy === 0) return this.#drop(idle);
@@ -53,21 +55,23 @@ export class Connections {
   /** Replaces the socket of a connection by its TLS socket after the handshake. */
   useTls(socket: Socket): void {
     socket.on('error', () => socket.destroy());
-    const use = this.#uses.get(socket.remotePort ?? 0);
+    const use = this.#uses.get(clientOf(socket));
     if (use !== undefined) use.socket = socket;
   }
 
   useHttp2(session: Http2Session): void {
-    const use = this.#uses.get(session.socket.remotePort ?? 0);
+    const use = this.#uses.get(clientOf(session.socket));
     if (use !== undefined) use.session = session;
   }
 
-  begin(port: number): void {
-    this.#change(port, 1);
-  }
-
-  end(port: number): void {
-    this.#change(port, -1);
+  /** Counts a request until the returned function is called. */
+  begin(socket: Socket): () => void {
+    const client = clientOf(socket);
+    const use = this.#uses.get(client);
+    this.#change(client, 1);
+    return () => {
+      if (this.#uses.get(client) === use) this.#change(client, -1);
+    };
   }
 
   /**
@@ -76,30 +80,34 @@ export class Connections {
    */
   sweep({ idleMs, probeMs, stallMs }: TimeLimits): void {
     const nowMs = performance.now();
-    for (const [port, use] of this.#uses) {
+    for (const [client, use] of this.#uses) {
       const isIdle = use.busy === 0 && nowMs - use.sinceMs > idleMs;
-      if (isIdle || !isThere(use, nowMs, probeMs, use.busy === 0 ? probeMs : stallMs)) this.#drop(port);
+      if (isIdle || !isThere(use, nowMs, probeMs, use.busy === 0 ? probeMs : stallMs)) this.#drop(client);
     }
   }
 
   closeAll(): void {
-    for (const port of this.#uses.keys()) this.#drop(port);
+    for (const client of this.#uses.keys()) this.#drop(client);
   }
 
-  #change(port: number, by: number): void {
-    const use = this.#uses.get(port);
+  #change(client: string, by: number): void {
+    const use = this.#uses.get(client);
     if (use === undefined) return;
     use.busy += by;
     use.sinceMs = performance.now();
     use.probe = 'none';
-    this.#uses.delete(port);
-    this.#uses.set(port, use);
+    this.#uses.delete(client);
+    this.#uses.set(client, use);
   }
 
-  #drop(port: number): void {
-    this.#uses.get(port)?.socket.destroy();
-    this.#uses.delete(port);
+  #drop(client: string): void {
+    this.#uses.get(client)?.socket.destroy();
+    this.#uses.delete(client);
   }
+}
+
+function clientOf({ remoteAddress, remotePort }: Socket): string {
+  return `${remoteAddress}:${remotePort}`;
 }
 
 /** Pings a client that was silent for `askMs`. If it does not answer within `patienceMs`, it counts as gone. */

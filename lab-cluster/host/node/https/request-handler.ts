@@ -38,9 +38,7 @@ export class RequestHandler {
   handle(request: HttpIncoming, response: HttpResponse): void {
     const socket = socketOf(request);
     if (socket === undefined) return abort(response);
-    const port = socket.remotePort ?? 0;
-    this.#connections.begin(port);
-    response.once('close', () => this.#connections.end(port));
+    response.once('close', this.#connections.begin(socket));
     response.on('error', () => {});
     const identity = identityOf(socket, this.#gateway);
     this.#stalls.watch(request, response);

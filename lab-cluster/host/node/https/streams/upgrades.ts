@@ -51,14 +51,13 @@ export class Upgrades {
   }
 
   #count(socket: TLSSocket): void {
-    const port = socket.remotePort ?? 0;
     this.#sessions++;
-    this.#connections.begin(port);
+    const endRequest = this.#connections.begin(socket);
     socket.setTimeout(LIMITS.sessionIdleMs, () => socket.destroy());
     socket.on('error', () => socket.destroy());
     socket.once('close', () => {
       this.#sessions--;
-      this.#connections.end(port);
+      endRequest();
     });
   }
 }
