@@ -72,6 +72,16 @@ test('an exam path requires the optional task, leads through a drill to an exam 
       expect((await finish(courseOf(user).progress.attempts.details(id)))?.work[0]).toBeTypeOf('string');
   }));
 
+test('closes a restored Home tab if Home is already open', () =>
+  withUser(options, async (user) => {
+    const { panels } = user.window;
+    await homeAt(user, '#/');
+    const tabs = [panels.find('kubelab.home')];
+    panels.created.event((panel) => tabs.push(panel));
+    await user.does('selects the old tab', () => panels.restore('kubelab.home'));
+    expect(tabs.map((tab) => tab?.isDisposed)).toEqual([false, true]);
+  }));
+
 test('a step that is only opened does not change where the learner continues', () =>
   withUser(options, async (user) => {
     await homeAt(user, '#/lesson/brush');

@@ -19,6 +19,10 @@ test('a drill that was solved in the editor gets the same points on the class pa
   await tab.press('Hand in');
   await home.getByText('4 of 5 points.').waitFor();
   await home.getByLabel('Your name').fill('=<b>1');
+  await goTo(tab, 'Teach');
+  await home.getByLabel('Your name').waitFor({ state: 'detached' });
+  await tab.page.goBack();
+  expect(await home.getByLabel('Your name').inputValue()).toBe('=<b>1');
   const { name, text } = await save('Save my hand-in');
 
   await goTo(tab, 'Teach');

@@ -8,6 +8,16 @@ import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import { missingNeeds, supplyNeeds } from './supply.ts';
 
+test.each([
+  ['kubeadm', ['node01']],
+  ['cka', []],
+] as const)('with the preset %s, a pod on node01 needs stand-ins for %j', async (preset, expected) => {
+  const cluster = createCluster({ preset, workers: 1, addons: false });
+  bootToIdle(cluster);
+  const needs = needsOf({ manifests: readObjects(flowWorkload('web', { pod: 'nodeName: node01' })).objects, namespace: 'default' });
+  expect((await missingNeeds(new ClusterApi(cluster), needs)).map(({ name }) => name)).toEqual(expected);
+});
+
 test('supplies only what the cluster lacks, and spreads labels over its zones', async () => {
   const cluster = createCluster({ workers: 6, addons: false });
   bootToIdle(cluster);
