@@ -4,6 +4,7 @@ import type { KubeEvent } from '../../../api/core/event/types.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../index.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
+import { TypedLab } from '../../../testing/sessions/typed-lab.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const user = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
@@ -98,20 +99,30 @@ describe('a container', () => {
     expect(logOf(cluster, 'c')).toBe('6');
   });
 
+  test('without limits does not get the CPUs that the kubelet reserves', async () => {
+    const lab = await TypedLab.start({ preset: 'kubeadm', workers: 1 });
+    lab.type(`ssh node-1 "echo 'kubeReserved: {cpu: 1000m}' | sudo tee -a /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet"`);
+    const env = [{ name: 'CPUS', valueFrom: { resourceFieldRef: { resource: 'limits.cpu' } } }];
+    createPod(lab.cluster, 'c', { env, command: ['echo', '$(CPUS)'] }, never);
+    run(lab.cluster, 30);
+    expect(logOf(lab.cluster, 'c')).toBe('3\n');
+  });
+
   test('gets the pod-level limit from a variable, unless the named container has its own', () => {
     const cluster = bootedCluster();
-    const env = ['', 'c', 'free', 'limited'].map((containerName, at) => ({
+    const env = ['', 'c', 'free', 'zero', 'limited'].map((containerName, at) => ({
       name: `R${at}`,
       valueFrom: { resourceFieldRef: { containerName, resource: 'limits.cpu' } },
     }));
     const containers = [
-      { name: 'c', image: 'busybox', env, command: ['sh', '-c', 'echo $R0 $R1 $R2 $R3 > /dev/termination-log'] },
+      { name: 'c', image: 'busybox', env, command: ['sh', '-c', 'echo $R0 $R1 $R2 $R3 $R4 > /dev/termination-log'] },
       { name: 'free', image: 'busybox' },
+      { name: 'zero', image: 'busybox', resources: { limits: { cpu: '0' } } },
       { name: 'limited', image: 'busybox', resources: { limits: { cpu: '1' } } },
     ];
     create(cluster, 'pods', { kind: 'Pod', metadata: { name: 'c' }, spec: { ...never, resources: { limits: { cpu: '2' } }, containers } });
     run(cluster, 15);
-    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated?.message).toBe('2 2 2 1\n');
+    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated?.message).toBe('2 2 2 2 1\n');
   });
 
   test('ends with StartError if its image lacks the command', () => {

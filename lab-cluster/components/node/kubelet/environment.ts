@@ -9,7 +9,6 @@ import type { Context, Task } from '../../../base/sim/sim.ts';
 import { referenceExpander } from '../../../api/core/pod/expansion.ts';
 import { variableFromFile } from './env-files.ts';
 import { type ObjectReader, type ReadKind, textData } from './object-reader.ts';
-import { withPodLimits } from './pod-level-resources.ts';
 import type { NodeResources } from './settings.ts';
 
 export type EnvironmentResult =
@@ -54,7 +53,8 @@ export function* makeEnvironment(ctx: Context, reader: ObjectReader, inputs: Env
     if (resource !== undefined) {
       const source = resource.containerName ? containerNamed(pod, resource.containerName) : container;
       if (source === undefined) return { ok: false, message: `container ${resource.containerName} not found` };
-      env.set(variable.name, resourceText(withPodLimits(source, pod.spec), resource, inputs.allocatable));
+      // Simplified: upstream gives 0 for the missing limit of an init container that `containerName` names.
+      env.set(variable.name, resourceText(source, resource, inputs.allocatable, pod.spec.resources?.limits));
       continue;
     }
     const reference = referenceOf(variable);
@@ -129,17 +129,19 @@ function mapText(map: Readonly<Record<string, string>> = {}): string {
     .join('\n');
 }
 
-/** In units of the divisor, rounded up. A missing limit defaults to the node's allocatable amount. */
+/** In units of the divisor, rounded up. A missing or zero limit defaults to the pod's, and then to the node's allocatable amount. */
 export function resourceText(
   { resources }: Container,
   { resource, divisor }: { readonly resource: string; readonly divisor?: string },
   allocatable: Readonly<Record<string, string>>,
+  podLimits?: Readonly<Record<string, string>>,
 ): string {
   const [part = '', name = ''] = resource.split('.', 2);
   const amount = (part === 'requests' ? resources?.requests : resources?.limits)?.[name];
-  const nodeAmount = part === 'requests' ? undefined : allocatable[name];
+  const defaults = part === 'limits' && name in allocatable ? [podLimits?.[name], allocatable[name]] : [];
+  const effective = [amount, ...defaults].find((quantity) => milliValue(quantity) > 0);
   const unit = milliValue(divisor);
-  return String(Math.ceil(milliValue(amount ?? nodeAmount ?? '0') / (unit === 0 ? 1_000 : unit)));
+  return String(Math.ceil(milliValue(effective) / (unit === 0 ? 1_000 : unit)));
 }
 
 function kindName(kind: ReadKind): string {

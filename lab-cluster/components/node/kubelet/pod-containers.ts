@@ -64,7 +64,7 @@ export function* startContainer(
     return image;
   }
   const services = yield* kubelet.serviceVariables.of(pod);
-  const inputs = { pod, container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp, machine: kubelet.sim.machine };
+  const inputs = { pod, container: action.container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp, machine: kubelet.sim.machine };
   const environment = yield* makeEnvironment(ctx, kubelet.reader, { ...inputs, allocatable: kubelet.allocatable });
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;

@@ -165,6 +165,7 @@ function* addObject(
   return undefined;
 }
 
+/** Unlike variables, files ignore pod-level limits, as in ExtractResourceValueByContainerNameAndNodeAllocatable. */
 function addFields({ pod, readers }: PayloadSources, files: Files, items: readonly DownwardAPIItem[] = [], mode: number): void {
   for (const { path, fieldRef, resourceFieldRef, mode: own = mode } of items) {
     const container = containerNamed(pod, resourceFieldRef?.containerName);
