@@ -2,7 +2,7 @@
 import { typeInTerminal, untilTerminal } from './inside-containers.ts';
 import type { Step } from './step.ts';
 
-/** It needs an open terminal. `consent` is the button that would agree: a browser asks for trust in a host that it cannot check. */
+/** Needs an open terminal. `consent` is the label of the button that allows the download. */
 export function downloadQuestion(consent: string): Step {
   return {
     name: 'a download shows its address first, and Enter declines it',

@@ -11,7 +11,7 @@ import { missingNeeds, supplyNeeds } from './supply.ts';
 test.each([
   ['kubeadm', ['node01']],
   ['cka', []],
-] as const)('with the preset %s, a pod on node01 needs stand-ins for %j', async (preset, expected) => {
+] as const)('offers a stand-in for a node only if the cluster has node-1: preset %s', async (preset, expected) => {
   const cluster = createCluster({ preset, workers: 1, addons: false });
   bootToIdle(cluster);
   const needs = needsOf({ manifests: readObjects(flowWorkload('web', { pod: 'nodeName: node01' })).objects, namespace: 'default' });

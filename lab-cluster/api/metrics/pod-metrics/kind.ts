@@ -31,7 +31,8 @@ const definition: KindDefinition<PodMetrics> = {
   subresources: [],
   verbs: ['get', 'list'],
   computed: true,
-  simplified: 'The metrics server only collects the figures, and the API server makes the answer.',
+  simplified:
+    'The metrics server only collects the figures, and the API server makes the answer; processes share 4 CPUs, also on a larger node.',
   columns: [
     nameColumn,
     usageColumn('cpu', 'Processor time its containers use.', ({ containers }) => sumOf(containers, 'cpu')),

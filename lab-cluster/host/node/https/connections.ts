@@ -27,7 +27,7 @@ export interface TimeLimits {
 export class Connections {
   readonly #most: number;
   /**
-   * Connections by the client's address and port, which outlast the TLS handshake. The one that was idle for longest comes first.
+   * Connections by the client's address and port, which stay the same after the TLS handshake. The one that was idle for longest comes first.
    */
   readonly #uses = new Map<string, Use>();
 
@@ -41,7 +41,7 @@ export class Connections {
     // The client has already closed the connection.
     if (socket.remotePort === undefined) return void socket.destroy();
     const client = clientOf(socket);
-    // An earlier connection from this port is dead, but Node does not notice that on a socket that it no longer reads.
+    // If the client reused this port, its earlier connection is dead. Node misses the reset if it has stopped reading.
     this.#drop(client);
     const use: Use = { socket, busy: 0, sinceMs: performance.now(), probe: 'none' };
     this.#uses.set(client, use);
