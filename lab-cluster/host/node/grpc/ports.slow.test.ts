@@ -169,6 +169,9 @@ describe('an unmodified etcdctl', () => {
 
   test('saves a snapshot, from which another cluster starts', needs({ etcdctl: binary }), async () => {
     const [file, restored] = [path.join(folder, 'backup.db'), path.join(folder, 'restored')];
+    const lease = '9223372036854775806';
+    await served.call('LeaseGrant', { ID: lease, TTL: 600 });
+    await served.call('Put', { key: 'saved', lease });
     expect(await etcdctl('snapshot', 'save', file)).toContain('Snapshot saved at');
     const lines: string[] = [];
     const output = { out: (line: string) => void lines.push(line), err: (line: string) => void lines.push(line) };
@@ -176,8 +179,8 @@ describe('an unmodified etcdctl', () => {
     expect(await runSnapshotCommand(['snapshot', 'restore', file, '--data-dir', restored], output)).toBe(1);
     expect(lines[1]).toContain('not empty');
     const other = await start('--data', restored);
-    const { kvs } = await other.call('Range', { key: 'leased' });
+    const { kvs } = await other.call('Range', { key: 'saved' });
     await other.stop();
-    expect(kvs).toMatchObject([{ lease: '9223372036854775807' }]);
+    expect(kvs).toMatchObject([{ lease }]);
   });
 });
