@@ -64,8 +64,9 @@ export function* startContainer(
     return image;
   }
   const services = yield* kubelet.serviceVariables.of(pod);
-  const inputs = { pod, container: action.container, services, podIP: sandbox.ip, hostIP: kubelet.hostIp, machine: kubelet.sim.machine };
-  const environment = yield* makeEnvironment(ctx, kubelet.reader, { ...inputs, allocatable: kubelet.allocatable });
+  const { hostIp, sim, allocatable } = kubelet;
+  const inputs = { pod, container: action.container, services, podIP: sandbox.ip, hostIP: hostIp, machine: sim.machine, allocatable };
+  const environment = yield* makeEnvironment(ctx, kubelet.reader, inputs);
   const target = processTarget(kubelet.cache.get(worker.uid), container);
   const cannotTarget = 'problem' in target ? target.problem : undefined;
   const problem = environment.ok
