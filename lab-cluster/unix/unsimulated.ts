@@ -6,7 +6,9 @@ export type Unsimulated =
   /** A placeholder ran instead of an unknown program. */
   | { readonly type: 'placeholder' }
   /** A simulated program lacks a feature. `text` says which. */
-  | { readonly type: 'feature'; readonly text: string };
+  | { readonly type: 'feature'; readonly text: string }
+  /** A server runs without some of its options. `text` is the note for the user. It changes no verdict. */
+  | { readonly type: 'options'; readonly text: string };
 
 /** What is not simulated, or the only thing that is. */
 export type Limit = string | { readonly only: string };
@@ -23,14 +25,19 @@ interface Speaker {
 const MAX_FACTS = 8;
 const MAX_CHARACTERS = 300;
 
-/** Keeps the first facts, each once. A placeholder always has room. */
+/** Keeps the first facts of each type, each once. */
 export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
   if (fact.type === 'placeholder') {
     if (!facts.some(({ type }) => type === 'placeholder')) facts.push(fact);
     return;
   }
   const text = fact.text.trim().slice(0, MAX_CHARACTERS);
-  if (facts.length < MAX_FACTS && !facts.some((each) => each.type === 'feature' && each.text === text)) facts.push({ ...fact, text });
+  const kept = facts.flatMap((each) => (each.type === fact.type ? [each.text] : []));
+  if (kept.length < MAX_FACTS && !kept.includes(text)) facts.push({ ...fact, text });
+}
+
+export function changesVerdict({ type }: Unsimulated): boolean {
+  return type !== 'options';
 }
 
 /** Records nothing, so it is only for what a server tells its client, or an editor its user. */

@@ -1,4 +1,5 @@
 // How a program on the user's computer reaches the API server. Requests without credentials are those of the cluster's administrator.
+import type { Pod } from '../../api/core/pod/types.ts';
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { ApiRequest, ApiResponse, StreamFrame } from '../../api/shared/requests/request.ts';
@@ -52,7 +53,7 @@ export interface ClusterLink {
   /** Whether a placeholder runs in place of the image's program. */
   isUnknownImage?(image: string): boolean;
   /** Returns a line, if the container's simulated server skips some of its options. */
-  noteOnServer?(container: Container): string | undefined;
+  noteOnServer?(container: Container, pod: Pod): string | undefined;
   /** The release of the kubectl at this end. The default is the oldest. */
   readonly release?: Release | undefined;
   /** Sends a request. It cannot be cancelled. */

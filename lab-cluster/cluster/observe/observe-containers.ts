@@ -52,6 +52,13 @@ export function containersOf(kernel: Kernel, pod: Pod, untilUs: Micros): readonl
   });
 }
 
+/** The lines about options that the servers in the newest run of a container have skipped. */
+export function optionNotesOf(kernel: Kernel, pod: Pod, name: string): readonly string[] {
+  const found = locate(kernel, pod, statusesOf(pod).find((status) => status.name === name)?.containerID);
+  const facts = (found && containerTable(found.machine).logs.get(found.record.id)?.unsimulated) ?? [];
+  return facts.flatMap((fact) => (fact.type === 'options' ? [`${fact.text}\n`] : []));
+}
+
 /** What the start conditions of its image say about the newest run of a container. */
 export function startProblemOf(kernel: Kernel, pod: Pod, name: string): StartProblem | undefined {
   const { containerID, lastState } = statusesOf(pod).find((status) => status.name === name) ?? {};

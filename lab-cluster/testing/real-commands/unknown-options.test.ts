@@ -120,6 +120,16 @@ test('describe and why name the skipped options of a server, and its log does no
 });
 
 test.each([
+  ['script', `redis:7 --command -- sh -c 'echo exec redis-server --cluster-enabled yes > /tmp/run; sh /tmp/run'`],
+  ['command', 'bitnami/redis --env=ALLOW_EMPTY_PASSWORD=yes -- redis-server --cluster-enabled yes'],
+  ['entry', 'bitnami/redis --env=ALLOW_EMPTY_PASSWORD=yes -- /opt/bitnami/scripts/redis/run.sh --cluster-enabled yes'],
+])('describe names a skipped option that a server gets from its %s', (name, words) => {
+  expect(runner.run(`kubectl run ${name} --image=${words}; kubectl wait --for=condition=Ready pod/${name}`).exitCode).toBe(0);
+  expect(runner.run(`kubectl describe pod ${name}`).stderr).toMatch(/^kubelab: --cluster-enabled is not simulated, .*\n$/);
+  expect(runner.run(`kubectl logs ${name}`).output).not.toContain('not simulated');
+});
+
+test.each([
   ['echo a | sort --random-sort', '--random-sort'],
   ['echo a | xargs -L1', '-L'],
   ['free -s 1 -c 2', '-s and -c'],

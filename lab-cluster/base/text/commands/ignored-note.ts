@@ -1,7 +1,7 @@
 // Words and recognises the note on options that a program accepts and ignores.
 import { listed } from '../phrases.ts';
 
-/** No container records it, so it changes no verdict. */
+/** It changes no verdict. */
 export function noteOnIgnored(program: string, options: readonly string[]): string {
   const names = [...new Set(options)];
   const [verb, pronoun] = names.length === 1 ? ['is', 'it'] : ['are', 'them'];

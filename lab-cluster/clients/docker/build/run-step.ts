@@ -1,5 +1,6 @@
 // Carries out RUN: its command runs in the simulated shell, on the files of the stage. If it fails for a reason that a real build may not
 // have, the rest of the step is assumed instead.
+import { changesVerdict } from '../../../unix/unsimulated.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { splitVariable } from '../../../components/node/images/built/built-image.ts';
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
@@ -202,7 +203,7 @@ function* execute(
   if (isInterrupted) throw new BuildError('Canceled: context canceled', { podman: 'interrupted', exitCode: INTERRUPTED });
   // A note on an option must not turn a failed step into an assumed one.
   const lines = errors.split('\n').filter((line) => !notes.has(`${line}\n`) && !isNoteOnIgnored(line));
-  return { code, errors: toText(lines.join('\n')), hasMetLimit: system.unsimulated.length > 0 };
+  return { code, errors: toText(lines.join('\n')), hasMetLimit: system.unsimulated.some(changesVerdict) };
 }
 
 /** Whether the last error may come from what the simulation lacks: a file, a command, a user, an option, or the output of a command. */

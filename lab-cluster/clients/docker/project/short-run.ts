@@ -1,4 +1,5 @@
 // Runs one command in a simulation of its own, at once and within limits.
+import { changesVerdict } from '../../../unix/unsimulated.ts';
 import { createKernel } from '../../../base/sim/kernel.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import { isolatedNetwork } from '../../../components/node/runtime/isolated-network.ts';
@@ -27,5 +28,5 @@ export function runsWell(contentsOf: (sim: Sim) => Pick<SystemOptions, 'volume' 
   };
   kernel.start(kernel.machine('builder', '10.0.0.1'), { name: 'builder', run });
   for (let events = 0; events < MAX_EVENTS && state.code === undefined && (kernel.nextUs() ?? MAX_US) < MAX_US; events++) kernel.step();
-  return !state.code && state.system?.unsimulated.length === 0;
+  return !state.code && state.system?.unsimulated.some(changesVerdict) === false;
 }

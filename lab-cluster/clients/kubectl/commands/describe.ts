@@ -1,5 +1,6 @@
 // `kubectl describe`: prints objects with their related objects and events.
 // Models kubectl/pkg/cmd/describe.
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { allNamespacesFlag, fileFlags, findObjects, selectorFlag, type Target } from '../cli/builder.ts';
@@ -65,7 +66,7 @@ function* noteAssumptions(ctx: Context, targets: readonly Target[]): Task<undefi
     if (kind !== 'Pod') continue;
     for (const container of spec?.containers ?? []) {
       const { image = '', startupProbe, readinessProbe, livenessProbe } = container;
-      const skipped = ctx.link.noteOnServer?.(container);
+      const skipped = ctx.link.noteOnServer?.(container, object as Pod);
       if (skipped !== undefined) notes.add(skipped);
       const paths = new Set([startupProbe, readinessProbe, livenessProbe].flatMap((probe) => probe?.httpGet?.path ?? []));
       if (paths.size > 0 && ctx.link.isUnknownImage?.(image) === true)

@@ -1,4 +1,5 @@
 // Some programs and builtins pick out the options that they know, and would skip the others or take them for operands. Those get a note.
+import { noteOnIgnored } from '../../../base/text/commands/ignored-note.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Tool } from '../../tool.ts';
@@ -78,15 +79,16 @@ export function withOptionNotes(tool: Tool): Tool {
   };
 }
 
-/** Only a server that a user starts by hand prints the note, so the logs of pods stay the same. */
+/** Only a server that a user starts by hand prints the note, so the logs of pods stay the same. Others record it. */
 export function withSkippedOptions(server: Tool): Tool {
   const name = server.names.find(skipsOptions);
   if (name === undefined) return server;
   return {
     ...server,
     *run(process) {
-      const words = process.argv.slice(1);
-      if (process.isOfSession) yield* noteIgnored(process, skippedOptions(name, words));
+      const skipped = skippedOptions(name, process.argv.slice(1));
+      if (process.isOfSession) yield* noteIgnored(process, skipped);
+      else if (skipped.length > 0) process.record({ type: 'options', text: noteOnIgnored(name, skipped) });
       return yield* server.run(process);
     },
   };
