@@ -1,4 +1,5 @@
 // The page's one table in IndexedDB. Each function rejects with the browser's error.
+import { resultOf } from '../../../lab-cluster/host/browser/cluster-database.ts';
 import { openIndexedDatabase } from '../../../lab-cluster/host/browser/indexed-database.ts';
 
 const NAME = 'kubelab-page';
@@ -17,17 +18,16 @@ export function openDatabase(): Promise<IDBDatabase> {
 }
 
 export async function readAllRows(database: IDBDatabase): Promise<readonly Row[]> {
-  const request = await transact(database, 'readonly', (table) => table.getAll());
-  return request.result as Row[];
+  return (await transact<Row[]>(database, 'readonly', (table) => [table.getAll()])).flat();
 }
 
-export async function readRows(database: IDBDatabase, keys: readonly string[]): Promise<readonly (Row | undefined)[]> {
-  return (await transact(database, 'readonly', (table) => keys.map((key) => table.get(key)))).map(rowOf);
+export function readRows(database: IDBDatabase, keys: readonly string[]): Promise<readonly (Row | undefined)[]> {
+  return transact(database, 'readonly', (table) => keys.map((key) => table.get(key)));
 }
 
 /** Writes all rows or none, and returns those that they have replaced. */
-export async function swapRows(database: IDBDatabase, rows: readonly Row[]): Promise<readonly (Row | undefined)[]> {
-  const requests = await transact(database, 'readwrite', (table) =>
+export function swapRows(database: IDBDatabase, rows: readonly Row[]): Promise<readonly (Row | undefined)[]> {
+  return transact(database, 'readwrite', (table) =>
     rows.map((row) => {
       const earlier = table.get(row.key);
       if (row.value === undefined) table.delete(row.key);
@@ -35,20 +35,17 @@ export async function swapRows(database: IDBDatabase, rows: readonly Row[]): Pro
       return earlier;
     }),
   );
-  return requests.map(rowOf);
 }
 
-function rowOf({ result }: IDBRequest): Row | undefined {
-  return result as Row | undefined;
-}
-
-function transact<T>(database: IDBDatabase, mode: IDBTransactionMode, use: (table: IDBObjectStore) => T): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const transaction = database.transaction(TABLE, mode);
-    const requests = use(transaction.objectStore(TABLE));
-    transaction.oncomplete = () => resolve(requests);
+/** Chromium can complete a committed transaction before a request for a large value has its result, so this waits for both. */
+async function transact<T>(database: IDBDatabase, mode: IDBTransactionMode, use: (table: IDBObjectStore) => IDBRequest<T>[]): Promise<T[]> {
+  const transaction = database.transaction(TABLE, mode);
+  const results = Promise.all(use(transaction.objectStore(TABLE)).map(resultOf));
+  const completion = new Promise((resolve, reject) => {
+    transaction.oncomplete = resolve;
     transaction.onabort = () => reject(transaction.error);
-    // From here on, the browser completes the transaction even if the tab closes.
-    transaction.commit();
   });
+  // From here on, the browser completes the transaction even if the tab closes.
+  transaction.commit();
+  return (await Promise.all([results, completion]))[0];
 }
