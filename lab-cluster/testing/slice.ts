@@ -1,9 +1,29 @@
-// Chooses the cases of a long sweep.
+// Chooses the cases of a long sweep. The choice changes with each release, or with KUBELAB_SEED.
+import { sampleSeed } from '../../scripts/lib/sample-seed.mjs';
+import { RELEASE } from '../base/release.ts';
 import { createRng } from '../base/sim/rng.ts';
+import type { Rng } from '../base/sim/sim.ts';
 
-/** All cases, or a seeded sample in a run with `--slice`: one case of `every`. */
-export function sliceOf<Case>(sweep: string, cases: readonly Case[], every = 3): readonly Case[] {
-  if (process.env['KUBELAB_SLICE'] === undefined) return cases;
-  const offset = createRng(1, sweep).below(every);
+export const SAMPLE_SEED = sampleSeed(RELEASE);
+
+export function sampleRng(sweep: string): Rng {
+  // The first numbers of a stream hardly differ between neighbouring seeds.
+  return createRng(0, createRng(SAMPLE_SEED, sweep).uuid());
+}
+
+/** Consecutive seeds for random runs. A higher count adds seeds at the end. */
+export function sampleSeeds(sweep: string, count: number): readonly number[] {
+  const first = 1 + sampleRng(sweep).below(100_000);
+  return Array.from({ length: count }, (_, index) => first + index);
+}
+
+/** One case of `every`. */
+export function sampleOf<Case>(sweep: string, cases: readonly Case[], every: number): readonly Case[] {
+  const offset = sampleRng(sweep).below(every);
   return cases.filter((_, index) => index % every === offset);
+}
+
+/** All cases, or a sample in a run with `--slice`. */
+export function sliceOf<Case>(sweep: string, cases: readonly Case[], every = 3): readonly Case[] {
+  return process.env['KUBELAB_SLICE'] === undefined ? cases : sampleOf(sweep, cases, every);
 }
