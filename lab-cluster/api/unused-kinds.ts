@@ -1,5 +1,5 @@
 // Tells processes when the cluster gets its first object of a kind that has `needs`. Most clusters never get one, and so save the
-// requests about it. Saved histories from before the lab had the kind stay valid, too.
+// requests about it.
 // Simplified: real components list and watch such kinds from their start. Here the API server wakes them, without a message.
 import { isServedBy } from './catalog.ts';
 import type { Kind } from './kind.ts';

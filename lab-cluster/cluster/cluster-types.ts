@@ -39,6 +39,8 @@ export interface ClusterOptions extends ClusterKeys {
   readonly kubernetes?: string;
   /** Gates that all components switch, as with their flag --feature-gates. */
   readonly featureGates?: GateSwitches;
+  /** The generation of the simulator that a saved history needs. Default: the newest. */
+  readonly generation?: number;
   /** Seed of all random numbers. Default 1. */
   readonly seed?: number;
   /** The date at virtual instant 0, in milliseconds since 1970. Default: 1 January 2026. */

@@ -1,4 +1,5 @@
 // Composition root: decides which processes a cluster has and on which machine each runs.
+import { chosenGeneration, isCorrected, setGeneration } from '../api/shared/releases/generations.ts';
 import { installedRelease, setInstalledRelease, setMachineRelease } from '../api/shared/releases/process-release.ts';
 import type { Release } from '../api/shared/releases/release.ts';
 import type { AuditLog } from '../components/apiserver/audit/audit-record.ts';
@@ -169,6 +170,8 @@ function kernelOf(options: ClusterOptions, starts: number): Kernel {
     ...(traceLimit === undefined ? {} : { traceLimit }),
     ...(calendarMs === undefined ? {} : { calendarMs }),
   });
+  setGeneration(kernel, chosenGeneration(options));
+  kernel.trace.hashesAllSpans = !isCorrected(kernel, 'HashOfEffects');
   setTiming(kernel, options.timing);
   setInstalledRelease(kernel, releaseToInstall(options));
   return kernel;

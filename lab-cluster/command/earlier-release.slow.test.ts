@@ -10,7 +10,7 @@ import type { ObjectList } from '../index.ts';
 import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/clients/credentials.ts';
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
-import { IS_SAME_SIMULATION, samplePath } from '../testing/sessions/earlier-release.node.ts';
+import { samplePath } from '../testing/sessions/earlier-release.node.ts';
 import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
 import { openSavedFolder } from '../host/node/disk/saved-folder.ts';
 
@@ -111,7 +111,7 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   await expectRollout(user);
 
   const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0 });
-  expect(note === undefined).toBe(IS_SAME_SIMULATION);
+  expect(note).toBeUndefined();
   await expectWhole(user, sample);
   expect([lab.cluster?.keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
 });
@@ -151,6 +151,6 @@ test('a session file of the same cluster opens with its objects and credentials,
   const { command, user } = await served(['--session', samplePath('session.kubelab')]);
   await expectWhole(user, sample);
   expect(await user.usersOf(sample)).toEqual(ACCEPTED);
-  const opened = IS_SAME_SIMULATION ? 'matches its recorded hash 6828ef312c2f2a12' : 'without its history';
+  const opened = 'matches its recorded hash 6828ef312c2f2a12';
   expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
 });

@@ -1,5 +1,6 @@
 // Takes a lab to another point of history: by an exact replay, or by a start from a stored state. The new cluster is built in slices
 // beside the paused one, and replaces it only when it is complete. So a failure loses nothing.
+import { NEWEST_GENERATION } from '../api/shared/releases/generations.ts';
 import {
   clockOf,
   type Cluster,
@@ -172,9 +173,9 @@ export class TimeTravel implements LabFeature {
     return { cluster, options };
   }
 
-  /** Starts a cluster from a stored state, at the date `dateMs`. */
+  /** Starts a cluster from a stored state, at the date `dateMs`. That begins a new history. */
   async startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival> {
-    const options = { ...settings, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
+    const options = { ...settings, generation: NEWEST_GENERATION, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
     const cluster = createCluster(options);
     await this.inSlices(bootSteps(cluster));
     return { cluster, options };

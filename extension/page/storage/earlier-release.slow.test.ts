@@ -1,7 +1,7 @@
 // Tests in Chromium that the web app continues with everything that release 0.1.0 left in the browser's storage.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { browserStorage, IS_SAME_SIMULATION, samplePath } from '../../../lab-cluster/testing/sessions/earlier-release.node.ts';
+import { browserStorage, samplePath } from '../../../lab-cluster/testing/sessions/earlier-release.node.ts';
 import { downloaded, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { goTo } from '../../test/page/window.ts';
@@ -49,7 +49,7 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
   await tab.type('cat first-app.yaml; kubectl get configmaps -o name');
   await tab.untilTerminalShows(/grüß dich.*configmap\/after.*configmap\/before/);
   await runCommand(tab, 'Continue from a Bookmark', 'between');
-  expect((await message(tab, 'continues from “between”').innerText()).includes('without its history')).toBe(!IS_SAME_SIMULATION);
+  expect((await message(tab, 'continues from “between”').innerText()).includes('without its history')).toBe(false);
   await tab.type('kubectl get configmap after');
   await tab.untilTerminalShows('"after" not found');
 

@@ -1,4 +1,4 @@
-// Tests that the trace returns the spans as they were recorded, and that its hash covers all of them.
+// Tests that the trace returns the spans as they were recorded, and that its hash covers only effects.
 import { expect, test } from 'vitest';
 import { TraceStore } from './trace-store.ts';
 import { Lane } from './lane.ts';
@@ -34,10 +34,35 @@ test('returns spans as recorded after the ring has grown and dropped the oldest'
 test('the hash covers spans that were dropped', () => {
   const run = (object: string): string => {
     const trace = new TraceStore(4096, 4096);
-    trace.start(0, LANE, 'sync', CAUSE, { verb: 'sync', object });
+    trace.start(0, LANE, 'commit', CAUSE, { verb: 'put', object });
     for (let number = 1; number < 9000; number++) trace.start(number, LANE, 'sync', CAUSE, { verb: 'sync', object: 'same' });
     return trace.hash;
   };
   expect(run('one')).toBe(run('one'));
   expect(run('one')).not.toBe(run('other'));
+});
+
+function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, did = '', input = 'apply', hashesAllSpans = false }): string {
+  const trace = Object.assign(new TraceStore(4096, 4096), { hashesAllSpans });
+  let cause = trace.start(0, LANE, 'input', CAUSE, { verb: input });
+  const explain = (): void => {
+    for (let count = 0; count < explanations; count++) trace.end(1, (cause = trace.start(1, LANE, 'decide', cause, { verb: 'probe' })), {});
+  };
+  explain();
+  const pull = trace.start(atUs, LANE, 'runtime', cause, { verb, object: 'nginx' });
+  explain();
+  trace.end(9, pull, { code, did });
+  return trace.hash;
+}
+
+test.each([{ explanations: 1 }, { explanations: 9000 }, { did: 'pulled it' }, { input: 'send' }])('the hash ignores %o', (change) => {
+  expect(hashOfPull(change)).toBe(hashOfPull({}));
+});
+
+test.each([{ atUs: 6 }, { verb: 'stop' }, { code: 1 }])('the hash notices an effect with %o', (change) => {
+  expect(hashOfPull(change)).not.toBe(hashOfPull({}));
+});
+
+test('the hash of all spans notices an explanation', () => {
+  expect(hashOfPull({ hashesAllSpans: true, explanations: 1 })).not.toBe(hashOfPull({ hashesAllSpans: true }));
 });

@@ -1,4 +1,4 @@
-// The trace: it stores the newest spans, and computes a rolling hash over all spans of the history.
+// The trace: it stores the newest spans, and computes a rolling hash over the history.
 import { invariant } from './invariant.ts';
 import type { Context, Micros, SpanEnd, SpanId, SpanKind, SpanStart } from './sim.ts';
 import { hashText } from '../text/hash-text.ts';
@@ -21,6 +21,9 @@ const KINDS: readonly SpanKind[] = [
   'webhook',
 ];
 
+/** What a cluster does: inputs, answered requests, writes to etcd, and the life of containers. All other spans only explain these. */
+const EFFECTS: ReadonlySet<SpanKind> = new Set(['input', 'serve', 'commit', 'runtime']);
+
 /** A power of two. */
 const NAME_SLOTS = 8192;
 
@@ -29,6 +32,10 @@ const NAME_SLOTS = 8192;
  * Foreground spans have even numbers, background spans odd ones.
  */
 export class TraceStore {
+  /** Whether the hash also covers causes and the spans that only explain. Set it before the first span. */
+  hashesAllSpans = false;
+  /** The rings cannot tell the kind of a span that they have dropped, and their sizes must not change the hash. */
+  readonly #openEffects = new Set<SpanId>();
   readonly #foreground: SpanRing;
   readonly #background: SpanRing;
   /** Recent names of objects, by their hash. The same name occurs in many spans, and is stored once. */
@@ -59,17 +66,26 @@ export class TraceStore {
     const hash = hashText(object);
     const activity = lane.activity(fields.verb);
     const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash));
-    this.#mix(nowUs);
-    this.#mix(activity.hash);
-    this.#mix(hash ^ cause.span);
-    return { span: number * 2 + (background ? 1 : 0) + 2, background };
+    const span = number * 2 + (background ? 1 : 0) + 2;
+    if (this.hashesAllSpans) {
+      this.#mix(nowUs);
+      this.#mix(activity.hash);
+      this.#mix(hash ^ cause.span);
+    } else if (EFFECTS.has(kind)) {
+      this.#openEffects.add(span);
+      this.#mix(nowUs);
+      // The verb and object of an input are our own words for it.
+      if (kind !== 'input') this.#mix(activity.hash ^ hash);
+    }
+    return { span, background };
   }
 
   end(nowUs: Micros, span: Context, fields: SpanEnd): void {
     const ring = span.background ? this.#background : this.#foreground;
     const ended = ring.finish((span.span - 2) >>> 1, nowUs, fields);
     invariant(ended, () => `span ${span.span} ended twice`);
-    this.#mix(span.span);
+    if (this.hashesAllSpans) this.#mix(span.span);
+    else if (!this.#openEffects.delete(span.span)) return;
     this.#mix(nowUs);
     this.#mix(((fields.code ?? 0) << 20) ^ (fields.revision ?? 0));
   }

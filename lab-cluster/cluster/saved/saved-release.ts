@@ -1,5 +1,6 @@
 // The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are differences from
 // the installed files, so a cluster must continue with the same release. The default one is left out, as kubelab did before it had others.
+import { chosenGeneration } from '../../api/shared/releases/generations.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { BASE_RELEASE, type GateSwitches, type Release, releaseNamed } from '../../api/shared/releases/release.ts';
@@ -15,6 +16,7 @@ interface Saved {
 interface ReleaseOptions {
   readonly kubernetes?: string;
   readonly featureGates?: GateSwitches;
+  readonly generation?: number;
   readonly resume?: Saved;
 }
 
@@ -25,10 +27,10 @@ export function releaseToInstall(options: ReleaseOptions): Release {
   return release;
 }
 
-/** The options as they are saved: with the exact version, because `latest` means another one in a later kubelab. */
+/** The options as they are saved: with the exact version and generation, because a later kubelab has other newest ones. */
 export function withExactRelease<Options extends ReleaseOptions>(options: Options): Options {
   const { kubernetes: _, featureGates: _gates, ...others } = options;
-  return { ...others, ...optionsFor(releaseToInstall(options)) } as Options;
+  return { ...others, ...optionsFor(releaseToInstall(options)), generation: chosenGeneration(options) } as Options;
 }
 
 /** An older kubelab would ignore these options, so the data gets a format that it rejects. */

@@ -1,5 +1,4 @@
 // Runs the phases of init, join, reset and upgrade: all of them, or one as `kubeadm init phase NAME`. Models cmd/phases/workflow.
-import type { Release } from '../../api/shared/releases/release.ts';
 import type { Task } from '../../base/sim/sim.ts';
 import { CommandError } from '../../base/text/commands/command-error.ts';
 import { ignoredChecks } from './steps/preflight.ts';
@@ -28,7 +27,7 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   const single = (name: string, summary: string, chosen: readonly Phase<Data>[]): Subcommand => ({
     name,
     summary,
-    isIn: (release) => phasesIn(release, chosen).length > 0,
+    isIn: (release, sim) => phasesIn({ release, sim }, chosen).length > 0,
     ...(command.operands !== undefined && { operands: command.operands }),
     *run(call) {
       yield* runPhases(chosen, yield* prepare(call, { isWhole: false }));
@@ -55,7 +54,7 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
       const data = yield* prepare(call, { isWhole: true });
       const names = call.isGiven('skip-phases') ? call.list('skip-phases') : (skipped?.(data) ?? []);
       const left = names.flatMap((name) =>
-        phasesIn(call.release, partsOf(name)).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name),
+        phasesIn(call, partsOf(name)).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name),
       );
       yield* runPhases(
         phases.filter((phase) => !left.includes(phase)),
@@ -66,12 +65,12 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   };
 }
 
-function phasesIn<Data>(release: Release, phases: readonly Phase<Data>[]): readonly Phase<Data>[] {
-  return phases.filter(({ isIn }) => isIn?.(release) ?? true);
+function phasesIn<Data>({ release, sim }: Pick<Call, 'release' | 'sim'>, phases: readonly Phase<Data>[]): readonly Phase<Data>[] {
+  return phases.filter(({ isIn }) => isIn?.(release, sim) ?? true);
 }
 
 function* runPhases<Data extends { readonly call: Call }>(phases: readonly Phase<Data>[], data: Data): Task<void> {
-  for (const { name, run } of phasesIn(data.call.release, phases)) {
+  for (const { name, run } of phasesIn(data.call, phases)) {
     try {
       yield* run(data);
     } catch (error) {

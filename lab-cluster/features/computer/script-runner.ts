@@ -1,4 +1,5 @@
 // Runs shell scripts of the user's computer against a cluster, as fast as both can run.
+import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -41,10 +42,7 @@ export interface ScriptRunnerOptions {
   readonly link?: ComputerLink;
   /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
   readonly canWait?: true;
-  /**
-   * kubectl takes time to start, as in a terminal. Simplified: it takes none in the scripts of lessons, exam tasks and links, because
-   * hand-ins and links replay exactly only from the state that those scripts have always made.
-   */
+  /** kubectl takes time to start, as in a terminal. */
   readonly hasStartTime?: boolean;
   /** Those of the cluster. With them and `canWait`, minikube and kind may replace it. */
   readonly clusterOptions?: ClusterOptions;
@@ -96,7 +94,7 @@ export class ScriptRunner {
     if (clusterOptions !== undefined) Object.assign(link, { owner: this.#ownerOf(clusterOptions) });
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
     const passTime: ComputerLink['passTime'] = (us, done) => void this.#computer.system.after(us / 1000, done);
-    if (hasStartTime) Object.assign(link, { passTime });
+    if (hasStartTime && isCorrected(cluster.parts.kernel, 'KubectlStartTimeInScripts')) Object.assign(link, { passTime });
     this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, {
       download: awaitedDownload ? waitingFor(awaitedDownload, waitFor) : download,
     });

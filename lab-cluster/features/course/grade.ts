@@ -93,7 +93,7 @@ function resultsOf(lesson: Lesson, { files, scripts, hasOnlyManifests }: Submiss
   const { progress } = startHeadless(lesson);
   const budget = new WorkBudget(progress, () => solvedRun(lesson).steps, cpuMs);
   const author = new LessonRun(progress, lesson.files, budget);
-  const learner = new LessonRun(progress, { ...lesson.files, ...files }, budget, { hasStartTime: !hasOnlyManifests });
+  const learner = new LessonRun(progress, { ...lesson.files, ...files }, budget);
   const answer = (): void => {
     if (scripts[progress.current] === '' && !hasOnlyManifests) author.answerRightly();
   };

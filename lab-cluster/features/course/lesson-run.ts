@@ -64,7 +64,7 @@ function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { 
   cluster.runUntil(ADD_ONS_READY_US);
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
-    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) } });
+    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) }, hasStartTime: true });
     const problem = failureOf(runner.run(strict(lesson.start)));
     if (problem !== undefined) throw new Error(`start: ${problem}`);
   }
@@ -95,13 +95,13 @@ export class LessonRun {
   #afterStep: (() => void) | undefined;
 
   /** `files`: those of the learner. Without `budget`, only simulated time limits a script. */
-  constructor(progress: Progress, files: Files, budget?: WorkBudget, { hasStartTime = false } = {}) {
+  constructor(progress: Progress, files: Files, budget?: WorkBudget) {
     this.#budget = budget;
     this.progress = progress;
     this.#files = files;
     this.#runner = new ScriptRunner(progress.cluster, {
       files,
-      hasStartTime,
+      hasStartTime: true,
       afterStep: () => {
         progress.observe();
         this.#afterStep?.();

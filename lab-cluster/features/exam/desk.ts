@@ -1,4 +1,5 @@
 // What a candidate has for one task: a cluster, and the files and typed lines of a computer. It turns into one text, and back.
+import { asRecorded, NEWEST_GENERATION } from '../../api/shared/releases/generations.ts';
 import { RELEASE } from '../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
@@ -44,8 +45,13 @@ export const START_MS = 600_000;
 const RESTART_US = 30_000_000;
 
 /** If the task's `start` fails, the desk has the cluster as it is then, and `problem` says why. */
-export function createDesk(task: ExamTask, samples: Samples, dateMs: number): { readonly desk: Desk; readonly problem?: string } {
-  const options = { ...optionsOfTask(task), ...historyLimits(HISTORY_MEGABYTES), calendarMs: Math.floor(dateMs) - START_MS };
+export function createDesk(
+  task: ExamTask,
+  samples: Samples,
+  dateMs: number,
+  generation = NEWEST_GENERATION,
+): { readonly desk: Desk; readonly problem?: string } {
+  const options = { ...optionsOfTask(task), ...historyLimits(HISTORY_MEGABYTES), generation, calendarMs: Math.floor(dateMs) - START_MS };
   const cluster = createCluster(options);
   try {
     return { desk: deskOf(cluster, options, { files: startTask(task, cluster, samples), history: [], writtenFields: [] }) };
@@ -78,7 +84,8 @@ export function saveDesk({ cluster, options, files, history, statuses, recorder 
  * update, every process starts again from the stored state. Throws an error if the text is damaged.
  */
 export function restoreDesk(text: string): Desk {
-  const saved = parseTaggedJson(text) as SavedDesk;
+  const read = parseTaggedJson(text) as SavedDesk;
+  const saved = { ...read, options: asRecorded(read.options) };
   const { state, recording } = saved;
   try {
     const cluster = recording && replay(createCluster, saved.options, recording.inputs.map(inputIn), recording.end);

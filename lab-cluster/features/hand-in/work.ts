@@ -1,6 +1,6 @@
 // The record of what a learner did in one lesson, drill or exam task. docs/teach/homework.md describes it, and every later release must read it.
 import type { ApiRequest } from '../../api/shared/requests/request.ts';
-import type { Answer } from '../../cluster/cluster-types.ts';
+import type { Answer, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { UserFiles } from '../computer/user-files.ts';
 import type { LessonFolder } from '../course/lesson.ts';
 
@@ -28,7 +28,7 @@ export type WorkSource =
 export interface Run {
   readonly begin: Begin;
   /** The only options that come from the learner. The lesson or task sets all others. */
-  readonly options: { readonly calendarMs?: number; readonly keySecret?: string; readonly rootCertificate?: string };
+  readonly options: Pick<ClusterOptions, 'calendarMs' | 'keySecret' | 'rootCertificate' | 'generation'>;
   /** Where the learner took over. */
   readonly from: Checkpoint;
   readonly entries: readonly Entry[];

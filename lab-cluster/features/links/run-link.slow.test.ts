@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { linksThatDoNotRun, linkWith } from '../../testing/sessions/bad-links.node.ts';
-import { IS_SAME_SIMULATION, samplePath } from '../../testing/sessions/earlier-release.node.ts';
+import { samplePath } from '../../testing/sessions/earlier-release.node.ts';
 import { fingerprintOf } from '../../testing/sessions/random-session.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { fragmentOf, readLink } from './link-text.ts';
@@ -59,7 +59,7 @@ test('opens a link of format 1 that begins with a stored state', async () => {
 
 test('opens a link from the web app of release 0.1.0 at its instant', async () => {
   const { lab, outcome } = await open(readFileSync(samplePath('playground.kubelab-link'), 'utf8'));
-  expect(outcome.type).toBe(IS_SAME_SIMULATION ? 'exact' : 'repeated');
+  expect(outcome.type).toBe('exact');
   expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
 });
 

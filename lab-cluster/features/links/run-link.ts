@@ -1,4 +1,5 @@
 // Builds the cluster of a link: by an exact replay, or else by running its commands again. It ends at the limits of links.
+import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { RELEASE } from '../../base/release.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
@@ -35,7 +36,7 @@ interface LinkCluster {
 export function* runLink(link: Link, checked: ClusterOptions): Generator<void, LinkCluster> {
   const { history, instantUs = 0, release = 'unknown' } = link;
   const options: ClusterOptions = {
-    ...checked,
+    ...asRecorded(checked),
     podLimit: Math.min(checked.podLimit ?? LINK_LIMITS.pods, LINK_LIMITS.pods),
     hasSharedKeys: true,
     ...(history?.start && { resume: withSharedKeys(stateIn(history.start, 'history.start')) }),
@@ -96,7 +97,7 @@ function* runTo(cluster: Cluster, untilUs: Micros, isDone = (): boolean => false
 
 function* runScript(cluster: Cluster, { files, commands, instantUs = 0 }: Link): Generator<void, LinkOutcome> {
   const firstEvent = cluster.eventCount;
-  const runner = new ScriptRunner(cluster, { files, reasonToStop: () => exceededWork(cluster, firstEvent) });
+  const runner = new ScriptRunner(cluster, { files, hasStartTime: true, reasonToStop: () => exceededWork(cluster, firstEvent) });
   const { exitCode, output } = runner.run(commands.join('\n'), SCRIPT_LIMIT_MS);
   yield* runTo(cluster, instantUs);
   return { type: 'script', exitCode, output: output.slice(-MAX_OUTPUT) };

@@ -1,5 +1,6 @@
 // Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs, whichever
 // release wrote them. If they lead elsewhere, it starts from the file's stored state.
+import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { isTiming } from '../../base/sim/timing.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { LessonFeed } from '../lesson-feed.ts';
@@ -54,6 +55,7 @@ const optionChecks: Readonly<Record<string, Check<unknown>>> = {
   compactionIntervalMs: count,
   etcdHistoryLimit: count,
   eventsBefore: count,
+  generation: wholeFrom(1, Number.MAX_SAFE_INTEGER, 'a whole number of 1 or more'),
 };
 
 export const openSessionFile = defineMethod({
@@ -63,7 +65,7 @@ export const openSessionFile = defineMethod({
   async run(lab, file): Promise<OpenedSession> {
     if (lab.isBooting) throw new Error('the cluster is still starting: open the session afterwards');
     const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
-    const options = { ...hostOptionsOf(lab.options), ...optionsOf(session), hasSharedKeys: true };
+    const options = { ...hostOptionsOf(lab.options), ...asRecorded(optionsOf(session)), hasSharedKeys: true };
     let opened: Opened | undefined;
     await lab.feature(TimeTravel).travel(async () => {
       opened = await open(lab, session, options);

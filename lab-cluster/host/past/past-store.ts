@@ -1,4 +1,5 @@
 // The files of a kept past, and what a disk or a browser's storage must do with them.
+import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { type ClusterOptions, inputIn, type SavedState } from '../../index.ts';
 import type { Bookmark } from '../bookmarks.ts';
 import type { NotedState } from '../saved-notes.ts';
@@ -72,5 +73,5 @@ export function timelineOf(records: readonly (TimelineRecord | undefined)[]): Sa
     if (hash !== '') lastHashed = { inputs: entries.length, end, hash };
   }
   const [options, last] = [records[0]?.options, records.at(-1)?.last];
-  return options && last && { options, inputs: entries.map(inputIn), last, lastHashed };
+  return options && last && { options: asRecorded(options), inputs: entries.map(inputIn), last, lastHashed };
 }

@@ -3,12 +3,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 
-/**
- * Whether the inputs of the samples still lead to their recorded hashes. A deliberate change of the simulation ends that: set this to
- * false then, and the tests expect the stored states instead. A new version number alone must not end it.
- */
-export const IS_SAME_SIMULATION: boolean = true;
-
 /** The two databases of the web app. The bytes of files are written as text. */
 interface BrowserStorage {
   readonly clusters: readonly { readonly key: (string | number)[]; readonly value: string }[];

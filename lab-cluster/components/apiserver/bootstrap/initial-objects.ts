@@ -3,6 +3,7 @@
 // apiserver/pkg/apis/flowcontrol/bootstrap and pkg/controlplane/controller/defaultservicecidr.
 // Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
 // later. The address range has its finalizer from the start, while upstream's controller adds it.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
 import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -64,9 +65,8 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;
 }
 
-/** Simplified: in 1.34 the APIService of resource.k8s.io comes with the group's first object, so that saved histories stay valid. */
 function registeredKinds({ sim, release }: Server): readonly Kind[] {
-  return builtInCatalogOf(release).kinds.filter((kind) => release.has('AllApiServicesAtStart') || !isUnused(sim, kind));
+  return builtInCatalogOf(release).kinds.filter((kind) => isCorrected(sim, 'AllApiServicesAtStart', release) || !isUnused(sim, kind));
 }
 
 export function registerOnFirstUse(server: Server): void {

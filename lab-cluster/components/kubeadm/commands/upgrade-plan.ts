@@ -1,4 +1,5 @@
 // `kubeadm upgrade plan`: says which versions run, and to which one the cluster can go. Models cmd/kubeadm/app/cmd/upgrade/plan.go.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -27,7 +28,7 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   const series = `version in the v1.${minorOf(current)} series`;
   checkSimulated(stable);
   const remote = versionOf('stable', NEWEST_RELEASE);
-  if (wanted === undefined && stable !== remote && release.has('KubeadmMinorUpgrade'))
+  if (wanted === undefined && stable !== remote && isCorrected(call.sim, 'WholeKubeadmUpgrade', release))
     yield* call.logWarning('version.go:260', `remote version is much newer: ${remote}; falling back to: stable-${release.minor}`, 'I');
   yield* call.say(
     '[upgrade] Fetching available versions to upgrade to',
@@ -54,8 +55,8 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   );
 }
 
-function* dnsVersion({ release }: Call, api: Api): Task<string> {
-  if (!release.has('KubeadmMinorUpgrade')) return release.table.images.coredns;
+function* dnsVersion({ sim, release }: Call, api: Api): Task<string> {
+  if (!isCorrected(sim, 'WholeKubeadmUpgrade', release)) return release.table.images.coredns;
   const dns = yield* api.get(deployments, NAMESPACE, 'coredns');
   return (dns.ok ? dns.value.spec.template.spec.containers[0]?.image?.replace(/^.*:/, '') : undefined) ?? '';
 }

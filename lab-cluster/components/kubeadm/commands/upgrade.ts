@@ -1,4 +1,5 @@
 // `kubeadm upgrade`: takes the control plane and the files of a node to another release. Models cmd/kubeadm/app/cmd/upgrade.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { unifiedDiff } from '../../../unix/tools/text/diff/unified.ts';
@@ -58,7 +59,7 @@ const controlPlane: Phase<Upgrade> = {
 const kubeconfig: Phase<Upgrade> = {
   name: 'kubeconfig',
   summary: "Points a control-plane node's kubelet at the API server of its own node",
-  isIn: (kubeadm) => kubeadm.has('KubeadmMinorUpgrade'),
+  isIn: (kubeadm, sim) => isCorrected(sim, 'WholeKubeadmUpgrade', kubeadm),
   *run({ call, cluster: { controlPlaneEndpoint }, local, isControlPlane }) {
     if (!isControlPlane) return yield* call.say('[upgrade/kubeconfig] Skipping phase. Not a control plane node.');
     const text = call.readFile(KUBELET_CONF) ?? '';
@@ -79,7 +80,7 @@ const kubeletConfig: Phase<Upgrade> = {
   name: 'kubelet-config',
   summary: "Writes the kubelet's configuration from the ConfigMap kubelet-config",
   *run({ call, api }) {
-    const suffix = call.release.has('KubeadmMinorUpgrade') ? `-${stampOf(call)}` : call.sim.rng.below(1_000_000_000);
+    const suffix = call.release.has('KubeadmDatedKubeletBackup') ? `-${stampOf(call)}` : call.sim.rng.below(1_000_000_000);
     const backup = `/etc/kubernetes/tmp/kubeadm-kubelet-config${suffix}/config.yaml`;
     const text = yield* files.storedKubeletConfiguration(api, 'failed to get component configs');
     if (!call.isOn('dry-run')) call.writeFile(backup, call.readFile(`${files.KUBELET_FOLDER}/config.yaml`) ?? '');
@@ -136,7 +137,7 @@ const apply = workflowCommand<Upgrade>({
     {
       name: 'upload-config/kubelet',
       summary: 'Writes the ConfigMap kubelet-config',
-      isIn: (kubeadm) => kubeadm.has('KubeadmMinorUpgrade'),
+      isIn: (kubeadm, sim) => isCorrected(sim, 'WholeKubeadmUpgrade', kubeadm),
       *run({ call, api }) {
         yield* uploadKubelet(call, api, yield* files.storedKubeletConfiguration(api, 'failed to get component configs'));
       },

@@ -59,7 +59,15 @@ function ownerOf({ link: { owner }, tool }: Context): ClusterOwner {
 }
 
 function usualOptions(ctx: Context): ClusterOptions {
-  const { local, resume: _state, eventsBefore: _events, kubernetes, featureGates, ...others } = ownerOf(ctx).options;
+  const {
+    local,
+    resume: _state,
+    eventsBefore: _events,
+    generation: _generation,
+    kubernetes,
+    featureGates,
+    ...others
+  } = ownerOf(ctx).options;
   return { ...others, ...choiceIn(local?.former ?? { kubernetes, featureGates }) };
 }
 

@@ -1,4 +1,5 @@
 // Records the inputs of a learner's clusters, with notes between them. It only appends: an undo begins a new run.
+import { generationOf } from '../../../api/shared/releases/generations.ts';
 import { RELEASE } from '../../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
 import { inputEntry } from '../../../cluster/time/session-format.ts';
@@ -54,7 +55,7 @@ export class WorkRecorder {
     if (end !== undefined || runs.length >= WORK_LIMITS.runs) return this.stop(TOO_LONG);
     const first = cluster.inputs[firstInput];
     const from = first === undefined ? checkpointOf(cluster) : ([first.eventCount, first.atUs, ''] as const);
-    const own = begin.type === 'rewind' ? {} : learnerOptions(options);
+    const own = begin.type === 'rewind' ? {} : learnerOptions({ ...options, generation: generationOf(cluster.parts.kernel) });
     const { revision } = cluster;
     runs.push({ begin, options: own, from, entries: [], to: from, origin: originOf(options), firstInput, revision, inputEvents: [] });
     this.#cluster = cluster;
@@ -152,8 +153,10 @@ export class WorkRecorder {
 }
 
 /** Leaves out all other options, also of a file that has them. */
-export function learnerOptions({ calendarMs, keySecret, rootCertificate }: Run['options']): Run['options'] {
-  return Object.fromEntries(Object.entries({ calendarMs, keySecret, rootCertificate }).filter(([, value]) => value !== undefined));
+export function learnerOptions({ calendarMs, keySecret, rootCertificate, generation }: Run['options']): Run['options'] {
+  return Object.fromEntries(
+    Object.entries({ calendarMs, keySecret, rootCertificate, generation }).filter(([, value]) => value !== undefined),
+  );
 }
 
 /** Whether the history of `cluster` ends within the run, or in the starting state before it. */

@@ -64,7 +64,6 @@ export const minor35 = defineMinor({
     'EventsGroupInRoles', // view, edit and system:node also cover events.k8s.io
     'LeaderRolesWithoutConfigMaps',
     'DeclaredFeaturesPlugin', // the API server knows the name NodeDeclaredFeatureValidator
-    'AllApiServicesAtStart', // a real 1.34 has this too, but our saved histories of it do not
     'CelListExtensions', // new expressions may use sort(), slice() and more, one release after stored ones
     // pods and nodes
     'NodeEventsWithoutUid', // Before, kubelet and kube-proxy wrote the node's name as its uid.
@@ -88,7 +87,7 @@ export const minor35 = defineMinor({
     'UppercaseDriverWarning',
     'DeviceAlternativesScored', // Nodes with earlier entries of firstAvailable win.
     // kubeadm and flags
-    'KubeadmMinorUpgrade', // There is an older minor to come from. Without it, an upgrade keeps the shorter steps that saved sessions replay.
+    'KubeadmDatedKubeletBackup',
     'NoPauseImageFlag',
     'KubeadmUnsortedExtraArgs',
     'KubeadmRuntimeChecks', // A runtime that does not answer is an error of the preflight checks.

@@ -1,0 +1,56 @@
+// The generations of the simulator. A saved history replays in its own generation, errors included. A new history gets the newest.
+import type { Sim } from '../../../base/sim/sim.ts';
+import type { Release } from './release.ts';
+
+interface Correction {
+  /** The first generation that has it. */
+  readonly since: number;
+  /** The only minor that had the error. Absent if all had it. */
+  readonly minor?: string;
+}
+
+/** Generation 1 is kubelab 0.1 to 0.9, and 2 begins with 0.10. Never add to a released generation: begin the next one. */
+export const CORRECTIONS = {
+  /** Before, the APIService of resource.k8s.io came with the group's first object. */
+  AllApiServicesAtStart: { since: 2, minor: '1.34' },
+  /** Before, a new API server drew the uids of two objects that it did not create. That decides all later generated names. */
+  NoUnusedUids: { since: 2 },
+  /** Before, an upgrade lacked the phases kubeconfig and upload-config/kubelet, and ignored the versions of etcd and CoreDNS. */
+  WholeKubeadmUpgrade: { since: 2, minor: '1.34' },
+  /** Before, kubectl started at once in the scripts of lessons, exam tasks and links, so no controller acted between two calls. */
+  KubectlStartTimeInScripts: { since: 2 },
+  /** Before, the hash also covered causes, and the spans that only explain. */
+  HashOfEffects: { since: 2 },
+} as const satisfies Readonly<Record<string, Correction>>;
+
+export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));
+
+const SLOT = 'generation';
+
+interface GenerationChoice {
+  readonly generation?: number;
+}
+
+/** The history of a later kubelab gets our newest generation. Its hash then tells whether it has replayed. */
+export function chosenGeneration({ generation = NEWEST_GENERATION }: GenerationChoice): number {
+  return Math.min(generation, NEWEST_GENERATION);
+}
+
+/** For the options of a saved history. Those of generation 1 name none. */
+export function asRecorded<Options extends GenerationChoice>(options: Options): Options {
+  return { generation: 1, ...options };
+}
+
+export function setGeneration({ surroundings }: Pick<Sim, 'surroundings'>, generation: number): void {
+  surroundings.set(SLOT, generation);
+}
+
+export function generationOf({ surroundings }: Pick<Sim, 'surroundings'>): number {
+  return (surroundings.get(SLOT) as number | undefined) ?? NEWEST_GENERATION;
+}
+
+/** `release`: that of the program which asks, if the correction names a minor. */
+export function isCorrected(sim: Pick<Sim, 'surroundings'>, name: keyof typeof CORRECTIONS, release?: Release): boolean {
+  const { since, minor }: Correction = CORRECTIONS[name];
+  return generationOf(sim) >= since || (minor !== undefined && minor !== release?.minor);
+}
