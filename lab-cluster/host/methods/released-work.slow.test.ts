@@ -1,0 +1,26 @@
+// Tests that the links and session files of release 0.9.0 open exactly. Never write the samples again: users have files of this form.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { readLink } from '../../features/links/link-text.ts';
+import { fingerprintOf } from '../../testing/sessions/random-session.ts';
+import { type RecordedWork, USER_FILES } from '../../testing/sessions/recorded-work.ts';
+import { TypedLab } from '../../testing/sessions/typed-lab.ts';
+
+const FILE = path.join(import.meta.dirname, '../../testing/testdata/saved-by-0.9.0/links-and-sessions.json.br');
+const samples = JSON.parse(brotliDecompressSync(readFileSync(FILE)).toString()) as Record<string, RecordedWork<string>>;
+const faultsOf = ({ cluster }: TypedLab): string[] => cluster.faults.active.map(({ kind }) => kind.name);
+
+test.each(Object.entries(samples))('%s opens with its history, files, fault and bookmark', async (_, { link, session, facts }) => {
+  const lab = await TypedLab.start({ workers: 1 });
+  expect(await lab.call('openSessionFile', { text: session })).toMatchObject({ outcome: 'replayed', release: '0.9.0' });
+  expect([fingerprintOf(lab.cluster), faultsOf(lab)]).toEqual([facts[1], ['cut-link']]);
+  await lab.call('goToBookmark', { id: lab.bookmarks.find(({ name }) => name === 'step 1')?.id ?? 0 });
+  expect([fingerprintOf(lab.cluster), faultsOf(lab)]).toEqual([facts[0], ['stop-dns']]);
+
+  expect(await lab.call('openLink', { address: link })).toEqual({ type: 'exact' });
+  expect([fingerprintOf(lab.cluster), faultsOf(lab), readLink(link).files]).toEqual([facts[1], ['cut-link'], USER_FILES]);
+  lab.type('kubelab fault repair all');
+  expect(lab.type('kubectl exec db -- cat /data/note; ssh node-2 cat /tmp/note')).toMatch(/^(?:pod\/web-\S+\n?){3}$/);
+});
