@@ -2,11 +2,10 @@
 import { expect, test } from 'vitest';
 import { lessonFiles } from '../command/lesson-folder.ts';
 import { gradeHandIn } from '../features/hand-in/grade-hand-in.ts';
-import { seenText, writeHandIn } from '../features/hand-in/hand-in-file.ts';
-import { readWork } from '../features/hand-in/read-work.ts';
 import type { Sitting } from '../index.ts';
 import { COURSE_FOLDER } from '../testing/course/course.ts';
-import { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import type { HostedLab } from '../testing/fixtures/hosted-lab.ts';
+import { handInOf, startSitting } from '../testing/hand-in/candidate.ts';
 import { Learner } from '../testing/hand-in/learner.ts';
 import { randomLearner } from '../testing/hand-in/random-learner.ts';
 import { marksIn, sampleLesson, sampleTask } from '../testing/hand-in/samples.ts';
@@ -88,20 +87,9 @@ const tasks = ['pod-name', 'wall'].map(sampleTask);
 const PAINT = 'kubectl create configmap wall --from-literal=colour=red';
 
 async function sit(params: LabMethods['startExam']['params'], line: string): Promise<HostedLab> {
-  const lab = new HostedLab();
-  await lab.ask('startExam', { ...params, samples: sampleTask('wall').samples });
-  await lab.ask('openTerminal', { terminal: 1, columns: 100, rows: 30, history: [] });
+  const lab = await startSitting({ ...params, samples: sampleTask('wall').samples });
   await lab.call('typeInTerminal', { terminal: 1, text: `${line}\r` }, 2500);
   return lab;
-}
-
-function handInOf(lab: HostedLab, step: string): string {
-  const { seed, tasks: sat } = lab.events('exam').at(-1)?.sitting ?? expect.unreachable();
-  const parts = sat.map(({ name }, task) => {
-    return { task: name, work: readWork(lab.events('exam').findLast(({ work }) => work?.task === task)?.work?.text ?? '') };
-  });
-  const seen = sat.map(({ results = [] }) => seenText(results));
-  return writeHandIn({ name: 'Learner 4', savedMs: lab.platform.dateMs(), step, seed, hints: 0, seen, files: {}, parts });
 }
 
 test.each([

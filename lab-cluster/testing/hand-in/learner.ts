@@ -53,15 +53,8 @@ export class Learner {
     return this.lab.platform.advance(seconds * 1000);
   }
 
-  /** Runs a script as one command. `keys` are typed after it has started. */
-  async type(script: string, ...keys: readonly string[]): Promise<void> {
-    const { lab } = this;
-    const lines = (): number => lab.events('terminal').filter(({ change }) => change.type === 'line').length;
-    const before = lines();
-    const text = script.includes('\n') ? `{\n${script.trimEnd()}\n}` : script;
-    await lab.call('typeInTerminal', { terminal: 1, text, isScript: true }, TURN_MS);
-    for (const each of keys) await lab.call('typeInTerminal', { terminal: 1, text: each }, TURN_MS);
-    for (let ms = 0; lines() === before && ms < COMMAND_LIMIT_MS && !lab.state.paused; ms += TURN_MS) await lab.platform.advance(TURN_MS);
+  type(script: string, ...keys: readonly string[]): Promise<void> {
+    return typeIn(this.lab, script, ...keys);
   }
 
   async handIn(step: string, hints = 0): Promise<string> {
@@ -101,4 +94,14 @@ export class Learner {
     for (const [path, text] of [...given, ...Object.entries(changed)])
       await this.type(`mkdir -p "$(dirname ${path})"; base64 -d > ${path} <<END\n${btoa(toBytes(text)).replaceAll(/.{76}/g, '$&\n')}\nEND`);
   }
+}
+
+/** Runs a script as one command. `keys` are typed after it has started. */
+export async function typeIn(lab: HostedLab, script: string, ...keys: readonly string[]): Promise<void> {
+  const lines = (): number => lab.events('terminal').filter(({ change }) => change.type === 'line').length;
+  const before = lines();
+  const text = script.includes('\n') ? `{\n${script.trimEnd()}\n}` : script;
+  await lab.call('typeInTerminal', { terminal: 1, text, isScript: true }, TURN_MS);
+  for (const each of keys) await lab.call('typeInTerminal', { terminal: 1, text: each }, TURN_MS);
+  for (let ms = 0; lines() === before && ms < COMMAND_LIMIT_MS && !lab.state.paused; ms += TURN_MS) await lab.platform.advance(TURN_MS);
 }

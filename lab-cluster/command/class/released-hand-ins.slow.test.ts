@@ -1,0 +1,27 @@
+// Grades hand-ins that earlier releases saved, with the course of this one.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { Gradebook } from '../../features/hand-in/class/gradebook.ts';
+import { gradeHandIn } from '../../features/hand-in/grade-hand-in.ts';
+import { COURSE_FOLDER } from '../../testing/course/course.ts';
+import { parseArguments } from '../arguments.ts';
+import type { GradeArguments } from '../course-arguments.ts';
+import { materialOf } from './class-files.ts';
+
+const material = materialOf(parseArguments(['grade', '.']) as GradeArguments, COURSE_FOLDER);
+const saved = (name: string): string => readFileSync(new URL(`../../testing/${name}.kubelab-hand-in`, import.meta.url), 'utf8');
+
+async function rowsOf(text: string) {
+  const book = new Gradebook(() => material, [async (order) => gradeHandIn(order.text, order.sources)]);
+  await book.add({ file: 'a', text });
+  return book.rows;
+}
+
+test.each([
+  ['lesson', 6, 10],
+  ['drill', 4, 5],
+  ['task', 4, 4],
+  ['exam', 14, 100],
+])('the %s of 0.9.0 replays exactly, and earns %d of %d', async (kind, points, maxPoints) => {
+  expect(await rowsOf(saved(`testdata/saved-by-0.9.0/hand-ins/${kind}`))).toMatchObject([{ grade: { points, maxPoints, notes: [] } }]);
+});
