@@ -6,7 +6,6 @@
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
 // --oldest installs and uses the oldest VS Code that the extension supports.
-// --retry runs a failed part once more in a new window, and reports it as flaky if it then passes.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
 // --only course, which no other run includes either, solves the lessons and drills of `--lessons 27,28` and `--drills 35`.
@@ -24,8 +23,10 @@ import { lastHostLines } from './lib/code-server.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
+import { manifest } from './lib/manifest.mjs';
 import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
+import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 import { withVscode } from './lib/session.mjs';
 import { desktopDefaults } from './lib/settings.mjs';
 import { withVscodeWeb } from './lib/vscode-web.mjs';
@@ -38,6 +39,7 @@ const themes = process.argv.includes('--no-screenshots') ? 'none' : process.argv
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const report = createReport();
 const say = (line) => console.log(line);
+if (process.argv.includes('--slice')) say(describeSeed(sampleSeed(manifest.version)));
 
 if (only === 'desktop') {
   if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/build.mjs']);
@@ -93,7 +95,6 @@ try {
   if (!only) await rm(screenshots, { recursive: true, force: true });
   for (const name of only ? only.split(',') : Object.keys(usualParts)) {
     if (!Object.hasOwn(parts, name)) report.fail(`--only ${name}`, `The parts are ${Object.keys(parts).join(', ')} and desktop.`);
-    else if (process.argv.includes('--retry')) await report.retryOnce(parts[name]);
     else await parts[name]();
   }
 } finally {

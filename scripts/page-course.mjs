@@ -13,9 +13,11 @@ import { launchChromium } from './lib/chromium.mjs';
 import { courseIndex } from './lib/course-index.mjs';
 import { duration } from './lib/exec.mjs';
 import { launchFirefox } from './lib/firefox.mjs';
+import { manifest } from './lib/manifest.mjs';
 import { pageFolder } from './lib/page-build.mjs';
 import { out, root } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
+import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 
 const { values: flags, positionals: names } = parseArgs({
   allowPositionals: true,
@@ -24,7 +26,7 @@ const { values: flags, positionals: names } = parseArgs({
     firefox: { type: 'boolean' },
     'single-file': { type: 'boolean' },
     slice: { type: 'boolean' },
-    seed: { type: 'string', default: '1' },
+    seed: { type: 'string', default: String(sampleSeed(manifest.version)) },
     tabs: { type: 'string', default: '2' },
   },
 });
@@ -39,6 +41,7 @@ const passedFile = path.join(results, 'passed.json');
 mkdirSync(results, { recursive: true });
 const passed = existsSync(passedFile) ? JSON.parse(readFileSync(passedFile, 'utf8')) : {};
 const chosen = flags.slice ? sample() : all.filter(({ folder }) => names.length === 0 || names.some((name) => folder.includes(name)));
+if (flags.slice) console.log(describeSeed(Number(flags.seed)));
 if (!flags.resume) for (const { id } of chosen) delete passed[id];
 
 const drive = await import(pathToFileURL(await bundleForNode('extension/test/page/solve-lesson.ts')).href);

@@ -10,12 +10,15 @@ import { codeServerObstacle, installCodeServer } from './lib/code-server-install
 import { desktopCommand } from './lib/desktop.mjs';
 import { duration, run } from './lib/exec.mjs';
 import { inTwoLanes } from './lib/lanes.mjs';
+import { manifest } from './lib/manifest.mjs';
 import { root } from './lib/paths.mjs';
 import { createReport, readCounts } from './lib/report.mjs';
+import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 import { ensureWebkit } from './lib/webkit.mjs';
 
 const started = performance.now();
 const say = (line) => console.log(line);
+const seed = sampleSeed(manifest.version);
 const times = [];
 const failures = [];
 /** The output comes at the end of the phase, so that it does not mix with that of the other lane. Until then, read out/logs/. */
@@ -30,6 +33,7 @@ if (hasRest) await runRest();
 say('');
 for (const [name, ms] of hasRest ? times : []) say(`${name.padEnd(18)} ${duration(ms).padStart(9)}`);
 say(`${'total'.padEnd(18)} ${duration(performance.now() - started).padStart(9)}`);
+if (hasRest) say(describeSeed(seed));
 for (const line of failures) say(line);
 if (!hasRest) say('`npm run test:all` adds types and lint, the slow tests, real clients, kills, browsers, packages, VS Code and Windows.');
 report.end();
@@ -49,7 +53,7 @@ async function runRest() {
     async () => {
       const isPackaged = await script('package', ['package.mjs', '--built', '--check'], IN_A_LANE);
       if (isPackaged)
-        await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice', '--retry'], IN_A_LANE);
+        await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice'], IN_A_LANE);
     },
     () => scriptUnless(noBrowser, 'determinism', ['determinism.mjs'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'cluster view', ['view.mjs', '--slice'], IN_A_LANE),
@@ -76,7 +80,6 @@ async function script(name, args, { show } = { show: true }) {
   const result = await timed(name, () => run(process.execPath, [`scripts/${args[0]}`, ...args.slice(1)], { show, env, logFile }));
   if (!show) say(`\n── ${name} has ended\n${result.output}`);
   report.add(readCounts(result.output, result.code));
-  failures.push(...(result.output.match(/^FLAKY .*/gm) ?? []));
   if (result.code !== 0) failures.push(`FAILED PHASE ${name}`, ...failureLines(result.output));
   return result.code === 0;
 }

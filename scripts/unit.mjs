@@ -5,12 +5,15 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { bundleTests, testFiles } from './lib/bundled-tests.mjs';
 import { duration, mustRun, run } from './lib/exec.mjs';
+import { manifest } from './lib/manifest.mjs';
 import { out } from './lib/paths.mjs';
 import { packageProgram } from './lib/programs.mjs';
 import { createReport } from './lib/report.mjs';
+import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 import { printTable } from './lib/table.mjs';
 
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
+const seed = sampleSeed(manifest.version);
 
 const words = process.argv.slice(2).filter((word) => !['--quick', '--slow', '--slice', '--slowest'].includes(word));
 const firstFlag = words.findIndex((word) => word.startsWith('-'));
@@ -33,6 +36,7 @@ if (code !== 0) console.log('`npx vitest run FILE` repeats a failed file, and sh
 if (process.argv.includes('--slowest')) printSlowest();
 const tests = results.flatMap(({ assertionResults }) => assertionResults);
 const count = (status) => tests.filter((test) => test.status === status).length;
+console.log(describeSeed(seed));
 const report = createReport();
 report.add({
   passed: count('passed'),

@@ -1,6 +1,7 @@
 // npm run view [WORD …]: tests the cluster view in Chromium, without VS Code. Each state must pass axe in two themes and sizes, with texts
 // of at least 11 px and targets of at least 24 px. Then it uses the view with the keyboard. WORD selects the tests whose name contains it.
 // With --keep, it saves a screenshot of each state in out/view. --slice checks each state in one theme.
+import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { axeFindings, overlapsOnPage, sizesOnPage } from '../webview/dev/audit.mjs';
 import { examUses } from '../webview/dev/exam-cases.mjs';
@@ -8,9 +9,11 @@ import { servePage } from '../webview/dev/serve-page.mjs';
 import { cases } from '../webview/dev/view-cases.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { mustRun } from './lib/exec.mjs';
+import { manifest } from './lib/manifest.mjs';
 import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { reach, setLook } from '../webview/dev/cluster-stories.mjs';
+import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 const isChosen = (name) => words.length === 0 || words.some((word) => name.includes(word));
@@ -29,7 +32,10 @@ const report = createReport();
 
 await mustRun(process.execPath, ['scripts/generate.mjs']);
 const site = await servePage(folder, await ensureChromium(console.log));
-let turn = 0;
+const seed = sampleSeed(manifest.version);
+console.log(describeSeed(seed));
+// The seed chooses which state gets which theme and size.
+let turn = createHash('sha256').update(String(seed)).digest().readUInt16BE();
 try {
   for (const { hash, states } of cases) await testStory(hash, states);
   for (const { hash, ...state } of examUses) await testStory(hash, [state]);

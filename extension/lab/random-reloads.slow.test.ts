@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createRng } from '../../lab-cluster/base/sim/rng.ts';
 import type { Rng } from '../../lab-cluster/base/sim/sim.ts';
+import { sampleSeeds } from '../../lab-cluster/testing/slice.ts';
 import type { ToView } from '../../webview/protocol.ts';
 import { deploymentText, serviceText, together } from '../test/manifests.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
@@ -104,7 +105,7 @@ async function look(user: User): Promise<object> {
   };
 }
 
-test.each(Array.from({ length: SEEDS }, (_, index) => index + 1))(
+test.each(sampleSeeds('reloads', SEEDS))(
   'a reload after the random actions of seed %i changes nothing',
   (seed) => {
     const rng = createRng(seed, 'reloads');

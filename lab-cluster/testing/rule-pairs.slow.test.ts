@@ -9,7 +9,6 @@ import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { bootedCluster } from './fixtures/boot.ts';
 import { ClusterClient } from './fixtures/cluster-client.ts';
 import { findingsIn, readPairs, yamlOf } from './fixtures/rule-pairs.ts';
-import { sliceOf } from './slice.ts';
 
 /** For the `test` of a pair. */
 const FUNCTIONS = `
@@ -52,7 +51,7 @@ function startCluster(release = installed): void {
   expect(setup.stderr).toBe('');
 }
 
-test.each(sliceOf('rule pairs', readPairs(), 6))('$title', ({ name, failing, working, test: script, shows, exception, release }) => {
+test.each(readPairs())('$title', ({ name, failing, working, test: script, shows, exception, release }) => {
   expect([findingsIn(failing, release), findingsIn(working, release)]).toEqual([[name], []]);
   if (exception !== '') return;
   if (release !== installed) startCluster(release);

@@ -1,15 +1,10 @@
 // Reports test results. The last line of every test script is `N passed, N failed, N skipped`, and its exit code is 1 after a failure.
 // Above it, a line `N skipped: REASON` gives each reason.
 
-/** More failures than this in one run are no accident. */
-const MAX_RETRIES = 2;
-
 /** Prints and counts results. */
 export function createReport() {
   let passed = 0;
   let failed = 0;
-  let retries = 0;
-  const failedNames = [];
   const skipped = new Map();
   const countSkipped = (reason, count) => skipped.set(reason, (skipped.get(reason) ?? 0) + count);
   return {
@@ -19,22 +14,11 @@ export function createReport() {
     },
     fail(name, reason) {
       failed += 1;
-      failedNames.push(name);
       console.log(`FAIL ${name}\n${indent(reason)}`);
     },
     skip(name, reason) {
       countSkipped(reason, 1);
       console.log(`skip ${name}`);
-    },
-    /** Runs `act` again if it reports a failure, and counts only the second run. A line `FLAKY NAME` keeps the first failure in sight. */
-    async retryOnce(act) {
-      const before = { passed, failed, names: failedNames.length };
-      await act();
-      if (failed === before.failed || retries === MAX_RETRIES) return;
-      retries += 1;
-      ({ passed, failed } = before);
-      await act();
-      if (failed === before.failed) console.log(`FLAKY ${failedNames[before.names]}`);
     },
     /** Counts results that another program has printed. `skipped` has pairs of a reason and a number. */
     add(counts) {

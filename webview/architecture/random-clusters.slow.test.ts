@@ -7,11 +7,12 @@ import type { Measure } from '../../lab-cluster/clients/drawing/layout-types.ts'
 import { tableMeasure } from '../../lab-cluster/clients/drawing/table-measure.ts';
 import { type ClusterPicture, flowOf, runtimeNames } from '../../lab-cluster/index.ts';
 import { FLOW_SCENARIOS, playScenario } from '../../lab-cluster/testing/fixtures/flow-scenarios.ts';
+import { sampleSeeds } from '../../lab-cluster/testing/slice.ts';
 import { applyDelta, emptyPicture } from '../store/picture.ts';
 import { crashing, nodes, small, unschedulable, webPods } from '../testing/pictures.ts';
 import { architectureOf } from './architecture-of.ts';
 
-const SEEDS = Array.from({ length: Number(process.env['KUBELAB_DIAGRAM_SEEDS'] ?? 4) }, (_, index) => index + 1);
+const SEEDS = sampleSeeds('diagrams', Number(process.env['KUBELAB_DIAGRAM_SEEDS'] ?? 4));
 const PRESETS = ['managed', 'kubeadm', 'stacked', 'external'];
 const ACTIONS = [
   'apply',

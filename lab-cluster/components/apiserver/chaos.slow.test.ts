@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { configMaps } from '../../api/core/config-map/kind.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
+import { sampleSeeds } from '../../testing/slice.ts';
 import { readStore } from '../etcd/data.ts';
 import { createRng } from '../../base/sim/rng.ts';
 import { ADMIN, createApiLab } from '../../testing/fixtures/api-lab.ts';
@@ -59,7 +60,7 @@ function runChaos(seed: number): string {
 }
 
 test(`keeps every acknowledged write and answers every request when processes are killed at random (${SEEDS} seeds)`, () => {
-  for (let seed = 1; seed <= SEEDS; seed++) runChaos(seed);
+  for (const seed of sampleSeeds('API server', SEEDS)) runChaos(seed);
 });
 
 test('repeats the same history for the same seed', () => {

@@ -1,5 +1,6 @@
 // Runs a slice of the random runs of etcd members, and shows that their checks find damage in a whole cluster.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { sampleSeeds } from '../../testing/slice.ts';
 import { dataOf, type EtcdData } from './data.ts';
 import { RaftNode } from './raft/node.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
@@ -10,7 +11,7 @@ import { Tally } from '../../testing/raft/tally.ts';
 describe('random runs of etcd members', () => {
   test('keep all properties in 100 seeds, which reach each fault', () => {
     const tally = new Tally();
-    for (let seed = 1; seed <= 100; seed++) runMembers(seed, tally);
+    for (const seed of sampleSeeds('etcd', 100)) runMembers(seed, tally);
     expect(tally.faults.size).toBe(17);
     for (const feature of ['snapshots installed', 'logs repaired', 'members replaced', 'watch events']) {
       expect(tally.features.get(feature), feature).toBeGreaterThan(0);

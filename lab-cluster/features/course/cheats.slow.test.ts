@@ -1,12 +1,11 @@
 // Tries the generic cheats on a sample of the course. `npm run cheats` tries them on every lesson and drill.
 import { expect, test } from 'vitest';
-import { createRng } from '../../base/sim/rng.ts';
 import { courseLesson, courseNames } from '../../testing/course/course.ts';
+import { sampleOf } from '../../testing/slice.ts';
 import type { Lesson } from './lesson.ts';
 import { type CheatResult, tryCheats } from './try-cheats.ts';
 
-const rng = createRng(1, 'cheats');
-const names = courseNames().filter(() => process.env['KUBELAB_CHEATS'] === 'all' || rng.below(12) === 0);
+const names = sampleOf('cheats', courseNames(), process.env['KUBELAB_CHEATS'] === 'all' ? 1 : 12);
 
 const accepted = (results: Iterable<CheatResult>): readonly string[] =>
   [...results].flatMap(({ task, cheat, gain }) => (gain === undefined ? [] : [`task ${task + 1}, ${cheat.name}: ${gain}`]));

@@ -10,8 +10,8 @@ const stateOf = ({ progress }: LessonRun) => ({ hash: progress.cluster.traceHash
 const names = sliceOf('other answers', courseNames(), 6);
 
 test('most solutions have another spelling', () => {
-  const respelt = names.filter((name) => courseLesson(name).tasks.some(({ solution }) => respell(solution) !== solution));
-  expect(respelt.length).toBeGreaterThan(names.length * 0.75);
+  const respelt = courseNames().filter((name) => courseLesson(name).tasks.some(({ solution }) => respell(solution) !== solution));
+  expect(respelt.length).toBeGreaterThan(courseNames().length * 0.75);
 });
 
 describe.each(names)('%s', (name) => {

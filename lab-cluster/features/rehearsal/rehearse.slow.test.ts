@@ -1,16 +1,16 @@
 // Tests rehearsals of whole applications. `npm run rehearsals` tries all weak applications in all scenarios.
 import { expect, test } from 'vitest';
-import { createRng } from '../../base/sim/rng.ts';
 import { editedFields } from '../../clients/manifests/warnings/field-edits.ts';
 import { changed } from '../../clients/sources/places.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { replay } from '../../cluster/time/replay.ts';
 import { inputIn } from '../../cluster/time/session-format.ts';
 import { reportOf, weakApplication, weaknessNames } from '../../testing/rehearsals/weak-applications.ts';
+import { sampleRng } from '../../testing/slice.ts';
 import type { Finding, Progress } from './rehearsal-types.ts';
 import { rehearse } from './rehearse.ts';
 
-const rng = createRng(1, 'rehearsals');
+const rng = sampleRng('rehearsals');
 const sample = ['drain', 'upgrade'].flatMap((scenario) => {
   const names = weaknessNames().filter((name) => weakApplication(name).scenario === scenario);
   return names[rng.below(names.length)] ?? [];

@@ -1,9 +1,8 @@
 // Reads all kept answers, and runs a seeded sample of them and of the mutants. `npm run marks -- task drill lesson` runs all.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createRng } from '../../base/sim/rng.ts';
 import { COURSE_FOLDER } from '../course/course.ts';
-import { sliceOf } from '../slice.ts';
+import { sampleOf, sampleRng, sliceOf } from '../slice.ts';
 import { type Exercise, exercisesOf, stepsIn } from './exercises.ts';
 import { mutantsOf } from './mutants.ts';
 import { missesOf, tryAnswers } from './try-answers.ts';
@@ -16,8 +15,7 @@ const answered = ['task', 'drill', 'lesson'].flatMap((kind) =>
     .sort()
     .map((file) => `${kind}/${file.replace('.yaml', '')}`),
 );
-const offset = createRng(1, 'kept answers').below(SAMPLE_EVERY);
-const sample = answered.filter((_, index) => index % SAMPLE_EVERY === offset);
+const sample = sampleOf('answered steps', answered, SAMPLE_EVERY);
 const taskNamed = (name: string) => exercisesOf(COURSE_FOLDER, `task/${name}`)[0] as Exercise;
 
 test('each exam task and drill has a second right answer, and each harmless mutant exists', () => {
@@ -37,7 +35,7 @@ test.each(sliceOf('kept answers', sample, 2))('%s accepts its right answers, and
   const exercise = exercisesOf(COURSE_FOLDER, step).find(
     ({ right, wrong, harmless }) => [...right, ...wrong, ...Object.keys(harmless)].length > 0,
   );
-  const triesMutant = (name: string): boolean => !step.startsWith('lesson/') && createRng(1, name).below(MUTANT_EVERY) === 0;
+  const triesMutant = (name: string): boolean => !step.startsWith('lesson/') && sampleRng(name).below(MUTANT_EVERY) === 0;
   const findings = [...tryAnswers(exercise as Exercise, { triesAnswers: true, triesMutant })];
   expect(findings.flatMap(({ name, problem }) => (problem === undefined ? [] : [`${name} ${problem}`]))).toEqual([]);
 });

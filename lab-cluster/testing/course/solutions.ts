@@ -1,14 +1,14 @@
 // What the quick and the slow test of the course's solutions share.
 import { expect, onTestFinished } from 'vitest';
-import { createRng } from '../../base/sim/rng.ts';
 import { solutionTrials } from '../../features/course/check-lesson.ts';
 import { guardNetwork } from '../downloads/network-guard.node.ts';
+import { sampleOf } from '../slice.ts';
 import { courseLesson, courseNames, problemsIn } from './course.ts';
 
 /** The first lesson, and a seeded twentieth of all lessons and drills. */
 export function quickSample(): readonly string[] {
-  const offset = createRng(1, 'solutions').below(20);
-  return courseNames().filter((_, index) => index === 0 || index % 20 === offset);
+  const names = courseNames();
+  return [...names.slice(0, 1), ...sampleOf('solutions', names.slice(1), 20)];
 }
 
 export function expectSolved(name: string): void {

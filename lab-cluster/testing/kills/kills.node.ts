@@ -3,6 +3,7 @@
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { createRng } from '../../base/sim/rng.ts';
+import { SAMPLE_SEED } from '../slice.ts';
 import { KillRun } from './kill-run.ts';
 import { serveTarget, workerTarget } from './targets.ts';
 
@@ -12,7 +13,7 @@ const [folder = '', ...flags] = process.argv.slice(2);
 const dist = path.resolve(folder);
 const valueOf = (flag: string): string | undefined => (flags.includes(flag) ? (flags[flags.indexOf(flag) + 1] ?? '') : undefined);
 const kills = Number(valueOf('--kills') ?? 1000);
-const seed = Number(valueOf('--seed') ?? 1);
+const seed = Number(valueOf('--seed') ?? SAMPLE_SEED);
 const kinds = Object.entries({ serve: serveTarget, worker: workerTarget }).filter(([kind]) => kind === (valueOf('--only') ?? kind));
 if (!Number.isSafeInteger(kills) || kills < 1 || !Number.isSafeInteger(seed) || kinds.length === 0) {
   console.error('error: --kills must be a whole number from 1, --seed a whole number, and --only serve or worker');

@@ -1,6 +1,7 @@
 // Runs hundreds of random histories in which processes, machines and links fail, and checks all invariants.
 // `--slice` runs the part that `npm run test:all` runs, `--from N --to M` any range of seeds, `--preset NAME` all with one preset.
 // Prints `N passed, N failed` last.
+import { sampleRng } from '../slice.ts';
 import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';
 
@@ -11,8 +12,10 @@ const REPEAT_EVERY = 10;
 
 const args = process.argv.slice(2);
 const valueOf = (flag: string, otherwise: number): number => (args.includes(flag) ? Number(args[args.indexOf(flag) + 1]) : otherwise);
-const from = valueOf('--from', 1);
-const to = valueOf('--to', args.includes('--slice') ? SLICE_SEEDS : ALL_SEEDS);
+const count = args.includes('--slice') ? SLICE_SEEDS : ALL_SEEDS;
+const first = 1 + count * sampleRng('soak').below(ALL_SEEDS / count);
+const from = valueOf('--from', first);
+const to = valueOf('--to', first + count - 1);
 
 const preset = args.includes('--preset') ? args[args.indexOf('--preset') + 1] : undefined;
 
@@ -39,7 +42,7 @@ for (let seed = from; seed <= to; seed++) {
   }
 }
 const counts = FAULT_KINDS.map((kind) => `${faults.filter((each) => each === kind).length} ${kind}`);
-console.log(`${to - from + 1} histories with ${counts.join(', ')}`);
+console.log(`seeds ${from} to ${to}: ${to - from + 1} histories with ${counts.join(', ')}`);
 console.log(`${writes} writes checked against every invariant; ${repeated} histories ran twice, with the same hash`);
 // A run without faults or checked writes tests nothing, so it fails.
 if (passed > 0 && (faults.length === 0 || writes === 0)) failed++;

@@ -1,5 +1,6 @@
 // Runs a slice of the random runs of the Raft core, and shows that they find planted bugs.
 import { describe, expect, test } from 'vitest';
+import { sampleSeeds } from '../../../testing/slice.ts';
 import { RaftNode } from './node.ts';
 import type { StoredState } from './types.ts';
 import type { Command, CoreMessage, CoreNode, CreateNode } from '../../../testing/raft/core-member.ts';
@@ -86,7 +87,7 @@ const BUGS: readonly (readonly [bug: string, property: string, createNode: Creat
 describe('random runs of the Raft core', () => {
   test('keep all properties in 300 seeds, which reach each fault and feature', () => {
     const tally = new Tally();
-    for (let seed = 1; seed <= 300; seed++) runCore(seed, tally);
+    for (const seed of sampleSeeds('raft', 300)) runCore(seed, tally);
     expect([tally.faults.size, tally.features.size]).toEqual([15, 12]);
     expect(tally.answered).toBeGreaterThan(tally.operations / 2);
   });

@@ -1,20 +1,19 @@
-// Reads every exam task, and checks a sample of them. `npm run exam-tasks` checks all of them with 20 seeds.
+// Solves every exam task, and tries the cheats on a sample. `npm run exam-tasks` checks all of them with 20 seeds.
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { createRng } from '../../../base/sim/rng.ts';
 import { COURSE_FOLDER, courseNames } from '../../../testing/course/course.ts';
 import { problemsOfTask, samplesIn, taskFilesIn } from '../../../testing/exam/exam-tasks.ts';
 import { smallTasks } from '../../../testing/exam/small-tasks.ts';
+import { sampleOf, sampleRng } from '../../../testing/slice.ts';
 import { curricula, domainOf, EXAM_NAMES } from '../curricula.ts';
 import { drawExam, type TaskEntry } from '../draw.ts';
 import { MIN_NEW_SEED } from '../sitting.ts';
 import { readTask } from './read-task.ts';
 
-const SAMPLE = 4;
 const files = Object.entries(taskFilesIn(COURSE_FOLDER));
 const entries = files.map(([name, text]) => ({ minutes: 6, ...(parse(text) as object), name }) as TaskEntry);
-const rng = createRng(1, 'exam tasks');
-const sample = Array.from({ length: SAMPLE }, (_, part) => files[Math.floor(((part + rng.unit()) * files.length) / SAMPLE)] ?? ['', '']);
+const cheated = new Map(sampleOf('cheats in exams', files, 20));
+const samples = samplesIn(COURSE_FOLDER);
 
 test('every task can be read, and names a lesson of the course', () => {
   const lessons = courseNames(['lessons']).map((name) => name.replace(/^lessons\/\d+-/, ''));
@@ -26,8 +25,9 @@ test('every task can be read, and names a lesson of the course', () => {
   expect(problems).toEqual([]);
 });
 
-test.each(sample)('%s passes with its solution, and not without it', (name, text) => {
-  expect(problemsOfTask(name, text, 1 + createRng(1, name).below(20), { samples: samplesIn(COURSE_FOLDER) })).toEqual([]);
+test.each(files)('%s passes with its solution, and not without it', (name, text) => {
+  const seed = 1 + sampleRng(name).below(20);
+  expect(problemsOfTask(name, text, seed, { samples, triesCheats: cheated.has(name) }), `seed ${seed}`).toEqual([]);
 });
 
 test.each([
