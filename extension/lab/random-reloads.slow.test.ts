@@ -105,29 +105,26 @@ async function look(user: User): Promise<object> {
   };
 }
 
-test.each(sampleSeeds('reloads', SEEDS))(
-  'a reload after the random actions of seed %i changes nothing',
-  (seed) => {
-    const rng = createRng(seed, 'reloads');
-    const hasMetalLb = seed % 2 === 0;
-    const settings = { 'kubelab.workers': 2, 'kubelab.seed': seed, 'kubelab.preset': hasMetalLb ? 'kubeadm' : 'managed' };
-    return withUser({ files, settings }, async (user) => {
-      await user.runs('openKubelabTerminal');
-      // Controllers list the Services in the other order.
-      for (const name of [...(hasMetalLb ? ['metallb'] : []), 'web', 'shop']) {
-        await user.runs('applyFile', user.uri(`${name}.yaml`));
-        await user.call('skip', { ms: 15_000 });
-      }
-      for (let count = 0; count < ACTIONS_PER_SEED; count++) await act(user, rng);
-      await user.call('skip', { ms: 70_000 });
-      const answers = await ask(user);
-      expect(answers.join('\n')).toMatch(/deployment.apps\/web.*localhost/s);
-      if (rng.below(2) === 0) await user.runs('pause');
-      const before = await look(user);
-      await user.reload();
-      expect.soft(await look(user)).toEqual(before);
-      await user.runs('resume');
-      expect(await ask(user)).toEqual(answers);
-    });
-  },
-);
+test.each(sampleSeeds('reloads', SEEDS))('a reload after the random actions of seed %i changes nothing', (seed) => {
+  const rng = createRng(seed, 'reloads');
+  const hasMetalLb = seed % 2 === 0;
+  const settings = { 'kubelab.workers': 2, 'kubelab.seed': seed, 'kubelab.preset': hasMetalLb ? 'kubeadm' : 'managed' };
+  return withUser({ files, settings }, async (user) => {
+    await user.runs('openKubelabTerminal');
+    // Controllers list the Services in the other order.
+    for (const name of [...(hasMetalLb ? ['metallb'] : []), 'web', 'shop']) {
+      await user.runs('applyFile', user.uri(`${name}.yaml`));
+      await user.call('skip', { ms: 15_000 });
+    }
+    for (let count = 0; count < ACTIONS_PER_SEED; count++) await act(user, rng);
+    await user.call('skip', { ms: 70_000 });
+    const answers = await ask(user);
+    expect(answers.join('\n')).toMatch(/deployment.apps\/web.*localhost/s);
+    if (rng.below(2) === 0) await user.runs('pause');
+    const before = await look(user);
+    await user.reload();
+    expect.soft(await look(user)).toEqual(before);
+    await user.runs('resume');
+    expect(await ask(user)).toEqual(answers);
+  });
+});

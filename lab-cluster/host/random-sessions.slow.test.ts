@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { checkRewinds } from '../testing/sessions/random-rewinds.ts';
 import { fingerprintOf, recordSession } from '../testing/sessions/random-session.ts';
 import { replayAll } from '../testing/sessions/replay-all.ts';
+import { sampleSeeds } from '../testing/slice.ts';
 
-test.each([1, 2, 10])(
+test.each([...sampleSeeds('sessions', 2), 10])(
   'random session %i replays from its file to the same hash, and its rewinds and forks equal the original',
   async (seed) => {
     const session = await recordSession(seed);

@@ -1,5 +1,6 @@
 // Random applications have a clean layout, and a pod, a problem or a request moves no card.
 import { expect, test } from 'vitest';
+import { sliceOf } from '../../../testing/slice.ts';
 import type { Card, Diagram } from '../diagram-types.ts';
 import { audit } from './audit.ts';
 import { isFreshLayoutDue, layOut } from './lay-out.ts';
@@ -27,7 +28,9 @@ function disturbed(diagram: Diagram, seed: number): Diagram {
   return { ...diagram, cards: [...scaled, ...added], lines: [...diagram.lines, ...news.lines.filter(({ key }) => !known.has(key))] };
 }
 
-test.each([0, 250, 500, 750])('250 applications from seed %i are clean and keep their places', { timeout: 300_000 }, (first) => {
+const firstSeeds = sliceOf('layouts', [0, 250, 500, 750], 4);
+
+test.each(firstSeeds)('250 applications from seed %i are clean and keep their places', { timeout: 300_000 }, (first) => {
   for (let seed = first; seed < first + 250; seed++) {
     // Most are small, because the time grows with the size.
     const diagram = randomDiagram(seed, 1 + (seed % 25 === 0 ? seed % 23 : seed % 5));

@@ -48,6 +48,17 @@ function echoed(port: number, data: Buffer): Promise<string> {
   });
 }
 
+/** That of the pod `victim`, until the test ends. */
+async function killKubelet(): Promise<void> {
+  const pod = lab.cluster?.objectAt('pods/default/victim') as { spec?: { nodeName?: string } } | undefined;
+  const kubelet = `kubelet/${pod?.spec?.nodeName}`;
+  await lab.call('kill', { process: kubelet });
+  onTestFinished(async () => {
+    await lab.call('restart', { process: kubelet });
+    await lab.call('skip', { ms: 10_000 });
+  });
+}
+
 describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
   const binary = findKubectl(version);
   const options = (): { kubeconfig: string; cacheDir: string } => ({
@@ -68,9 +79,7 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     },
   );
 
-  // On a busy computer, kubectl 1.30 may create its streams after the refusal has come. It then discards it, and hangs.
-  const racing = { ...needs({ [`kubectl ${version}`]: binary }), retry: version === '1.30' ? 2 : 0 };
-  test('exec ends when the kubelet is killed, and the next command is refused', racing, async () => {
+  test('exec ends when the kubelet is killed, and the next command is refused', needs({ [`kubectl ${version}`]: binary }), async () => {
     const { kubeconfig, cacheDir } = options();
     const env = { ...process.env, KUBECONFIG: kubeconfig, KUBECACHEDIR: cacheDir };
     const child = spawn(binary ?? '', ['exec', '-i', 'victim', '--', 'cat'], { env });
@@ -79,16 +88,12 @@ describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
     const ended = new Promise((resolve) => child.on('close', resolve));
     child.stdin.write('first\n');
     await expect.poll(() => out).toBe('first\n');
-    const pod = lab.cluster?.objectAt('pods/default/victim') as { spec?: { nodeName?: string } } | undefined;
-    const kubelet = `kubelet/${pod?.spec?.nodeName}`;
-    await lab.call('kill', { process: kubelet });
-    onTestFinished(async () => {
-      await lab.call('restart', { process: kubelet });
-      await lab.call('skip', { ms: 10_000 });
-    });
+    await killKubelet();
     // Like a real one, kubectl takes the end of the streams for a success.
     expect(await ended).toBe(0);
-    const refused = await runKubectl(binary ?? '', ['exec', 'victim', '--', 'echo'], options());
+    // Over WebSockets, kubectl may create its streams after the refusal has come. It then discards it, and hangs.
+    const overSpdy = { ...options(), env: { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' } };
+    const refused = await runKubectl(binary ?? '', ['exec', 'victim', '--', 'echo'], overSpdy);
     expect(refused).toMatchObject({ code: 1, err: expect.stringMatching(/dial tcp 10\.0\.1\.\d:10250: connect: connection refused/) });
   });
 });
@@ -107,6 +112,14 @@ describe('the official JavaScript client', () => {
     };
     return collected;
   }
+
+  test('gets the refusal of a dead kubelet over WebSockets', async () => {
+    await killKubelet();
+    const status = await new Promise((resolve, reject) => {
+      new Exec(config).exec('default', 'victim', 'c', ['echo'], collect().stream, null, null, false, resolve).catch(reject);
+    });
+    expect(status).toMatchObject({ status: 'Failure', message: expect.stringContaining('10250: connect: connection refused') });
+  });
 
   test('runs 50 commands at once, each with its own input', async () => {
     const outputs = await Promise.all(
