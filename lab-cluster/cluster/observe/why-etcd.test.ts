@@ -53,7 +53,9 @@ describe('a cluster with three members of etcd', () => {
   test('continues from its saved state with the same members, also if one was down', () => {
     const before = bootedCluster({ etcdMembers: 3, workers: 1 });
     before.apply({ type: 'kill', process: 'etcd-0' });
-    create(before, 'kept');
+    // It may have been the leader.
+    before.runUntil(before.nowUs + 5_000_000);
+    expect(create(before, 'kept')?.code).toBe(201);
     const resume = before.save();
     const after = bootedCluster({ workers: 1, ...(resume && { resume }) });
     const ids = (cluster: Cluster): readonly string[] => viewEtcd(cluster.parts).members.map(({ id }) => id);

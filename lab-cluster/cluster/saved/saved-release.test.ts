@@ -1,5 +1,6 @@
 // Tests that a cluster keeps the release it was installed with.
 import { expect, test } from 'vitest';
+import { NEWEST_GENERATION } from '../../api/shared/releases/generations.ts';
 import { NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { createCluster } from '../create-cluster.ts';
@@ -12,7 +13,9 @@ test.each([
   [{ kubernetes: 'v1.34.2' }, { kubernetes: '1.34.2' }],
   [{ kubernetes: 'latest' }, { kubernetes: NEWEST_RELEASE.version.slice(1) }],
   [{ kubernetes: 'latest', featureGates: { EnvFiles: false }, resume: { files: {} } }, { resume: { files: {} } }],
-])('the options %j are saved as %j', (options, saved) => expect(withExactRelease(options)).toEqual(saved));
+])('the options %j are saved as %j', (options, saved) =>
+  expect(withExactRelease(options)).toEqual({ ...saved, generation: NEWEST_GENERATION }),
+);
 
 test.each([
   ['{"kubernetes":"1.99.0"}', 'Kubernetes 1.99.0'],

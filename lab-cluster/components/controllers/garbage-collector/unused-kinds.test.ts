@@ -8,10 +8,10 @@ const MAPS = '/api/v1/namespaces/shop/configmaps';
 const API_SERVICE = '/apis/apiregistration.k8s.io/v1/apiservices/v1.resource.k8s.io';
 
 test.each([
-  { kubernetes: '1.34', isRegistered: false, left: ['of-a-policy'] },
+  { kubernetes: '1.34', generation: 1, isRegistered: false, left: ['of-a-policy'] },
   { kubernetes: '1.37', isRegistered: true, left: [] },
-])('$kubernetes watches, collects and deletes a kind from its first object on', ({ kubernetes, isRegistered, left }) => {
-  const cluster = bootedCluster({ kubernetes, workers: 1 });
+])('$kubernetes watches, collects and deletes a kind from its first object on', ({ isRegistered, left, ...options }) => {
+  const cluster = bootedCluster({ ...options, workers: 1 });
   const client = new ClusterClient(cluster);
   const names = (): readonly string[] => client.list(TEMPLATES).map(({ metadata }) => metadata.name);
   const isWatched = (): boolean => cluster.spans(0, cluster.nowUs, 100_000, true).some(({ object }) => object === 'resourceclaimtemplates');

@@ -1,0 +1,36 @@
+// Tests that a new cluster has all corrections, and that each released generation keeps its histories.
+import { expect, test } from 'vitest';
+import { NEWEST_GENERATION } from '../api/shared/releases/generations.ts';
+import { ScriptRunner } from '../features/computer/script-runner.ts';
+import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { withExactRelease } from './saved/saved-release.ts';
+
+const SCRIPT = `set -e
+sleep 30
+kubectl get apiservices -o name
+kubectl create deployment web --image=nginx --replicas=2
+kubectl get pods -o name
+ssh control-plane 'kubeadm upgrade plan && kubeadm upgrade apply -y $(kubeadm version -o short)'`;
+
+// Never change a hash: users have saved such histories. A change of the simulation needs a correction in a new generation.
+const HISTORIES = [
+  { generation: 1, kubernetes: '1.34', hash: '8de347a59d3f18dc', isWhole: false },
+  { generation: 1, kubernetes: '1.37', hash: '328b9237e8cc5a23', isWhole: true },
+  { generation: 2, kubernetes: '1.34', hash: 'fea700349753df11', isWhole: true },
+  { generation: 2, kubernetes: '1.37', hash: '09fea9d11b2205ef', isWhole: true },
+];
+
+test.each(HISTORIES)('generation $generation of $kubernetes has its corrections, and keeps its hash', ({ hash, isWhole, ...options }) => {
+  const cluster = bootedCluster({ ...options, preset: 'kubeadm', workers: 1, addons: true });
+  const { exitCode, output } = new ScriptRunner(cluster, { hasStartTime: true }).run(SCRIPT);
+  expect(exitCode, output).toBe(0);
+  const shown = ['v1.resource.k8s.io', '[upgrade/kubeconfig]', 'pod/web-'].map((text) => output.includes(text));
+  expect(shown).toEqual([isWhole, isWhole, options.generation > 1]);
+  expect(cluster.traceHash).toBe(hash);
+});
+
+test('new clusters and the histories of a later kubelab get the newest generation, which has a recorded hash', () => {
+  const chosen = [{}, { generation: 99 }, { generation: 1 }].map((options) => withExactRelease(options).generation);
+  expect(chosen).toEqual([NEWEST_GENERATION, NEWEST_GENERATION, 1]);
+  expect(HISTORIES.at(-1)?.generation).toBe(NEWEST_GENERATION);
+});
