@@ -28,7 +28,7 @@ function stepsBelow(folder: string): readonly string[] {
   });
 }
 
-function courseSteps(): readonly string[] {
+export function courseSteps(): readonly string[] {
   return Object.entries({ lesson: 'lessons', drill: 'drills', task: 'exam-tasks' }).flatMap(([kind, list]) => {
     const folder = path.join(packageFolder(), 'walkthroughs', list);
     return (existsSync(folder) ? readdirSync(folder) : []).map((name) => `${kind}/${path.basename(name, '.yaml')}`);

@@ -239,7 +239,7 @@ kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 The first form replays the files that learners saved with Hand in, and prints their marks and the most missed goal
 (docs/teach/homework.md). It exits with 1 if a file cannot be graded.
 
-  FOLDER             a folder with hand-ins, or one of them
+  FOLDER             a folder or zip archive with hand-ins at any depth, or one hand-in
   --lessons DIR      the folder with your own lessons and drills
   --csv FILE         also write the table as CSV, with a column for each goal
   --cluster FILE     save the cluster of one hand-in as a session file, as it was in the first task with a missed goal
@@ -259,7 +259,8 @@ const LESSON_USAGE = `kubelab lesson check FOLDER… ${RELEASE_SYNOPSIS}
 
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
 mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
-For a file NAME.path.yaml, it checks that each step of the path exists. docs/teach/teachers.md describes the format.
+For a file NAME.path.yaml, it checks that each step of the path exists. For the folder of a course, it checks all its lessons and
+paths. docs/teach/teachers.md describes the format.
 
 ${releaseUsage(21, AS_IN_LESSON)}
 
@@ -269,7 +270,7 @@ const PAGE_USAGE = `kubelab page [--lessons DIR] [--output DIR]
 
 Writes a page in which lessons and cluster run in the browser: static files for any web server, and kubelab.html, the same in one file.
 
-  --lessons DIR   your lessons and drills, which replace those of the course. Each folder with a lesson.yaml is one
+  --lessons DIR   your lessons and drills, each a folder with a lesson.yaml. Built-in ones stay only if your paths name them
   --output DIR    where the files go (default: kubelab-page). An earlier page there is replaced
 
 Exits with 1 and writes nothing if a lesson cannot be read. "kubelab lesson check" also tries the solutions.`;

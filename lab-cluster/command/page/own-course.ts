@@ -4,19 +4,22 @@ import path from 'node:path';
 import type { CourseLists } from '../../features/paths/course-index.ts';
 import { LESSON_FILE } from '../../index.ts';
 import { filesBelow, lessonAt, lessonFiles } from '../lesson-folder.ts';
-import { readOwnPaths } from './own-paths.ts';
+import { PATH_SUFFIX, readOwnPaths } from './own-paths.ts';
 
 const MAX_LESSONS = 200;
 const MAX_COURSE_CHARACTERS = 20_000_000;
 
+/** An entry of course.json. */
+export type PlacedLesson = CourseLists['entries'][number] & { readonly folder: string; readonly number: number };
+
 interface OwnCourse {
+  readonly entries: readonly PlacedLesson[];
+  readonly paths: CourseLists['paths'];
   readonly files: Readonly<Record<string, string>>;
-  /** One for each lesson and path, for the teacher. */
-  readonly lines: readonly string[];
 }
 
-/** Throws an error with one line for each problem of each lesson. */
-export function readOwnCourse(folder: string, examTasks: CourseLists['tasks']): OwnCourse {
+/** Throws an error with one line for each problem. `builtInSteps`: the ids of the other steps that a path may name. */
+export function readOwnCourse(folder: string, builtInSteps: readonly string[]): OwnCourse {
   const problems: string[] = [];
   const read = lessonFolders(folder).flatMap((name) => {
     try {
@@ -41,14 +44,12 @@ export function readOwnCourse(folder: string, examTasks: CourseLists['tasks']): 
   });
   if (Object.values(files).reduce((sum, text) => sum + text.length, 0) > MAX_COURSE_CHARACTERS)
     throw new Error(`"${folder}" is too large: its lessons may have at most ${MAX_COURSE_CHARACTERS / 1e6} MB together`);
-  const paths = readOwnPaths(folder, { entries: index, tasks: examTasks });
-  return {
-    files: { ...files, 'dist/extension/course.json': JSON.stringify(index), 'dist/extension/paths.json': JSON.stringify(paths) },
-    lines: [
-      ...index.map(({ kind, number, title }) => `${kind} ${number}: ${title}`),
-      ...paths.map(({ name, title }) => `path ${name}: ${title}`),
-    ],
-  };
+  return { files, entries: index, paths: readOwnPaths(folder, index, builtInSteps) };
+}
+
+/** A course needs only one such file, because a path may have only built-in steps. */
+export function isCourseFile(file: string): boolean {
+  return path.posix.basename(file) === LESSON_FILE || file.endsWith(PATH_SUFFIX);
 }
 
 /** Relative to `folder`, in the order of their names, with 2 before 10. A lesson's own files are not searched. */
@@ -56,11 +57,10 @@ export function lessonFolders(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new Error(`--lessons takes a folder, and "${folder}" is none`);
   if (existsSync(path.join(folder, LESSON_FILE))) return ['.'];
-  const all = filesBelow(folder)
-    .filter((file) => path.posix.basename(file) === LESSON_FILE)
-    .map(path.posix.dirname);
-  if (all.length === 0) throw new Error(`"${folder}" has no lesson: none of its folders contains a ${LESSON_FILE}`);
-  if (all.length > MAX_LESSONS) throw new Error(`"${folder}" has ${all.length} lessons, and a page takes at most ${MAX_LESSONS}`);
+  const files = filesBelow(folder);
+  const all = files.filter((file) => path.posix.basename(file) === LESSON_FILE).map(path.posix.dirname);
+  if (!files.some(isCourseFile)) throw new Error(`"${folder}" has no lesson: none of its folders contains a ${LESSON_FILE}`);
+  if (all.length > MAX_LESSONS) throw new Error(`"${folder}" has ${all.length} lessons, and a course has at most ${MAX_LESSONS}`);
   const padded = (name: string): string => name.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
   return all.filter((name) => !all.some((outer) => name.startsWith(`${outer}/`))).sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
 }

@@ -6,17 +6,18 @@ import type { PathFile, Stage } from '../../features/paths/course-types.ts';
 import { readPath } from '../../features/paths/read-path.ts';
 import { filesBelow } from '../lesson-folder.ts';
 
+export const PATH_SUFFIX = '.path.yaml';
 const MAX_PATHS = 20;
 
 /** Throws an error with one line for each problem of each path. */
-export function readOwnPaths(folder: string, { entries, tasks }: Omit<CourseLists, 'paths'>): readonly PathFile[] {
+export function readOwnPaths(folder: string, entries: CourseLists['entries'], builtInSteps: readonly string[]): readonly PathFile[] {
   const course = path.basename(path.resolve(folder));
   const idOf = (file: string): string => path.posix.join('workspace', course, file);
   const isOfLesson = (file: string): boolean => entries.some(({ id }) => path.posix.dirname(idOf(file)).startsWith(`${id}/`));
-  const files = filesBelow(folder).filter((file) => file.endsWith('.path.yaml') && !isOfLesson(file));
+  const files = filesBelow(folder).filter((file) => file.endsWith(PATH_SUFFIX) && !isOfLesson(file));
   if (files.length === 0) return [{ name: 'course', title: course, stages: chaptersOf(entries) }];
-  if (files.length > MAX_PATHS) throw new Error(`"${folder}" has ${files.length} paths, and a page takes at most ${MAX_PATHS}`);
-  const steps = [...entries.map(stepIdOf), ...tasks.map(({ name }) => `task/${name}`)];
+  if (files.length > MAX_PATHS) throw new Error(`"${folder}" has ${files.length} paths, and a course has at most ${MAX_PATHS}`);
+  const steps = [...entries.map(stepIdOf), ...builtInSteps];
   const paths: PathFile[] = [];
   const problems: string[] = [];
   for (const file of files.sort()) {

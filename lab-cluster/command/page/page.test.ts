@@ -11,10 +11,11 @@ import { buildPage } from './page.ts';
 import { tightlyPacked } from './site.ts';
 
 const BUILT_IN = 'walkthroughs/lessons/01-a/lesson.yaml';
+const ENTRY = { id: 'lessons/a', folder: 'walkthroughs/lessons/01-a', kind: 'lesson', title: 'Built in' };
 const KIT = {
   loaders: { served: '', singleFile: '', serviceWorker: '' },
   outline: '',
-  files: { 'licences.txt': 'Apache' },
+  files: { 'licences.txt': 'Apache', 'dist/extension/course.json': JSON.stringify([ENTRY]) },
   installed: [BUILT_IN],
 };
 
@@ -91,10 +92,21 @@ test.each([
   expect(index.paths.map(({ stages }) => stepsIn(stages))).toEqual([steps.map((name) => `lesson/workspace/class/${name}`)]);
 });
 
+test.each([
+  ['keeps it beside an own lesson', { 'class/b/lesson.yaml': lesson('B') }, ['workspace/class/b', 'lessons/a']],
+  ['keeps it without own lessons', {}, ['lessons/a']],
+  ['prefers an own lesson of that name', { 'class/a/lesson.yaml': lesson('A') }, ['workspace/class/a']],
+])('a path that names a built-in lesson %s', (_, files, ids) => {
+  const { build, shipped } = folderWith({ 'class/week.path.yaml': pathWith('a'), ...files });
+  expect(build('class').code).toBe(0);
+  expect(JSON.parse(shipped()['dist/extension/course.json'] ?? '')).toMatchObject(ids.map((id) => ({ id })));
+  expect(BUILT_IN in shipped()).toBe(ids.includes('lessons/a'));
+});
+
 test('a second build removes the packs of the first one, and keeps other files', () => {
   const { build, shipped, index, folder } = folderWith({ 'one/lesson.yaml': lesson('One'), 'site/packs/mine-2026122801.bin': '' });
   expect([build('one').code, build().code]).toEqual([0, 0]);
-  expect(shipped()).toEqual({ 'licences.txt': 'Apache', [BUILT_IN]: 'built in' });
+  expect(shipped()).toEqual({ ...KIT.files, [BUILT_IN]: 'built in' });
   expect(readdirSync(path.join(folder, 'packs')).sort()).toEqual(
     [...index().map(({ name }) => path.basename(name)), 'mine-2026122801.bin'].sort(),
   );

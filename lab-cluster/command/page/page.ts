@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import type { CourseLists } from '../../features/paths/course-index.ts';
+import { courseIndexOf, type CourseLists, stepIdOf, stepsIn } from '../../features/paths/course-index.ts';
 import type { Output } from '../../host/node/terminal-output.ts';
 import type { PageArguments } from '../course-arguments.ts';
 import { packageFolder } from '../lesson-folder.ts';
-import { readOwnCourse } from './own-course.ts';
+import { type PlacedLesson, readOwnCourse } from './own-course.ts';
 import { checkSiteFolder, type PageParts, SINGLE_FILE, siteFiles, writeSite } from './site.ts';
 import { expectedMessage } from '../../base/text/internal-error.ts';
 
@@ -24,13 +24,10 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
     checkSiteFolder(folder);
     if (!existsSync(path.join(root, KIT))) throw new Error(`this installation lacks ${KIT}. In a checkout, run "npm run build"`);
     const kit = JSON.parse(brotliDecompressSync(readFileSync(path.join(root, KIT))).toString()) as Kit;
-    const installed = kit.installed
-      .filter((file) => lessons === undefined || !/^walkthroughs\/(?:lessons|drills)\//.test(file))
-      .map((file) => [file, readFileSync(path.join(root, file), 'utf8')] as const);
+    const installed = kit.installed.map((file) => [file, readFileSync(path.join(root, file), 'utf8')] as const);
     const files = { ...kit.files, ...Object.fromEntries(installed) };
-    const tasks = JSON.parse(files['dist/extension/exam-tasks.json'] ?? '[]') as CourseLists['tasks'];
-    const course = lessons === undefined ? undefined : readOwnCourse(lessons, tasks);
-    const site = siteFiles({ ...kit, files: { ...files, ...course?.files } });
+    const course = lessons === undefined ? undefined : withOwnCourse(files, lessons);
+    const site = siteFiles({ ...kit, files: course?.files ?? files });
     writeSite(folder, site);
     for (const line of course?.lines ?? []) output.out(line);
     const megabytes = ((site.get(SINGLE_FILE)?.length ?? 0) / 1e6).toFixed(1);
@@ -40,4 +37,28 @@ export function buildPage({ lessons, folder }: PageArguments, output: Output, ro
     for (const line of expectedMessage(error).split('\n')) output.err(`error: ${line}`);
     return 1;
   }
+}
+
+/** Of the built-in lessons and drills, only those stay that the teacher's paths name. `lines` list the course for the teacher. */
+function withOwnCourse(shipped: PageParts['files'], folder: string) {
+  const builtIn = JSON.parse(shipped['dist/extension/course.json'] ?? '[]') as readonly PlacedLesson[];
+  const tasks = JSON.parse(shipped['dist/extension/exam-tasks.json'] ?? '[]') as CourseLists['tasks'];
+  const { files, entries, paths } = readOwnCourse(folder, [...builtIn.map(stepIdOf), ...tasks.map(({ name }) => `task/${name}`)]);
+  const named = courseIndexOf({ entries: [...entries, ...builtIn], tasks, paths }).paths.flatMap(({ stages }) => stepsIn(stages));
+  const kept = builtIn.filter((entry) => named.includes(stepIdOf(entry)));
+  const isKept = (file: string): boolean =>
+    !/^walkthroughs\/(?:lessons|drills)\//.test(file) || kept.some((entry) => file.startsWith(`${entry.folder}/`));
+  return {
+    files: {
+      ...Object.fromEntries(Object.entries(shipped).filter(([file]) => isKept(file))),
+      ...files,
+      'dist/extension/course.json': JSON.stringify([...entries, ...kept]),
+      'dist/extension/paths.json': JSON.stringify(paths),
+    },
+    lines: [
+      ...entries.map(({ kind, number, title }) => `${kind} ${number}: ${title}`),
+      ...kept.map(({ kind, title }) => `built-in ${kind}: ${title}`),
+      ...paths.map(({ name, title }) => `path ${name}: ${title}`),
+    ],
+  };
 }
