@@ -54,7 +54,7 @@ describe('a cluster with three members of etcd', () => {
     const before = bootedCluster({ etcdMembers: 3, workers: 1 });
     before.apply({ type: 'kill', process: 'etcd-0' });
     // It may have been the leader.
-    before.runUntil(before.nowUs + 5_000_000);
+    wait(before, 5);
     expect(create(before, 'kept')?.code).toBe(201);
     const resume = before.save();
     const after = bootedCluster({ workers: 1, ...(resume && { resume }) });
