@@ -12,6 +12,7 @@ import { LearnerFiles } from '../lessons/learner-files.ts';
 import { saveFiles } from '../lessons/open-files.ts';
 import type { RunningLesson } from '../lessons/running-lesson.ts';
 import { type Draft, lessonDraft, sittingDraft } from './drafts.ts';
+import { hasSeenSolution, OpenedSolutions } from './opened-solutions.ts';
 import { saveFile } from './save-file.ts';
 import { type KeptWork, WorkStore } from './work-store.ts';
 
@@ -26,6 +27,7 @@ const nameKey = 'kubelab.handIn.name';
 export class HandIns implements vscode.Disposable {
   readonly #parts: HandInParts;
   readonly #store: WorkStore;
+  readonly #solutions: OpenedSolutions;
   readonly #subscriptions: vscode.Disposable;
   /** The step or attempt that Home shows. */
   #subject: string | undefined;
@@ -35,6 +37,7 @@ export class HandIns implements vscode.Disposable {
     const { home, services } = parts;
     this.#parts = parts;
     this.#store = new WorkStore(services.extension);
+    this.#solutions = new OpenedSolutions(services.extension.globalState);
     this.#subscriptions = vscode.Disposable.from(
       home.onRoute((route) => {
         this.#subject = route.page === 'hand-in' ? route.subject : undefined;
@@ -53,6 +56,7 @@ export class HandIns implements vscode.Disposable {
   /** Call this at each change of the running lesson. It keeps the work whenever a task ends. */
   note(running: RunningLesson): void {
     const { attempt, state, isOver, entry } = running;
+    this.#solutions.add(stepIdOf(entry), attempt.solutions ?? []);
     const key = `${attempt.id} ${state.current} ${isOver}`;
     if (key === this.#lastNoted || (state.current === 0 && !isOver)) return;
     this.#lastNoted = key;
@@ -95,7 +99,11 @@ export class HandIns implements vscode.Disposable {
   async #draftOf(subject: string): Promise<Draft> {
     const { services, catalog, progress } = this.#parts;
     const details = await progress.attempts.details(subject);
-    if (details?.sitting !== undefined) return sittingDraft(details.sitting, details.work);
+    if (details?.sitting !== undefined) {
+      const { exam, tasks } = details.sitting;
+      const usedSolution = exam === undefined && hasSeenSolution(progress.attempts.all, `task/${tasks[0]?.name}`, subject);
+      return sittingDraft(details.sitting, details.work, { usedSolution });
+    }
     const entry = catalog.all.find((each) => stepIdOf(each) === subject);
     // After a reload, the lesson's cluster may not run yet.
     if (entry !== undefined && services.keeper.running?.lesson !== undefined) await services.starter.ensure();
@@ -115,9 +123,12 @@ export class HandIns implements vscode.Disposable {
     return running !== undefined && stepIdOf(running.entry) === subject ? running : undefined;
   }
 
-  async #workOf({ attempt, drill, lesson }: RunningLesson): Promise<KeptWork> {
+  async #workOf({ attempt, drill, lesson, entry }: RunningLesson): Promise<KeptWork> {
     const work = await this.#parts.services.lab.call('lessonWork', null);
     if ('problem' in work) throw new Error(`${work.problem} Reset the ${lesson.kind} to hand it in.`);
-    return { ...work, attempt: attempt.id, hints: (drill?.state ?? attempt).hints.length };
+    const step = stepIdOf(entry);
+    const isShown = drill !== undefined && hasSeenSolution(this.#parts.progress.attempts.all, step, attempt.id);
+    const solutions = isShown ? [0] : this.#solutions.of(step);
+    return { ...work, attempt: attempt.id, solutions, hints: (drill?.state ?? attempt).hints.length };
   }
 }

@@ -57,6 +57,15 @@ test('a task counts that was done before a reset, and the teacher opens a copy o
     });
   }));
 
+test('the teacher sees a solution that was opened before a reset', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/lesson/paint');
+    await presses(user, { type: 'opened' });
+    await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
+    await user.types(paint('blue'));
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 1, notes: ['Opened the solution of task 1.'] });
+  }));
+
 test('an exam task, and a drill whose cluster has ended, get the points that the learner saw', () =>
   withUser(options, async (user) => {
     await opens(user, '#/drill/repair');

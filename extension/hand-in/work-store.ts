@@ -9,6 +9,8 @@ import { parsedJson } from '../lessons/saved-progress.ts';
 export interface KeptWork extends LessonWork {
   readonly attempt: string;
   readonly hints: number;
+  /** The tasks whose solutions the learner had opened by then. Releases before 0.10.0 kept none. */
+  readonly solutions?: readonly number[];
 }
 
 /** The name and the length of each file, the latest last. */

@@ -9,6 +9,8 @@ export interface AttemptNotes {
   /** The hints that the learner has opened, as `TASK/HINT`. */
   readonly hints: readonly string[];
   readonly usedSolution: boolean;
+  /** The tasks whose solutions the learner has opened, or seen after a skip. Releases before 0.10.0 noted none. */
+  readonly solutions?: readonly number[];
 }
 
 export interface NotedLesson {

@@ -257,7 +257,8 @@ export class RunningLesson implements vscode.Disposable {
   /** Without `hint`, the learner has opened the solution. */
   #noteHelp(hint: number | undefined): void {
     const hints = [...new Set([...this.attempt.hints, `${this.#state.current}/${hint}`])];
-    this.attempt = { ...this.attempt, ...(hint === undefined ? { usedSolution: true } : { hints }) };
+    const solutions = [...new Set([...(this.attempt.solutions ?? []), this.#state.current])];
+    this.attempt = { ...this.attempt, ...(hint === undefined ? { usedSolution: true, solutions } : { hints }) };
     this.#parts.onChange();
   }
 

@@ -237,7 +237,7 @@ const GRADE_USAGE = `kubelab grade FOLDER [--lessons DIR] [--csv FILE] [--junit 
 kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 
 The first form replays the files that learners saved with Hand in, and prints their marks and the most missed goal
-(docs/teach/homework.md). It exits with 1 if a file cannot be graded.
+(docs/teach/homework.md). It exits with 1 if a file cannot be graded, or if its marks are not verified.
 
   FOLDER             a folder or zip archive with hand-ins at any depth, or one hand-in
   --lessons DIR      the folder with your own lessons and drills

@@ -85,3 +85,6 @@ solution: |
   END
 explanation: |
   Two selectors in one item must both match; two items would each be enough. A policy names the port of the pod, not that of the Service.
+earlier:
+  0.7.0:
+    goals[0].all[5]: null

@@ -100,3 +100,6 @@ solution: |
 explanation: |
   Policies add up: one selects all pods and allows nothing, and another allows one connection. A pod selector alone means the
   policy's own namespace.
+earlier:
+  0.7.0:
+    goals[1].all[5]: null

@@ -67,3 +67,12 @@ solution: |
   kubectl -n <namespace> expose deployment <app> --port=80 --target-port=<port>
 explanation: |
   The containers of a pod share one network address, so the proxy reaches the application on `127.0.0.1`.
+earlier:
+  0.7.0:
+    goals[1]:
+      title: The Service answers through the proxy
+      points: 3
+      request: http://<app>
+      from: pod/client
+      namespace: <namespace>
+      is: <token>

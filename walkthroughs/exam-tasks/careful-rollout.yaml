@@ -66,3 +66,7 @@ solution: |
   kubectl -n <namespace> rollout status deployment/<app>
 explanation: |
   With `maxUnavailable: 0`, an old pod ends only when a new one is available. A paused Deployment accepts changes, but rolls none out.
+earlier:
+  0.7.0:
+    goals[2].title: The rollout is complete
+    goals[2].all[3]: null

@@ -80,3 +80,6 @@ solution: |
 explanation: |
   The claim asked for a mode and a size that the volume lacks. Those fields of a pending claim cannot be changed, so it must be
   created again.
+earlier:
+  0.7.0:
+    goals[0].has: { spec: { volumeName: <colour> }, status: { phase: Bound } }

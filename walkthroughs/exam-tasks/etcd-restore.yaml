@@ -64,3 +64,6 @@ solution: |
 explanation: |
   A restore writes a new data folder. The `hostPath` of the etcd pod decides which folder of the node it uses. A higher revision
   makes all components drop their caches.
+earlier:
+  0.7.0:
+    goals[0].all[1].run: ssh -n control-plane sudo grep -c /registry/configmaps/default/<other> /opt/backup/before-restore.db

@@ -99,3 +99,9 @@ solution: |
   kubectl apply -k west
 explanation: |
   An overlay may not read a patch outside its folder. A component is a folder with `kind: Component`, and its patches apply to the objects of each overlay that names it.
+earlier:
+  0.7.0:
+    goals[0].all[3].run: cd /opt/course/<app>; for overlay in east west; do yq '.patches // [] | length' $overlay/kustomization.yaml; done
+    goals[0].all[3].is: [0, 0]
+    goals[0].all[3].about: the numbers of patches that east and west still have themselves
+    goals[0].all[4]: null

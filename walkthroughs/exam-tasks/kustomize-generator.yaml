@@ -80,3 +80,6 @@ solution: |
   kubectl apply -k .
 explanation: |
   Kustomize writes the generated name into each reference. So a new value changes the pod template, and the pods are replaced.
+earlier:
+  0.7.0:
+    goals[0].all[0]: null

@@ -101,3 +101,6 @@ solution: |
   END
 explanation: |
   An egress policy also blocks DNS, unless it allows port 53. Without that rule, addresses work and names do not.
+earlier:
+  0.7.0:
+    goals[1].all[6]: null

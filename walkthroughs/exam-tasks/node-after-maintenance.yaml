@@ -58,3 +58,7 @@ solution: |
 explanation: |
   The unit named a program that does not exist, which systemd reports as status 203. A changed unit needs `daemon-reload`. The node
   was also still cordoned.
+earlier:
+  0.7.0:
+    goals[0].title: The node is Ready
+    goals[0].all[2]: null

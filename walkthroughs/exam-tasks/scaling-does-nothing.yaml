@@ -60,3 +60,11 @@ solution: |
   kubectl -n <namespace> rollout status deployment/<app>
 explanation: |
   The controllers that create ReplicaSets and pods run in the controller manager. Its manifest had `<fault.wrong>`.
+earlier:
+  0.7.0:
+    goals[1]:
+      title: The Deployment has its pods
+      points: 4
+      object: deployment/<app>
+      namespace: <namespace>
+      has: { status: { replicas: <replicas>, updatedReplicas: <replicas>, readyReplicas: <replicas> } }

@@ -57,3 +57,6 @@ solution: |
   ssh <peer> sudo rm <folder>/<word>.yaml
 explanation: |
   The API shows only a mirror of a static pod. The pod itself follows its file, in the folder that `staticPodPath` names on that node.
+earlier:
+  0.7.0:
+    goals[1].all[0]: { object: pod/<other>-<peer>, namespace: <namespace>, count: 0 }

@@ -1,9 +1,9 @@
 // Writes the tables of a class for a terminal, and as JUnit XML.
 import { type JunitCase, junitXml } from '../../base/text/junit.ts';
-import { type ClassTable, summaryOf, taskIn, taskNumber } from '../../features/hand-in/class/class-table.ts';
+import { type ClassTable, scoreText, summaryOf, taskIn, taskNumber } from '../../features/hand-in/class/class-table.ts';
 import type { ClassRow } from '../../features/hand-in/class/class-types.ts';
 
-const SIGNS = { reached: '+', missed: 'x', 'not tried': '.' } as const;
+const SIGNS = { reached: '+', missed: 'x', claimed: '?', 'not tried': '.' } as const;
 const MAX_NAME_WIDTH = 32;
 
 export function tableLines(table: ClassTable): readonly string[] {
@@ -11,7 +11,7 @@ export function tableLines(table: ClassTable): readonly string[] {
   const numbers = columns.map(({ isOptional }, column) => `${taskNumber(table, column)}${isOptional ? '*' : ''}`);
   const cellsOf = (row: ClassRow): readonly string[] => {
     const marks = columns.map((column) => (taskIn(row, column)?.goals ?? []).map(({ state }) => SIGNS[state]).join(''));
-    return row.grade === undefined ? [row.name] : [row.name, `${row.grade.points}/${row.grade.maxPoints}`, String(row.hints), ...marks];
+    return row.grade === undefined ? [row.name] : [row.name, scoreText(row.grade), String(row.hints), ...marks];
   };
   const head = ['NAME', table.unit.toUpperCase(), 'HINTS', ...numbers];
   const all = [head, ...rows.map(cellsOf)];
@@ -21,7 +21,8 @@ export function tableLines(table: ClassTable): readonly string[] {
   const body = rows.map((row) => line(cellsOf(row), row.grade?.notes.join(' ') ?? `Not graded. ${row.problem}`));
   if (graded === 0) return [...body, summaryOf(table)];
   const optional = columns.some(({ isOptional }) => isOptional) ? '. * optional, and not in the total' : '';
-  const legend = `Each number is a task, with a sign for each goal: + reached, x missed, . not tried${optional}`;
+  const hasClaims = rows.some(({ grade }) => grade?.tasks.some(({ goals }) => goals.some(({ state }) => state === 'claimed')));
+  const legend = `Each number is a task, with a sign for each goal: + reached, x missed, ${hasClaims ? '? claimed, ' : ''}. not tried${optional}`;
   const tasks = table.unit === 'Percent' ? columns.map(({ title }, column) => `  ${numbers[column]}  ${title}`) : [];
   return [table.title, summaryOf(table), '', line(head), ...body, '', legend, ...tasks, ...missedLines(table)];
 }
@@ -33,7 +34,7 @@ function missedLines(table: ClassTable): readonly string[] {
   return ['', `Most missed, by ${missed} of ${of}: "${title}" (task ${taskNumber(table, column)})`, ...lines];
 }
 
-/** A suite for each file. One that is not graded has an error, and no points. */
+/** A suite for each file. One that is not graded, or not verified, has an error, and no points. */
 export function classJunit(tables: readonly ClassTable[]): string {
   const suites = tables
     .flatMap(({ rows }) => rows)
@@ -43,6 +44,8 @@ export function classJunit(tables: readonly ClassTable[]): string {
 
 function casesOf({ file, grade, problem = '' }: ClassRow): readonly JunitCase[] {
   if (grade === undefined) return [{ className: file, name: 'The file can be graded', result: { type: 'error', message: problem } }];
+  if (grade.claim !== undefined)
+    return [{ className: file, name: 'The marks can be verified', result: { type: 'error', message: scoreText(grade) } }];
   return grade.tasks.flatMap(({ title, goals, isOptional }) =>
     (isOptional ? [] : goals).map(({ title: name, points, earned, state, found = state }): JunitCase => {
       const result = state === 'reached' ? undefined : ({ type: 'failure', message: found } as const);

@@ -30,8 +30,7 @@ async function run(...words: readonly string[]) {
   const lines: string[] = [];
   const print = (line: string): void => void lines.push(line);
   const code = await gradeClass(argumentsOf(...words), { out: print, err: print }, SAMPLE_ROOT, () => inThisThread);
-  // A later release may have another history. Only the marks are promised.
-  return { code, text: `${lines.join('\n').replaceAll(/ +The replay differed.*are the same\./g, '')}\n` };
+  return { code, text: `${lines.join('\n')}\n` };
 }
 
 test('grades a lesson, a drill, an exam task and a mock exam of format 1', async () => {
@@ -51,7 +50,7 @@ test('gives each other file a row with its reason and no points, and keeps names
     huge: good,
     field: good.replace('"from":[', '"from":[-'),
     input: good.replaceAll('"request":', '"other":'),
-    newer: good.replace('"format":1', '"format":2'),
+    newer: good.replace('"format":1', '"format":3'),
     'progress.json': PROGRESS,
     link: 'https://example.org/#link=1.abc',
     unknown: sampleHandIn('drill').replace('drill/stopped', 'drill/workspace/week-1/stopped'),
@@ -64,6 +63,14 @@ test('gives each other file a row with its reason and no points, and keeps names
   expect([code, head?.split(',').slice(7)]).toEqual([1, ['"Task 1: wall is red"', '"Task 1: fence is gone"']]);
   expect(first).toMatch(/^"'=1\+1;'@x """,.*,3,3,0,.*,1,1$/);
   expect(others.filter((line) => /",,,,,"Th.*",,$/.test(line))).toHaveLength(10);
+});
+
+test('a claim that is not verified fails the command, and is an error in JUnit', async () => {
+  const [handIn, junit] = [JSON.parse(sampleHandIn('task')), path.join(root, 'claim.xml')];
+  handIn.parts[0].work = undefined;
+  const { code, text } = await run(folderWith({ a: JSON.stringify(handIn) }), '--junit', junit);
+  expect([code, text]).toEqual([1, expect.stringMatching(/1 is not verified.*claimed 3\/3, not verified +0 +\?\? .*\? claimed/s)]);
+  expect(readFileSync(junit, 'utf8')).toContain('<error message="claimed 3/3, not verified"');
 });
 
 test('a mock exam without its missed task is not graded', async () => {

@@ -53,7 +53,11 @@ export async function gradeClass(
     csv?.write(csvOf(tables));
     junit?.write(classJunit(tables));
     if (session !== undefined && tables[0]?.graded === 1) print(await saveCluster(book, tables[0], args, session));
-    return tables.every(({ rows, graded, complete }) => rows.length === (args.lesson === undefined ? graded : complete)) ? 0 : 1;
+    return tables.every(
+      ({ rows, graded, unverified, complete }) => rows.length === (args.lesson === undefined ? graded - unverified : complete),
+    )
+      ? 0
+      : 1;
   } catch (error) {
     output.err(`error: ${expectedMessage(error)}`);
     return 1;

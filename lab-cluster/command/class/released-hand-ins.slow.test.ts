@@ -1,6 +1,8 @@
 // Grades hand-ins that earlier releases saved, with the course of this one.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { csvOf } from '../../features/hand-in/class/class-csv.ts';
+import { tablesOf } from '../../features/hand-in/class/class-table.ts';
 import { Gradebook } from '../../features/hand-in/class/gradebook.ts';
 import { gradeHandIn } from '../../features/hand-in/grade-hand-in.ts';
 import { COURSE_FOLDER } from '../../testing/course/course.ts';
@@ -23,5 +25,17 @@ test.each([
   ['task', 4, 4],
   ['exam', 14, 100],
 ])('the %s of 0.9.0 replays exactly, and earns %d of %d', async (kind, points, maxPoints) => {
-  expect(await rowsOf(saved(`testdata/saved-by-0.9.0/hand-ins/${kind}`))).toMatchObject([{ grade: { points, maxPoints, notes: [] } }]);
+  expect(await rowsOf(saved(`testdata/saved-by-0.9.0/hand-ins/${kind}`))).toMatchObject([{ grade: { points, maxPoints, isExact: true } }]);
+});
+
+test('an answer of 0.7.0 keeps its points, although the task now asks for more', async () => {
+  const text = saved('hand-in/testdata/course/changed-goal');
+  const notes = ['Graded by the earlier revision of the task that the learner had.'];
+  expect(await rowsOf(text)).toMatchObject([{ grade: { points: 5, isExact: true, notes } }]);
+  expect(await rowsOf(text.replaceAll('"0.7.0"', '"0.8.0"'))).toMatchObject([{ grade: { points: 1, claim: { points: 5 } } }]);
+});
+
+test('a right answer with the container id of another history gets no lower mark', async () => {
+  const csv = csvOf(tablesOf(await rowsOf(saved('hand-in/testdata/course/other-history'))));
+  expect(csv).toContain('",,4,0,"claimed 4/4, not verified. The replay differed');
 });

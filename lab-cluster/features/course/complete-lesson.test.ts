@@ -6,7 +6,11 @@ const at = (marked: string) => completeLesson(marked.replace('¦', ''), marked.i
 const TASK = 'title: A\ntasks:\n  - title: B\n';
 
 test.each([
-  ['title: A\nsummary: B\nta¦\n', 'field', 'chapter cluster docs exams kind lesson minutes picture problem review start tasks taught'],
+  [
+    'title: A\nsummary: B\nta¦\n',
+    'field',
+    'chapter cluster docs earlier exams kind lesson minutes picture problem review start tasks taught',
+  ],
   [`${TASK}    ¦\n`, 'field', 'analogy explanation goals hints needs open optional picture question reveal solution taught text trace'],
   [`${TASK}    hints:\n      - sa¦y: C\n`, 'field', 'mistake say when'],
   [`${TASK}    question: { ask: C, ¦ }\n`, 'field', 'choices outcome pause'],

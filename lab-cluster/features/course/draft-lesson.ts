@@ -28,6 +28,7 @@ const WORKLOADS = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 const EMPTY: Lesson = {
   kind: 'lesson',
   title: '',
+  revision: '',
   chapter: '',
   exams: [],
   summary: '',

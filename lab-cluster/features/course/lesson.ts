@@ -10,6 +10,8 @@ export type LessonFolder = Readonly<Record<string, string>>;
 export interface Lesson {
   readonly kind: 'lesson' | 'drill';
   readonly title: string;
+  /** It changes with the goals, and not with their wording. */
+  readonly revision: string;
   /** The heading in the Lessons view. For a drill, its domain of the exam. */
   readonly chapter: string;
   readonly exams: readonly string[];

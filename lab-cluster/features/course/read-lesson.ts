@@ -21,6 +21,8 @@ import { roleOf } from '../../cluster/view/roles.ts';
 import { readCheck, stateChecks } from './checks/registry.ts';
 import type { CheckKind } from './check.ts';
 import type { Goal, Hint, Lesson, LessonCluster, LessonFolder, LessonPicture, LessonTask, Question } from './lesson.ts';
+import { earlierTexts } from './revisions/earlier-texts.ts';
+import { lessonRevision } from './revisions/revision.ts';
 import { readSelection } from './selection.ts';
 import { readScript } from './solution/read-script.ts';
 
@@ -61,17 +63,28 @@ export function readLesson(given: LessonFolder): ReadLesson {
   const parsed = parseFields(folder[LESSON_FILE]);
   if (typeof parsed === 'string') return { problems: [`${LESSON_FILE}: ${parsed}`] };
   const found: string[] = [];
-  const lesson = lessonOf(FieldReader.of(parsed, found), folder);
+  const lesson = lessonOf(FieldReader.of(parsed, found), folder, lessonRevision(parsed));
+  if (found.length === 0 && 'earlier' in parsed)
+    for (const { name, text } of earlierTexts(folder[LESSON_FILE] ?? '', found)) {
+      const read = readLesson({ ...folder, [LESSON_FILE]: text });
+      if ('problems' in read) found.push(...read.problems.map((problem) => problem.replace(LESSON_FILE, () => `earlier.${name}`)));
+    }
   const problems = [...found.map((problem) => `${LESSON_FILE}: ${problem}`), ...imageProblems(lesson)];
   const misread = misreadFiles(given);
   return problems.length === 0 ? { lesson: misread.length === 0 ? lesson : { ...lesson, misread } } : { problems };
 }
 
-/** The lesson before its goals changed. `earlier/NAME.yaml` is a former lesson.yaml, and `earlier/NAME/` has other former files. */
-export function earlierEditions(folder: LessonFolder): readonly Lesson[] {
-  return Object.entries(below(folder, 'earlier'))
-    .map(([name, text]) => readLesson({ ...folder, ...below(folder, `earlier/${name.replace(/\.ya?ml$/, '')}`), [LESSON_FILE]: text }))
-    .flatMap((read) => ('lesson' in read ? [read.lesson] : []));
+/**
+ * The lesson before its goals changed, from its field `earlier` and its folder of that name. `earlier/NAME.yaml` is a former lesson.yaml,
+ * and `earlier/NAME/` has other former files.
+ */
+export function earlierEditions(folder: LessonFolder): readonly { readonly name: string; readonly lesson: Lesson }[] {
+  const files = Object.entries(below(folder, 'earlier')).filter(([path]) => !path.includes('/'));
+  const copies = files.map(([path, text]) => ({ name: path.replace(/\.ya?ml$/, ''), text }));
+  return [...earlierTexts(folder[LESSON_FILE] ?? ''), ...copies].flatMap(({ name, text }) => {
+    const read = readLesson({ ...folder, ...below(folder, `earlier/${name}`), [LESSON_FILE]: text });
+    return 'lesson' in read ? [{ name, lesson: read.lesson }] : [];
+  });
 }
 
 /** Binary files and a teacher's notes may have any bytes. */
@@ -104,13 +117,14 @@ export function parseFields(text: string | undefined): Readonly<Record<string, u
   }
 }
 
-function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
+function lessonOf(file: FieldReader, folder: LessonFolder, revision: string): Lesson {
   const files = below(folder, 'files');
   const view = viewFieldsOf(file);
   const [problem, docs, taughtBy] = [file.text('problem'), file.group('docs', docsOf), file.text('lesson')];
   const lesson: Lesson = {
     kind: file.choice('kind', ['lesson', 'drill']) ?? 'lesson',
     title: file.requiredText('title') ?? '',
+    revision,
     chapter: file.text('chapter') ?? '',
     exams: file.texts('exams'),
     summary: file.text('summary') ?? '',
@@ -133,6 +147,7 @@ function lessonOf(file: FieldReader, folder: LessonFolder): Lesson {
   if (optional === 0) file.addProblem('tasks[0].optional', 'the first task cannot be optional');
   else if (optional > 0 && !lesson.tasks.slice(optional).every(({ isOptional }) => isOptional))
     file.addProblem(`tasks[${optional}].optional`, 'optional tasks must come after all required tasks');
+  file.value('earlier');
   file.rejectUnknownFields();
   return lesson;
 }

@@ -157,10 +157,11 @@ export class ExamRun {
   #grade(index: number): void {
     try {
       const { recorder, files } = this.desk(index);
+      const task = this.#task(index);
       const { runs, end } = recorder.recording;
       if (runs.length > 0 && end === undefined)
-        this.#gradedWork = { task: index, text: recorder.text({ seed: this.#sitting.seed, files }) };
-      this.#change(index, { results: gradeTask(this.#task(index), this.desk(index)) });
+        this.#gradedWork = { task: index, text: recorder.text({ revision: task.revision, seed: this.#sitting.seed, files }) };
+      this.#change(index, { results: gradeTask(task, this.desk(index)) });
     } catch (error) {
       // A fault of the simulation in one task must not cost the candidate the whole result.
       this.#change(index, { problem: `it cannot be graded: ${(error as Error).message}` });

@@ -1,7 +1,7 @@
 // Plays an example learner, with the solutions and the mistakes that a lesson lists. The class page shows a class of them.
 import type { LessonFolder } from '../course/lesson.ts';
 import { LessonRun } from '../course/lesson-run.ts';
-import { lessonOf } from './fork-work.ts';
+import { lessonOf } from './answered-revision.ts';
 import { startedAt } from './lesson-clusters.ts';
 import { LessonRecorder, type LessonWork } from './record/lesson-recorder.ts';
 

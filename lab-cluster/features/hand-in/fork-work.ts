@@ -1,9 +1,8 @@
 // Builds the cluster of a work for a user who wants to look at it.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
-import type { Lesson, LessonFolder } from '../course/lesson.ts';
-import { readLesson } from '../course/read-lesson.ts';
 import type { Desk } from '../exam/desk.ts';
 import { taskOf } from '../exam/exam-run.ts';
+import { answeredLesson, answeredTask } from './answered-revision.ts';
 import type { ReplayOptions } from './player.ts';
 import { readWork } from './read-work.ts';
 import { replayLesson } from './replay-lesson.ts';
@@ -26,25 +25,13 @@ export function forkWork(text: string, source: WorkSource, until: ReplayOptions)
   const runs = work.runs.slice(0, (until.run ?? work.runs.length) + 1);
   const commands = commandsOf({ ...work, runs }).flatMap(({ line }, index) => (index <= (until.command ?? index) ? [line] : []));
   if ('folder' in source) {
-    const { progress, options, isExact } = replayLesson(work, lessonOf(source.folder), until);
+    const { progress, options, isExact } = replayLesson(work, answeredLesson(source.folder, work).copy, until);
     progress.stop();
     return { cluster: progress.cluster, options, isExact, commands };
   }
-  const { desk, isExact } = replayTask(work, taskOf(source, work.seed ?? 0), source.samples, until);
+  const { desk, isExact } = replayTask(work, taskOf(answeredTask(source, work).copy, work.seed ?? 0), source.samples, until);
   const { cluster, options } = desk;
   cluster.faults.hidesCauses = false;
   cluster.faults.hiddenUpTo = 0;
   return { cluster, options, desk, isExact, commands };
-}
-
-let last: { readonly key: string; readonly lesson: Lesson } | undefined;
-
-/** The hand-ins of a class get the same object, so that its solutions run only once. */
-export function lessonOf(folder: LessonFolder): Lesson {
-  const key = JSON.stringify(folder);
-  if (last?.key === key) return last.lesson;
-  const read = readLesson(folder);
-  if ('problems' in read) throw new Error(`your copy of the lesson has a problem: ${read.problems[0]}`);
-  last = { key, lesson: read.lesson };
-  return read.lesson;
 }

@@ -44,8 +44,9 @@ test('another history gives the same marks, because generated names and versions
   );
   expect([marksIn(untranslated), untranslated.notes]).toEqual([
     ['11', '01', '0', '1'],
-    [expect.stringContaining('another mark for 1 goal')],
+    [expect.stringContaining('The replay alone gives 4/6.')],
   ]);
+  expect([grade.claim, untranslated.claim, untranslated.points]).toEqual([undefined, { points: 5, maxPoints: 6 }, 4]);
 });
 
 test('the name of a pod in an answer file is translated', () => {
@@ -77,6 +78,7 @@ test('the starting state for `unchanged` comes from the replay, not from the fil
   const wall = sampleTask('wall');
   const goals = 'goals:\n  - { title: a, unchanged: configmap/fence }\n  - { title: b, unchanged: service/kubernetes }\n';
   const handIn = JSON.parse(sampleHandIn('task'));
+  handIn.seen = ['1111'];
   handIn.parts[0].work.files[START_RECORD] = { mode: 0o644, content: JSON.stringify({ 'configmaps/default/fence///': {} }) };
   expect(marksIn(gradeHandIn(JSON.stringify(handIn), [{ ...wall, file: wall.file.replace('goals:\n', goals) }]))).toEqual(['0111']);
 });

@@ -2,11 +2,14 @@
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { RELEASE } from '../../base/release.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
+import type { Score } from './class/class-types.ts';
 import { HAND_IN_LIMITS, plainName, TOO_LARGE } from './class/file-limits.ts';
 import { checkedWork, expectField, isRelease, isText, isTextMap, isWhole } from './read-work.ts';
 import type { Work } from './work.ts';
 
-const FORMAT = 1;
+/** 2 has revisions and generations. A reader of format 1 would ignore both, and give wrong marks. */
+const FORMAT = 2;
+const MAX_GOALS = 1000;
 const MAX_PARTS = 50;
 const ASK_AGAIN = 'Ask the learner to click Hand in.';
 export const HAND_IN_EXTENSION = 'kubelab-hand-in';
@@ -20,8 +23,12 @@ export interface HandIn {
   readonly step: string;
   readonly seed: number;
   readonly hints: number;
-  /** For each task, a 1 or 0 for each goal as the learner saw it. It only lets the grader say that its own marks differ. */
+  /** For each task, a 1 or 0 for each goal as the learner saw it. It is a claim, and earns nothing. */
   readonly seen: readonly string[];
+  /** The points that the learner saw, also a claim. Format 1 has none. */
+  readonly score?: Score | undefined;
+  /** The indexes of the tasks whose solutions the learner had opened. Format 1 does not say. */
+  readonly solutions?: readonly number[];
   /** The learner's folder of a lesson or drill, for the teacher to read. */
   readonly files: Readonly<Record<string, string>>;
   /** An exam has one for each task, without `work` if that was never opened. A lesson has the attempts that did its tasks, the latest last. */
@@ -40,10 +47,10 @@ export function seenText(goals: readonly { readonly isMet: boolean }[]): string 
 export function readHandIn(text: string): HandIn {
   if (text.length > HAND_IN_LIMITS.bytes) throw new Error(TOO_LARGE);
   const file = parsed(text.trim());
-  const { format, release, name, savedMs, step, seed, hints, seen, files, parts } = file;
+  const { format, release, name, savedMs, step, seed, hints, seen, score, solutions = [], files, parts } = file;
   expectField(isWhole(format) && format > 0, 'format', 'a whole number from 1');
   if (format > FORMAT)
-    throw new Error(`The file has format ${format}, and this version reads format ${FORMAT}. Update Kubelab to grade it.`);
+    throw new Error(`The file has format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to grade it.`);
   expectField(isRelease(release), 'release', 'a version');
   expectField(isText(name) && plainName(name) !== '', 'name', 'a text that is not empty');
   expectField(isWhole(savedMs), 'savedMs', 'a date');
@@ -51,9 +58,12 @@ export function readHandIn(text: string): HandIn {
   expectField(isStep, 'step', 'a lesson, a drill, a task or an exam');
   expectField(isWhole(seed), 'seed', 'a whole number');
   expectField(isWhole(hints) && hints < 10_000, 'hints', 'a whole number below 10000');
-  expectField(Array.isArray(seen) && seen.every(isText), 'seen', 'a list of texts');
+  const isMarks = (marks: unknown): marks is string => isText(marks) && marks.length <= MAX_GOALS;
+  expectField(isListOf(seen, isMarks), 'seen', `a list of at most ${MAX_PARTS} texts, each with at most ${MAX_GOALS} marks`);
+  expectField(isListOf(solutions, isWhole), 'solutions', `a list of at most ${MAX_PARTS} whole numbers`);
   expectField(isTextMap(files), 'files', 'a map of texts');
-  return { release, name: plainName(name), savedMs, step, seed, hints, seen, files, parts: checkedParts(parts, step, seed) };
+  const claims = { hints, seen, solutions, score: score === undefined ? undefined : checkedScore(score) };
+  return { release, name: plainName(name), savedMs, step, seed, ...claims, files, parts: checkedParts(parts, step, seed) };
 }
 
 /** What else of Kubelab a learner may send by mistake. `start`: the beginning of the file. */
@@ -76,6 +86,17 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   if (text === '') throw new Error('The file is empty. Ask the learner to send it again.');
   if (text.startsWith('PK\x03\x04')) throw new Error('This is a zip archive, not a hand-in. Unpack it first.');
   throw new Error(`This is ${kind === undefined ? '' : `a ${kind}, `}not a hand-in. ${ASK_AGAIN}`);
+}
+
+function isListOf<Item>(value: unknown, isItem: (item: unknown) => item is Item): value is readonly Item[] {
+  return Array.isArray(value) && value.length <= MAX_PARTS && value.every(isItem);
+}
+
+function checkedScore(score: unknown): Score {
+  expectField(isPlainObject(score), 'score', 'a map');
+  const { points, maxPoints } = score;
+  expectField(isWhole(points) && isWhole(maxPoints) && points <= maxPoints, 'score.points', 'a whole number up to score.maxPoints');
+  return { points, maxPoints };
 }
 
 function checkedParts(parts: unknown, step: string, seed: number): HandIn['parts'] {

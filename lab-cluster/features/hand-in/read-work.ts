@@ -36,9 +36,10 @@ export function isNote(what: { readonly type: string }): what is Note {
 
 export function checkedWork(work: unknown, path: string): Work {
   expectField(isPlainObject(work), path, 'a map');
-  const { format, release, seed = 0, files = {}, runs } = work;
+  const { format, release, revision = '', seed = 0, files = {}, runs } = work;
   expectField(format === WORK_FORMAT, `${path}.format`, String(WORK_FORMAT));
   expectField(isRelease(release), `${path}.release`, 'a version');
+  expectField(isText(revision), `${path}.revision`, 'a text');
   expectField(isWhole(seed), `${path}.seed`, 'a whole number');
   const isFile = (file: unknown): boolean =>
     isPlainObject(file) && isWhole(file['mode']) && isText(file['content'] ?? '') && isText(file['target'] ?? '');

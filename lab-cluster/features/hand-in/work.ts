@@ -12,6 +12,10 @@ export const WORK_LIMITS = { runs: 200, entries: 100_000, characters: 4 * 1024 *
 export interface Work {
   readonly format: number;
   readonly release: string;
+  /** That of the lesson or task. Before 0.10.0 there was none, and the release tells it. */
+  readonly revision?: string | undefined;
+  /** Another release or revision marked a part of this lesson or drill. */
+  readonly spansUpdate?: true | undefined;
   /** Of an exam task: the seed of its values. */
   readonly seed?: number;
   /** Of an exam task: the files of the candidate's computer at the end. */

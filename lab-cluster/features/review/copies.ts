@@ -12,7 +12,7 @@ import { taskOf } from '../exam/exam-run.ts';
 import { examinerOf, type GoalResult, gradeTask } from '../exam/grading/grade-task.ts';
 import type { ExamTask } from '../exam/tasks/read-task.ts';
 import { shellWith } from '../exam/tasks/task-start.ts';
-import { lessonOf } from '../hand-in/fork-work.ts';
+import { answeredLesson } from '../hand-in/answered-revision.ts';
 import type { ReplayOptions } from '../hand-in/player.ts';
 import { type ReplayedLesson, replayLesson } from '../hand-in/replay-lesson.ts';
 import { replayTask } from '../hand-in/replay-task.ts';
@@ -42,7 +42,7 @@ export interface Copies {
 
 export function copiesOf(work: Work, source: WorkSource, options: ReplayOptions): Copies {
   if ('folder' in source) {
-    const lesson = lessonOf(source.folder);
+    const lesson = answeredLesson(source.folder, work).copy;
     const { goals = [], solution = '' } = lesson.tasks[0] ?? {};
     return createCopies(work, { goals, solution }, (part) => drillCopy(lesson, replayLesson(part, lesson, options)));
   }

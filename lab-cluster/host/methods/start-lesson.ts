@@ -60,9 +60,12 @@ function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<S
 
 /** An earlier edition with the saved goals fits the saved cluster better than a lesson whose goals have changed. */
 function continueEarlier(lab: Lab, present: Lesson, folder: LessonFolder, options: LabOptions): Promise<StartedLesson> | undefined {
-  const saved = lab.feature(Keeper).kept?.lesson;
-  if (saved === undefined || hasSavedGoals(present, saved)) return undefined;
-  const edition = earlierEditions(folder).find((lesson) => hasSavedGoals(lesson, saved));
+  const { lesson: saved, work } = lab.feature(Keeper).kept ?? {};
+  const revision = work?.marker?.revision;
+  if (saved === undefined || revision === present.revision) return undefined;
+  const editions = earlierEditions(folder).map(({ lesson }) => lesson);
+  const fitting = hasSavedGoals(present, saved) ? undefined : editions.find((lesson) => hasSavedGoals(lesson, saved));
+  const edition = editions.find((lesson) => lesson.revision === revision) ?? fitting;
   return edition && continueSaved(lab, edition, options)?.then((started) => ({ ...started, edition }));
 }
 

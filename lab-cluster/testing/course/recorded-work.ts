@@ -5,7 +5,7 @@ import { runnable } from '../../features/course/solution/runnable.ts';
 import { createDesk } from '../../features/exam/desk.ts';
 import { taskOf } from '../../features/exam/exam-run.ts';
 import { shellWith } from '../../features/exam/tasks/task-start.ts';
-import { lessonOf } from '../../features/hand-in/fork-work.ts';
+import { lessonOf } from '../../features/hand-in/answered-revision.ts';
 import { startedAt } from '../../features/hand-in/lesson-clusters.ts';
 import { LessonRecorder } from '../../features/hand-in/record/lesson-recorder.ts';
 import type { WorkSource } from '../../features/hand-in/work.ts';

@@ -14,7 +14,7 @@ const TURN_MS = 250;
 export class Learner {
   lab = new HostedLab();
   readonly #name: string;
-  readonly #folder: LessonFolder;
+  #folder: LessonFolder;
   readonly #lists = new Map<string, readonly unknown[]>();
   /** The goals of each skipped task, as the page showed them before the skip. */
   readonly #skipped = new Map<number, string>();
@@ -40,7 +40,9 @@ export class Learner {
     await this.#write({});
   }
 
-  async reload(): Promise<void> {
+  /** `folder`: the lesson after an update. */
+  async reload(folder = this.#folder): Promise<void> {
+    this.#folder = folder;
     await this.#openWindow({ afresh: false });
   }
 

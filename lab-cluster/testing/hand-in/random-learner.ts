@@ -2,7 +2,7 @@
 import { createRng } from '../../base/sim/rng.ts';
 import type { LessonFolder, LessonTask } from '../../features/course/lesson.ts';
 import { givenCommands } from '../../features/course/submission.ts';
-import { lessonOf } from '../../features/hand-in/fork-work.ts';
+import { lessonOf } from '../../features/hand-in/answered-revision.ts';
 import { Learner } from './learner.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';

@@ -23,3 +23,18 @@ export function sampleTask(name: string) {
 export function marksIn({ tasks }: Grade): readonly string[] {
   return tasks.map(({ goals }) => goals.map(({ state }) => Number(state === 'reached')).join(''));
 }
+
+const STATES = { '+': 'reached', x: 'missed', '?': 'claimed', '.': 'not tried' } as const;
+
+/** `marks`: a word for each task, with the signs of the CLI. */
+export function gradeWith(marks: string): Grade {
+  const tasks = marks.split(' ').map((signs, run) => {
+    const goals = Array.from(signs, (sign, index) => {
+      const state = STATES[sign as keyof typeof STATES];
+      return { title: `G${index}`, points: 1, earned: Number(sign === '+'), state, found: 'No pod.', actual: '0' };
+    });
+    return { key: String(run + 1), title: 'T', isOptional: false, goals, ...(signs !== '.' && { place: { part: 0, run } }) };
+  });
+  const score = { points: marks.split('+').length - 1, maxPoints: marks.replaceAll(' ', '').length };
+  return { title: 'Work', kubernetes: ['Kubernetes 1.34'], tasks, ...score, isExact: true, notes: [] };
+}

@@ -100,3 +100,7 @@ review:
   - The policy allowed `app=api` with a `podSelector` alone.
   - That means pods in its own namespace, `data`.
   - Packets from `shop` were dropped, so the client waited until it timed out.
+earlier:
+  0.7.0:
+    tasks[0].goals[0].title: api in shop reaches db
+    tasks[0].goals[0].holds.all[2]: null

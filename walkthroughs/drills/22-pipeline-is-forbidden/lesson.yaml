@@ -112,3 +112,6 @@ review:
   - The binding named `deployer` in `shop`, and the account is in `ci`.
   - The rule named Deployments in the core group, and they are in `apps`.
   - The API server checks neither when it stores them, so no rule matched the request.
+earlier:
+  0.7.0:
+    tasks[0].goals[4].all[2]: null

@@ -62,3 +62,7 @@ review:
   - A tool wrote one large key again and again, and etcd kept every version.
   - The database reached its quota, so etcd raised the alarm NOSPACE.
   - During that alarm, etcd serves only reads and deletions.
+earlier:
+  0.7.0:
+    tasks[0].goals[0].title: etcd stays healthy for 10 s
+    tasks[0].goals[0].holds: { etcd: { alarm: none } }

@@ -66,3 +66,6 @@ review:
   - The clock of `control-plane` was 400 days ahead.
   - Certificates last one year, so the API server treated all of them as expired.
   - It answered kubectl, the kubelets and the controllers with 401, which names no reason.
+earlier:
+  0.7.0:
+    tasks[0].goals[1]: { title: You can list the nodes, points: 1, requested: list, resource: nodes }

@@ -70,3 +70,6 @@ review:
   - On `control-plane-2`, the manifest of the API server had a typing error in its `kind`.
   - The kubelet could not read a pod from it, so it did not start the server again. Only its log said so.
   - The load balancer used the other two servers, so the cluster kept working.
+earlier:
+  0.7.0:
+    tasks[0].goals[1].all[1]: null

@@ -143,3 +143,7 @@ review:
   - Check the current context before you change anything.
   - "`kubectl port-forward` reaches one pod, without a load balancer."
   - Load your own images into kind or minikube, or push them to a registry.
+earlier:
+  0.7.0:
+    tasks[2].goals[1].title: A pod of web has answered
+    tasks[2].goals[1].printed: "Hostname: web-"

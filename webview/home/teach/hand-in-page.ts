@@ -26,6 +26,6 @@ export function handInPage({ state: { handIn }, send }: HomeContext, subject: st
     <label class="smaller">Your name<span class="field row"><input autocomplete="name" maxlength=${HAND_IN_LIMITS.nameCharacters} .value=${typedName ?? name}
       @input=${(event: Event) => (typedName = (event.target as HTMLInputElement).value)}></span></label>
     ${alert}<button class="button large">${icon('save')}Save my hand-in</button>
-    <small role="status">${savedAs && html`<b>Saved as ${savedAs}.</b> `}Send the file to your teacher. It holds your name, and the commands, edits and hints of this homework.</small>
+    <small role="status">${savedAs && html`<b>Saved as ${savedAs}.</b> `}Send the file to your teacher. It holds your name, your commands and edits, and your use of hints and solutions.</small>
   </form>`;
 }

@@ -1,6 +1,13 @@
 // The table of a class: a row for each file, and a mark for each goal.
 import { html, nothing, type TemplateResult } from 'lit';
-import { type ClassTable, isComplete, isPassed, taskIn, taskNumber } from '../../../lab-cluster/features/hand-in/class/class-table.ts';
+import {
+  type ClassTable,
+  isComplete,
+  isPassed,
+  scoreText,
+  taskIn,
+  taskNumber,
+} from '../../../lab-cluster/features/hand-in/class/class-table.ts';
 import type { ClassRow, TaskGrade } from '../../../lab-cluster/features/hand-in/class/class-types.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
@@ -23,7 +30,7 @@ export function marksTable(context: HomeContext, table: ClassTable, { only, hide
     <thead><tr><th scope="col"><b>Name</b></th><th scope="col" class="right"><b>${table.unit}</b></th>${columns.map(head)}
       <th scope="col" class="right"><b>Hints</b></th><th scope="col"><span class="screen-reader">Cluster</span></th></tr></thead>
     <tbody>${rows.map((row) => rowOf(context, table, row))}</tbody>
-    <tfoot><tr><td colspan="2">Passed, of ${graded}</td>${columns.map(passed)}<td colspan="2" class="right">– not tried</td></tr></tfoot>
+    <tfoot><tr><td colspan="2">Passed, of ${graded}</td>${columns.map(passed)}<td colspan="2" class="right">${table.unverified > 0 ? '? claimed, ' : ''}– not tried</td></tr></tfoot>
   </table></div>`;
 }
 
@@ -43,8 +50,11 @@ function rowOf({ send }: HomeContext, table: ClassTable, row: ClassRow): Templat
       : marks;
     return html`<td class=${heat(table, index)}><div class="row">${content}</div></td>`;
   };
+  const score = grade.claim
+    ? html`<span class="claim">${scoreText(grade).replace(', ', ',\n')}</span>`
+    : html`<b>${grade.points}</b><span class="muted">/${grade.maxPoints}</span>`;
   return html`<tr class=${grade.notes.length > 0 ? 'has-note' : ''}>${head}
-      <td class="right number"><b>${grade.points}</b><span class="muted">/${grade.maxPoints}</span></td>${table.columns.map(cell)}
+      <td class="right number">${score}</td>${table.columns.map(cell)}
       <td class="right muted number">${hints}</td>
       <td class="right"><button class="link ${isComplete(grade) ? 'calm' : ''}" aria-label="Open cluster of ${name}" @click=${() => open()}>Open cluster</button></td>
     </tr>${grade.notes.length > 0 ? html`<tr><td></td>${remark(grade.notes.join(' '))}</tr>` : nothing}`;

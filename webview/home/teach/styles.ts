@@ -4,6 +4,7 @@ import { addStyles } from '../../theme/styles.ts';
 addStyles(`
 .tile.bare{background:none;box-shadow:none;color:var(--mute);font-weight:400}
 .tile.bare.ok{color:var(--okt)}
+.tile.claimed{background:color-mix(in srgb,var(--warn) 16%,var(--bg));box-shadow:inset 0 0 0 1.5px var(--warn);color:inherit}
 .hand-in{max-width:460px;margin:min(64px,6vh) auto;padding:28px;display:grid;grid-template-columns:minmax(0,1fr);gap:20px}
 .hand-in div.row{flex-wrap:wrap;margin-bottom:8px}
 .hand-in .field{width:100%;margin-top:4px}
@@ -36,6 +37,7 @@ addStyles(`
 .marks .tile{width:18px;height:18px;border-radius:5px}
 .teach .marks .tile .icon{width:12px;height:12px;stroke-width:2}
 .teach .marks .hot{background:color-mix(in srgb,var(--bad) calc(var(--wash)*.4),var(--bg))}
+.marks .claim{display:inline-block;padding:4px 0;font-size:12px;line-height:16px;font-weight:600;white-space:pre}
 .marks .right{text-align:right}
 .marks .right:nth-child(2){padding-right:20px}
 .marks .link{min-height:24px}

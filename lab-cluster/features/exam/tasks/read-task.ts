@@ -5,12 +5,13 @@ import { createRng } from '../../../base/sim/rng.ts';
 import { readImageText } from '../../../components/node/images/image-file.ts';
 import type { Goal, Lesson } from '../../course/lesson.ts';
 import { clusterOf, goalOf, parseFields, withPlainLines } from '../../course/read-lesson.ts';
+import { taskRevision } from '../../course/revisions/revision.ts';
 import { EXAM_NAMES, itemsOf } from '../curricula.ts';
 import { examChecks } from '../grading/exam-checks.ts';
 import { drawValues, withValues } from './values.ts';
 import { readScript } from '../../course/solution/read-script.ts';
 
-export interface ExamTask extends Pick<Lesson, 'cluster' | 'images' | 'start'> {
+export interface ExamTask extends Pick<Lesson, 'cluster' | 'images' | 'start' | 'revision'> {
   /** The name of its file, without `.yaml`. */
   readonly name: string;
   readonly seed: number;
@@ -48,12 +49,12 @@ export function readTask(name: string, fileText: string, seed: number): ReadTask
   const filled = parseFields(withValues(text, values, problems));
   if (typeof filled === 'string') return { problems: [`with its values, the file is ${filled}`] };
   if (problems.length > 0) return { problems };
-  const task = { name, seed, ...fieldsOf(FieldReader.of(filled, problems)) };
+  const task = { name, seed, revision: taskRevision(written), ...fieldsOf(FieldReader.of(filled, problems)) };
   if (task.title !== written['title']) problems.push('title: must have no values, because lists show it without a seed');
   return problems.length === 0 ? { task } : { problems };
 }
 
-function fieldsOf(file: FieldReader): Omit<ExamTask, 'name' | 'seed'> {
+function fieldsOf(file: FieldReader): Omit<ExamTask, 'name' | 'seed' | 'revision'> {
   file.value('values');
   const cluster = file.group('cluster', clusterOf) ?? {};
   const task = {
@@ -77,6 +78,7 @@ function fieldsOf(file: FieldReader): Omit<ExamTask, 'name' | 'seed'> {
   if (task.goals.every(({ points }) => points === 0)) file.addProblem('goals', 'must have at least one goal with points');
   for (const [image, read] of Object.entries(task.images).map(([key, text]) => [key, readImageText(text)] as const))
     for (const problem of read.ok ? [] : read.problems) file.addProblem(`images.${image}`, problem);
+  file.value('earlier');
   file.rejectUnknownFields();
   return task;
 }

@@ -1,33 +1,34 @@
 // Writes the tables of a class as CSV, with a column for each goal.
-import { type ClassTable, taskIn, taskNumber } from './class-table.ts';
+import { type ClassTable, revisionsOf, sameRevisionIn, scoreText, taskNumber } from './class-table.ts';
 
 type Cell = string | number | undefined;
 
 const HEADS = ['Name', 'File', 'Homework', 'Points', 'Out of', 'Hints', 'Note'];
-const VALUES = { reached: 1, missed: 0, 'not tried': undefined } as const;
+const VALUES = { reached: 1, missed: 0, claimed: 'claimed', 'not tried': undefined } as const;
 
-/** A file that is not graded has empty cells, never 0. The byte order mark makes Excel read UTF-8. */
+/** A file that is not graded, or not verified, has no points, never 0. The byte order mark makes Excel read UTF-8. */
 export function csvOf(tables: readonly ClassTable[]): string {
   const goals = tables.flatMap((table) =>
-    table.columns.flatMap((task, column) =>
+    revisionsOf(table).flatMap(({ task, column }) =>
       task.goals.map(({ title }, index) => {
         const place = `${tables.length > 1 ? `${table.title}, task` : 'Task'} ${taskNumber(table, column)}`;
-        return { table, task, index, head: `${place}${task.isOptional ? ' (optional)' : ''}: ${title}` };
+        const revision = task.revision === undefined ? '' : ` (earlier revision ${task.revision})`;
+        return { table, task, index, head: `${place}${task.isOptional ? ' (optional)' : ''}${revision}: ${title}` };
       }),
     ),
   );
   const lines = tables.flatMap((own) =>
     own.rows.map((row): readonly Cell[] => {
       const { name, file, grade, hints, problem = grade?.notes.join(' ') ?? 'Not graded yet.' } = row;
-      const states = goals.map(({ table, task, index }) => (table === own ? taskIn(row, task)?.goals[index]?.state : undefined));
+      const states = goals.map(({ table, task, index }) => (table === own ? sameRevisionIn(row, task)?.goals[index]?.state : undefined));
       return [
         name,
         file,
         grade?.title,
-        grade?.points,
-        grade?.maxPoints,
+        grade?.claim ? undefined : grade?.points,
+        (grade?.claim ?? grade)?.maxPoints,
         grade && hints,
-        problem,
+        grade?.claim ? `${scoreText(grade)}. ${problem}` : problem,
         ...states.map((state) => state && VALUES[state]),
       ];
     }),

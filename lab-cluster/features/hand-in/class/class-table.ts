@@ -13,6 +13,8 @@ export interface ClassTable {
   /** By name. Those that cannot be graded come last. */
   readonly rows: readonly ClassRow[];
   readonly graded: number;
+  /** The graded rows whose score is only claimed. */
+  readonly unverified: number;
   readonly complete: number;
   readonly mostMissed: MissedGoal | undefined;
 }
@@ -49,8 +51,35 @@ export function isPassed(task: TaskGrade | undefined): boolean {
   return task?.goals.every(({ state }) => state === 'reached') === true;
 }
 
-export function isComplete({ tasks }: Grade): boolean {
-  return tasks.every((task) => task.isOptional || isPassed(task));
+export function isComplete({ tasks, claim }: Grade): boolean {
+  return claim === undefined && tasks.every((task) => task.isOptional || isPassed(task));
+}
+
+/** `3/4`, or `claimed 4/4, not verified`. */
+export function scoreText({ points, maxPoints, claim }: Grade): string {
+  return claim === undefined ? `${points}/${maxPoints}` : `claimed ${claim.points}/${claim.maxPoints}, not verified`;
+}
+
+/** The learner's page counts in the same unit. */
+export function unitOf(step: string, tasks: readonly { readonly goals: readonly Pick<GradedGoal, 'points'>[] }[]): ClassTable['unit'] {
+  if (step.startsWith('exam/')) return 'Percent';
+  return step.startsWith('lesson/') && tasks.every(({ goals }) => goals.every(({ points }) => points === 1)) ? 'Goals' : 'Points';
+}
+
+/** Each revision of each column's task, with the index of that column. Goals of different revisions cannot be compared. */
+export function revisionsOf({
+  rows,
+  columns,
+}: Pick<ClassTable, 'rows' | 'columns'>): readonly { readonly task: TaskGrade; readonly column: number }[] {
+  return columns.flatMap((shown, column) => {
+    const tasks = [shown, ...rows.flatMap((row) => taskIn(row, shown) ?? [])];
+    return [...new Map(tasks.map((task) => [task.revision, { task, column }])).values()];
+  });
+}
+
+export function sameRevisionIn(row: ClassRow, task: TaskGrade): TaskGrade | undefined {
+  const own = taskIn(row, task);
+  return own?.revision === task.revision ? own : undefined;
 }
 
 /** A lesson's tasks keep their numbers, although those without goals have no column. */
@@ -58,28 +87,31 @@ export function taskNumber({ columns }: ClassTable, column: number): number {
   return Number(columns[column]?.key) || column + 1;
 }
 
-export function summaryOf({ rows, graded, complete, kubernetes }: ClassTable): string {
+export function summaryOf({ rows, graded, unverified, complete, kubernetes }: ClassTable): string {
   const failed = rows.filter(({ problem }) => problem !== undefined).length;
   const handIns = `${graded} ${graded === 1 ? 'hand-in' : 'hand-ins'}, replayed and graded again on ${kubernetes}.`;
   const reach = `${complete === 0 ? 'None' : complete} ${complete > 1 ? 'reach' : 'reaches'} every goal.`;
   const others = `${failed} ${failed === 1 ? 'file is' : 'files are'} not graded.`;
-  return [...(graded === 0 ? [] : [handIns, reach]), ...(failed === 0 ? [] : [others])].join(' ');
+  const claims = `${unverified} ${unverified === 1 ? 'is' : 'are'} not verified.`;
+  return [...(graded === 0 ? [] : [handIns, reach]), ...(unverified === 0 ? [] : [claims]), ...(failed === 0 ? [] : [others])].join(' ');
 }
 
 function tableOf(step: string, unsorted: readonly ClassRow[]): ClassTable {
   const keyed = unsorted.map((row) => ({ row, key: `${Number(row.problem !== undefined)}${sortKeyOf(row.name)}` }));
   const rows = keyed.sort((a, b) => (a.key === b.key ? 0 : a.key < b.key ? -1 : 1)).map(({ row }) => row);
   const grades = rows.flatMap(({ grade }) => grade ?? []);
-  const columns = [...new Map(grades.flatMap(({ tasks }) => tasks).map((task) => [task.key, task])).values()];
-  const isCounted = step.startsWith('lesson/') && columns.every(({ goals }) => goals.every(({ points }) => points === 1));
+  const tasks = grades.flatMap((grade) => grade.tasks);
+  const present = tasks.filter(({ revision }) => revision === undefined);
+  const columns = [...new Map([...tasks, ...present].map((task) => [task.key, task])).values()];
   return {
     step,
     title: grades[0]?.title ?? '',
     kubernetes: [...new Set(grades.flatMap(({ kubernetes }) => kubernetes))].join(' and '),
-    unit: step.startsWith('exam/') ? 'Percent' : isCounted ? 'Goals' : 'Points',
+    unit: unitOf(step, tasks),
     columns,
     rows,
     graded: grades.length,
+    unverified: grades.filter(({ claim }) => claim !== undefined).length,
     complete: grades.filter(isComplete).length,
     mostMissed: mostMissedIn(rows, columns),
   };
@@ -93,10 +125,10 @@ function sortKeyOf(name: string): string {
 
 /** A goal that a learner never came to is not missed. */
 function mostMissedIn(rows: readonly ClassRow[], columns: readonly TaskGrade[]): MissedGoal | undefined {
-  const goals = columns.flatMap((task, column) =>
+  const goals = revisionsOf({ rows, columns }).flatMap(({ task, column }) =>
     (task.isOptional ? [] : task.goals).map(({ title }, index) => {
       const all = rows.flatMap((row): { id: number; hint: string | undefined; goal: GradedGoal }[] => {
-        const own = taskIn(row, task);
+        const own = sameRevisionIn(row, task);
         return own?.goals[index] === undefined ? [] : [{ id: row.id, hint: own.hint, goal: own.goals[index] }];
       });
       return { column, title, of: all.length, misses: all.filter(({ goal }) => goal.state === 'missed') };

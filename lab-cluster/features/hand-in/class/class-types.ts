@@ -1,10 +1,17 @@
 // The graded hand-ins of a class, as plain data.
 
+/** For a mock exam, percent. A drill loses one point for each hint. */
+export interface Score {
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
 export interface GradedGoal {
   readonly title: string;
   readonly points: number;
   readonly earned: number;
-  readonly state: 'reached' | 'missed' | 'not tried';
+  /** `claimed`: the file says that the learner reached it, and the replay can neither confirm nor refute that. It earns nothing. */
+  readonly state: 'reached' | 'claimed' | 'missed' | 'not tried';
   /** For a missed goal: one sentence, and the value that the learner had. */
   readonly found?: string;
   readonly actual?: string;
@@ -17,21 +24,25 @@ export interface TaskGrade {
   /** Its goals are shown, and are not in the total. */
   readonly isOptional: boolean;
   readonly goals: readonly GradedGoal[];
+  /** Only if its goals are those of an earlier revision. */
+  readonly revision?: string;
   /** The hint for the state in which the learner left the task. Markdown. */
   readonly hint?: string | undefined;
   /** Where the hand-in has that state. Absent if the learner did not try the task. */
   readonly place?: { readonly part: number; readonly run?: number | undefined };
 }
 
-export interface Grade {
+/** Its points are the verified ones. With `claim`, they are not the learner's mark. */
+export interface Grade extends Score {
   readonly title: string;
   /** Such as `Kubernetes 1.34`. */
   readonly kubernetes: readonly string[];
   /** Only those with goals. */
   readonly tasks: readonly TaskGrade[];
-  /** For a mock exam, percent. A drill loses one point for each hint. */
-  readonly points: number;
-  readonly maxPoints: number;
+  /** The learner's score, if the replay can neither confirm nor refute it. */
+  readonly claim?: Score;
+  /** The replay had the learner's history and revision. */
+  readonly isExact: boolean;
   readonly notes: readonly string[];
 }
 

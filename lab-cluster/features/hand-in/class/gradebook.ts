@@ -9,6 +9,7 @@ import { type HandIn, readHandIn } from '../hand-in-file.ts';
 import { BUSY_ADVICE, REPLAY_LIMITS } from '../replay-budget.ts';
 import type { WorkSource } from '../work.ts';
 import type { ClassRow, GivenFile, Grade } from './class-types.ts';
+import { type Identity, withDoubles } from './doubles.ts';
 import { HAND_IN_LIMITS, plainLine } from './file-limits.ts';
 
 /** The teacher's own lessons, drills and exam tasks. */
@@ -32,8 +33,7 @@ export interface LearnerCluster {
 interface Entry {
   row: ClassRow;
   readonly text: string;
-  /** `attempt` is equal for hand-ins that began with the same cluster, and `content` for those with the same work. */
-  readonly identity?: { readonly attempt: string; readonly content: string; readonly savedMs: number };
+  readonly identity?: Identity;
 }
 
 const MAX_LINE = 300;
@@ -82,11 +82,11 @@ export class Gradebook {
     this.#waiting.length = 0;
   }
 
-  /** The cluster in which a learner left the task `key`. Default: the first task with a missed goal, or else the last one. */
+  /** The cluster in which a learner left the task `key`. Default: the first task with a missed or claimed goal, or else the last one. */
   async clusterOf(id: number, key?: string): Promise<LearnerCluster> {
     const { row, text = '' } = this.#entries[id] ?? {};
     const tried = row?.grade?.tasks.filter((task) => task.place !== undefined && (key ?? task.key) === task.key) ?? [];
-    const { place } = tried.find(({ goals }) => goals.some(({ state }) => state === 'missed')) ?? tried.at(-1) ?? {};
+    const { place } = tried.find(({ goals }) => goals.some(({ state }) => state === 'missed' || state === 'claimed')) ?? tried.at(-1) ?? {};
     if (place === undefined) throw new Error(`The hand-in has no cluster${key === undefined ? '' : ` for task ${key}`}.`);
     const handIn = readHandIn(text);
     const source = (await sourcesOf(handIn, this.#material())).sources[place.part] as WorkSource;
@@ -142,22 +142,6 @@ function drawNotes({ step, seed, parts }: HandIn, { tasks }: Material): readonly
   const counts = `${parts.length} in the file, ${drawn.length} here`;
   if (parts.length < Math.min(MIN_TASKS, drawn.length)) throw new Error(`The file has too few tasks for a mock exam: ${counts}.`);
   return [`The exam’s tasks differ from those that this version draws for seed ${seed}: ${counts}.`];
-}
-
-/** Only graded files count, so that a damaged one displaces no other. */
-function withDoubles({ row, identity }: Entry, graded: readonly Entry[]): ClassRow {
-  if (row.grade === undefined || identity === undefined) return row;
-  const notes: string[] = [];
-  for (const { row: other, identity: its } of graded) {
-    if (other === row || other.step !== row.step || its === undefined) continue;
-    const [isSameName, isSameAttempt] = [other.name === row.name, its.attempt === identity.attempt];
-    const isLater = its.savedMs > identity.savedMs || (its.savedMs === identity.savedMs && other.id < row.id);
-    const double = its.content === identity.content ? 'This is a copy of' : 'The learner handed this attempt in again, as';
-    if (isSameName && isSameAttempt && isLater) return { ...row, grade: undefined, problem: `${double} ${other.file}.` };
-    if (isSameAttempt && !isSameName) notes[0] = `${other.name} handed in the same attempt.`;
-    if (isSameName && !isSameAttempt) notes[1] = `${other.file} has ${isLater ? 'a later' : 'an earlier'} attempt under the same name.`;
-  }
-  return notes.length === 0 ? row : { ...row, grade: { ...row.grade, notes: [...row.grade.notes, ...notes.filter(Boolean)] } };
 }
 
 function sentenceOf(error: unknown): string {

@@ -1,13 +1,23 @@
 // Records the work in a lesson or drill, across skips, undos and reloads.
+import { RELEASE } from '../../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
 import { checksIn } from '../../course/check.ts';
 import type { Deed } from '../../course/deeds.ts';
+import type { Lesson } from '../../course/lesson.ts';
 import type { Progress } from '../../course/progress.ts';
 import { marksBefore, marksOf, type TaskMarks } from '../lesson-marks.ts';
-import type { Begin, Note } from '../work.ts';
+import type { TaskOutline } from '../marks/points.ts';
+import type { Begin, Note, Work } from '../work.ts';
 import { type Recording, WorkRecorder } from './work-recorder.ts';
 
+/** What has marked the learner. */
+interface Marker extends Pick<Work, 'release' | 'revision' | 'spansUpdate'> {
+  readonly tasks: readonly TaskOutline[];
+}
+
 export interface LessonRecording {
+  /** Releases before 0.10.0 saved none. */
+  readonly marker?: Marker;
   readonly recording: Recording;
   readonly before: readonly TaskMarks[];
   /** The marks at the end of the recording. */
@@ -17,6 +27,8 @@ export interface LessonRecording {
 export interface LessonWork {
   readonly text: string;
   readonly marks: readonly TaskMarks[];
+  /** Those of the work's revision. Releases before 0.10.0 kept none. */
+  readonly tasks?: readonly TaskOutline[];
   /** Why the later work is missing. It continues "because". */
   readonly cut?: string;
 }
@@ -27,6 +39,7 @@ const ALL_OUTPUT_CHARACTERS = 100_000;
 export class LessonRecorder {
   readonly #work: WorkRecorder;
   readonly #progress: Progress;
+  readonly #marker: Marker;
   #before: readonly TaskMarks[];
   #marks: readonly TaskMarks[];
   #isCommandRunning = false;
@@ -34,6 +47,7 @@ export class LessonRecorder {
   /** `earlier`: the recording before a skip or a reload. */
   constructor(progress: Progress, options: ClusterOptions, begin: Begin, earlier?: LessonRecording) {
     this.#progress = progress;
+    this.#marker = markerOf(progress.lesson, earlier);
     this.#work = new WorkRecorder(earlier?.recording);
     this.#marks = earlier?.marks ?? [];
     this.#before = begin.type === 'start' ? marksBefore(begin.task, this.#marks) : (earlier?.before ?? []);
@@ -45,13 +59,14 @@ export class LessonRecorder {
 
   get work(): LessonWork {
     const { recording, marks } = this.save();
-    return { text: this.#work.text(), marks, ...(recording.end && { cut: recording.end }) };
+    const { tasks, ...origin } = this.#marker;
+    return { text: this.#work.text(origin), marks, tasks, ...(recording.end && { cut: recording.end }) };
   }
 
   save(): LessonRecording {
     const { recording } = this.#work;
     if (recording.end === undefined) this.#marks = marksOf(this.#progress.state(), this.#before, recording.runs.length - 1);
-    return { recording: { ...recording }, before: this.#before, marks: this.#marks };
+    return { marker: this.#marker, recording: { ...recording }, before: this.#before, marks: this.#marks };
   }
 
   /** Call this before the progress follows the cluster. */
@@ -112,4 +127,16 @@ export class LessonRecorder {
     this.#work.note({ type: 'next', task });
     if (this.#progress.lesson.kind === 'drill') this.stop();
   }
+}
+
+function markerOf({ revision, tasks }: Lesson, earlier: LessonRecording | undefined): Marker {
+  const before = earlier?.marker;
+  // A recording that has ended keeps its marks.
+  if (before !== undefined && (earlier?.recording.end !== undefined || (before.release === RELEASE && before.revision === revision)))
+    return before;
+  const outlines = tasks.map(({ isOptional = false, goals }) => ({
+    isOptional,
+    goals: goals.map(({ title, points }) => ({ title, points })),
+  }));
+  return { release: RELEASE, revision, tasks: outlines, ...(earlier && { spansUpdate: true }) };
 }

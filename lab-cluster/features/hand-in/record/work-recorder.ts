@@ -117,7 +117,7 @@ export class WorkRecorder {
   }
 
   /** The work text. */
-  text(rest: Pick<Work, 'seed' | 'files'> = {}): string {
+  text(rest: Partial<Omit<Work, 'format' | 'runs'>>): string {
     const [{ runs }, cluster] = [this.recording, this.#cluster];
     const inFiles = cluster && rest.files ? aliasesIn(JSON.stringify(rest.files), cluster, cluster.nowUs, new Set(this.#aliased)) : [];
     const texts = runs.map((run) => {

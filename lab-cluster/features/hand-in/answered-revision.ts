@@ -1,0 +1,63 @@
+// Finds the revision of a lesson or exam task that a work answers, among those in the reader's own copy.
+import { isNewer } from '../../components/node/packages/catalogue.ts';
+import type { Lesson, LessonFolder } from '../course/lesson.ts';
+import { earlierEditions, readLesson } from '../course/read-lesson.ts';
+import { earlierTexts } from '../course/revisions/earlier-texts.ts';
+import { taskOf } from '../exam/exam-run.ts';
+import type { SatTask } from '../exam/sitting.ts';
+import type { Work } from './work.ts';
+
+export interface Answered<Copy> {
+  /** The present revision if the answered one is missing. */
+  readonly copy: Copy;
+  readonly found: 'present' | 'earlier' | 'missing';
+}
+
+type Origin = Pick<Work, 'release' | 'revision'>;
+type Named<Copy> = readonly { readonly name: string; readonly copy: Copy }[];
+type TaskFile = Pick<SatTask, 'name' | 'file' | 'kubernetes'>;
+
+export function answeredLesson(folder: LessonFolder, origin: Origin): Answered<Lesson> {
+  const { lesson, earlier } = revisionsIn(folder);
+  return choose(lesson, earlier, origin, ({ revision }) => revision);
+}
+
+export function answeredTask<Source extends TaskFile>(source: Source, origin: Origin): Answered<Source> {
+  const earlier = earlierTexts(source.file).map(({ name, text }) => ({ name, copy: { ...source, file: text } }));
+  return choose(source, earlier, origin, (copy) => taskOf(copy, 0).revision);
+}
+
+/** The present revision. */
+export function lessonOf(folder: LessonFolder): Lesson {
+  return revisionsIn(folder).lesson;
+}
+
+function choose<Copy>(
+  present: Copy,
+  earlier: Named<Copy>,
+  { release, revision }: Origin,
+  revisionOf: (copy: Copy) => string,
+): Answered<Copy> {
+  if (revision !== undefined && revision === revisionOf(present)) return { copy: present, found: 'present' };
+  const [match] = revision === undefined ? releasedSince(release, earlier) : earlier.filter(({ copy }) => revisionOf(copy) === revision);
+  if (match !== undefined) return { copy: match.copy, found: 'earlier' };
+  return { copy: present, found: revision === undefined ? 'present' : 'missing' };
+}
+
+/** Oldest first. A name that is a version says which release was the last to have that revision. */
+function releasedSince<Copy>(release: string, earlier: Named<Copy>): Named<Copy> {
+  const later = earlier.filter(({ name }) => /^\d+\.\d+\.\d+$/.test(name) && !isNewer(release, name));
+  return later.sort((a, b) => (isNewer(a.name, b.name) ? 1 : -1));
+}
+
+let last: { readonly key: string; readonly lesson: Lesson; readonly earlier: Named<Lesson> } | undefined;
+
+/** The hand-ins of a class get the same objects, so that their solutions run only once. */
+function revisionsIn(folder: LessonFolder): NonNullable<typeof last> {
+  const key = JSON.stringify(folder);
+  if (last?.key === key) return last;
+  const read = readLesson(folder);
+  if ('problems' in read) throw new Error(`your copy of the lesson has a problem: ${read.problems[0]}`);
+  last = { key, lesson: read.lesson, earlier: earlierEditions(folder).map(({ name, lesson }) => ({ name, copy: lesson })) };
+  return last;
+}
