@@ -97,7 +97,11 @@ export class ExamFeed implements LabFeature {
   onMessage(message: LabMessage): void {
     if (this.#desk === undefined || !('event' in message) || message.event !== 'terminal') return;
     this.#hasUnsaved = true;
-    if (message.change.type === 'line') this.#desk.recorder.note({ ...message.change, type: 'command' });
+    if (message.change.type === 'line') {
+      this.#desk.recorder.note({ ...message.change, type: 'command' });
+      // The candidate may reload as soon as the prompt is back.
+      this.#save();
+    }
     if (message.change.type === 'output' && this.#running?.run.startClock() === true) this.#post();
   }
 
