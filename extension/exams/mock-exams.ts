@@ -75,7 +75,8 @@ export class MockExams implements vscode.Disposable {
     };
     this.#terminal = host.uriOf(host.path.join(lessonsFolder(globalStorage(extension)), 'exam'));
     this.#place = this.#restingPlace();
-    void this.#showSavedReview();
+    // An unreadable exam is reported when the user opens it.
+    this.#showSavedReview().catch(() => undefined);
     const titleOf = ({ kind }: ExamPage): string => (kind === 'practice' ? 'Exam Task' : 'Mock Exam');
     this.panel = new PagePanel(extension.extensionUri, { type: examPageType, name: 'Mock Exam', script: 'exam.js', titleOf });
     this.#subscriptions = vscode.Disposable.from(
@@ -133,8 +134,14 @@ export class MockExams implements vscode.Disposable {
   /** Continues what ran before a reload or a crash. */
   async continue(kind: SittingKind): Promise<void> {
     const store = this.#stores[kind];
-    await store.readAgain();
-    const desks = await store.desks();
+    const desks = await store
+      .readAgain()
+      .then(() => store.desks())
+      .catch(textOf);
+    if (typeof desks === 'string') {
+      this.#go({ at: 'stopped', problem: desks, retry: () => this.continue(kind) });
+      return this.panel.reveal();
+    }
     // A second click has come while the files were read.
     if (this.#place.at === 'starting') return;
     if (store.sitting !== undefined && !isFinished(store.sitting)) return this.#start(kind, { from: store.sitting, desks });
@@ -171,7 +178,7 @@ export class MockExams implements vscode.Disposable {
 
   async #showSavedReview(): Promise<void> {
     const first = this.#place;
-    await this.#stores.exam.readAgain();
+    await this.#stores.exam.readAgain({ mayAsk: false });
     void this.#notes.noteExam(this.#stores.exam);
     if (this.#place !== first || !this.#hasReview) return;
     this.#place = this.#restingPlace();

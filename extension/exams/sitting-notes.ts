@@ -57,7 +57,7 @@ export class SittingNotes {
     const { attempts } = this.#progress;
     const earlier = attempts.find(id);
     if (earlier === undefined || earlier.results.some(({ usedSolution }) => usedSolution)) return;
-    await this.#progress.remember({ ...earlier, id: `0${id}` }, (await attempts.details(id)) ?? { work: {} });
+    await this.#progress.remember({ ...earlier, id: `0${id}` }, (await attempts.details(id).catch(() => undefined)) ?? { work: {} });
   }
 
   #hasSeenSolution(sitting: Sitting): boolean {
@@ -78,6 +78,6 @@ export class SittingNotes {
       progress.note(examTaskId(step.replace('task/', '')), { ...noRecord, isFinished: true });
       progress.noteStopped(step, undefined);
     }
-    await progress.remember(attempt, { sitting, work: await store.works() });
+    await progress.remember(attempt, { sitting, work: await store.works().catch(() => ({})) });
   }
 }

@@ -3,6 +3,8 @@ import { host } from '#host';
 import { isFinished, isSitting, type Sitting } from '../../lab-cluster/index.ts';
 import type { KeptFolder } from '../host/host-types.ts';
 import { waitForLock } from '../lab/cluster-keeper.ts';
+import { textOf } from '../lab/errors.ts';
+import { askAboutUnreadable } from '../lab/unreadable-work.ts';
 
 const sittingFile = 'sitting.json';
 
@@ -31,9 +33,9 @@ export class SittingStore {
   }
 
   /** Windows without a workspace folder share their storage, so another one may have changed the sitting. */
-  async readAgain(): Promise<void> {
+  async readAgain({ mayAsk = true } = {}): Promise<void> {
     const saving = this.#saving;
-    const text = await saving.then(() => this.#folder.read(sittingFile));
+    const text = await saving.then(() => (mayAsk ? this.#read(sittingFile) : this.#folder.read(sittingFile)));
     if (!this.#isOnDisk || saving !== this.#saving) return;
     try {
       const saved: unknown = JSON.parse(text ?? 'null');
@@ -80,10 +82,12 @@ export class SittingStore {
   }
 
   async #textsByTask(fileOf: (index: number) => string): Promise<Readonly<Record<string, string>>> {
-    const texts = await Promise.all(
-      (this.#sitting?.tasks ?? []).map(async (_, index) => [index, await this.#folder.read(fileOf(index))] as const),
-    );
-    return Object.fromEntries(texts.flatMap(([index, text]) => (text === undefined ? [] : [[index, text]])));
+    const texts: Record<string, string> = {};
+    for (const index of this.#sitting?.tasks.keys() ?? []) {
+      const text = await this.#read(fileOf(index));
+      if (text !== undefined) texts[index] = text;
+    }
+    return texts;
   }
 
   /** Rejects if the disk fails. The sitting is then still in memory. */
@@ -102,6 +106,21 @@ export class SittingStore {
     });
     this.#saving = saved.catch(() => undefined);
     return saved;
+  }
+
+  /** Rejects if the file cannot be read, and the user wants to keep it. */
+  async #read(name: string): Promise<string | undefined> {
+    try {
+      return await this.#folder.read(name);
+    } catch (error) {
+      const task = /\d+/.exec(name)?.[0];
+      const subject = task === undefined ? 'Your saved exam work' : `Your work on exam task ${task}`;
+      const choice = await askAboutUnreadable(subject, textOf(error));
+      if (choice === undefined) throw new Error(`${subject} could not be read: ${textOf(error)}`, { cause: error });
+      if (choice === 'retry') return this.#read(name);
+      await this.#folder.remove(name);
+      return undefined;
+    }
   }
 
   async #remove(names: RegExp): Promise<void> {

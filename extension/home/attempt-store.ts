@@ -54,7 +54,7 @@ export class AttemptStore {
     return this.all.find((attempt) => attempt.id === id);
   }
 
-  /** Undefined if they are damaged, or have made room for newer ones. */
+  /** Undefined if they are damaged, or have made room for newer ones. Rejects if their file cannot be read. */
   async details(id: string): Promise<AttemptDetails | undefined> {
     await this.#saving;
     const details = this.find(id) && (await this.#read(detailsFile(id)));
@@ -82,7 +82,7 @@ export class AttemptStore {
   async #readOthers(): Promise<void> {
     const listed = new Set(this.all.map(({ id }) => `${id}.json`));
     const names = (await this.#folder.names()).filter((name) => /^[^.]+\.json$/.test(name) && !listed.has(name));
-    const found = attemptsIn(await Promise.all(names.map((name) => this.#read(name))));
+    const found = attemptsIn(await Promise.all(names.map((name) => this.#read(name).catch(() => undefined))));
     const kept = new Set(this.#list(found).map(({ id }) => id));
     for (const { id } of found.filter((attempt) => !kept.has(attempt.id)))
       for (const name of [detailsFile(id), `${id}.json`]) await this.#folder.remove(name);

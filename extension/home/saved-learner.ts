@@ -2,7 +2,7 @@
 import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Learner } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptsIn } from '../../lab-cluster/features/paths/saved-attempt.ts';
-import { readProgress } from '../lessons/saved-progress.ts';
+import { intactRecords } from '../lessons/saved-progress.ts';
 
 /** For all windows. A later format of the progress needs another key, because Settings Sync also brings it to older versions. */
 export const globalKeys = {
@@ -19,11 +19,11 @@ interface Saved {
 }
 
 export function savedLearner(globalState: Saved, workspaceState: Saved): Learner {
-  const records = readProgress(globalState.get(globalKeys.progress));
+  const records = intactRecords(globalState.get(globalKeys.progress));
   const [path, exam] = [globalState.get(globalKeys.path), workspaceState.get(workspaceKeys.runningExam)];
   const [step, task] = ['step', 'task'].map((field) => valueAt(workspaceState.get(workspaceKeys.stopped), [field]));
   return {
-    records: typeof records === 'string' ? {} : Object.fromEntries(records),
+    records: Object.fromEntries(records),
     attempts: attemptsIn(globalState.get(globalKeys.attempts)),
     path: typeof path === 'string' ? path : undefined,
     stopped: typeof step === 'string' && typeof task === 'number' ? { step, task } : undefined,

@@ -5,6 +5,7 @@ import { sha256 } from '../../lab-cluster/base/text/digest.ts';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import { answerFileRequest } from '../../lab-cluster/clients/sources/file-requests.ts';
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
+import { retried } from '../../lab-cluster/host/browser/indexed-database.ts';
 import { holdLock } from '../../lab-cluster/host/browser/web-lock.ts';
 import { storedText } from '../../lab-cluster/host/browser/stored-text.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
@@ -82,9 +83,13 @@ function roots(): readonly vscode.Uri[] {
 function keptFolder(folder: string): KeptFolder {
   return {
     hold: () => holdLock(`kubelab ${folder}`),
-    names: async () => ((await files.exists(folder)) ? await files.list(folder) : []).map(({ name }) => name),
-    read: (name) => files.readText(`${folder}/${name}`).catch(() => undefined),
+    names: async () => ((await retried(() => files.list(folder).catch(unlessMissing))) ?? []).map(({ name }) => name),
+    read: (name) => retried(() => files.readText(`${folder}/${name}`).catch(unlessMissing)),
     write: (name, text) => files.writeText(`${folder}/${name}`, text),
-    remove: (name) => files.remove(`${folder}/${name}`),
+    remove: async (name) => vscode.workspace.fs.delete(uriOfPath(`${folder}/${name}`)).then(undefined, unlessMissing),
   };
+}
+
+function unlessMissing(error: unknown): undefined {
+  if ((error as vscode.FileSystemError).code !== 'FileNotFound') throw error;
 }

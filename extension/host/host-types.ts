@@ -85,7 +85,7 @@ export interface KeptFolder {
   /** Resolves to the function that releases the folder, or to undefined if another window has it. */
   hold(): Promise<(() => void) | undefined>;
   names(): Promise<readonly string[]>;
-  /** Undefined if the file cannot be read. */
+  /** Undefined if there is no such file. Rejects if it cannot be read. */
   read(name: string): Promise<string | undefined>;
   /** A window that closes meanwhile leaves the earlier version of the file. */
   write(name: string, text: string): Promise<void>;

@@ -84,8 +84,9 @@ function keptFolder(folder: string): KeptFolder {
     async read(name) {
       try {
         return readFileSync(path.join(folder, name), 'utf8');
-      } catch {
-        return undefined;
+      } catch (error) {
+        if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
+        throw error;
       }
     },
     async write(name, text) {

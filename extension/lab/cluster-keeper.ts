@@ -8,6 +8,7 @@ import { ownerOf } from './cluster-owner.ts';
 import { Emitter } from './emitter.ts';
 import type { LabClient } from './lab-client.ts';
 import type { Running, Shelf } from './running.ts';
+import { askAboutUnreadable } from './unreadable-work.ts';
 
 type KeepResult = LabMethods['keep']['result'];
 
@@ -103,11 +104,20 @@ export class ClusterKeeper implements vscode.Disposable {
   async open(shelf: Shelf, { afresh }: { readonly afresh: boolean }): Promise<LabOptions | undefined> {
     const window = this.#window;
     const isExpected = !afresh && this.running?.shelf === shelf;
-    const result = await this.#lock(shelf, afresh);
+    let result = await this.#lock(shelf, { afresh });
+    while (result.outcome === 'unreadable') {
+      const choice = await askAboutUnreadable('Your saved cluster', result.problem);
+      if (choice === undefined) break;
+      result = await this.#lock(shelf, { afresh, discardsUnreadable: choice === 'discard' });
+    }
     this.#isKept = result.outcome === 'kept';
     const link = shelf === 'link-cluster' || shelf === 'rehearsal-cluster' ? this.running?.link : undefined;
     if (afresh || this.running?.shelf !== shelf) this.running = { shelf, ...(link && { link }) };
     if (result.outcome === 'off') return undefined;
+    if (result.outcome === 'unreadable') {
+      void this.#offerSession(result.options === undefined ? 'is a new one' : 'has only the readable part of your saved one');
+      return result.options;
+    }
     if (result.outcome !== 'kept') {
       const advice = result.outcome === 'newer' ? ', or move the file away. It stays unchanged' : '';
       void this.#warn(`This cluster is not saved, and will be lost when the window closes: ${result.problem}${advice}.`);
@@ -142,17 +152,17 @@ export class ClusterKeeper implements vscode.Disposable {
     return host.path.join(this.#storage, window === 1 ? shelf : `${shelf}-${window}`);
   }
 
-  async #lock(shelf: Shelf, afresh: boolean): Promise<KeepResult> {
-    const keep = (window: number, isNew: boolean): Promise<KeepResult> =>
-      this.#lab.call('keep', { dir: this.#folder(shelf, window), holder: 'window', afresh: isNew });
-    let result = await keep(this.#window, afresh);
+  async #lock(shelf: Shelf, how: Omit<LabMethods['keep']['params'], 'dir' | 'holder'>): Promise<KeepResult> {
+    const keep = (window: number): Promise<KeepResult> =>
+      this.#lab.call('keep', { dir: this.#folder(shelf, window), holder: 'window', ...how });
+    let result = await keep(this.#window);
     for (let attempt = 0; result.outcome === 'held' && attempt < waitForLock.attempts; attempt++) {
       await new Promise((resolve) => setTimeout(resolve, waitForLock.everyMs));
-      result = await keep(this.#window, afresh);
+      result = await keep(this.#window);
     }
     const wanted = this.#window;
     for (let window = wanted + 1; result.outcome === 'held'; window++) {
-      result = await keep(window, afresh);
+      result = await keep(window);
       this.#window = window;
     }
     if (this.#window === wanted) return result;
@@ -162,6 +172,11 @@ export class ClusterKeeper implements vscode.Disposable {
     this.#log(text);
     void showInformation(text);
     return result;
+  }
+
+  async #offerSession(origin: string): Promise<void> {
+    const choice = await this.#warn(`This cluster ${origin}, and will be lost when the window closes.`, 'Save Session to a File');
+    if (choice !== undefined) await vscode.commands.executeCommand('kubelab.saveSession');
   }
 
   async #reportDamage(file: string, isContinued: boolean): Promise<void> {

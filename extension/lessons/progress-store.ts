@@ -4,6 +4,7 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import { counted, type LessonRecord } from '../../webview/lesson/protocol.ts';
 import type { Attempt, Learner } from '../../lab-cluster/features/paths/course-types.ts';
+import { saveFile } from '../hand-in/save-file.ts';
 import { type AttemptDetails, AttemptStore } from '../home/attempt-store.ts';
 import { progressFileText, readProgressFile } from '../home/progress-file.ts';
 import { globalKeys, savedLearner, workspaceKeys } from '../home/saved-learner.ts';
@@ -11,7 +12,7 @@ import { sharedStorage } from '../host/places.ts';
 import { textOf } from '../lab/errors.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { showInformation, showWarning } from '../notifications.ts';
-import { joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
+import { intactRecords, joinedRecord, joinedRecords, noRecord, progressData, type Records, readProgress } from './saved-progress.ts';
 
 const progressKey = globalKeys.progress;
 const maxFileBytes = 50_000_000;
@@ -30,6 +31,7 @@ export class ProgressStore {
     extension.globalState.setKeysForSync([progressKey]);
     this.attempts = new AttemptStore(this.#memory, host.path.join(sharedStorage(extension), 'attempts'));
     this.attempts.onChange(() => this.#changes.fire());
+    void this.#setDamageAside();
     this.readAgain();
   }
 
@@ -37,8 +39,7 @@ export class ProgressStore {
 
   /** Reads the saved value each time, because another window may have changed it. */
   get records(): Records {
-    const records = readProgress(this.#memory.get(progressKey));
-    return typeof records === 'string' ? new Map() : records;
+    return intactRecords(this.#memory.get(progressKey));
   }
 
   get learner(): Learner {
@@ -99,12 +100,16 @@ export class ProgressStore {
     const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-progress.json');
     const uri = target ?? (await vscode.window.showSaveDialog({ title: 'Export course progress', defaultUri, filters }));
     if (uri === undefined) return;
-    const attempts = await Promise.all(
-      this.attempts.all.map(async (attempt) => ({ attempt, details: await this.attempts.details(attempt.id) })),
-    );
-    const text = progressFileText({ records: this.records, path: this.learner.path, attempts });
-    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
+    await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(await this.fileText()));
     void showInformation('Your progress is saved. On the other computer, run “Kubelab: Lessons and Teaching… > Import Course Progress”.');
+  }
+
+  /** An attempt whose review cannot be read keeps its results. */
+  async fileText(): Promise<string> {
+    const attempts = await Promise.all(
+      this.attempts.all.map(async (attempt) => ({ attempt, details: await this.attempts.details(attempt.id).catch(() => undefined) })),
+    );
+    return progressFileText({ records: this.records, path: this.learner.path, attempts });
   }
 
   async importFile(source?: vscode.Uri): Promise<void> {
@@ -121,7 +126,17 @@ export class ProgressStore {
     void showInformation(`The progress in ${counted(records.size, 'lesson')} was added to yours${more}.`);
   }
 
+  async #setDamageAside(): Promise<void> {
+    const saved = this.#memory.get(progressKey);
+    const problem = saved === undefined ? undefined : readProgress(saved);
+    if (typeof problem !== 'string') return;
+    void this.#memory.update(`${progressKey}.damaged`, saved);
+    const choice = await showWarning(`Some of your saved progress could not be read, because ${problem}.`, 'Export the Original');
+    if (choice !== undefined) await saveFile('damaged progress', { name: 'Course progress', extension: 'json' }, JSON.stringify(saved));
+  }
+
   #save(records: Records): void {
+    void this.#setDamageAside();
     this.#set(this.#memory, progressKey, progressData(records));
   }
 

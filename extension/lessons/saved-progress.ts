@@ -28,6 +28,17 @@ export function readProgress(data: unknown): Records | string {
   return records;
 }
 
+/** For stored progress, where one damaged record must not hide the others. */
+export function intactRecords(data: unknown): Records {
+  const lessons = isMap(data) && data['version'] === version && isMap(data['lessons']) ? data['lessons'] : {};
+  return new Map(
+    Object.entries(lessons).flatMap(([id, value]) => {
+      const record = readRecord(value);
+      return typeof record === 'string' ? [] : [[id, record]];
+    }),
+  );
+}
+
 function readRecord(value: unknown): LessonRecord | string {
   if (!isMap(value)) return ' must be a map';
   const { isFinished, task, doneTasks, score } = value;

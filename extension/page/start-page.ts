@@ -13,6 +13,7 @@ import { Places } from './frame/places.ts';
 import { addLinks } from './share/page-links.ts';
 import { createShell } from './shell.ts';
 import { protectProgress } from './storage/lasting-storage.ts';
+import { addRescueCommands } from './storage/rescue.ts';
 import { install } from './vscode.ts';
 import { createWorkbench } from './workbench.ts';
 
@@ -30,6 +31,7 @@ export async function startPage(early: EarlyPage): Promise<void> {
   addPageCommands(shell, app, places);
   commands.register('kubelab.page.showWork', () => navigation.showWork());
   protectProgress(shell, app.course.load().progress);
+  addRescueCommands(shell, app.course.load().progress);
   document.getElementById('loading')?.remove();
   navigation.start(addLinks(shell, app, places, navigation));
   early.handOver(shell.run);

@@ -11,6 +11,8 @@ export interface KeepRequest {
   readonly holder: string;
   /** Sets a saved cluster aside, so that a new one starts. */
   readonly afresh?: boolean;
+  /** The user has agreed to lose the records that a browser cannot read. */
+  readonly discardsUnreadable?: boolean;
 }
 
 export type KeepResult =
@@ -23,6 +25,8 @@ export type KeepResult =
       /** A sentence about bookmarks that cannot be read. It names their folder. */
       readonly pastProblem?: string;
     }
+  /** The storage stays unchanged, and nothing is saved. With `options`, the next start continues the readable part. */
+  | { readonly outcome: 'unreadable'; readonly problem: string; readonly options?: LabOptions }
   /** `held`: another process uses the folder. `newer`: a newer release wrote the file. `off`: as in an embedded page. Nothing is saved then. */
   | { readonly outcome: 'held' | 'newer' | 'failed' | 'off'; readonly problem: string };
 

@@ -8,7 +8,7 @@ import { cache, root } from './paths.mjs';
 /** The tools that check, test and package. They are most of the installation, and a build needs none of them. */
 const TOOLS = [
   /^(@biomejs\/|@types\/|knip$|oxc-|oxlint|typescript$)/,
-  /^(@vitest\/|@vscode\/test-|axe-core$|fast-check$|happy-dom$|playwright-|undici$|vite$|vitest$)/,
+  /^(@vitest\/|@vscode\/test-|axe-core$|fake-indexeddb$|fast-check$|happy-dom$|playwright-|undici$|vite$|vitest$)/,
   /^(@vscode\/vsce|yazl)$/,
 ];
 const allPackages = Object.keys(manifest.devDependencies);

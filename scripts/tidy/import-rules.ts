@@ -194,7 +194,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: [
       ...lab('base/text', 'index.ts', 'clients', 'host/protocol.ts', 'host/node/ports/local-port.ts', 'host/node/disk/directory-lock.ts'),
       ...lab('host/browser/cluster-database.ts', 'host/browser/web-lock.ts', 'host/worker-start.ts', 'features/links', 'base/release.ts'),
-      ...lab('features/paths', 'features/hand-in'),
+      ...lab('features/paths', 'features/hand-in', 'host/browser/indexed-database.ts'),
       ...lab('host/downloads', 'host/node/downloads/load-node-downloads.ts', 'host/browser/stored-text.ts'),
       'webview/home/teach/protocol.ts',
       'webview/protocol.ts',
@@ -212,6 +212,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'extension/page': {
     ours: [
       ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
+      ...lab('host/stored/record-folder.ts'),
       'extension',
       'webview/home/routes.ts',
       'package.json',
@@ -227,6 +228,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'lit',
       'markdown-it',
       'brotli',
+      'fflate',
       '@xterm/xterm',
       '@xterm/addon-fit',
       ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map((name) => `@codemirror/${name}`),

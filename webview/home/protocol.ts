@@ -15,6 +15,8 @@ export interface HomeState {
   readonly address?: string;
   readonly course: CourseIndex;
   readonly memory: Learner;
+  /** The browser could not read some saved work, so an empty memory does not mean a first visit. */
+  readonly hasUnreadWork?: boolean;
   readonly review?: ReviewState;
   readonly smallCluster?: SmallClusterFrame | { readonly problem: string };
   readonly leftCluster?: LeftCluster;

@@ -33,12 +33,16 @@ export async function startEarly() {
   header.update({ problem: store.problem });
   store.onDidChangeProblem(() => header.update({ problem: store.problem }));
   const html = pageHtml({ title: 'Home', nonce: hexOf(crypto.getRandomValues(new Uint8Array(16))), cspSource: 'data:', script });
+  const hasUnreadWork = (): boolean =>
+    store.unreadableKeys.length > 0 || (!store.isConnected && !['blocked', undefined].includes(store.problem?.type));
   const savedState = (): ToHome => ({
     course,
+    hasUnreadWork: hasUnreadWork(),
     memory: savedLearner(globalState, workspaceState),
     leftCluster: workspaceState.get<LeftCluster>(leftClusterKey) ?? null,
   });
   const home = new HomeView(html, header, themes, savedState);
+  store.onDidChangeProblem(() => home.post({ hasUnreadWork: hasUnreadWork() }));
   document.body.append(header.element, home.element);
   const address = (): string => readAddress((id) => course.steps.find(({ recordId }) => recordId === id)?.id);
   const follow = (): void => {

@@ -3,6 +3,7 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { hashOf, readRoute } from '../../../webview/home/routes.ts';
 import { icon } from '../../../webview/theme/icons.ts';
 import { LOGO, PRODUCT } from '../frame/outline.ts';
+import { problemText, type StorageProblem } from '../storage/storage-problem.ts';
 import { namedIcon, splitIcon, toolButton } from '../theme/icons.ts';
 import type { Themes } from '../theme/themes.ts';
 import './header.css';
@@ -26,8 +27,7 @@ interface HeaderState {
   /** Says whose cluster runs. */
   readonly owner?: { readonly text: string; readonly tooltip?: string; readonly command?: string } | undefined;
   readonly canShare?: boolean;
-  /** Why the browser saves nothing. */
-  readonly problem?: string | undefined;
+  readonly problem?: StorageProblem | undefined;
   /** A click waits for the extension or for a cluster. */
   readonly isBusy?: boolean;
 }
@@ -65,9 +65,19 @@ export class Header {
           ${this.#navigation(tab?.[0])}${this.#buttons()}
         </div>
         <div class="top-busy" role="status">${isBusy === true ? html`<span>${namedIcon('loading', 'spin')}Loading…</span>` : nothing}</div>
-        ${problem === undefined ? nothing : html`<p class="top-problem">${icon('warning', 'warn')}${problem}</p>`}`,
+        ${problem === undefined ? nothing : this.#banner(problem)}`,
       this.element,
     );
+  }
+
+  #banner(problem: StorageProblem): TemplateResult {
+    const { run } = this.#parts;
+    const hasRows = problem.type === 'unreadableRows';
+    return html`<div class="top-problem">${icon('warning', 'warn')}<p role="alert">${problemText(problem)}</p>
+      <button class="button" ?hidden=${!hasRows && problem.type !== 'notRead'} @click=${() => location.reload()}>Reload</button>
+      <button class="button" @click=${() => run('kubelab.page.exportWork')}>Export My Work</button>
+      <button class="button" ?hidden=${!hasRows} @click=${() => run('kubelab.page.discardUnreadable')}>Discard…</button>
+    </div>`;
   }
 
   #navigation(current: string | undefined): TemplateResult {

@@ -85,6 +85,8 @@ export class FileTree {
   }
 
   delete(path: string, { recursive = false } = {}): void {
+    // If this fails, the banner goes on naming the file.
+    if (!this.has(path) && this.#store.unreadableKeys.includes(path)) return void this.#store.discard([path]).catch(() => undefined);
     this.#entry(path);
     const below = this.pathsBelow(path);
     if (below.length > 0 && !recursive) throw new FileSystemError(`The folder ${path} is not empty.`);
@@ -110,7 +112,9 @@ export class FileTree {
 
   #entry(path: string): Entry {
     const entry = this.#find(path);
-    if (entry === undefined) throw FileSystemError.FileNotFound(path);
-    return entry;
+    if (entry !== undefined) return entry;
+    throw this.#store.unreadableKeys.includes(path)
+      ? new FileSystemError(`the browser cannot read ${path}`)
+      : FileSystemError.FileNotFound(path);
   }
 }

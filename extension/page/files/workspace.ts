@@ -15,7 +15,6 @@ export type PageWorkspace = ReturnType<typeof openWorkspace>;
 
 export function openWorkspace(host: WorkspaceHost, { store, tab, globalState, workspaceState, settings }: PageStorage) {
   const warn = (text: string): void => host.warn(text);
-  store.onDidChangeProblem(() => store.problem !== undefined && warn(store.problem));
   const files = new FileSystem(store, shippedFiles(), warn);
   const documents = new Documents(files, warn);
   const languages = new Languages(documents);

@@ -1,9 +1,5 @@
 // The page's one table in IndexedDB. Each function rejects with the browser's error.
-import { resultOf } from '../../../lab-cluster/host/browser/cluster-database.ts';
-import { openIndexedDatabase } from '../../../lab-cluster/host/browser/indexed-database.ts';
-
-const NAME = 'kubelab-page';
-const TABLE = 'entries';
+import { resultOf, Table } from '../../../lab-cluster/host/browser/indexed-database.ts';
 
 export interface Row {
   readonly key: string;
@@ -13,39 +9,26 @@ export interface Row {
   readonly value: unknown;
 }
 
-export function openDatabase(): Promise<IDBDatabase> {
-  return openIndexedDatabase(NAME, TABLE, { keyPath: 'key' });
+export function pageTable(): Table {
+  return new Table('kubelab-page', 'entries', { keyPath: 'key' });
 }
 
-export async function readAllRows(database: IDBDatabase): Promise<readonly Row[]> {
-  return (await transact<Row[]>(database, 'readonly', (table) => [table.getAll()])).flat();
-}
-
-export function readRows(database: IDBDatabase, keys: readonly string[]): Promise<readonly (Row | undefined)[]> {
-  return transact(database, 'readonly', (table) => keys.map((key) => table.get(key)));
+/** Without `keys`, all rows. An error stands for a row that cannot be read. */
+export async function readRows(table: Table, keys?: readonly string[]): Promise<ReadonlyMap<string, Row | Error>> {
+  return new Map((await table.entries(keys ?? [undefined])).map(({ key, value, error }) => [key as string, error ?? (value as Row)]));
 }
 
 /** Writes all rows or none, and returns those that they have replaced. */
-export function swapRows(database: IDBDatabase, rows: readonly Row[]): Promise<readonly (Row | undefined)[]> {
-  return transact(database, 'readwrite', (table) =>
-    rows.map((row) => {
-      const earlier = table.get(row.key);
-      if (row.value === undefined) table.delete(row.key);
-      else table.put(row);
-      return earlier;
-    }),
-  );
-}
-
-/** Chromium can complete a committed transaction before a request for a large value has its result, so this waits for both. */
-async function transact<T>(database: IDBDatabase, mode: IDBTransactionMode, use: (table: IDBObjectStore) => IDBRequest<T>[]): Promise<T[]> {
-  const transaction = database.transaction(TABLE, mode);
-  const results = Promise.all(use(transaction.objectStore(TABLE)).map(resultOf));
-  const completion = new Promise((resolve, reject) => {
-    transaction.oncomplete = resolve;
-    transaction.onabort = () => reject(transaction.error);
+export function swapRows(table: Table, rows: readonly Row[]): Promise<readonly (Row | undefined)[]> {
+  return table.change((stored) => {
+    const earlier = rows.map((row) => {
+      const request = stored.get(row.key) as IDBRequest<Row | undefined>;
+      if (row.value === undefined) stored.delete(row.key);
+      else stored.put(row);
+      return request;
+    });
+    // From here on, the browser completes the transaction even if the tab closes.
+    stored.transaction.commit();
+    return Promise.all(earlier.map(resultOf));
   });
-  // From here on, the browser completes the transaction even if the tab closes.
-  transaction.commit();
-  return (await Promise.all([results, completion]))[0];
 }

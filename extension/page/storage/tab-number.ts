@@ -5,13 +5,14 @@ import { holdLock } from '../../../lab-cluster/host/browser/web-lock.ts';
 const RELOAD_MS = 1500;
 const ANSWER_MS = 300;
 
-/** A reloaded tab keeps its number, and a new one takes the lowest that is free. Each `course` counts its own tabs. */
-export async function claimTabNumber(course: string): Promise<number> {
+/** A reloaded tab keeps its number. A new one takes a `preferred` one, or else the lowest that is free. Each `course` counts its own tabs. */
+export async function claimTabNumber(course: string, preferred: readonly number[]): Promise<number> {
   const key = `kubelab-${course}tab`;
   let number = Number(inSession((session) => session.getItem(key)));
-  if (!(number > 0 && (await claim(`${key}-${number}`, RELOAD_MS)))) {
-    number = 1;
-    while (!(await claim(`${key}-${number}`, 0))) number += 1;
+  let isClaimed = number > 0 && (await claim(`${key}-${number}`, RELOAD_MS));
+  for (let index = 0; !isClaimed; index++) {
+    number = preferred[index] ?? index - preferred.length + 1;
+    isClaimed = await claim(`${key}-${number}`, 0);
   }
   inSession((session) => session.setItem(key, String(number)));
   return number;

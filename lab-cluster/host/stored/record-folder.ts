@@ -8,6 +8,7 @@ export interface ListChange {
 }
 
 export interface RecordFolder {
+  /** An `Error` stands for a record that cannot be read. */
   read(name: string): Promise<readonly unknown[]>;
   /** Stores all changes, or none. */
   write(changes: readonly ListChange[]): Promise<void>;
@@ -18,9 +19,13 @@ export function isStorageFull(error: unknown): boolean {
   return error instanceof Error && error.name === 'QuotaExceededError';
 }
 
+export function isStorageBlocked(error: unknown): boolean {
+  return error instanceof Error && error.name === 'SecurityError';
+}
+
 /** The end of a sentence for the user. */
 export function storageProblem(error: unknown): string {
   if (isStorageFull(error)) return "the browser's storage is full";
-  if (error instanceof Error && error.name === 'SecurityError') return 'the browser blocks its storage for this page';
+  if (isStorageBlocked(error)) return 'the browser blocks its storage for this page';
   return `the browser's storage fails (${(error instanceof Error ? error.message : String(error)).replace(/\.$/, '')})`;
 }

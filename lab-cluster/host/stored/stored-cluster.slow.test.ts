@@ -9,20 +9,22 @@ class Storage {
   readonly lists = new Map<string, unknown[]>();
   readonly reports: string[] = [];
   isFull = false;
+  readError: Error | undefined;
+  closes = 0;
   tick = (): void => {};
 
   get records(): unknown[] {
     return this.lists.get('state') ?? [];
   }
 
-  async openTab(afresh = false) {
+  async openTab(afresh = false, more = {}) {
     const folder = {
-      read: async (name: string) => this.lists.get(name) ?? [],
+      read: async (name: string) => (this.readError ? Promise.reject(this.readError) : (this.lists.get(name) ?? [])),
       write: async (changes: readonly ListChange[]) => {
         if (this.isFull) throw new DOMException('', 'QuotaExceededError');
         for (const { name, from, values } of changes) this.lists.set(name, [...(this.lists.get(name) ?? []).slice(0, from), ...values]);
       },
-      close: async () => {},
+      close: async () => void this.closes++,
     };
     const after = (_ms: number, act: () => void) => {
       this.tick = act;
@@ -30,7 +32,7 @@ class Storage {
     };
     const open = storedClusters(async () => folder, { nowMs: () => 0, dateMs: () => 0, after });
     const lab = new TypedLab({ openSaved: (request) => open(request, (text) => this.reports.push(text)) });
-    const result = await lab.call('keep', { dir: 'a', holder: 'tab', afresh });
+    const result = await lab.call('keep', { dir: 'a', holder: 'tab', afresh, ...more });
     await lab.call('start', { workers: 1, paused: true });
     const saves = (script: string) => {
       lab.type(script);
@@ -111,4 +113,54 @@ test('leaves the records of a newer release as they are', async () => {
   storage.lists.set('state', ['{"format":2}']);
   expect((await storage.openTab(true)).result).toMatchObject({ outcome: 'failed', problem: expect.stringContaining('newer version') });
   expect(storage.records).toEqual(['{"format":2}']);
+});
+
+test('changes nothing while a record is unreadable, until the user discards it', async () => {
+  const storage = new Storage();
+  const { saves } = await storage.openTab();
+  await saves('kubectl create secret generic a');
+  await saves('kubectl create secret generic b');
+  storage.records.splice(-1, 1, new Error('File lost.'));
+  const before = structuredClone(storage.lists);
+  const unsaved = await storage.openTab();
+  expect(unsaved.result).toMatchObject({
+    outcome: 'unreadable',
+    problem: "the browser's storage fails (File lost)",
+    options: { workers: 1 },
+  });
+  await unsaved.saves('kubectl create secret generic c');
+  expect([unsaved.secrets(), storage.lists, storage.closes]).toEqual(['secret/a\nsecret/c', before, 1]);
+  const { result, secrets } = await storage.openTab(false, { discardsUnreadable: true });
+  expect([result, secrets()]).toMatchObject([{ outcome: 'kept', options: { workers: 1 } }, 'secret/a']);
+});
+
+test('an unreadable history costs neither the cluster nor its bookmarks', async () => {
+  const storage = new Storage();
+  const first = await storage.openTab();
+  await first.saves('kubectl create secret generic a');
+  await first.lab.call('addBookmark', { name: 'mine' });
+  await first.saves('kubectl delete secret a');
+  for (const [name, records] of storage.lists) if (name.includes('timeline')) records.fill(new Error('lost'));
+  expect((await storage.openTab()).result.outcome).toBe('unreadable');
+  const { lab, secrets } = await storage.openTab(false, { discardsUnreadable: true });
+  await lab.call('goToBookmark', { id: lab.bookmarks.find(({ name }) => name === 'mine')?.id ?? 0 });
+  expect([secrets(), [...storage.lists.values()].flat().filter((record) => record instanceof Error)]).toEqual(['secret/a', []]);
+});
+
+test.each([
+  ['UnknownError', {}, 'unreadable', 'fails (no)'],
+  ['UnknownError', { discardsUnreadable: true }, 'failed', 'fails (no)'],
+  ['SecurityError', {}, 'failed', 'blocks'],
+])('after %s with %j, the cluster counts as %s', async (name, more, outcome, text) => {
+  const storage = new Storage();
+  storage.readError = new DOMException('no', name);
+  expect([(await storage.openTab(false, more)).result, storage.closes]).toEqual([{ outcome, problem: expect.stringContaining(text) }, 1]);
+});
+
+test('a cluster that stops saves its last changes, and frees its folder', async () => {
+  const storage = new Storage();
+  const { lab, result } = await storage.openTab();
+  lab.type('kubectl create secret generic a');
+  await lab.call('unkeep', null);
+  expect([result, storage.closes, storage.reports, (await storage.openTab()).secrets()]).toEqual([{ outcome: 'kept' }, 1, [], 'secret/a']);
 });

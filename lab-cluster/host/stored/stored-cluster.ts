@@ -1,18 +1,18 @@
-// Opens a cluster that a browser has stored. It sets damaged records aside, and leaves those of a newer release as they are.
+// Opens a cluster in a browser. It sets damaged records aside, and leaves unreadable ones and those of a newer release as they are.
 import type { SavedState } from '../../index.ts';
 import type { Platform } from '../pace.ts';
 import type { OpenSaved } from '../saved-folder-types.ts';
 import { type NotedState, readNotes } from '../saved-notes.ts';
 import { historyOf, StateSum } from '../state-sum.ts';
-import { type RecordFolder, storageProblem } from './record-folder.ts';
-import { openStoredPast } from './stored-past.ts';
+import { isStorageBlocked, isStorageFull, type RecordFolder, storageProblem } from './record-folder.ts';
+import { openStoredPast, readStoredPast } from './stored-past.ts';
 import { FORMAT, STATE, type StoredBatch, StoredState } from './stored-state.ts';
 
 class NewerRecords extends Error {}
 
 /** `hold` returns undefined if another tab uses the folder. */
 export function storedClusters(hold: (dir: string) => Promise<RecordFolder | undefined>, platform: Platform): OpenSaved {
-  return async ({ dir, afresh = false }, report) => {
+  return async ({ dir, afresh = false, discardsUnreadable = false }, report) => {
     let folder: RecordFolder | undefined;
     try {
       folder = await hold(dir);
@@ -20,12 +20,21 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
       const records = await folder.read(STATE);
       const batches = intactBatches(records);
       const kept = afresh ? undefined : sumOf(batches);
+      const stored = await readStoredPast(folder);
+      const unreadable = [...records, ...(kept ? [...stored.values()].flat() : [])].find((record) => record instanceof Error);
+      if (unreadable !== undefined && !afresh && !discardsUnreadable) {
+        await folder.close();
+        return {
+          result: { outcome: 'unreadable', problem: storageProblem(unreadable), ...(kept && { options: kept.options }) },
+          ...(kept && { kept }),
+        };
+      }
       const isDamaged = !afresh && batches.length < records.length;
-      if (isDamaged) await folder.write([{ name: 'damaged state', from: 0, values: records }]);
+      if (isDamaged) await folder.write([{ name: 'damaged state', from: 0, values: records.map(String) }]);
       if (kept === undefined && records.length > 0) await folder.write([{ name: STATE, from: 0, values: [] }]);
       const outcome = kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
       const problem = isDamaged && { pastProblem: `The cluster in the browser's storage is damaged. ${outcome}` };
-      const { past, ...lostPast } = await openStoredPast(folder, { continued: kept, report });
+      const { past, ...lostPast } = await openStoredPast(folder, stored, { continued: kept, report });
       return {
         result: { outcome: 'kept', ...(kept && { options: kept.options }), ...lostPast, ...problem },
         ...(past && { past }),
@@ -36,7 +45,8 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
       await folder?.close();
       const newer =
         error instanceof NewerRecords && `a newer version of kubelab has saved a cluster here (${error.message}), which stays unchanged`;
-      return { result: { outcome: 'failed', problem: newer || storageProblem(error) } };
+      const isFinal = newer || afresh || discardsUnreadable || isStorageBlocked(error) || isStorageFull(error);
+      return { result: { outcome: isFinal ? 'failed' : 'unreadable', problem: newer || storageProblem(error) } };
     }
   };
 }

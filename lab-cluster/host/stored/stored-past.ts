@@ -11,18 +11,31 @@ const NAMES = 'names of the past';
 /** Each start reads all of it. */
 const MAX_BYTES = 16 * 1024 * 1024;
 
-/** The cluster starts also if its past cannot be read. Without a continued cluster, the first save removes the earlier past. */
+type Lists = ReadonlyMap<string, readonly unknown[]>;
+
+export async function readStoredPast(folder: RecordFolder): Promise<Lists> {
+  const names = await folder.read(NAMES);
+  const others = [INDEX, ...names.filter((name) => typeof name === 'string')];
+  return new Map([[NAMES, names], ...(await Promise.all(others.map(async (name) => [name, await folder.read(name)] as const)))]);
+}
+
+/** It discards the lists that could not be read. Without a continued cluster, the first save removes the earlier past. */
 export async function openStoredPast(
   folder: RecordFolder,
+  lists: Lists,
   options: Omit<PastFolderOptions, 'index'>,
 ): Promise<{ readonly past?: PastFolder; readonly pastProblem?: string }> {
-  const texts = async (name: string): Promise<string[]> => (await folder.read(name)).map(String);
+  const lost = [...lists].filter(([, records]) => records.some((record) => record instanceof Error)).map(([name]) => name);
+  const names = [...lists.keys()].filter((name) => ![NAMES, INDEX, ...lost].includes(name));
+  const texts = (name: string): string[] => (lists.get(name) ?? []).map(String);
   try {
-    const [text] = options.continued === undefined ? [] : await texts(INDEX);
+    const [text] = options.continued === undefined || lost.includes(INDEX) ? [] : texts(INDEX);
     const index = text === undefined ? undefined : (JSON.parse(text) as PastIndex);
     if (index !== undefined && index.format !== FORMAT) throw new Error(`another version has saved them in format ${index.format}`);
     if (index === undefined) await folder.write([{ name: INDEX, from: 0, values: [] }]);
-    const files = new Map(await Promise.all((await texts(NAMES)).map(async (name) => [name, await texts(name)] as const)));
+    if (lost.length > 0)
+      await folder.write([...lost.map((name) => ({ name, from: 0, values: [] })), { name: NAMES, from: 0, values: names }]);
+    const files = new Map(names.map((name) => [name, texts(name)]));
     return { past: new PastFolder(createStore(folder, files), { ...options, index }) };
   } catch (error) {
     return { pastProblem: `Bookmarks and history will be lost when this tab closes: ${storageProblem(error)}.` };

@@ -1,5 +1,5 @@
 // Chooses the page of a route.
-import type { TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { isNewLearner } from '../../../lab-cluster/features/paths/path-state.ts';
 import { examsPage } from '../exams/exams-page.ts';
 import { firstPage } from '../first/first-page.ts';
@@ -17,5 +17,12 @@ export function pageOf(context: HomeContext, route: Route): TemplateResult {
   if (route.page === 'teach') return teachPage(context);
   if (route.page === 'hand-in') return handInPage(context, route.subject);
   if (route.page === 'paths') return pathPage(context, route);
-  return isNewLearner(context.state.memory) ? firstPage(context) : returnPage(context);
+  if (!isNewLearner(context.state.memory)) return returnPage(context);
+  return context.state.hasUnreadWork === true ? unreadPage(context) : firstPage(context);
+}
+
+function unreadPage({ href }: HomeContext): TemplateResult {
+  return html`<section class="box continue-box"><div class="offer"><h1>Some saved work could not be read</h1>
+    <p>This page has not deleted anything. Reload it, or restart the browser. If your disk is full, free some space first.</p>
+    <div class="row"><a class="button large second" href=${href({ page: 'paths' })}>Continue without it</a></div></div></section>`;
 }

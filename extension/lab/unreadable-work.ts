@@ -1,0 +1,15 @@
+// Asks the user what to do about saved work that cannot be read. Nothing may replace it without their consent.
+import { vscode } from '../vscode.ts';
+import { choose } from '../notifications.ts';
+
+const [RETRY, EXPORT, DISCARD] = ['Try Again', 'Export Progress', 'Discard That Part'];
+
+/** `subject` begins a sentence, and `problem` ends one. Undefined if the user cancels. */
+export async function askAboutUnreadable(subject: string, problem: string): Promise<'retry' | 'discard' | undefined> {
+  const detail = `Cause: ${problem.replace(/\.$/, '')}. Nothing has been changed. A restart may help. You can also discard the unreadable part, and continue with the rest.`;
+  for (;;) {
+    const choice = await choose({ message: `${subject} could not be read`, detail }, RETRY, EXPORT, DISCARD);
+    if (choice !== EXPORT) return choice === undefined ? undefined : choice === RETRY ? 'retry' : 'discard';
+    await vscode.commands.executeCommand('kubelab.exportProgress');
+  }
+}

@@ -1,0 +1,90 @@
+// Gives one test the storage of a browser in memory, with the failures of a real one.
+import { IDBFactory, IDBKeyRange, IDBObjectStore } from 'fake-indexeddb';
+import { onTestFinished } from 'vitest';
+
+interface Request {
+  readonly operation: () => unknown;
+}
+
+export function useBrowserStorage({ hasLocks = true } = {}) {
+  const faults = {
+    /** A read fails if the JSON of its result has this text, as after the loss of a large value's file. */
+    lostText: undefined as string | undefined,
+    failingReads: 0,
+    /** The names of errors. */
+    ofOpening: undefined as string | undefined,
+    ofWriting: undefined as string | undefined,
+  };
+  const factory = new IDBFactory();
+  const connections: IDBDatabase[] = [];
+  const channels: BroadcastChannel[] = [];
+  const [locks, session] = [new Set<string>(), new Map<string, string>()];
+  const open = (name: string, version: number): IDBOpenDBRequest => {
+    if (faults.ofOpening !== undefined) throw new DOMException('Cannot open.', faults.ofOpening);
+    const request = factory.open(name, version);
+    request.addEventListener('success', () => connections.push(request.result));
+    return request;
+  };
+  const request = async (name: string, { signal }: LockOptions, use: (lock: object | null) => unknown): Promise<unknown> => {
+    while (locks.has(name)) {
+      if (signal === undefined) return use(null);
+      await new Promise((resolve) => setTimeout(resolve, 10));
+      signal.throwIfAborted();
+    }
+    locks.add(name);
+    await use({});
+    return locks.delete(name);
+  };
+  replace(globalThis, {
+    indexedDB: { open },
+    IDBKeyRange,
+    navigator: hasLocks ? { locks: { request } } : {},
+    sessionStorage: { getItem: (key: string) => session.get(key) ?? null, setItem: session.set.bind(session) },
+    BroadcastChannel: class extends BroadcastChannel {
+      constructor(name: string) {
+        super(name);
+        channels.push(this);
+      }
+    },
+  });
+  for (const method of ['get', 'getAll', 'getAllKeys'])
+    checkResults(method, (result) => {
+      const isLost = method !== 'getAllKeys' && faults.lostText !== undefined && JSON.stringify([result]).includes(faults.lostText);
+      if (faults.failingReads-- > 0 || isLost) throw new DOMException('Cannot read.', 'NotReadableError');
+    });
+  checkResults('put', () => {
+    if (faults.ofWriting !== undefined) throw new DOMException('Cannot write.', faults.ofWriting);
+  });
+  /** The open tabs hear no more of each other. */
+  const dropMessages = (): void => channels.forEach((channel) => (channel.onmessage = null));
+  onTestFinished(() => channels.forEach((channel) => Object.assign(channel, { postMessage() {} }).close()));
+  return { faults, connections, locks, session, dropMessages };
+}
+
+/** fake-indexeddb has no public way to fail a request, so this wraps the one that it has just queued. */
+function checkResults(method: string, check: (result: unknown) => void): void {
+  const original = Reflect.get(IDBObjectStore.prototype, method) as () => unknown;
+  replace(IDBObjectStore.prototype, {
+    [method](this: { transaction: { _requests: Request[] } }, ...args: []) {
+      const request = original.apply(this, args);
+      const queued = this.transaction._requests.at(-1) as Request;
+      const { operation } = queued;
+      Object.assign(queued, {
+        operation() {
+          const result = operation();
+          check(result);
+          return result;
+        },
+      });
+      return request;
+    },
+  });
+}
+
+function replace(target: object, members: object): void {
+  for (const [name, value] of Object.entries(members)) {
+    const before = Object.getOwnPropertyDescriptor(target, name);
+    Object.defineProperty(target, name, { value, configurable: true, writable: true });
+    onTestFinished(() => void (before ? Object.defineProperty(target, name, before) : Reflect.deleteProperty(target, name)));
+  }
+}
