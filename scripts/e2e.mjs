@@ -2,6 +2,7 @@
 // It runs the tests in the extension host (host), a user's session in
 // the browser with screenshots (drive), the cluster view at common screen sizes (screens), the first lesson (lesson), reloads
 // and breakpoints (keep), Home (home), three tasks of a mock exam (exam), and a desktop's default settings (restricted).
+// The part life uses one profile for a whole course, with reloads and restarts at places that KUBELAB_SEED draws.
 // --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
@@ -24,6 +25,7 @@ import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
 import { manifest } from './lib/manifest.mjs';
+import { withLastingVscode } from './lib/lasting-vscode.mjs';
 import { out } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
@@ -75,6 +77,7 @@ const usualParts = {
   home: drive('home', 'home'),
   keep: drive('keep-and-debug', 'keepAndDebug'),
   exam: drive('exam', 'sitExam', { wish }),
+  life: liveLong,
   web: runOnTheWeb,
   restricted: drive('restricted', 'untrustedFolder', {
     wish: { asksForTrust: !isOldestVscode },
@@ -144,6 +147,15 @@ async function runInNewWindow(file, name, { wish = undefined, ...options } = {})
     // An open window would go on painting beside all later ones.
     await page.context().close();
   });
+}
+
+async function liveLong() {
+  const { liveInVscode } = await import(pathToFileURL(await bundleForNode('extension/test/life/vscode-profile.ts')).href);
+  const name = 'a long life in one profile loses nothing in its reloads and restarts';
+  await withLastingVscode(path.join(screenshots, 'failed.png'), liveInVscode).then(
+    () => report.pass(name),
+    (error) => report.fail(name, `${error.stack}\nsee out/screenshots/failed.png`),
+  );
 }
 
 async function runOnTheWeb() {

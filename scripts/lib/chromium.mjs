@@ -65,3 +65,10 @@ export async function launchChromium() {
   const executablePath = await findChromium();
   return chromium.launch({ executablePath, headless: true, timeout: 180_000, args: ['--no-sandbox', '--disable-gpu'] });
 }
+
+/** Returns a `BrowserContext` of Playwright for the ordinary profile in `folder`. */
+export async function openChromiumProfile(folder, args = ['--no-sandbox', '--disable-gpu']) {
+  const { chromium } = await import('playwright-core');
+  const options = { executablePath: await findChromium(), timeout: 180_000, args, viewport: { width: 1366, height: 768 } };
+  return chromium.launchPersistentContext(folder, { ...options, reducedMotion: 'reduce' });
+}

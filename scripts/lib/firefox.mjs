@@ -53,7 +53,20 @@ export async function launchFirefox() {
   // Playwright 1.65 sends `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 rejects. So this is an earlier release.
   const { firefox } = await import('playwright-for-firefox');
   /** @type {unknown} */
-  const browser = await firefox.launch({
+  const browser = await firefox.launch(await launchOptions());
+  return /** @type {import('playwright-core').Browser} */ (browser);
+}
+
+/** Returns a `BrowserContext` of Playwright for the ordinary profile in `folder`. */
+export async function openFirefoxProfile(folder) {
+  const { firefox } = await import('playwright-for-firefox');
+  /** @type {unknown} */
+  const context = await firefox.launchPersistentContext(folder, await launchOptions());
+  return /** @type {import('playwright-core').BrowserContext} */ (context);
+}
+
+async function launchOptions() {
+  return {
     // Playwright's default needs its own build of Firefox.
     channel: 'moz-firefox',
     executablePath: await ensureFirefox(console.log),
@@ -62,6 +75,5 @@ export async function launchFirefox() {
     firefoxUserPrefs: QUIET,
     // A released Firefox ignores the address of its settings server without this.
     env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1', MOZ_CRASHREPORTER_DISABLE: '1' },
-  });
-  return /** @type {import('playwright-core').Browser} */ (browser);
+  };
 }

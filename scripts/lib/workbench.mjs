@@ -2,7 +2,7 @@
 import { chromium } from 'playwright-core';
 import { workbenchUrl } from './code-server.mjs';
 
-const browserFlags = [
+export const browserFlags = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',

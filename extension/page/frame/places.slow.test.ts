@@ -54,7 +54,7 @@ test('a lesson and the playground keep their state, and the texts of users stay 
   expect(tab.errors).toEqual([]);
 });
 
-test('a mock exam runs from its start to its grade, over a reload', needsPage, async () => {
+test('a mock exam runs from its start to its grade, which a reload keeps', needsPage, async () => {
   const sitting = drawnSitting('CKAD', 1);
   const [solved = 0] = quickestTasks(sitting);
   const tab = await openPage('#playground', { colorScheme: 'dark' });
@@ -77,8 +77,6 @@ test('a mock exam runs from its start to its grade, over a reload', needsPage, a
   await page.getByText('A mock exam is running. End it first.').waitFor();
   await audit(tab, 'a task of the exam');
 
-  await page.reload();
-  await tab.untilTerminalShows(`task-${solved + 1} `);
   await press('End the exam');
   await page.getByRole('dialog').waitFor();
   await audit(tab, 'a question');

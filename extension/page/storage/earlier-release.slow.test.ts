@@ -1,7 +1,14 @@
-// Tests in Chromium that the web app continues with everything that release 0.1.0 left in the browser's storage.
+// Tests in Chromium that the web app continues with everything that earlier releases left in the browser's storage.
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import type { BrowserContext, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
 import { browserStorage, samplePath } from '../../../lab-cluster/testing/sessions/earlier-release.node.ts';
+import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
+import { type Desk, Learner, type Model } from '../../test/life/learner.ts';
+import { DRILL, endExam, LESSON } from '../../test/life/parts.ts';
+import { testProfile } from '../../test/life/test-profile.ts';
+import { playwrightBrowser, WebProfile } from '../../test/life/web-profile.ts';
+import { PageTab } from '../../test/page/driver.ts';
 import { downloaded, message, ready, runCommand, upload } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
 import { goTo } from '../../test/page/window.ts';
@@ -28,13 +35,38 @@ async function fillStorage({ clusters, page }: ReturnType<typeof browserStorage>
   });
 }
 
-test('a running exam, the playground with its bookmark, and a lesson continue after an update', needsPage, async () => {
-  const blank = await (await profile({ reducedMotion: 'reduce' })).newPage();
+async function fillProfile(context: BrowserContext, url: string, sample: ReturnType<typeof browserStorage>): Promise<void> {
+  const blank = await context.newPage();
   await blank.route('**/*', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
-  await blank.goto((await site()).url);
-  await blank.evaluate(fillStorage, browserStorage());
+  await blank.goto(url);
+  await blank.evaluate(fillStorage, sample);
   await blank.close();
+}
 
+test('all that 0.9.0 stored opens: progress, a running exam, work for hand-ins, and clusters with their history', needsPage, async () => {
+  // The parts of the long life made this sample, and `model` is what they expected then.
+  const sample = browserStorage('0.9.0') as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
+  const { folder, url } = await testProfile();
+  const context = await openChromiumProfile(folder);
+  onTestFinished(() => context.close());
+  await fillProfile(context, url, sample);
+  const learner = new Learner(await new WebProfile(async () => playwrightBrowser(context), url).openWindow(), sample.model);
+  await learner.compareDesk();
+  await endExam(learner);
+  await learner.compareHome();
+  for (const step of [LESSON, DRILL, 'exam']) await learner.handIn(step);
+  await learner.openStep('lesson/first-pod');
+  learner.model.desk = sample.leftLesson;
+  await learner.compareDesk();
+  await learner.openPlayground();
+  const tab = new PageTab(context.pages()[0] as Page);
+  await runCommand(tab, 'Continue from a Bookmark', 'between');
+  expect(await message(tab, 'continues from “between”').innerText()).not.toContain('without its history');
+  expect(await learner.run('kubectl get configmaps -o name | grep note')).toEqual(['configmap/note-100']);
+});
+
+test('a running exam, the playground with its bookmark, and a lesson continue after an update', needsPage, async () => {
+  await fillProfile(await profile(), (await site()).url, browserStorage());
   const tab = await openPage();
   const exam = tab.page.frameLocator('iframe[data-view="kubelab.exam"]');
   await tab.untilTerminalShows('task-1 ');

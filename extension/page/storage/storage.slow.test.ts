@@ -84,24 +84,6 @@ test('says that the storage is blocked, and works in memory', needsPage, async (
   await tab.untilTerminalShows('kept in memory');
 });
 
-test('says that the storage is full, and saves all changes when there is room again', needsPage, async () => {
-  const { url } = await site();
-  const tab = new PageTab(await (await profile(NO_OFFLINE_COPY)).newPage());
-  const browser = await (await profile()).newCDPSession(tab.page);
-  await browser.send('Storage.overrideQuotaForOrigin', { origin: new URL(url).origin, quotaSize: 3_000_000 });
-  await tab.page.goto(`${url}#playground`);
-  await upload(await ready(tab), { 'large.bin': randomBytes(4_000_000) });
-  const problem = tab.page.locator('.top-problem').filter({ hasText: "The browser's storage is full" });
-  await problem.waitFor();
-  await tab.replaceText('# while full');
-  await chooseForFile(tab, 'large.bin', 'Delete…');
-  await tab.page.locator('dialog').locator(button(tab, 'Delete')).click();
-  await problem.waitFor({ state: 'hidden' });
-  await tab.page.reload();
-  expect(await (await ready(tab)).editorText()).toBe('# while full');
-  expect(await fileNames(tab)).toEqual(['first-app.yaml']);
-});
-
 test('a deletion makes room for a change that did not fit', needsPage, async () => {
   const { url } = await site();
   const context = await profile(NO_OFFLINE_COPY);

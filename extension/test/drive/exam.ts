@@ -1,4 +1,4 @@
-// Sits a mock exam at 1366 × 768 as a candidate would: types solutions, flags a task, returns to it, reloads, ends, and reads the score.
+// Sits a mock exam at 1366 × 768 as a candidate would: types solutions, flags a task, returns to it, ends, and reads the score.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,6 @@ import { drawExam, type ExamName, scoreOf, type Sitting, type TaskEntry } from '
 import { createSitting } from '../../../lab-cluster/features/exam/exam-run.ts';
 import { homePage, inspectHome } from './home.ts';
 import { axeFindings, enterScript, press, untilTerminalHas, untilText } from './lesson.ts';
-import { reload } from './saved-cluster.ts';
 import { type Step, type StepContext, takeScreenshots } from './step.ts';
 import { runCommand, until, webview } from './workbench-actions.ts';
 
@@ -67,13 +66,9 @@ export function sitExam({ exam, seed, isWhole }: ExamWish): readonly Step[] {
       },
     },
     {
-      name: 'the exam continues after a reload, with its clock, flags and files',
+      name: 'the candidate returns to the flagged task, and finds the edited file',
       async act({ page }) {
-        const before = await (await examPage(page)).locator('.clock').innerText();
-        await reload(page);
-        await untilPrompt(page, second);
         const frame = await examPage(page);
-        assert.ok((await frame.locator('.clock').innerText()) < before);
         await frame.getByRole('button', { name: new RegExp(`^Task ${first + 1},.*flagged`) }).waitFor();
         await show(page, first);
         await type(page, 'k version --client >/dev/null && echo "<$(tr a-z A-Z < note.txt)>"');

@@ -1,12 +1,10 @@
-// Tests that a cluster and a lesson continue after the window was reloaded.
+// Tests that a cluster and its bookmarks continue after the window was reloaded.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { deploymentText } from '../manifests.ts';
-import { startFirstLesson } from './home.ts';
-import { lessonPage, untilText } from './lesson.ts';
 import type { Step } from './step.ts';
-import { clickLens, codeLens, openFile, retry, runCommand, statusItem } from './workbench-actions.ts';
+import { clickLens, codeLens, openFile, runCommand, statusItem } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -34,25 +32,6 @@ export const keptCluster: readonly Step[] = [
   },
 ];
 
-export const keptLesson: readonly Step[] = [
-  {
-    name: 'a lesson continues after a reload, and the cluster of the workspace comes back after it',
-    async act({ page }) {
-      await runCommand(page, 'Open the Course');
-      await startFirstLesson(page);
-      await reload(page);
-      await untilText(await lessonPage(page), 'Task 1 of');
-      await runCommand(page, 'Stop Cluster');
-      await runCommand(page, 'Kubelab: Start Cluster');
-      // The page of the lesson shares its editor group with the file, and can come to the front late.
-      await retry(async (timeout) => {
-        await openFile(page, 'kept.yaml');
-        await codeLens(page, '4/4 ready').first().waitFor({ timeout });
-      });
-    },
-  },
-];
-
 export const keptPast: readonly Step[] = [
   {
     name: 'a bookmark and the time before a reload can be opened after it',
@@ -60,7 +39,7 @@ export const keptPast: readonly Step[] = [
       await runCommand(page, 'Kubelab: Add Bookmark', { prompt: 'Bookmark name', text: 'without extra' });
       writeFileSync(path.join(folder, 'extra.yaml'), deploymentText('extra', 1));
       const ready = codeLens(page, '1/1 ready').first();
-      // The lesson has left three editor groups, and the first Apply could be that of kept.yaml.
+      // The first Apply could be that of kept.yaml.
       await runCommand(page, 'View: Close All Editors');
       await openFile(page, 'extra.yaml');
       await clickLens(page, 'Apply', (timeout) => ready.waitFor({ timeout }));

@@ -69,7 +69,7 @@ function findInPage(css: string, text: string): Element | undefined {
 }
 
 /** Returns the driver's address. */
-async function startDriver(): Promise<string> {
+export async function startDriver(): Promise<string> {
   const display = spawn('Xvfb', ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1366x800x24'], {
     stdio: ['ignore', 'pipe', 'ignore'],
   });
@@ -85,7 +85,7 @@ async function startDriver(): Promise<string> {
   return url;
 }
 
-async function send<T>(method: string, url: string, body?: object): Promise<T> {
+export async function send<T>(method: string, url: string, body?: object): Promise<T> {
   const response = await fetch(url, { method, signal: AbortSignal.timeout(TIMEOUT_MS), ...(body && { body: JSON.stringify(body) }) });
   const { value } = (await response.json()) as { value: T };
   if (!response.ok) throw new Error(`${method} ${url}: ${JSON.stringify(value)}`);

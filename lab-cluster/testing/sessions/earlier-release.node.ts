@@ -14,10 +14,10 @@ export function samplePath(name: string): string {
 }
 
 /**
- * Lesson 1 is at its second task. The playground has an edited file, and the bookmark `between` between the
+ * In 0.1.0, lesson 1 is at its second task. The playground has an edited file, and the bookmark `between` between the
  * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
  */
-export function browserStorage(): BrowserStorage {
-  const text = brotliDecompressSync(readFileSync(samplePath('browser-storage.json.br'))).toString();
+export function browserStorage(release = '0.1.0'): BrowserStorage {
+  const text = brotliDecompressSync(readFileSync(samplePath(`../saved-by-${release}/browser-storage.json.br`))).toString();
   return JSON.parse(text.replace(/(?<=\\"seed\\":1,\\"startedMs\\":)\d+/, String(Date.now()))) as BrowserStorage;
 }

@@ -1,0 +1,35 @@
+// Gives a test a server for the built page, and a browser profile on the disk. A failure leaves a screenshot in out/.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { onTestFinished } from 'vitest';
+import { requireFreshBuild } from '../../../lab-cluster/testing/fresh-build.ts';
+import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
+import { openFirefoxProfile } from '../../../scripts/lib/firefox.mjs';
+import { PAGE_FOLDER, serveSite } from '../page/driver.ts';
+import { startDriver } from '../page/webkit.ts';
+import { playwrightBrowser, WebProfile } from './web-profile.ts';
+import { launchWebKit } from './webkit-browser.ts';
+
+export async function testProfile(engine = 'chromium') {
+  if (!['chromium', 'firefox', 'webkit'].includes(engine))
+    throw new Error(`The browser must be chromium, firefox or webkit, not ${engine}.`);
+  requireFreshBuild(`${PAGE_FOLDER}/index.html`, 'npm run page');
+  const [site, folder] = [await serveSite(), mkdtempSync(path.join(tmpdir(), 'kubelab-profile-'))];
+  onTestFinished(() => {
+    site.close();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 20 });
+  });
+  const driver = engine === 'webkit' ? await startDriver() : undefined;
+  const open = engine === 'firefox' ? openFirefoxProfile : openChromiumProfile;
+  const profile = new WebProfile(
+    () => (driver === undefined ? open(folder).then(playwrightBrowser) : launchWebKit(driver, folder)),
+    site.url,
+  );
+  onTestFinished(async ({ task }) => {
+    const file = `out/page-failures/${task.name.slice(0, 40).replace(/\W+/g, '-')}.png`;
+    if (task.result?.state === 'fail') await profile.screenshot(file).catch(() => undefined);
+    await profile.quit();
+  });
+  return { profile, folder, url: site.url };
+}

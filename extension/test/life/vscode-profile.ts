@@ -1,0 +1,89 @@
+// A long life in a real VS Code. A restart ends its server and its browser.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
+import { reload } from '../drive/saved-cluster.ts';
+import { closeTab, runCommand, until, webviews } from '../drive/workbench-actions.ts';
+import { liveLong } from './long-life.ts';
+import { Screen, type View } from './screen.ts';
+
+interface Vscode {
+  /** The workspace of the first window. */
+  readonly folder: string;
+  readonly openWindow: () => Promise<Page>;
+  readonly quit: () => Promise<void>;
+}
+
+const MARKS = { home: 'nav.top-bar', lesson: 'main.page:not(.exam)', exam: 'main.exam' };
+
+export function liveInVscode({ folder, openWindow, quit }: Vscode): Promise<void> {
+  const [seed = 1] = sampleSeeds('life in VS Code', 1);
+  const profile = { openWindow: async () => new VscodeScreen(await openWindow(), folder), quit };
+  return liveLong(profile, { seed, workspace: path.basename(folder), interruptions: 2 });
+}
+
+class VscodeScreen extends Screen {
+  readonly #page: Page;
+  readonly #folder: string;
+
+  constructor(page: Page, folder: string) {
+    super();
+    this.#page = page;
+    this.#folder = folder;
+  }
+
+  async evaluate<T>(view: View, expression: string): Promise<T> {
+    if (view === 'window') return this.#page.evaluate<T>(expression);
+    for (const frame of webviews(this.#page))
+      if (await frame.evaluate(`document.querySelector('${MARKS[view]}') !== null`)) return frame.evaluate<T>(expression);
+    throw new Error(`the window shows no ${view}`);
+  }
+
+  async openHome(page: string): Promise<void> {
+    const isShown = (await this.texts('window', '.tab.active')).some((title) => title.includes('Learn Kubernetes'));
+    if (!isShown) {
+      await runCommand(this.#page, 'Open the Course');
+      await this.see('home', 'nav.top-bar [aria-current]', 'Home');
+    }
+    await this.click('home', 'nav.top-bar a', page);
+  }
+
+  leaveHome(): Promise<void> {
+    return closeTab(this.#page, 'Learn Kubernetes');
+  }
+
+  async openPlayground(): Promise<void> {
+    await this.openHome('Playground');
+    await this.see('window', '.tab.active', 'first-app.yaml');
+    await runCommand(this.#page, 'Kubelab: Open a Terminal');
+  }
+
+  async savedFile(start: () => Promise<void>): Promise<string> {
+    await start();
+    const input = this.#page.locator('.quick-input-widget:visible input').first();
+    const name = path.basename(
+      await until(
+        'a file name',
+        () => input.inputValue(),
+        (value) => value.includes('-ada-'),
+      ),
+    );
+    await input.press('Enter');
+    await this.see('home', '.hand-in', `Saved as ${name}`);
+    return readFileSync(path.join(this.#folder, name), 'utf8');
+  }
+
+  warnings(): Promise<readonly string[]> {
+    return this.texts('window', '.notification-list-item:has(.codicon-warning, .codicon-error)');
+  }
+
+  reload(): Promise<void> {
+    return reload(this.#page);
+  }
+
+  async close(): Promise<void> {
+    await this.#page.goto('about:blank');
+    await this.#page.close();
+  }
+}
