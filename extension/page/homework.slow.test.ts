@@ -1,5 +1,9 @@
 // Tests homework in the built page in Chromium, from the button Hand in to the class page and the learner's cluster.
-import { expect, test } from 'vitest';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { zipSync } from 'fflate';
+import { expect, onTestFinished, test } from 'vitest';
 import { downloaded, ready } from '../test/page/file-steps.ts';
 import { needsPage, usePage } from '../test/page/page-tests.ts';
 import { audit, goTo } from '../test/page/window.ts';
@@ -36,4 +40,27 @@ test('a drill that was solved in the editor gets the same points on the class pa
   await tab.page.getByText('This cluster is a copy').first().waitFor();
   await tab.editor.getByText('standard').waitFor();
   expect(tab.errors).toEqual([]);
+});
+
+test('the class page finds the files in nested folders and archives, chosen or dropped', needsPage, async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-class-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(path.join(folder, 'ann/late'), { recursive: true });
+  for (const file of ['ann/late/a', 'ann/.DS_Store']) writeFileSync(path.join(folder, file), '');
+  writeFileSync(path.join(folder, 'all.zip'), zipSync({ Jörg: { b: new Uint8Array() } }));
+  const { home, page } = await openPage('#/teach', { reducedMotion: 'reduce' });
+  const rows = home.getByRole('row', { name: /The file is empty/ });
+  const expectBoth = async (): Promise<void> => {
+    for (const hasText of ['/ann/late/a', '/all.zip/Jörg/b']) await rows.filter({ hasText }).waitFor();
+    expect(await rows.count()).toBe(2);
+  };
+  await home.getByLabel('choose a folder').setInputFiles(folder);
+  await expectBoth();
+
+  await home.getByRole('button', { name: 'Clear the table' }).click();
+  const { x = 0, y = 0 } = (await home.getByRole('heading', { name: /^Drop hand-ins/ }).boundingBox()) ?? {};
+  const browser = await page.context().newCDPSession(page);
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await browser.send('Input.dispatchDragEvent', { type, x, y, data: { items: [], files: [folder], dragOperationsMask: 1 } });
+  await expectBoth();
 });

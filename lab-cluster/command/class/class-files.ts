@@ -1,11 +1,11 @@
-// Finds the hand-ins in a folder, and the teacher's own copies of their lessons and tasks.
-import { existsSync, readdirSync, statSync } from 'node:fs';
+// Finds the hand-ins in a folder or archive, and the teacher's own copies of their lessons and tasks.
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { decodeText } from '../../base/text/file-text.ts';
 import { readText } from '../../clients/manifests/manifest-file.node.ts';
 import type { GivenFile } from '../../features/hand-in/class/class-types.ts';
-import { HAND_IN_LIMITS, TOO_LARGE } from '../../features/hand-in/class/file-limits.ts';
+import { Archives, isArchive, isHidden, sizeProblem } from '../../features/hand-in/class/archives.ts';
 import type { Material } from '../../features/hand-in/class/gradebook.ts';
 import { HAND_IN_EXTENSION, kindOfFile } from '../../features/hand-in/hand-in-file.ts';
 import { nameOf } from '../../features/paths/course-index.ts';
@@ -29,12 +29,25 @@ export function listFiles(given: string): readonly ListedFile[] {
   const facts = statSync(given, { throwIfNoEntry: false });
   if (facts?.isFile() === true) return [{ file: path.basename(given), path: given }];
   if (facts?.isDirectory() !== true) throw new Error(`"${given}" is not a folder or a file`);
-  return filesBelow(given).map((file) => ({ file, path: path.join(given, file) }));
+  return filesBelow(given)
+    .filter((file) => !isHidden(file))
+    .map((file) => ({ file, path: path.join(given, file) }));
 }
 
-export function readGiven({ file, path: place }: ListedFile): GivenFile {
+/** One reader for each file, also in archives. Only the archives are read at once, because other files have no limit together. */
+export function readersOf(files: readonly ListedFile[]): readonly (() => GivenFile)[] {
+  const archives = new Archives();
+  return files.flatMap((listed) => {
+    const { file, path: place } = listed;
+    if (!isArchive(file)) return () => readOrRefuse(listed, () => ({ file, text: readText(place) }));
+    return [readOrRefuse(listed, () => archives.unpack(file, readFileSync(place)))].flat().map((given) => () => given);
+  });
+}
+
+function readOrRefuse<Content>({ file, path: place }: ListedFile, read: () => Content): Content | GivenFile {
   try {
-    return statSync(place).size > HAND_IN_LIMITS.bytes ? { file, problem: TOO_LARGE } : { file, text: readText(place) };
+    const problem = sizeProblem(file, statSync(place).size);
+    return problem === undefined ? read() : { file, problem };
   } catch (error) {
     return { file, problem: `The file cannot be read: ${reasonOf(error)}.` };
   }
@@ -45,6 +58,7 @@ export function hasHandIns({ lesson, submission }: GradeArguments): boolean {
   if (lesson === undefined) return true;
   try {
     const files = listFiles(submission).map(({ file, path: place }) => {
+      if (isArchive(file)) return { file, kind: 'archive' };
       return { file, kind: file.endsWith(`.${HAND_IN_EXTENSION}`) ? 'hand-in' : kindOfFile(decodeText(startOf(place))) };
     });
     if (files.some(({ file }) => /^(?:solution|task-\d+)\.sh$/.test(file))) return false;

@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { zipSync } from 'fflate/browser';
 import { afterAll, expect, test } from 'vitest';
 import { type Grader, NO_ANSWER } from '../../features/hand-in/class/gradebook.ts';
 import { gradeHandIn } from '../../features/hand-in/grade-hand-in.ts';
@@ -37,6 +38,15 @@ test('grades a lesson, a drill, an exam task and a mock exam of format 1', async
   const { code, text } = await run(`${SAMPLE_ROOT}hand-ins`);
   expect([code, ...(text.match(/\d+\/\d+/g) ?? [])]).toEqual([0, '1/6', '88/100', '5/6', '3/3']);
   await expect(text).toMatchFileSnapshot(path.join(import.meta.dirname, 'testdata/kinds.txt'));
+});
+
+test('grades the archive of a learning platform, and names each file by its path', async () => {
+  const folder = folderWith({});
+  const [archive, csv] = [path.join(folder, 'class.zip'), path.join(folder, 'marks.csv')];
+  writeFileSync(archive, zipSync({ Lee_7_assignsubmission_file: { 'a.kubelab-hand-in': Buffer.from(sampleHandIn('task')) } }));
+  expect(await run(archive, '--csv', csv)).toEqual({ code: 0, text: expect.stringContaining('3/3') });
+  expect(readFileSync(csv, 'utf8')).toContain('"class.zip/Lee_7_assignsubmission_file/a.kubelab-hand-in"');
+  expect(hasHandIns(argumentsOf('pods', '--submission', archive))).toBe(true);
 });
 
 test('gives each other file a row with its reason and no points, and keeps names as text', async () => {

@@ -14,7 +14,7 @@ import { packageFolder } from '../lesson-folder.ts';
 import { checkOutput, type OutputFile } from '../output-file.ts';
 import { refuseLinks } from '../refuse-links.ts';
 import { helperCount } from '../rehearsal/threads.ts';
-import { listFiles, materialOf, readGiven } from './class-files.ts';
+import { listFiles, materialOf, readersOf } from './class-files.ts';
 import { classJunit, tableLines } from './class-report.ts';
 import { graderThread } from './grader-thread.ts';
 
@@ -34,19 +34,19 @@ export async function gradeClass(
       throw new Error('a hand-in is replayed on the version of its lesson: leave out --kubernetes and --feature-gates');
     const material = materialOf(args, path.join(root, 'walkthroughs'));
     const written = [args.csv, args.junit, args.cluster].flatMap((file) => (file === undefined ? [] : [path.resolve(file)]));
-    const files = listFiles(args.submission).filter((file) => !written.includes(path.resolve(file.path)));
+    const files = readersOf(listFiles(args.submission).filter((file) => !written.includes(path.resolve(file.path))));
     if (files.length === 0) throw new Error(`"${args.submission}" has no files`);
     for (const file of written) refuseLinks(args.submission, file);
     const csv = args.csv === undefined ? undefined : checkOutput(args.csv, 'csv');
     const junit = args.junit === undefined ? undefined : checkOutput(args.junit, 'junit');
     const session = args.cluster === undefined ? undefined : checkOutput(args.cluster, 'session');
     if (session !== undefined && files.length > 1)
-      throw new Error('--cluster saves the cluster of one hand-in: name its file, not a folder');
+      throw new Error('--cluster saves the cluster of one hand-in: name its file, not a folder or an archive');
     const wanted = Math.min(MAX_THREADS, Math.ceil(files.length / FILES_PER_THREAD));
     const length = Math.max(1, helperCount(wanted, availableParallelism(), [totalmem(), process.constrainedMemory()]));
     const graders: readonly Grader[] = Array.from({ length }, () => createGrader(path.join(root, 'dist/serve/thread.cjs')));
     const book = new Gradebook(() => material, graders);
-    await Promise.all(files.map((file) => book.add(readGiven(file))));
+    await Promise.all(files.map((read) => book.add(read())));
     const tables = tablesOf(book.rows);
     const print = [csv, junit, session].some((file) => file?.isStandardOutput) ? output.err : output.out;
     for (const line of tables.flatMap((table) => ['', ...tableLines(table)]).slice(1)) print(line);

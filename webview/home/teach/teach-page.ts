@@ -24,7 +24,8 @@ function emptyPage(context: HomeContext): TemplateResult {
       <div class="grow"><h1>Teach</h1><p class="muted">Send a link to any step. Learners click Hand in, and send you one file.</p></div>
       <button class="button" @click=${() => send({ type: 'teach', action: 'copyLink', address: addressOf(context) })}>Choose homework</button>
     </div>${copiedLink(context)}
-    <div class="drop tall">${icon('save')}<h2>Drop hand-ins here, or ${fileChooser(context)}</h2>
+    <div class="drop tall">${icon('save')}<h2>Drop hand-ins, a folder or a zip archive here</h2>
+      <span>You can also ${fileChooser(context)}.</span>
       <span class="muted">They are graded again on this computer. ${privacyNote(context)}</span>
       ${state.teach?.isExample ? html`<span role="status">Simulating an example class…</span>` : example}
     </div>`;
@@ -52,7 +53,7 @@ function classPage(context: HomeContext, tables: readonly ClassTable[]): Templat
     ${tables.length > 1 ? html`<div class="switch" role="group" aria-label="Homework">${tables.map(tab)}</div>` : nothing}
     <div class="class-columns">${marksTable(context, table, { only, hidesNames: choices.hidesNames === true })}
       <div class="class-side">${mostMissed(context, table, choices, choose)}${nextDrill(context, table)}
-        <div class="drop"><span>Drop more hand-ins, or ${fileChooser(context)}</span>
+        <div class="drop"><span>Drop more hand-ins, ${fileChooser(context)}</span>
           <small>${privacyNote(context)} <button class="link" @click=${() => send({ type: 'teach', action: 'clear' })}>Clear the table</button></small></div>
       </div>
     </div>`;

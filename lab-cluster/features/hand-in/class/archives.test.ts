@@ -1,0 +1,76 @@
+// Tests how the zip archives of a class are unpacked: their names, their limits, and damage.
+import { type Zippable, zipSync } from 'fflate/browser';
+import { expect, test } from 'vitest';
+import { Archives, sizeProblem } from './archives.ts';
+
+const MIB = 1 << 20;
+const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
+const zip = (files: Zippable): Buffer => Buffer.from(zipSync(files, { mtime: '2026-01-01' }));
+const edited = (packed: Buffer, from: string, to: string): Buffer => bytes(packed.toString('latin1').replaceAll(from, to));
+const many = (count: number, suffix = '', content: Uint8Array = bytes('x')): Zippable =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`f${index}${suffix}`, [content, { level: 0 }]]));
+const listed = (packed: Uint8Array, archives = new Archives()): readonly string[] =>
+  archives.unpack('c.zip', packed).map((given) => `${given.file}: ${'text' in given ? given.text : given.problem}`);
+
+/** The directory claims this size for each file. */
+function claiming(size: number, count: number): Buffer {
+  const packed = zip(many(count));
+  for (const { index } of packed.toString('latin1').matchAll(new RegExp(`PK${String.fromCharCode(1, 2)}`, 'g')))
+    packed.writeUInt32LE(size, index + 24);
+  return packed;
+}
+
+test('finds files in folders and in a learner’s own archive, without those of the operating system', () => {
+  const junk = { '.DS_Store': bytes('x'), 'Thumbs.db': bytes('x'), __MACOSX: { a: bytes('x') } };
+  const packed = zip({ Jörg_7_file: { a: bytes('one'), ...junk }, 'lee\\b.ZIP': zip({ './b': bytes('two') }), '../up': bytes('three') });
+  expect(listed(packed)).toEqual(['c.zip/Jörg_7_file/a: one', 'c.zip/lee/b.ZIP/./b: two', 'c.zip/../up: three']);
+});
+
+test('opens neither a document nor a third level of archives', () => {
+  const inner = zip({ a: bytes('x') });
+  const files = new Archives().unpack('c.zip', zip({ 'a.docx': inner, 'b.zip': zip({ 'c.zip': inner }) }));
+  expect(files.map(({ file }) => file)).toEqual(['c.zip/a.docx', 'c.zip/b.zip/c.zip']);
+});
+
+test.each([
+  ['macOS', 'J\xc3\xb6rg', 'Jörg'],
+  ['Windows', 'J\x94rg\xff', 'Jörg?'],
+])('reads the names that %s writes', (_, written, name) => {
+  expect(listed(edited(zip({ Joerg: bytes('x') }), 'Joerg', written))).toEqual([`c.zip/${name}: x`]);
+});
+
+test('keeps two files with the same name', () => {
+  expect(listed(edited(zip({ same: bytes('1'), twin: bytes('2') }), 'twin', 'same'))).toEqual(['c.zip/same: 1', 'c.zip/same: 2']);
+});
+
+test('a damaged file hides no other', () => {
+  const packed = zip({ a: bytes('1'), bad: bytes('2'), c: bytes('3') });
+  packed[packed.indexOf('bad') + 3] = 0xff;
+  expect(listed(packed)).toEqual(['c.zip/a: 1', expect.stringContaining('bad: The file cannot be unpacked'), 'c.zip/c: 3']);
+});
+
+test.each([
+  ['that is cut', () => zip(many(3)).subarray(0, 100), 'c.zip: The archive is damaged'],
+  ['of 0 bytes', () => bytes(''), 'c.zip: The archive is damaged'],
+  ['without files', () => zip({ folder: {} }), 'c.zip: The archive has no files'],
+  ['with too many files', () => zip(many(1001)), 'may have 1000 files, with 256 MiB unpacked'],
+  ['with too many folders', () => zip(many(10_001, '/')), 'c.zip: The archive is too large'],
+  ['with too many bytes', () => claiming(16 * MIB, 17), 'c.zip: The archive is too large'],
+  ['with a file that is too large', () => claiming(300 * MIB, 1), 'c.zip/f0: The file is too large'],
+  ['with a wrong size', () => claiming(16 * MIB, 1), 'c.zip/f0: The file cannot be unpacked'],
+])('names the problem of an archive %s', (_, pack, problem) => {
+  expect(listed(pack())).toEqual([expect.stringContaining(problem)]);
+});
+
+test('the archives of a class share the limits, and a refused one takes no room', () => {
+  const counts = (all: readonly Buffer[], archives = new Archives()) => all.map((packed) => listed(packed, archives).length);
+  expect(counts([zip(many(600, '.zip', zip(many(1)))), ...[401, 400, 2].map((count) => zip(many(count)))])).toEqual([600, 1, 400, 1]);
+  expect(counts([10, 7, 6].map((count) => claiming(16 * MIB, count)))).toEqual([10, 1, 6]);
+});
+
+test.each([
+  ['a.zip', 256],
+  ['a.kubelab-hand-in', 16],
+])('%s may have %i MiB', (file, most) => {
+  expect([0, 1].map((more) => sizeProblem(file, most * MIB + more))).toEqual([undefined, expect.stringContaining(`${most} MiB`)]);
+});

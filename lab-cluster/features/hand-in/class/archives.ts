@@ -1,0 +1,103 @@
+// Unpacks the zip archives of a class in memory. Their paths are only names in the table, and never reach a disk.
+import { unzipSync } from 'fflate/browser';
+import { fromByteArray } from '../../../base/text/byte-text.ts';
+import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
+import type { GivenFile } from './class-types.ts';
+import { HAND_IN_LIMITS, TOO_LARGE } from './file-limits.ts';
+
+/** With folders and hidden files. */
+export const MAX_ENTRIES = 10_000;
+const LIMITS = `${HAND_IN_LIMITS.files} files, with ${HAND_IN_LIMITS.classBytes >> 20} MiB unpacked`;
+const ARCHIVE_TOO_LARGE = `The archive is too large: the archives of a class may have ${LIMITS}.`;
+const DAMAGED = 'The archive is damaged or incomplete. Download it again.';
+const LOCKED = 'The file cannot be unpacked. It is damaged, has a password, or uses a rare compression method.';
+const LETTERS_OF_437 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ';
+
+interface Entry {
+  /** Its place in the archive, because two entries can have the same name. */
+  readonly index: number;
+  readonly name: string;
+  readonly bytes: number;
+  readonly packedBytes: number;
+}
+
+/** By its name, because documents of office programs are zip archives too. */
+export function isArchive(file: string): boolean {
+  return /\.zip$/i.test(file);
+}
+
+/** What operating systems and tools add to a folder. */
+export function isHidden(path: string): boolean {
+  return /(?:^|[/\\])(?:\.[^./\\]|(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini)(?:$|[/\\]))/.test(path);
+}
+
+/** Why a file of this size is not read. */
+export function sizeProblem(file: string, bytes: number): string | undefined {
+  if (isArchive(file)) return bytes > HAND_IN_LIMITS.classBytes ? ARCHIVE_TOO_LARGE : undefined;
+  return bytes > HAND_IN_LIMITS.bytes ? TOO_LARGE : undefined;
+}
+
+/** Its archives share the limits. One that is refused takes no room from the others. */
+export class Archives {
+  #files = 0;
+  #bytes = 0;
+
+  /** It also opens the archives in this one, because learners zip their files. It opens none in those. */
+  unpack(archive: string, packed: Uint8Array, depth = 0): readonly GivenFile[] {
+    const entries = entriesOf(packed);
+    if (typeof entries === 'string') return [{ file: archive, problem: entries }];
+    const wanted = entries.filter((entry) => sizeOf(entry) <= HAND_IN_LIMITS.bytes);
+    const [files, bytes] = [this.#files + entries.length - depth, wanted.reduce((sum, entry) => sum + sizeOf(entry), this.#bytes)];
+    if (files > HAND_IN_LIMITS.files || bytes > HAND_IN_LIMITS.classBytes) return [{ file: archive, problem: ARCHIVE_TOO_LARGE }];
+    [this.#files, this.#bytes] = [files, bytes];
+    const contents = new Map(contentsOf(packed, wanted));
+    return entries.flatMap((entry): readonly GivenFile[] => {
+      const [file, content] = [`${archive}/${entry.name.replaceAll('\\', '/')}`, contents.get(entry)];
+      if (content?.length !== entry.bytes) return [{ file, problem: sizeOf(entry) > HAND_IN_LIMITS.bytes ? TOO_LARGE : LOCKED }];
+      return isArchive(file) && depth === 0 ? this.unpack(file, content, 1) : [{ file, text: decodeText(content) }];
+    });
+  }
+}
+
+function sizeOf({ bytes, packedBytes }: Entry): number {
+  return Math.max(bytes, packedBytes);
+}
+
+/** A text says why there are none. */
+function entriesOf(packed: Uint8Array): readonly Entry[] | string {
+  const all: Entry[] = [];
+  try {
+    unzipSync(packed, {
+      filenameDecoder,
+      filter({ name, originalSize, size }) {
+        if (all.push({ index: all.length, name, bytes: originalSize, packedBytes: size }) > MAX_ENTRIES) throw new Error(ARCHIVE_TOO_LARGE);
+        return false;
+      },
+    });
+  } catch {
+    return all.length > MAX_ENTRIES ? ARCHIVE_TOO_LARGE : DAMAGED;
+  }
+  const files = all.filter(({ name }) => !/[/\\]$/.test(name) && !isHidden(name));
+  return files.length === 0 ? 'The archive has no files.' : files;
+}
+
+/** The library stops at a damaged entry, and returns one content for each name. Then each half is tried alone. */
+function contentsOf(packed: Uint8Array, entries: readonly Entry[]): readonly (readonly [Entry, Uint8Array | undefined])[] {
+  const wanted = new Set(entries.map(({ index }) => index));
+  let next = 0;
+  try {
+    const contents = unzipSync(packed, { filenameDecoder, filter: () => wanted.has(next++) });
+    if (Object.keys(contents).length === entries.length) return entries.map((entry) => [entry, contents[entry.name]]);
+  } catch {
+    // The halves tell which entry it is.
+  }
+  const half = entries.length >> 1;
+  return half === 0 ? [] : [entries.slice(0, half), entries.slice(half)].flatMap((part) => contentsOf(packed, part));
+}
+
+/** For names that are not marked as UTF-8. Those of macOS are UTF-8 all the same, and Windows uses code page 437 or a relative. */
+function filenameDecoder(bytes: Uint8Array): string {
+  const name = decodeText(bytes);
+  if (encodingProblem(name) === undefined) return name;
+  return fromByteArray(bytes).replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_437[byte.charCodeAt(0) - 0x80] ?? '?');
+}
