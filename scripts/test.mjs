@@ -59,6 +59,7 @@ async function runRest() {
     () => scriptUnless(noBrowser, 'course in the page', ['page-course.mjs', '--slice'], IN_A_LANE),
     () => script('kubectl', ['kubectl.mjs', '--slice'], IN_A_LANE),
     () => script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE),
+    () => script('updates', ['updates.mjs', '--slice'], IN_A_LANE),
     () => script('kills', ['kills.mjs', '--slice'], IN_A_LANE),
     () => script('Windows', ['windows.mjs', '--built'], IN_A_LANE),
     () => script('slow tests', ['unit.mjs', '--slow', '--slice'], IN_A_LANE),

@@ -5,6 +5,7 @@ import type { LabState } from '../../lab-cluster/host/protocol.ts';
 import { clockOf, RELEASE } from '../../lab-cluster/index.ts';
 import { named } from '../terminal/sentences.ts';
 import type { MadeLink } from './link-support.ts';
+import { missingText } from '../../lab-cluster/cluster/time/snapshots/missing.ts';
 
 /** Chats and mail programs may cut a longer link. */
 const LONG_CHARACTERS = 8000;
@@ -12,7 +13,7 @@ const LONG_CHARACTERS = 8000;
 const MAX_ADDRESS_CHARACTERS = 500_000;
 
 export function describeLink(
-  { fragment, instantUs, secrets, isExact }: WrittenLink,
+  { fragment, instantUs, secrets, isExact, hasResult }: WrittenLink,
   { files, commands, leftOut, isPast }: Record<'files' | 'commands' | 'leftOut', readonly string[]> & { readonly isPast: boolean },
 ): MadeLink {
   const isTooLong = fragment.length > MAX_ADDRESS_CHARACTERS;
@@ -21,7 +22,8 @@ export function describeLink(
     isPast &&
       'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “Live” first.',
     secrets.length > 0 && `Anyone with the link can read its Secrets and passwords, including deleted ones. Found: ${named(secrets)}.`,
-    !isExact && 'The history is too long for a link. It holds the stored objects, without faults, and every process restarts.',
+    !isExact && 'The history is too long for a link. It holds the objects, volumes and faults, and every process restarts.',
+    !hasResult && 'The link holds the history without the resulting objects and volumes, so a later release may open it differently.',
     leftOut.length > 0 &&
       `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
     fragment.length > LONG_CHARACTERS &&
@@ -38,18 +40,23 @@ export function contentText(files: readonly string[], commands: readonly string[
 export function openedText(outcome: LinkOutcome, state: LabState | null): { readonly text: string; readonly isWarning: boolean } {
   const paused = `The cluster is paused at ${clockOf(state?.timeUs ?? 0)}`;
   if (outcome.type === 'exact') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
-  if (outcome.type === 'stored')
-    return { text: `The link holds stored objects without their history, so every process has restarted. ${paused}.`, isWarning: true };
+  if (outcome.type === 'stored') {
+    const { release, missing } = outcome;
+    const why = release === undefined ? 'The link has no history' : `${originText(release)}. Its history does not replay here`;
+    return { text: `${why}, so its stored state was opened. ${missingText(missing)} ${paused}.`, isWarning: true };
+  }
   if (outcome.type === 'script') {
     const ended = outcome.exitCode === 0 ? 'have run' : `ended with exit code ${outcome.exitCode}`;
     return { text: `The commands in the link ${ended}.${state?.paused === true ? ` ${paused}.` : ''}`, isWarning: outcome.exitCode !== 0 };
   }
   const { release, rejected } = outcome;
-  const origin =
-    release === RELEASE ? 'Another build of kubelab made this link' : `Kubelab ${release} made this link, and this is ${RELEASE}`;
   const failures = rejected === 0 ? '' : ` The API server rejected ${rejected} of their writes.`;
-  const text = `${origin}. Its commands ran again, but this is not the exact instant: names and times may differ.${failures} ${paused}.`;
+  const text = `${originText(release)}. Its commands ran again, but this is not the exact instant: names and times may differ.${failures} ${paused}.`;
   return { text, isWarning: true };
+}
+
+function originText(release: string): string {
+  return release === RELEASE ? 'Another build of kubelab made this link' : `Kubelab ${release} made this link, and this is ${RELEASE}`;
 }
 
 /** A link's texts must not control a terminal, or change the direction of other text. */

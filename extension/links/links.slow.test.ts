@@ -10,7 +10,7 @@ import { smallCourse } from '../test/small-course.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
 import { Uri } from '../test/stand-in/values.ts';
-import { describeLink } from './link-sentences.ts';
+import { describeLink, openedText } from './link-sentences.ts';
 
 const files = { 'paint.yaml': configMapText('paint', 'red') };
 const strangers = linkWith({
@@ -239,8 +239,14 @@ test.each([
   [8001, [expect.stringContaining('a file is safer')], false],
   [500_001, [expect.stringContaining('send it as a file')], true],
 ])('a link of %i characters gets the right advice', (length, warnings, isTooLong) => {
-  const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true };
+  const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true, hasResult: true };
   expect(describeLink(written, { files: [], commands: [], leftOut: [], isPast: false })).toMatchObject({ warnings, isTooLong });
+});
+
+test('a link whose replay differs names what did not open', () => {
+  const missing = ['a', 'b'].map((name) => ({ type: 'fault', name }) as const);
+  const { text } = openedText({ type: 'stored', release: '0.0.1', missing }, null);
+  expect(text).toMatch(/^Kubelab 0\.0\.1 made .* history does not replay .* Also missing: the faults “a” and “b”\./);
 });
 
 test('an overlay of a link uses its own base, and none outside its folder', () =>

@@ -29,7 +29,7 @@ import { readImageFolder } from './image-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { listenLocally } from '../host/node/ports/local-port.ts';
 import { callLoopback } from '../host/node/ports/loopback-call.ts';
-import { savedDate, withDate } from './saved-date.ts';
+import { savedDate } from './saved-date.ts';
 import { warningsAbout } from '../host/node/disk/saved-warnings.ts';
 import { serveHeldDirectory } from '../host/node/https/serve-directory.ts';
 import { createServiceLines } from './service-lines.ts';
@@ -42,6 +42,7 @@ import { readStartFiles } from './session-commands.ts';
 import { podLimitWarnings } from './pod-limit-argument.ts';
 import { clusterStopped, expectedMessage } from '../base/text/internal-error.ts';
 import { refuseForeignData } from './foreign-data.ts';
+import { ServedFaults } from './served-faults.ts';
 
 /** A served cluster logs its inputs only for `kubelab save`. */
 function historyLimits(megabytes = 16): NonNullable<LabExtras['historyLimits']> {
@@ -114,6 +115,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
+    const faults = new ServedFaults(saved?.state, complain);
     let clusters = 0;
     const newLines = createServiceLines();
     let etcdPorts: EtcdPorts | undefined;
@@ -130,7 +132,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         const serving = await serveHeldDirectory(gateway, options);
         return args.kubeconfig === undefined ? serving : shareKubeconfig(serving, args.kubeconfig, complain);
       },
-      ...(saved === undefined ? {} : { resume: saved.state }),
+      ...(faults.resume && { resume: faults.resume, feature: faults }),
       ...(state === undefined ? {} : { saver: state }),
       historyLimits: historyLimits(args.historyMegabytes),
       onCluster: (cluster, options) => {
@@ -138,8 +140,8 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         // The cluster of a session replaces the first one, which is not saved.
         const isFirst = ++clusters === 1;
         const nodes = options.workers ?? defaultWorkers(options.preset);
-        if (args.session === undefined) state?.follow(withDate(cluster));
-        else if (!isFirst) state?.follow(withDate(cluster), { ...options, seed: options.seed ?? 1, nodes });
+        if (args.session === undefined) state?.follow(faults.sourceOf(cluster));
+        else if (!isFirst) state?.follow(faults.sourceOf(cluster), { ...options, seed: options.seed ?? 1, nodes });
         if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
       onState: ({ failure }) => {

@@ -1,6 +1,7 @@
 // The bookmarks of a lab: points of the present timeline, and of timelines that forks have left.
-import type { Cluster, ClusterOptions, LoggedInput, Micros, ReplayEnd, SavedState } from '../index.ts';
+import type { Cluster, ClusterOptions, LoggedInput, Micros, ReplayEnd } from '../index.ts';
 import type { BookmarkRow } from './lab-messages.ts';
+import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 
 const MAX_NAMED = 100;
 /** A fork drops the oldest of its own bookmarks beyond this number, and so does a restart. */
@@ -11,8 +12,8 @@ export interface Bookmark extends BookmarkRow {
   readonly options?: ClusterOptions;
   /** Leads exactly to the point. Absent if the log of inputs was full. */
   readonly recording?: { readonly inputs: readonly LoggedInput[]; readonly end: ReplayEnd };
-  /** The stored state, if there is no recording. */
-  readonly state?: SavedState;
+  /** Opens if there is no recording. */
+  readonly snapshot?: Snapshot | undefined;
   readonly dateMs: number;
 }
 
@@ -94,7 +95,7 @@ export class Bookmarks {
   }
 }
 
-function rowOf({ options: _options, recording: _recording, state: _state, dateMs: _date, ...row }: Bookmark): BookmarkRow {
+function rowOf({ options: _options, recording: _recording, snapshot: _snapshot, dateMs: _date, ...row }: Bookmark): BookmarkRow {
   return row;
 }
 

@@ -118,6 +118,8 @@ export class ClusterGateway implements Gateway {
 
   async #answerMethod(request: ApiRequest, done: (result: RequestResult) => void): Promise<void> {
     const answer = await answerMethod(request, this.#callMethod);
+    // A fault changes no revision.
+    if (answer.code === 200) this.#saver.touch?.();
     this.#saver.afterSave(() => done(answer));
   }
 

@@ -1,16 +1,20 @@
 // Builds clusters from the kept past: the timelines that ran before the cluster was last restarted from its saved state.
 import { otherReleaseReason } from '../cluster/time/session-format.ts';
-import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, RELEASE, type ReplayEnd, type SavedState } from '../index.ts';
+import { type ClusterOptions, hostOptionsOf, type LoggedInput, oneLine, RELEASE, type ReplayEnd } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import type { Bookmark, Bookmarks } from './bookmarks.ts';
 import { withOptionsOf } from './saved-notes.ts';
 import type { SavedPast, SavedPoint, SavedRecording } from './saved-past.ts';
+import { faultsOfInputs } from '../cluster/time/snapshots/faults-of-inputs.ts';
+import { missingText } from '../cluster/time/snapshots/missing.ts';
+import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
+import { startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
 
 export interface Surroundings {
   readonly time: {
     readonly bookmarks: Bookmarks;
     replay(options: ClusterOptions, inputs: readonly LoggedInput[], end: ReplayEnd): Promise<Arrival>;
-    startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival>;
+    inSlices<Result>(steps: Generator<void, Result>): Promise<Result>;
   };
   readonly past: SavedPast;
   /** Those of the running cluster. */
@@ -29,8 +33,26 @@ export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): P
     reason = error instanceof Error ? error.message : String(error);
   }
   const kept = past.readState(bookmark.id);
-  const arrival = await time.startFrom({ ...withOptionsOf(kept, options), eventsBefore: eventCount }, kept.state, bookmark.dateMs);
-  return { ...arrival, note: `Its stored state was opened without its history, because ${reason}.` };
+  const settings = { ...withOptionsOf(kept, options), eventsBefore: eventCount };
+  const { missing, ...arrival } = await time.inSlices(startSnapshot(settings, await keptSnapshot(around, bookmark, kept)));
+  return { ...arrival, note: `Its stored state was opened without its history, because ${reason}. ${missingText(missing)}` };
+}
+
+/** Rejects if the bookmark's file cannot be read. */
+export async function keptSnapshot(around: Surroundings, bookmark: Bookmark, kept = around.past.readState(bookmark.id)): Promise<Snapshot> {
+  const { state, activeFaults, tooLarge } = kept;
+  return { state, dateMs: bookmark.dateMs, tooLarge, faults: activeFaults ?? (await recordedFaults(around, bookmark)) };
+}
+
+async function recordedFaults(around: Surroundings, { id, timeUs }: Bookmark): Promise<Snapshot['faults']> {
+  try {
+    const { options, inputs, points } = recordingOf(around, id);
+    const point = points.get(id);
+    return point && (await around.time.inSlices(faultsOfInputs(options, inputs.slice(0, point.inputs), timeUs)));
+  } catch (error) {
+    if (error instanceof Cancelled) throw error;
+    return undefined;
+  }
 }
 
 /** The bookmark of the restart that ended the timeline with the goal. Undefined if the goal is in the running timeline. */

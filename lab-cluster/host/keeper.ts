@@ -80,7 +80,9 @@ export class Keeper implements LabFeature, Saver {
 
   /** The options that continue `kept`. The next cluster gets its faults. */
   continue(kept: NotedState, wanted: LabOptions): LabOptions {
-    this.#savedFaults = kept.faults;
+    // Hand-ins replay the reloads of a lesson, in which a restore stays but cannot be undone any more.
+    const restores = kept.lesson === undefined ? (kept.activeFaults ?? []).filter(({ fault }) => fault === 'restore-backup') : [];
+    this.#savedFaults = [...restores.map((order) => ({ type: 'fault', order }) as const), ...kept.faults];
     this.#savedLooks = keptLooks(kept);
     this.#continued = kept;
     this.#pace = kept.pace;

@@ -6,6 +6,7 @@ import type { CallLoopback } from './loopback-types.ts';
 import type { OpenSaved } from './saved-folder-types.ts';
 import type { Saver } from './saver.ts';
 import type { UserFiles } from './user-files.ts';
+import type { LabFeature } from './lab-feature.ts';
 
 export interface LabExtras {
   /** The state leaves out the progress of a start, if nobody shows it. */
@@ -34,6 +35,8 @@ export interface LabExtras {
   readonly processes?: ClusterOptions['processes'];
   /** These replace the options of each new cluster. */
   readonly clusterOptions?: Pick<ClusterOptions, 'calendarMs' | 'chosenParts' | 'rootCertificate'>;
+  /** A feature that only this program has. An answer of `hasStarted` replaces the usual check between the events of a start. */
+  readonly feature?: LabFeature & { hasStarted(): boolean | undefined };
   /** Saves the cluster to disk. Absent if it is not saved. */
   readonly saver?: Saver;
   /** Opens the folder in which the editor keeps its cluster. Absent in an embedded page. */

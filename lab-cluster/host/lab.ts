@@ -74,7 +74,7 @@ export class Lab {
     this.platform = platform;
     this.extras = extras;
     this.#resume = extras.resume;
-    this.#features = features.map((Feature) => new Feature(this));
+    this.#features = [...features.map((Feature) => new Feature(this)), ...(extras.feature ? [extras.feature] : [])];
     this.gateway = new ClusterGateway(
       { current: () => this.current(), onInput: () => this.#afterInput(), onBug: (error) => this.#fail(error), callMethod },
       extras.saver ?? this.#features.find(({ saver }) => saver !== undefined)?.saver,
@@ -156,7 +156,8 @@ export class Lab {
     this.#setCluster(cluster, 'another cluster was started before the answer came');
     this.afterChange();
     const isBooted = createBootCheck(cluster);
-    const isStarted = (): boolean => isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster));
+    const isStarted = (): boolean =>
+      this.extras.feature?.hasStarted() ?? (isBooted() && !this.#features.some((feature) => feature.delaysBoot?.(cluster)));
     await this.#pace?.runFast(cluster.nowUs + (resume === undefined ? bootLimitUs(cluster) : RESUME_LIMIT_US), isStarted);
     // Another start has replaced this cluster meanwhile, and sets the state itself.
     if (this.#cluster !== cluster) return this.state();

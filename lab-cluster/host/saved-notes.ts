@@ -8,6 +8,8 @@ import type { LessonRecording } from '../features/hand-in/record/lesson-recorder
 import type { Speed } from './lab-messages.ts';
 import { lookList } from './methods/checks.ts';
 import { type LabOptions, params } from './methods/start-options.ts';
+import { savedFaults } from '../cluster/faults/saved-faults.ts';
+import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 
 const NOTES = 'editor';
 const VERSION = 1;
@@ -34,7 +36,11 @@ interface Notes extends UserNotes {
   readonly options: LabOptions;
   /** The date at virtual instant 0, with all steps by which the date was set forward. */
   readonly calendarMs: number;
+  /** What a reload applies. */
   readonly faults: readonly LastingFault[];
+  /** With these two, the state is a snapshot. Releases before 0.10 saved neither. */
+  readonly activeFaults?: Snapshot['faults'];
+  readonly tooLarge?: Snapshot['tooLarge'];
   readonly lesson?: SavedAttempts;
   /** The colours and symbols of workloads. */
   readonly looks?: readonly (readonly [string, Look])[];
@@ -57,6 +63,7 @@ export function withNotes(
     options: ownOptions(options, state),
     calendarMs: Math.round(cluster.dateMs - cluster.nowUs / 1000),
     faults: lastingFaults(cluster),
+    activeFaults: savedFaults(cluster),
     looks: [...cluster.diagrams.looks.all].slice(-MAX_LOOKS),
     ...(progress !== undefined && { lesson: progress.save() }),
     ...user,
@@ -64,9 +71,9 @@ export function withNotes(
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
 
-/** For the stored state of a bookmark, which starts without faults. */
-export function withOptions(state: SavedState, options: ClusterOptions | LabOptions): SavedState {
-  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [] };
+/** For the stored state of a bookmark. */
+export function withOptions({ state, faults, tooLarge }: Omit<Snapshot, 'dateMs'>, options: ClusterOptions | LabOptions): SavedState {
+  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [], activeFaults: faults, tooLarge };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
 

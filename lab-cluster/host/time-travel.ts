@@ -18,17 +18,19 @@ import {
 } from '../index.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
-import { arriveAtSaved, arriveBefore, restartAfter, type Surroundings } from './earlier-runs.ts';
+import { arriveAtSaved, arriveBefore, keptSnapshot, restartAfter, type Surroundings } from './earlier-runs.ts';
 import { Keeper } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { Spares } from './spares/spares.ts';
+import { missingText } from '../cluster/time/snapshots/missing.ts';
+import { type Snapshot, takeSnapshot } from '../cluster/time/snapshots/snapshot.ts';
+import { RESTART_LIMIT_US, startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
+import { savedFaults } from '../cluster/faults/saved-faults.ts';
 
 const SLICE_MS = 40;
-/** A restored control plane may be unable to start. The cluster then continues after this time, and shows why. */
-const RESTART_LIMIT_US = 30_000_000;
 
 /** Why the present timeline is left. It is a word in the name of its bookmark. */
 type Cause = 'fork' | 'restore' | 'return' | 'opening' | 'new keys' | 'renewal' | 'new cluster';
@@ -100,15 +102,19 @@ export class TimeTravel implements LabFeature {
     return { isExact, bookmark: await (isExact ? this.rewind(goal, { fork: true }) : this.restore(goal)) };
   }
 
-  /** The present timeline gets a bookmark, too. `note` says why a bookmark from the disk has lost its history. */
+  /** The present timeline gets a bookmark, too. `note` says what did not open. */
   async goTo(id: number): Promise<{ readonly left: BookmarkRow | undefined; readonly note: string | undefined }> {
     this.#started();
     const bookmark = this.bookmarks.get(id);
-    const { options, recording, state, dateMs } = bookmark;
+    const { options, recording, snapshot } = bookmark;
     let note: string | undefined;
     const build = async (): Promise<Arrival> => {
       if (options !== undefined && recording !== undefined) return this.replay(options, recording.inputs, recording.end);
-      if (options !== undefined) return this.#restart(options, state as SavedState, dateMs);
+      if (options !== undefined && snapshot !== undefined) {
+        const started = await this.inSlices(startSnapshot({ ...options, eventsBefore: this.#lab.cluster.eventCount }, snapshot));
+        note = `Its stored state was opened without its history. ${missingText(started.missing)}`;
+        return started;
+      }
       const around = this.#surroundings();
       if (around === undefined) throw new Error('the folder of this bookmark is no longer open');
       const arrival = await arriveAtSaved(around, bookmark);
@@ -117,6 +123,15 @@ export class TimeTravel implements LabFeature {
     };
     const left = await this.travel(build, 'return');
     return { left, note };
+  }
+
+  /** Undefined if the bookmark is on disk, and cannot be read. */
+  async snapshotOf(bookmark: Bookmark): Promise<Snapshot | undefined> {
+    const { options, recording, snapshot } = bookmark;
+    if (snapshot !== undefined) return snapshot;
+    if (options && recording) return takeSnapshot((await this.replay(options, recording.inputs, recording.end)).cluster);
+    const around = this.#surroundings();
+    return around && keptSnapshot(around, bookmark).catch(() => undefined);
   }
 
   /** Whether the goal is in a timeline that ran before the cluster continued from its saved state. */
@@ -129,8 +144,11 @@ export class TimeTravel implements LabFeature {
     const { cluster } = this.#started();
     if (this.#lab.feature(Keeper).past?.isFull === true)
       throw new Error('bookmarks have used up the disk space for history: remove one first');
-    const mark = this.#mark(timeUs === undefined || timeUs >= cluster.nowUs ? undefined : this.#instant(timeUs));
-    return this.bookmarks.add({ ...mark, name: name ?? `Revision ${mark.revision}`, isFork: false });
+    const isNow = timeUs === undefined || timeUs >= cluster.nowUs;
+    const mark = this.#mark(isNow ? undefined : this.#instant(timeUs));
+    // A session file needs the snapshot, which would cost a replay later.
+    const snapshot = mark.snapshot ?? (isNow ? takeSnapshot(cluster) : undefined);
+    return this.bookmarks.add({ ...mark, snapshot, name: name ?? `Revision ${mark.revision}`, isFork: false });
   }
 
   /** Stops a replay that runs. */
@@ -263,7 +281,13 @@ export class TimeTravel implements LabFeature {
     const timeUs = pastUs ?? cluster.nowUs;
     const revision = cluster.parts.store.revisionAt(pastUs);
     const facts = { options, timeUs, revision, dateMs: cluster.dateMs, isHere: true };
-    if (timeUs >= (cluster.inputsEndUs ?? Number.POSITIVE_INFINITY)) return { ...facts, state: this.#stateAt(revision) };
+    if (timeUs >= (cluster.inputsEndUs ?? Number.POSITIVE_INFINITY)) {
+      const present = pastUs === undefined ? takeSnapshot(cluster) : undefined;
+      return {
+        ...facts,
+        snapshot: present ?? { state: this.#stateAt(revision), dateMs: cluster.dateMs, faults: savedFaults(cluster, timeUs) },
+      };
+    }
     const end = pastUs === undefined ? { eventCount: cluster.eventCount, atUs: timeUs } : { timeUs };
     return { ...facts, recording: { inputs: cluster.inputs.filter(({ atUs }) => atUs <= timeUs), end } };
   }

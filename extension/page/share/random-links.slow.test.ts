@@ -6,11 +6,11 @@ import { readLink } from '../../../lab-cluster/features/links/link-text.ts';
 import { recordSession } from '../../../lab-cluster/testing/sessions/random-session.ts';
 import { button } from '../../test/page/file-steps.ts';
 import { needsPage, usePage } from '../../test/page/page-tests.ts';
+import { sampleSeeds } from '../../../lab-cluster/testing/slice.ts';
 
 const { openPage, profile } = usePage();
 const count = process.env['KUBELAB_LINKS'];
-/** Session 5 begins with a stored state, and has another preset. */
-const seeds = count === undefined ? [5] : Array.from({ length: Number(count) }, (_, index) => index + 1);
+const seeds = count === undefined ? sampleSeeds('links', 1) : Array.from({ length: Number(count) }, (_, index) => index + 1);
 
 /** It runs in the page, and lets the test read the cluster of the worker that has opened the link. */
 const OBSERVER = `const post = Worker.prototype.postMessage;

@@ -143,7 +143,7 @@ test('markup in names, labels, images, logs, files and commands stays text', nee
   const expectText = async (): Promise<void> => {
     for (const frame of page.frames()) expect(await frame.locator('[data-planted], a[href*="kubelab.reset"]').count()).toBe(0);
   };
-  await message(tab, 'stored objects').getByRole('button', { name: 'Resume' }).click();
+  await message(tab, 'stored state').getByRole('button', { name: 'Resume' }).click();
   await tab.type('until kubectl logs log | grep script; do sleep 1; done');
   await tab.untilTerminalShows('</script>"\'><img data-planted');
   for (const picture of ['Application', 'Architecture']) {

@@ -17,6 +17,8 @@ export interface Backup {
 
 /** The name among a cluster's saved files. */
 export const BACKUPS = 'etcd backups';
+/** The same for the contents to which the repairs of restores return. */
+export const UNDOS = 'etcd before restores';
 
 const SLOT = 'backups';
 const MAX_BACKUPS = 50;
@@ -24,6 +26,16 @@ const LAST_KEY = '\uffff';
 
 export function backupsOf({ kernel }: Pick<World, 'kernel'>): readonly Backup[] {
   return (kernel.surroundings.get(SLOT) as readonly Backup[] | undefined) ?? [];
+}
+
+/** The contents of etcd from before the restores that are active faults. */
+export function activeUndos(kernel: Kernel): Set<Backup> {
+  return slot(kernel.surroundings, 'active undos', () => new Set());
+}
+
+/** One of those that the cluster's saved state has brought along. */
+export function savedUndo({ kernel }: World, revision: number): Backup | undefined {
+  return (kernel.surroundings.get(UNDOS) as readonly Backup[] | undefined)?.find((undo) => undo.revision === revision);
 }
 
 /** The present content of etcd. */
@@ -56,19 +68,21 @@ type SavedBackup = Omit<Backup, 'ttlSeconds'> & { readonly ttlSeconds: readonly 
 const texts = new WeakMap<Backup, string>();
 
 export function saveBackups(kernel: Kernel): Readonly<Record<string, string>> {
-  const saved = backupsOf({ kernel }).map((backup) => {
+  return { ...fileOf(BACKUPS, backupsOf({ kernel })), ...fileOf(UNDOS, [...activeUndos(kernel)]) };
+}
+
+function fileOf(name: string, backups: readonly Backup[]): Readonly<Record<string, string>> {
+  const saved = backups.map((backup) => {
     const text = texts.get(backup) ?? JSON.stringify({ ...backup, ttlSeconds: [...backup.ttlSeconds] } satisfies SavedBackup);
     texts.set(backup, text);
     return text;
   });
-  return saved.length === 0 ? {} : { [BACKUPS]: `[${saved.join(',')}]` };
+  return saved.length === 0 ? {} : { [name]: `[${saved.join(',')}]` };
 }
 
-export function loadBackups(kernel: Kernel, text: string | undefined): void {
-  if (text === undefined) return;
-  const saved = JSON.parse(text) as readonly SavedBackup[];
-  kernel.surroundings.set(
-    SLOT,
-    saved.map((backup): Backup => ({ ...backup, ttlSeconds: new Map(backup.ttlSeconds) })),
-  );
+export function loadBackups(kernel: Kernel, files: Readonly<Record<string, string>>): void {
+  const read = (text = '[]'): Backup[] =>
+    (JSON.parse(text) as readonly SavedBackup[]).map((backup) => ({ ...backup, ttlSeconds: new Map(backup.ttlSeconds) }));
+  kernel.surroundings.set(SLOT, read(files[BACKUPS]));
+  kernel.surroundings.set(UNDOS, read(files[UNDOS]));
 }

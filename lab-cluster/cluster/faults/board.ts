@@ -78,9 +78,14 @@ export class FaultBoard {
     return this.records.filter(({ id }) => id > this.hiddenUpTo);
   }
 
+  activeAt(timeUs: Micros | undefined): readonly FaultRecord[] {
+    if (timeUs === undefined) return this.active;
+    return this.records.filter(({ beganUs, endedUs = Number.POSITIVE_INFINITY }) => beganUs <= timeUs && timeUs < endedUs);
+  }
+
   /** For the picture at an instant (undefined: now). */
   marks(timeUs: Micros | undefined): readonly FaultMark[] {
-    return this.#activeAt(timeUs).map(({ id, kind, beganUs, forecast, plan: { title, badge, repair, machines = [], processes = [] } }) => ({
+    return this.activeAt(timeUs).map(({ id, kind, beganUs, forecast, plan: { title, badge, repair, machines = [], processes = [] } }) => ({
       id,
       fault: kind.name,
       title,
@@ -95,7 +100,7 @@ export class FaultBoard {
 
   /** For "Why?". */
   causes(timeUs: Micros | undefined): readonly ActiveFault[] {
-    const known = this.#activeAt(timeUs).filter(({ id }) => id > this.hiddenUpTo);
+    const known = this.activeAt(timeUs).filter(({ id }) => id > this.hiddenUpTo);
     return known.map(({ id, plan: { title, repair }, forecast }) => ({
       id,
       title,
@@ -174,10 +179,5 @@ export class FaultBoard {
   #endedByItselfUs({ plan, kind, target }: FaultRecord): Micros | undefined {
     const { machines, nowUs } = this.world.kernel;
     return kind.target === 'machine' && !machines.some(({ name }) => name === target) ? nowUs : plan.endedUs?.();
-  }
-
-  #activeAt(timeUs: Micros | undefined): readonly FaultRecord[] {
-    if (timeUs === undefined) return this.active;
-    return this.records.filter(({ beganUs, endedUs = Number.POSITIVE_INFINITY }) => beganUs <= timeUs && timeUs < endedUs);
   }
 }

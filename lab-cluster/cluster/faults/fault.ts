@@ -22,8 +22,8 @@ export interface FaultKind {
   /** All targets that the cluster has, also those that have the fault already. */
   readonly targets: (world: World) => readonly string[];
   readonly parameters?: readonly Parameter[];
-  /** Only reads the cluster. Returns a sentence if the fault is impossible now. */
-  readonly plan: (world: World, target: string, values: Values) => Plan | string;
+  /** Only reads the cluster. Returns a sentence if the fault is impossible now. `memory`: that of a saved plan. */
+  readonly plan: (world: World, target: string, values: Values, memory?: readonly string[]) => Plan | string;
 }
 
 /** Checked texts, by the names of the parameters. */
@@ -56,6 +56,8 @@ export interface Plan {
   readonly ends?: readonly string[];
   /** Tells faults of one kind and target apart that can be active together. */
   readonly variant?: string;
+  /** What the plan has chosen. With it, a saved fault continues instead of choosing again. */
+  readonly memory?: readonly string[];
   readonly forecast: () => readonly Prediction[];
   /** Returns the reverse. */
   readonly begin: (ctx: Context) => (ctx: Context) => void;

@@ -1,4 +1,5 @@
-// Lists what the user has stopped or broken in a cluster, and does the same to a restored one.
+// Lists what the user has stopped or broken in a cluster, and does the same to a reloaded one. Hand-ins replay these steps, so they
+// must stay as they are. `saved-faults.ts` serves links, session files and bookmarks.
 import { journalOf } from '../../components/etcd/server-log.ts';
 import type { FaultInput } from './board.ts';
 import { planOrder } from './order.ts';
@@ -10,7 +11,7 @@ import { viewEtcd } from '../observe/observe-etcd.ts';
 /** `isLate`: the fault is a part of an outage of the API. Kubelets need the API to start their containers, so it begins after that. */
 export type LastingFault = FaultInput & { readonly isLate?: true };
 
-const API_PROGRAMS = ['etcd', 'kube-apiserver', LOAD_BALANCER];
+export const API_PROGRAMS = ['etcd', 'kube-apiserver', LOAD_BALANCER];
 
 /** Simplified: a fault with a duration gets all of it again. */
 export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
@@ -34,12 +35,16 @@ export function lastingFaults(cluster: Cluster): readonly LastingFault[] {
     const order = { fault: kind.name, target, parameters: Object.fromEntries(given) };
     return [{ type: 'fault', order, ...timing(plan.processes, plan.machines) }];
   });
-  // `systemctl stop` ends a process without a fault. A member of etcd that has failed only waits for its next start.
-  const down = kernel
+  return [...ordered, ...stoppedProcesses(cluster).map((name) => ({ type: 'kill', process: name, ...timing([name]) }) as const)];
+}
+
+/** `systemctl stop` ends a process without a fault. A member of etcd that has failed only waits for its next start. */
+export function stoppedProcesses({ parts: { kernel } }: Cluster): readonly string[] {
+  return kernel
     .processes()
     .filter(({ machine, up, isSupervised }) => !up && !isSupervised && kernel.isOn(machine))
-    .filter(({ name, machine }) => programOf(name) !== 'etcd' || journalOf(machine)?.failure === undefined);
-  return [...ordered, ...down.map(({ name }) => ({ type: 'kill', process: name, ...timing([name]) }) as const)];
+    .filter(({ name, machine }) => programOf(name) !== 'etcd' || journalOf(machine)?.failure === undefined)
+    .map(({ name }) => name);
 }
 
 /** Returns the faults that are impossible now, for example because their process runs in a container that has not started. */

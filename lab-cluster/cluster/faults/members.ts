@@ -40,6 +40,7 @@ export function stopPlan(world: World, names: readonly string[]): Plan | string 
     reverse: ['start', all],
     processes: names,
     variant: all,
+    memory: names,
     forecast: () => [{ text: `The data of ${all} stays on disk. ${how}`.trim() }, ...consequences(world, { stops: names })],
     begin(ctx) {
       const starts = names.map((name) => stop(world, name, ctx));

@@ -11,6 +11,8 @@ export interface FaultOrder {
   /** May be absent if the fault has one target. */
   readonly target?: string;
   readonly parameters?: Values;
+  /** Only for a saved fault that continues. See `Plan`. */
+  readonly memory?: readonly string[];
 }
 
 export interface Planned {
@@ -33,7 +35,7 @@ export function planOrder(world: World, order: FaultOrder, active: readonly (Pla
   if (!targets.includes(target)) return `"${target}" is not a target of ${kind.name}. ${suggestion(target, targets)}`;
   const values = valuesOf(world, kind, target, order.parameters ?? {});
   if (typeof values === 'string') return values;
-  const plan = kind.plan(world, target, values);
+  const plan = kind.plan(world, target, values, order.memory);
   if (typeof plan === 'string') return plan;
   const same = active.find((each) => each.kind === kind && each.target === target && each.plan.variant === plan.variant);
   return same === undefined ? { kind, target, values, plan } : `fault ${same.id} is already active: ${same.plan.title}`;

@@ -29,7 +29,7 @@ test.each([
 test('a session has the exact release, which wins over the options of the next start', () => {
   const options = { kubernetes: '1.35', featureGates: { ImageVolume: false }, workers: 0, addons: false };
   const { text } = writeSession(bootedCluster(options), options, []);
-  expect(JSON.parse(text)).toMatchObject({ format: 2, options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } } });
+  expect(JSON.parse(text)).toMatchObject({ format: 3, options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } } });
   const release = presentRelease(createCluster({ kubernetes: 'latest', resume: readSession(text).state }).parts);
   expect([release.version, release.has('ImageVolume')]).toEqual(['v1.35.6', false]);
   expect(() => readSession(text.replaceAll('1.35.6', '1.99.0'))).toThrow('does not simulate Kubernetes 1.99.0: install a newer one');

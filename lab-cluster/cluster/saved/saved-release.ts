@@ -34,7 +34,7 @@ export function withExactRelease<Options extends ReleaseOptions>(options: Option
 }
 
 /** An older kubelab would ignore these options, so the data gets a format that it rejects. */
-export function namesRelease({ kubernetes, featureGates }: { readonly kubernetes?: unknown; readonly featureGates?: unknown }): boolean {
+function namesRelease({ kubernetes, featureGates }: { readonly kubernetes?: unknown; readonly featureGates?: unknown }): boolean {
   return kubernetes !== undefined || featureGates !== undefined;
 }
 

@@ -2,7 +2,7 @@
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
 import { hasRunLaterRelease, installedRelease, noteLaterRelease } from '../../api/shared/releases/process-release.ts';
 import { saveData, type SavedData, saveHistory } from '../../components/etcd/saved-data.ts';
-import { BACKUPS, loadBackups, saveBackups } from '../faults/backups.ts';
+import { BACKUPS, loadBackups, saveBackups, UNDOS } from '../faults/backups.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
 import type { Micros } from '../../base/sim/sim.ts';
 import type { Machines } from '../wiring/machines.ts';
@@ -14,6 +14,7 @@ import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
 import { loadPods, SAME_PODS } from './saved-pods.ts';
 import { INSTALLED_RELEASE, saveMachineReleases, saveRelease } from './saved-release.ts';
 import { loadVolume, saveVolumes } from './saved-volumes.ts';
+import { loadEmptyDir } from './saved-empty-dirs.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
 export const TRAFFIC = 'steady traffic';
@@ -76,8 +77,11 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   const { controlPlane } = machines;
   for (const [name, content] of Object.entries(saved.files)) {
     if (
-      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(name) &&
+      ![MACHINES, CONTROL_PLANE_NODES, ROLES, ETCD_MEMBERS, BACKUPS, UNDOS, IMAGES, PUSHED_IMAGES, TRAFFIC, BALANCERS, SAME_PODS].includes(
+        name,
+      ) &&
       !name.startsWith(INSTALLED_RELEASE) &&
+      !loadEmptyDir(machines, name, content) &&
       !loadVolume(machines, name, content)
     )
       controlPlane.disk.set(name, content);
@@ -86,7 +90,7 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
   loadImages(machines, saved.files[IMAGES]);
   loadBalancers(machines, saved.files[BALANCERS]);
   if (saved.files[SAME_PODS] !== undefined) loadPods(machines, saved.etcd);
-  loadBackups(kernel, saved.files[BACKUPS]);
+  loadBackups(kernel, saved.files);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }
 

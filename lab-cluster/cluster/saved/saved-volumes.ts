@@ -1,11 +1,12 @@
 // Saves what pods have written on disks of the cloud provider and on the nodes' own disks, as texts, and loads it again.
 import { attachedDisks, type CloudDisk, disksOf } from '../../components/cloud/disks.ts';
-import { isSavedFiles, loadFiles, saveFiles, type SavedFiles } from '../../components/node/saved-files.ts';
+import { isSavedFiles, loadFiles, MAX_SAVED_BYTES, saveFiles, type SavedFiles } from '../../components/node/saved-files.ts';
 import type { Machines } from '../wiring/machines.ts';
-import { SAVED_SLOT, saveHostFiles } from '../../components/node/saved-host-files.ts';
+import { hasTooManyHostFiles, SAVED_SLOT, saveHostFiles } from '../../components/node/saved-host-files.ts';
+import { type DiskVolume, FILES_SLOT } from '../../components/node/disk-volume.ts';
 
 /** The texts have these prefixes among the saved files. */
-const DISK = 'disk/';
+export const DISK = 'disk/';
 export const NODE = 'node/';
 
 interface SavedDisk {
@@ -29,6 +30,13 @@ export function saveVolumes({ cloud, workers, nodes }: Machines): Readonly<Recor
     if (files !== undefined) saved[`${NODE}${node.name}`] = files;
   }
   return saved;
+}
+
+/** The names of the disks and nodes whose files `saveVolumes` leaves out. */
+export function disksTooLarge({ cloud, nodes }: Machines): readonly string[] {
+  const isTooLarge = ({ contents }: CloudDisk): boolean =>
+    ((contents.get(FILES_SLOT) as DiskVolume | undefined)?.usedBytes ?? 0) > MAX_SAVED_BYTES;
+  return [...[...disksOf(cloud).values()].filter(isTooLarge), ...nodes.filter(hasTooManyHostFiles)].map(({ name }) => name);
 }
 
 /** Returns whether the text is one of a volume. */

@@ -36,10 +36,16 @@ function readWith(field: string, value: unknown): ReturnType<typeof readSession>
 test('a valid file is read whole, and its inputs can be written again', () => {
   const { recording, ...head } = readSession(JSON.stringify(FILE));
   const { inputs, ...rest } = recording as Recording;
-  expect(head).toEqual({ release: RELEASE, dateMs: 0, options: {}, state: FILE.state });
+  expect(head).toEqual({
+    release: RELEASE,
+    dateMs: 0,
+    options: {},
+    state: FILE.state,
+    bookmarks: [{ name: 'a b', timeUs: 0, revision: 1, inputs: 0 }],
+  });
   expect({ ...rest, inputs: inputs.map(inputEntry) }).toEqual({
     ...FILE.recording,
-    bookmarks: [{ name: 'a b', timeUs: 0, revision: 1, inputs: 0 }],
+    bookmarks: undefined,
   });
 });
 
@@ -66,6 +72,11 @@ test.each<readonly [string, unknown, string]>([
     },
     'state.etcd.history': 1,
   }).map(([field, value]) => [field, value, field] as const),
+  ['faults', {}, 'faults'],
+  ['faults', [{ fault: 'kill', title: '', parameters: { for: 1 } }], 'faults[0]'],
+  ['tooLarge', [1], 'tooLarge'],
+  ['recording.bookmarks.0.snapshot', null, 'recording.bookmarks[0].snapshot'],
+  ['recording.bookmarks.0.snapshot', { dateMs: 0, state: FILE.state }, 'recording.bookmarks[0].snapshot.state'],
   ['dateMs', 3e14, 'dateMs'],
   ['recording.inputs.1.2.order', 1, 'recording.inputs[1].order'],
   ...wrong('recording.end', { eventCount: -1, atUs: '0' }),
@@ -84,8 +95,8 @@ test.each([
   ['text', 'it is not a kubelab session file'],
   ['{"kubelab":"other"}', 'it is not a kubelab session file'],
   [
-    '{"kubelab":"session","release":"9.0.0","format":3}',
-    'kubelab 9.0.0 wrote it in format 3, and this release reads formats 1 and 2: install a newer one',
+    '{"kubelab":"session","release":"9.0.0","format":4}',
+    'kubelab 9.0.0 wrote it in format 4, and this release reads formats 1 to 3: install a newer one',
   ],
 ])('%s is rejected', (text, message) => expect(() => readSession(text)).toThrow(new Error(message)));
 
@@ -102,6 +113,6 @@ test('bytes, big integers, infinite numbers and maps that look like their tags s
 });
 
 test('options belong either to the history or to the host', () => {
-  const options = { seed: 2, traceLimit: 5, resume: { files: {} } } as ClusterOptions;
-  expect([historyOptionsOf(options), hostOptionsOf(options)]).toStrictEqual([{ seed: 2 }, { traceLimit: 5 }]);
+  const options = { seed: 2, generation: 1, traceLimit: 5, resume: { files: {} } } as ClusterOptions;
+  expect([historyOptionsOf(options), hostOptionsOf(options)]).toStrictEqual([{ seed: 2, generation: 1 }, { traceLimit: 5 }]);
 });

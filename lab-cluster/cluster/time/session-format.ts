@@ -9,14 +9,20 @@ import { packetAction } from '../inputs/packet-action.ts';
 import { trafficAction } from '../traffic/traffic-action.ts';
 import type { TrafficOrder } from '../traffic/traffic-types.ts';
 import type { Place } from './replay.ts';
-import { INSTALLED_RELEASE, savedRelease, withExactRelease } from '../saved/saved-release.ts';
+import { savedRelease, withExactRelease } from '../saved/saved-release.ts';
 import type { SavedState } from '../saved/saved-state.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
 import { MAX_SESSION_BYTES } from './session-limits.ts';
 import { RELEASE } from '../../base/release.ts';
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { SavedFault } from '../faults/saved-faults.ts';
+import { type Snapshot, takeSnapshot } from './snapshots/snapshot.ts';
+import { changesFrom, type StateChanges, withChanges } from './snapshots/state-changes.ts';
 
-/** Format 2 is format 1 with a release of Kubernetes in the options. */
-const FORMATS = [1, 2];
+/** Format 2 added the release of Kubernetes. Format 3 added the generation, the faults and the snapshots of bookmarks. */
+const FORMAT = 3;
+/** A cluster has up to 100, and more only by renaming automatic ones. */
+const MAX_BOOKMARKS = 200;
 /** About 270 years. Later instants would not be exact numbers for long. */
 const LATEST_US = 2 ** 53 - 2 ** 49;
 /** The year 9000. */
@@ -29,10 +35,12 @@ export interface SessionBookmark {
   readonly name: string;
   readonly timeUs: Micros;
   readonly revision: number;
-  /** How many of the inputs came before it. */
-  readonly inputs: number;
+  /** How many of the inputs came before it. Absent if it is in another timeline. */
+  readonly inputs?: number;
   /** Absent: after all events of the instant. */
   readonly eventCount?: number;
+  /** Absent before format 3. */
+  readonly snapshot?: Snapshot | undefined;
 }
 
 export interface Recording {
@@ -41,16 +49,13 @@ export interface Recording {
   readonly inputs: readonly LoggedInput[];
   readonly end: Place;
   readonly hash: string;
-  readonly bookmarks: readonly SessionBookmark[];
 }
 
-export interface SessionFile {
+export interface SessionFile extends Snapshot {
   readonly release: string;
-  /** The date in the cluster when it was saved. */
-  readonly dateMs: number;
   /** Not checked yet. */
   readonly options: Readonly<Record<string, unknown>>;
-  readonly state: SavedState;
+  readonly bookmarks: readonly SessionBookmark[];
   /** A text says why there is none. */
   readonly recording: Recording | string;
 }
@@ -62,6 +67,8 @@ export interface WrittenSession {
   readonly secrets: number;
   /** Why the file has only the stored state. Absent if it has the inputs, too. */
   readonly whyNoInputs?: string;
+  /** The names of the bookmarks that the file lacks. Absent if there are none. */
+  readonly leftOut?: readonly string[];
 }
 
 export function hostOptionsOf({ inputLimit, archiveBytes, traceLimit, processes }: ClusterOptions): HostOptions {
@@ -76,25 +83,58 @@ export function historyOptionsOf(options: ClusterOptions): ClusterOptions {
 }
 
 export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
-  const state = cluster.save();
-  if (state === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
-  const options = historyOptionsOf(all);
-  const format = INSTALLED_RELEASE in state.files ? 2 : 1;
-  const textWith = (recording: unknown): string =>
-    taggedJson({ kubelab: 'session', format, release: RELEASE, dateMs: cluster.dateMs, options, state, recording });
+  const snapshot = takeSnapshot(cluster);
+  if (snapshot === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
+  const head = { kubelab: 'session', format: FORMAT, release: RELEASE, options: historyOptionsOf(all), ...snapshot };
   const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };
   const inputs = cluster.inputs.map(inputEntry);
-  let whyNoInputs = 'the inputs take too much room';
-  if (cluster.inputsEndUs !== undefined) whyNoInputs = 'the log of inputs was full';
-  else if (inputs.includes(undefined)) whyNoInputs = 'one of the inputs is code, which no file can hold';
-  else {
-    const end = { eventCount: cluster.eventCount, atUs: cluster.nowUs };
-    const text = textWith({ start: all.resume, inputs, end, hash: facts.hash, bookmarks });
-    if (fits(text)) return { ...facts, text, inputs: inputs.length };
+  const whole = { start: all.resume, inputs, end: { eventCount: cluster.eventCount, atUs: cluster.nowUs }, hash: facts.hash };
+  let recordings = [whole, 'the inputs take too much room'];
+  if (cluster.inputsEndUs !== undefined) recordings = ['the log of inputs was full'];
+  else if (inputs.includes(undefined)) recordings = ['one of the inputs is code, which no file can hold'];
+  // The bookmark of a cluster that ran before this one would publish its Secrets.
+  const own = bookmarks.filter(
+    (each) => each.inputs !== undefined || (each.snapshot && identityOf(each.snapshot) === identityOf(snapshot)),
+  );
+  for (const kept of [own.slice(0, MAX_BOOKMARKS), []]) {
+    const leftOut = bookmarks.filter((each) => !kept.includes(each)).map(({ name }) => name);
+    for (const recording of recordings) {
+      const text = textWithinLimit({ ...head, recording, bookmarks: bookmarkEntries(snapshot.state, kept) });
+      const history = typeof recording === 'string' ? { inputs: 0, whyNoInputs: recording } : { inputs: inputs.length };
+      if (text !== undefined) return { ...facts, text, ...history, ...(leftOut.length > 0 && { leftOut }) };
+    }
   }
-  const text = textWith(whyNoInputs);
-  if (!fits(text)) throw new Error(`the cluster is too large for a session file, which holds ${MAX_SESSION_BYTES >> 20} MiB`);
-  return { ...facts, text, inputs: 0, whyNoInputs };
+  throw new Error(`the cluster is too large for a session file, which holds ${MAX_SESSION_BYTES >> 20} MiB`);
+}
+
+/** Clusters with the same seed have the same uids, so the date counts too. */
+function identityOf({ state }: Snapshot): string {
+  const system = state.etcd.keys.find(({ key }) => key === '/registry/namespaces/kube-system')?.value as Partial<KubeObject> | undefined;
+  return `${system?.metadata?.uid} ${system?.metadata?.creationTimestamp}`;
+}
+
+/** Each state is written as its changes from the one before, and the first from `final`. */
+function bookmarkEntries(final: SavedState, bookmarks: readonly SessionBookmark[]): readonly unknown[] {
+  // A cluster that has opened its own file has each bookmark twice.
+  const distinct = new Map(bookmarks.map((each) => [`${each.timeUs} ${each.revision} ${each.name}`, each]));
+  let base = final;
+  return [...distinct.values()].map(({ snapshot, ...bookmark }) => {
+    if (snapshot === undefined) return bookmark;
+    const state = changesFrom(base, snapshot.state);
+    base = snapshot.state;
+    return { ...bookmark, snapshot: { ...snapshot, state } };
+  });
+}
+
+function textWithinLimit(file: unknown): string | undefined {
+  try {
+    const text = taggedJson(file);
+    return fits(text) ? text : undefined;
+  } catch (error) {
+    // The text is longer than a string can be.
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
 }
 
 /** Characters outside ASCII take up to three bytes each. */
@@ -116,16 +156,15 @@ export function inputEntry({ eventCount, atUs, input }: LoggedInput): readonly u
 export function readSession(text: string): SessionFile {
   const file = parse(text);
   if (!isPlainObject(file) || file['kubelab'] !== 'session') throw new Error('it is not a kubelab session file');
-  const { format, release, dateMs, options, state, recording } = file;
+  const { format, release, options, recording } = file;
   need(typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release), 'release', 'a version');
   need(isWhole(format), 'format', 'a whole number');
-  if (!FORMATS.includes(format))
-    throw new Error(
-      `kubelab ${release} wrote it in format ${format}, and this release reads formats ${FORMATS.join(' and ')}: install a newer one`,
-    );
-  need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, 'dateMs', 'a date');
+  if (format < 1 || format > FORMAT)
+    throw new Error(`kubelab ${release} wrote it in format ${format}, and this release reads formats 1 to ${FORMAT}: install a newer one`);
   need(isPlainObject(options), 'options', 'a map');
-  const head = { release, dateMs, options, state: stateIn(state, 'state') };
+  const snapshot = snapshotIn(file, '');
+  const [holder, path] = format < 3 && isPlainObject(recording) ? [recording, 'recording.bookmarks'] : [file, 'bookmarks'];
+  const head = { release, options, ...snapshot, bookmarks: bookmarksIn(holder['bookmarks'] ?? [], path, snapshot.state) };
   try {
     return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording) };
   } catch (error) {
@@ -149,17 +188,15 @@ function parse(text: string): unknown {
 
 function recordingIn(recording: unknown): Recording {
   need(isPlainObject(recording), 'recording', 'a map or a text');
-  const { start, inputs, end, hash, bookmarks } = recording;
+  const { start, inputs, end, hash } = recording;
   need(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash), 'recording.hash', '16 hex digits');
   need(isPlainObject(end) && isWhole(end['eventCount']) && isInstant(end['atUs']), 'recording.end', 'a number of events with an instant');
   need(Array.isArray(inputs), 'recording.inputs', 'a list');
-  need(Array.isArray(bookmarks) && bookmarks.every(isBookmark), 'recording.bookmarks', 'a list of bookmarks');
   return {
     ...(start !== undefined && { start: stateIn(start, 'recording.start') }),
     inputs: inputs.map(inputIn),
     end: { eventCount: end['eventCount'], atUs: end['atUs'] },
     hash,
-    bookmarks: bookmarks.map((bookmark) => ({ ...bookmark, name: oneLine(bookmark.name) })),
   };
 }
 
@@ -177,9 +214,51 @@ export function inputIn(entry: unknown, index: number): LoggedInput {
   };
 }
 
+function bookmarksIn(entries: unknown, path: string, final: SavedState): readonly SessionBookmark[] {
+  need(
+    Array.isArray(entries) && entries.length <= MAX_BOOKMARKS && entries.every(isBookmark),
+    path,
+    `a list of at most ${MAX_BOOKMARKS} bookmarks`,
+  );
+  let base = final;
+  return entries.map(({ snapshot: entry, ...bookmark }, index) => {
+    const name = oneLine(bookmark.name);
+    if (entry === undefined) return { ...bookmark, name };
+    const field = `${path}[${index}].snapshot`;
+    need(isPlainObject(entry), field, 'a map');
+    const snapshot = snapshotIn(entry, `${field}.`);
+    const changes = snapshot.state as StateChanges;
+    need(isTextList(changes.absentKeys) && isTextList(changes.absentFiles), `${field}.state`, 'a map with absentKeys and absentFiles');
+    base = stateIn(withChanges(base, changes), `${field}.state`);
+    return { ...bookmark, name, snapshot: { ...snapshot, state: base } };
+  });
+}
+
+/** `prefix` comes before the name of a wrong field. */
+export function snapshotIn({ state, dateMs, faults, tooLarge }: Readonly<Record<string, unknown>>, prefix: string): Snapshot {
+  need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, `${prefix}dateMs`, 'a date');
+  need(tooLarge === undefined || isTextList(tooLarge), `${prefix}tooLarge`, 'a list of names');
+  const active = faults === undefined ? undefined : faultsIn(faults, `${prefix}faults`);
+  return { dateMs, state: stateIn(state, `${prefix}state`), faults: active, tooLarge: tooLarge?.map(oneLine) };
+}
+
+export function faultsIn(faults: unknown, path: string): readonly SavedFault[] {
+  need(Array.isArray(faults), path, 'a list');
+  return faults.map((entry: unknown, index) => {
+    const { fault, target = '', title, parameters = {}, memory = [] } = isPlainObject(entry) ? entry : {};
+    const hasTexts = isPlainObject(parameters) && isTextList([fault, target, ...Object.values(parameters)]) && isTextList(memory);
+    need(hasTexts && typeof title === 'string', `${path}[${index}]`, 'a fault whose name, target, title and parameters are texts');
+    return { ...(entry as SavedFault), title: oneLine(title) };
+  });
+}
+
+function isTextList(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
 function isBookmark(value: unknown): value is SessionBookmark {
   if (!isPlainObject(value)) return false;
-  const { name, timeUs, revision, inputs, eventCount = 0 } = value;
+  const { name, timeUs, revision, inputs = 0, eventCount = 0 } = value;
   return typeof name === 'string' && isInstant(timeUs) && [revision, inputs, eventCount].every(isWhole);
 }
 
@@ -239,7 +318,7 @@ function isInstant(value: unknown): value is Micros {
 
 /** Texts of the file are printed in terminals. */
 export function oneLine(text: string): string {
-  return text.replace(/\p{Cc}/gu, ' ').slice(0, 200);
+  return text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ').slice(0, 200);
 }
 
 function need(holds: boolean, field: string, words: string): asserts holds {

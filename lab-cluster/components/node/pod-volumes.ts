@@ -93,22 +93,27 @@ export class EmptyDir implements PodVolume {
   readonly isReadOnly = false;
   readonly source: Bytes;
   readonly type: Bytes;
-  readonly #options: EmptyDirOptions;
+  readonly options: EmptyDirOptions;
   #volume: Volume | undefined;
 
   constructor(options: EmptyDirOptions) {
-    this.#options = options;
+    this.options = options;
     this.source = options.isInMemory ? 'tmpfs' : '/dev/vda1';
     this.type = options.isInMemory ? 'tmpfs' : 'ext4';
   }
 
+  /** False until a container needs its files. */
+  get isUsed(): boolean {
+    return this.#volume !== undefined;
+  }
+
   /** What its files take on the machine's disk. */
   get diskBytes(): number {
-    return this.#options.isInMemory ? 0 : (this.#volume?.ownBytes ?? 0);
+    return this.options.isInMemory ? 0 : (this.#volume?.ownBytes ?? 0);
   }
 
   get volume(): Volume {
-    const { isInMemory, maxBytes, group } = this.#options;
+    const { isInMemory, maxBytes, group } = this.options;
     this.#volume ??= withRoot(
       new Volume({ isInMemory, ...(maxBytes === undefined ? {} : { maxBytes }) }),
       isInMemory ? 0o1777 : 0o777,

@@ -1,6 +1,6 @@
 // Saves how the files of a machine differ from the installed ones, and applies that again.
 import type { Machine } from '../../base/sim/machine.ts';
-import { DiskVolume } from './disk-volume.ts';
+import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
 import { installedFiles, installedVolume } from './installed-files.ts';
 import { entriesOf, MAX_SAVED_BYTES, type SavedFiles, saveFiles, writeEntries } from './saved-files.ts';
 
@@ -20,9 +20,17 @@ export function saveHostFiles(machine: Machine): string | undefined {
   return saveFiles(machine.disk, (volume) => [CHANGES_ONLY, ...withinLimit(entriesOf(volume, installedVolume(machine)))]);
 }
 
+export function hasTooManyHostFiles(machine: Machine): boolean {
+  const volume = machine.disk.get(FILES_SLOT);
+  return volume instanceof DiskVolume && bytesOf(entriesOf(volume, installedVolume(machine))) > MAX_SAVED_BYTES;
+}
+
+function bytesOf(entries: SavedFiles): number {
+  return entries.reduce((sum, entry) => sum + entry[6].length, 0);
+}
+
 /** A full machine keeps only its system, without the largest files. Otherwise one big file would undo all that kubeadm has done. */
 function withinLimit(entries: SavedFiles): SavedFiles {
-  const bytesOf = (some: SavedFiles): number => some.reduce((sum, entry) => sum + entry[6].length, 0);
   if (bytesOf(entries) <= MAX_SAVED_BYTES) return entries;
   const system = entries.filter(([path]) => OF_SYSTEM.test(path));
   let room = MAX_SAVED_BYTES;

@@ -14,6 +14,7 @@ export const LINK_LIMITS = {
   hours: 6,
   workers: 50,
   pods: 2000,
+  faults: 1000,
 } as const;
 const MAX_LINK_US = LINK_LIMITS.hours * 3_600_000_000;
 
@@ -29,22 +30,24 @@ export interface Link {
   readonly commands: readonly string[];
   /** The cluster pauses at this virtual time. Without it, it runs. */
   readonly instantUs?: number;
-  /** What the commands and menus have sent to the cluster. Without it, a shell runs the commands. */
+  /** What the commands and menus have sent to the cluster. Without it and `result`, a shell runs the commands. */
   readonly history?: LinkHistory;
+  /** The snapshot at the instant, which opens if the history does not replay. The worker checks it. */
+  readonly result?: { readonly state: { readonly timeUs: number } };
 }
 
-export interface LinkHistory {
+interface LinkHistory {
   /** A stored state, if the cluster did not begin empty. */
   readonly start?: { readonly timeUs: number };
   readonly inputs: readonly unknown[];
-  /** Absent if the link has only the stored state. */
+  /** Absent if a link of format 1 or 2 has only the stored state. */
   readonly end?: { readonly eventCount: number; readonly hash: string };
 }
 
 /** Throws an error that names the field and the rule. It ignores unknown fields, which a later release may add. */
 export function checkedLink(value: unknown): Link {
   demand(isPlainObject(value), 'content', 'a map');
-  const { release, options = {}, files = {}, open, commands = [], instantUs, history } = value;
+  const { release, options = {}, files = {}, open, commands = [], instantUs, history, result } = value;
   demand(release === undefined || (typeof release === 'string' && /^[\w.+-]{1,40}$/.test(release)), 'release', 'a version');
   demand(isPlainObject(options), 'options', 'a map');
   for (const name of ['workers', 'maxWorkers'])
@@ -56,7 +59,9 @@ export function checkedLink(value: unknown): Link {
   demand(Array.isArray(commands) && commands.length <= count, 'commands', `a list of at most ${count}`);
   demand(commands.every(isCommand), 'commands', `texts of at most ${commandCharacters} characters`);
   if (history !== undefined) checkHistory(history, options['eventsBefore'] ?? 0);
-  const isInTime = typeof instantUs === 'number' && isUpTo(instantUs - (history?.start?.timeUs ?? 0), MAX_LINK_US);
+  if (result !== undefined) checkResult(result);
+  const start = history === undefined ? result?.state : history.start;
+  const isInTime = typeof instantUs === 'number' && isUpTo(instantUs - (start?.timeUs ?? 0), MAX_LINK_US);
   demand(isInTime || (instantUs === undefined && history === undefined), 'instantUs', `at most ${LINK_LIMITS.hours} hours after its start`);
   return {
     ...(release !== undefined && { release }),
@@ -66,6 +71,7 @@ export function checkedLink(value: unknown): Link {
     commands,
     ...(isInTime && { instantUs }),
     ...(history && { history }),
+    ...(result && { result }),
   };
 }
 
@@ -103,6 +109,13 @@ function checkHistory(history: unknown, eventsBefore: unknown): asserts history 
   const isCounted =
     typeof eventCount === 'number' && typeof eventsBefore === 'number' && isUpTo(eventCount - eventsBefore, LINK_LIMITS.events);
   demand(isCounted, 'history.end.eventCount', `at most ${LINK_LIMITS.events} after its start`);
+}
+
+function checkResult(result: unknown): asserts result is NonNullable<Link['result']> {
+  demand(isPlainObject(result), 'result', 'a map');
+  const { state, faults } = result;
+  demand(isPlainObject(state) && typeof state['timeUs'] === 'number', 'result.state', 'a stored state');
+  demand(Array.isArray(faults) && faults.length <= LINK_LIMITS.faults, 'result.faults', `a list of at most ${LINK_LIMITS.faults}`);
 }
 
 function isUpTo(value: unknown, most: number): boolean {

@@ -2,15 +2,26 @@
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import type { Link } from './link-format.ts';
+import { activeUndos, backupsOf } from '../../cluster/faults/backups.ts';
+import { EMPTY_DIR } from '../../cluster/saved/saved-empty-dirs.ts';
+import { DISK } from '../../cluster/saved/saved-volumes.ts';
 
 const SECRETS = '/registry/secrets/';
 const LOOKS_SECRET =
   /\bkind\W{1,8}Secret\b|secretGenerator|create secret|PRIVATE KEY|(?:docker|podman|registry) login|passw(?:or)?d|(?:\b|_)(?:token|api.?key)["']? ?[:=]/i;
 
-export function secretsIn({ files, commands, history }: Link, cluster: Cluster): readonly string[] {
-  const { etcd } = (history?.start as SavedState | undefined) ?? {};
-  // Old versions keep the content of a deleted Secret.
-  const stored = [...(etcd?.keys ?? []), ...(etcd?.history?.versions ?? [])].filter(({ key }) => key.startsWith(SECRETS));
+export function secretsIn({ files, commands, history, result }: Link, cluster: Cluster): readonly string[] {
+  const states = [history?.start, result?.state].filter((state) => state !== undefined) as SavedState[];
+  const backups = [...backupsOf(cluster.parts), ...activeUndos(cluster.parts.kernel)];
+  // Old versions and backups keep the content of a deleted Secret.
+  const keys = [
+    ...states.flatMap(({ etcd }) => [...etcd.keys, ...(etcd.history?.versions ?? [])]),
+    ...backups.flatMap((backup) => backup.keys),
+  ];
+  const stored = keys.filter(({ key }) => key.startsWith(SECRETS));
+  const volumes = states
+    .flatMap((state) => Object.entries(state.files))
+    .filter(([name]) => name.startsWith(DISK) || name.startsWith(EMPTY_DIR));
   const names = new Set([
     ...cluster.parts.store.listAt('secrets').map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     ...stored.map(({ key }) => key.slice(SECRETS.length)),
@@ -18,6 +29,7 @@ export function secretsIn({ files, commands, history }: Link, cluster: Cluster):
   const found = [
     ...[...names].map((name) => `Secret ${name}`),
     ...Object.entries(files).flatMap(([path, text]) => (LOOKS_SECRET.test(text) ? [`the file ${path}`] : [])),
+    ...(volumes.some(([, text]) => LOOKS_SECRET.test(text)) ? ['a file in a volume'] : []),
     ...(commands.some((line) => LOOKS_SECRET.test(line)) ? ['a command'] : []),
   ];
   return LOOKS_SECRET.test(JSON.stringify(history?.inputs ?? [], withoutBigInts)) ? [...found, 'an earlier request'] : found;

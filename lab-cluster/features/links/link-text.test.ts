@@ -1,5 +1,4 @@
 // Tests the text of links: what is written is read, and what is damaged or beyond a limit is rejected.
-import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { linkWith, unreadableLinks } from '../../testing/sessions/bad-links.node.ts';
 import { fragmentOf, MAX_LINK_CHARACTERS, readLink } from './link-text.ts';
@@ -13,9 +12,9 @@ const link = {
 };
 const fragment = fragmentOf(link);
 
-test('writes JSON in gzip in base64url', () => {
-  expect(fragment).toMatch(/^link=1\.[\w-]+$/);
-  expect(JSON.parse(gunzipSync(Buffer.from(fragment.slice(7), 'base64url')).toString())).toEqual(link);
+test('writes format 3, and also reads the plain JSON of formats 1 and 2', () => {
+  expect(fragment).toMatch(/^link=3\.[\w-]+$/);
+  expect([linkWith(link), linkWith(link).replace('1.', '2.')].map(readLink)).toEqual([link, link]);
 });
 
 test('reads a link in any address, also with line breaks and punctuation from a mail', () => {
@@ -43,9 +42,4 @@ test('neither reads nor writes a link beyond the limits', () => {
 
 test.each(unreadableLinks)('rejects a link with %s', (_, text, reason) => {
   expect(() => readLink(text)).toThrow(reason);
-});
-
-test('a link with a version of Kubernetes has a format that an older kubelab rejects', () => {
-  const versioned = { ...link, options: { kubernetes: '1.36.3' } };
-  expect([fragmentOf(versioned).slice(0, 7), readLink(fragmentOf(versioned))]).toEqual(['link=2.', versioned]);
 });

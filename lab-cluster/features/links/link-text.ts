@@ -1,14 +1,14 @@
-// Turns the content of a link into the fragment of an address, and back: `link=1.` and then JSON, in gzip, in base64url.
+// Turns the content of a link into the fragment of an address, and back: `link=3.` and then packed JSON, in gzip, in base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
 import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
-import { namesRelease } from '../../cluster/saved/saved-release.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
+import { packJson, unpackJson } from './packing/packed-json.ts';
 
-/** Format 2 is format 1 with a release of Kubernetes in the options, or with a cluster that was upgraded to a later minor. */
-const FORMATS = ['1', '2'];
+/** Formats 1 and 2 have plain JSON. */
+const FORMATS = ['1', '2', '3'];
 const TOO_LARGE = `it holds more than ${LINK_LIMITS.unpackedBytes >> 20} MiB`;
 const DAMAGED = 'it is damaged or incomplete. Chat and email apps can truncate a long link, so ask for it as a file';
 /** The longest address or file that is read. */
@@ -16,14 +16,16 @@ export const MAX_LINK_CHARACTERS = 4 * 1024 * 1024;
 export const TOO_LONG = `it has more than ${MAX_LINK_CHARACTERS} characters`;
 
 /** Throws an error if `readLink` would reject the result. */
-export function fragmentOf(link: Link, isUpgraded = false): string {
+export function fragmentOf(link: Link): string {
   const json = taggedJson(checkedLink(link));
   if (utf8Length(json) > LINK_LIMITS.unpackedBytes) throw new Error(TOO_LARGE);
-  const bytes = utf8ByteText(json);
-  const packed = base64OfLatin([...compress(bytes, [tightBlocks(bytes), LAST_BLOCK])].join(''));
+  const lines = packJson(utf8ByteText(json));
+  const bytes = lines.join('');
+  if (bytes.length > LINK_LIMITS.unpackedBytes) throw new Error(TOO_LARGE);
+  const packed = base64OfLatin([...compress(bytes, [...lines.map(tightBlocks), LAST_BLOCK])].join(''));
   // An address comes before it.
   if (packed.length > MAX_LINK_CHARACTERS - 4096) throw new Error(TOO_LONG);
-  return `link=${isUpgraded || namesRelease(link.options) ? 2 : 1}.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `link=3.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
 /** `text` is an address, or only its fragment. The address itself is never used. */
@@ -33,15 +35,22 @@ export function readLink(text: string): Link {
   const [, format = '', packed] = /(?:^|[#&])link(?:=|%3D)(\d{1,4})\.([\w-]*)/.exec(text.replace(/\s+/g, '')) ?? [];
   if (packed === undefined) throw new Error('it is not a kubelab link, which would contain "#link="');
   if (!FORMATS.includes(format))
-    throw new Error(`it has format ${format}, and this release reads formats ${FORMATS.join(' and ')}: use a newer one`);
-  let bytes = '';
+    throw new Error(`it has format ${format}, and this release reads formats 1 to ${FORMATS.at(-1)}: use a newer one`);
   let content: unknown;
   try {
-    for (const part of decompress(latinOfBase64(packed.replaceAll('-', '+').replaceAll('_', '/'))))
-      if ((bytes += part).length > LINK_LIMITS.unpackedBytes) throw new RangeError(TOO_LARGE);
-    content = parseTaggedJson(utf8Text(bytes));
+    const json = jsonIn(packed, format);
+    content = json === undefined ? undefined : parseTaggedJson(utf8Text(json));
   } catch {
-    throw new Error(bytes.length > LINK_LIMITS.unpackedBytes ? TOO_LARGE : DAMAGED);
+    throw new Error(DAMAGED);
   }
+  if (content === undefined) throw new Error(TOO_LARGE);
   return checkedLink(content);
+}
+
+/** Undefined if it is too large. */
+function jsonIn(packed: string, format: string): string | undefined {
+  let bytes = '';
+  for (const part of decompress(latinOfBase64(packed.replaceAll('-', '+').replaceAll('_', '/'))))
+    if ((bytes += part).length > LINK_LIMITS.unpackedBytes) return undefined;
+  return format === '3' ? unpackJson(bytes, LINK_LIMITS.unpackedBytes) : bytes;
 }

@@ -8,7 +8,7 @@ import { fingerprintOf } from '../../testing/sessions/random-session.ts';
 import { TypedLab } from '../../testing/sessions/typed-lab.ts';
 import { fragmentOf, readLink } from './link-text.ts';
 
-/** Release 0.1.0 made these. Never write them again: links of this form exist. */
+/** Release 0.1.0 made these, and 0.10.0 the packed one. Never write them again: links of this form exist. */
 const golden = (name: string): string => readFileSync(path.join(import.meta.dirname, 'testdata', `${name}.kubelab-link`), 'utf8');
 const nothing = { files: {}, commands: [] };
 
@@ -63,6 +63,34 @@ test('opens a link from the web app of release 0.1.0 at its instant', async () =
   expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
 });
 
+test('opens the result of a link of format 3 whose history differs, and shares it again', async () => {
+  const link = readLink(golden('packed'));
+  const { lab, outcome } = await open(fragmentOf({ ...link, options: { ...link.options, seed: 99 } }));
+  expect([outcome, lab.state?.keyRisk]).toEqual([{ type: 'stored', release: '0.10.0', missing: [] }, 'shared']);
+  const facts = lab.type(`kubectl get pv; kubectl get pods -l app=quarantine -o name; kubelab fault list
+    kubectl get clusterrole cluster-admin -o jsonpath='uid {.metadata.uid}'`);
+  expect(facts).toMatch(/Retain.*pod\/web-.*node-1.*uid [\da-f-]{36}$/s);
+  const { fragment } = await lab.call('makeLink', nothing);
+  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'exact' });
+});
+
+test('keeps a link short, and shares only the history if the result exceeds the limit', async () => {
+  const author = await TypedLab.start({ calendarMs: 1_800_000_000_000 });
+  author.type('kubectl create deployment web --image=nginx:1.27; sleep 5');
+  expect((await author.call('makeLink', nothing)).fragment.length).toBeLessThan(10_000);
+  author.type("ssh node-1 'head -c 3000000 /dev/zero > /tmp/zeros'");
+  expect(await author.call('makeLink', nothing)).toMatchObject({ isExact: true, hasResult: false });
+});
+
+test('names a Secret in a backup, and a password in a volume', async () => {
+  const author = await TypedLab.start({ historyMegabytes: 0 });
+  const container = { name: 'a', image: 'busybox', command: ['sleep', '99'], volumeMounts: [{ name: 'a', mountPath: '/a' }] };
+  author.type(`kubectl create secret generic db; kubelab fault backup b; kubectl delete secret db
+    kubectl run a --image=busybox --overrides='${JSON.stringify({ spec: { containers: [container], volumes: [{ name: 'a', emptyDir: {} }] } })}'
+    sleep 5; kubectl exec a -- sh -c 'echo password=1 > /a/b'`);
+  expect((await author.call('makeLink', nothing)).secrets).toEqual(['Secret default/db', 'a file in a volume']);
+});
+
 test('shares machines that have no cluster yet', async () => {
   const author = await TypedLab.start({ preset: 'bare' });
   author.type('ssh node-1 touch /tmp/note');
@@ -89,7 +117,7 @@ test('shares the stored state if the log of inputs is full', async () => {
   const { fragment, ...facts } = await author.call('makeLink', nothing);
   expect(facts).toMatchObject({ isExact: false, secrets: ['Secret default/db'] });
   const { lab, outcome } = await open(fragment);
-  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored' }, 'secret/db']);
+  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored', missing: [] }, 'secret/db']);
 });
 
 test('names a deleted Secret, and those in files and commands', async () => {

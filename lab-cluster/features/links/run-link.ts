@@ -1,29 +1,28 @@
-// Builds the cluster of a link: by an exact replay, or else by running its commands again. It ends at the limits of links.
+// Builds the cluster of a link: by an exact replay, from its stored result, or by running its commands again, within the limits.
 import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { RELEASE } from '../../base/release.ts';
-import type { Micros } from '../../base/sim/sim.ts';
-import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
-import type { Cluster, ClusterOptions, LoggedInput } from '../../cluster/cluster-types.ts';
+import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { withOwnVersions } from '../../cluster/time/own-versions.ts';
+import { repeatInputs, runTo, runToBoot } from '../../cluster/time/repeat-inputs.ts';
+import type { Missing } from '../../cluster/time/snapshots/missing.ts';
+import { startSnapshot } from '../../cluster/time/snapshots/start-snapshot.ts';
 import { replaySteps } from '../../cluster/time/replay.ts';
-import { inputIn, stateIn } from '../../cluster/time/session-format.ts';
+import { inputIn, snapshotIn, stateIn } from '../../cluster/time/session-format.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
 import { ScriptRunner } from '../computer/script-runner.ts';
 import { type Link, LINK_LIMITS } from './link-format.ts';
+import { withAllUids } from './packing/unused-uids.ts';
 
 const SCRIPT_LIMIT_MS = 600_000;
-/** In another release, an input waits this long for the answer to the one before. */
-const ANSWER_US = 1_000_000;
 const MAX_OUTPUT = 20_000;
-const EVENTS_BETWEEN_PAUSES = 16;
 
 export type LinkOutcome =
   /** The history ran again to its recorded hash. */
   | { readonly type: 'exact' }
-  /** Another release or build wrote the history, and its hash differs here. `rejected` counts the writes that were refused. */
+  /** The hash differs here, and the link has no result. `rejected` counts the writes that were refused. */
   | { readonly type: 'repeated'; readonly release: string; readonly rejected: number }
-  | { readonly type: 'stored' }
+  /** `release` wrote a history whose hash differs here. It is absent if the link has no history. */
+  | { readonly type: 'stored'; readonly release?: string; readonly missing: readonly Missing[] }
   | { readonly type: 'script'; readonly exitCode: number; readonly output: string };
 
 interface LinkCluster {
@@ -41,6 +40,7 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
     hasSharedKeys: true,
     ...(history?.start && { resume: withSharedKeys(stateIn(history.start, 'history.start')) }),
   };
+  const result = link.result && snapshotIn(link.result, 'result.');
   const inputs = history?.inputs.map(inputIn) ?? [];
   const wrong = inputs.findIndex(({ atUs }, index) => atUs > (inputs[index + 1]?.atUs ?? instantUs));
   if (wrong >= 0) throw new Error(`its history.inputs[${wrong}] must come before the next input and before its instant`);
@@ -51,17 +51,27 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
       if (cluster.traceHash === history.end.hash) return { cluster, options, outcome: { type: 'exact' } };
     } catch (error) {
       // The inputs of another release may fail at their recorded events, and still run at their times.
-      if (release === RELEASE) throw error;
+      if (release === RELEASE && result === undefined) throw error;
     }
   }
+  if (result !== undefined) {
+    const { eventsBefore: _, ...settings } = options;
+    const { missing, ...started } = yield* startSnapshot(
+      settings,
+      { ...result, state: withSharedKeys(withAllUids(result.state)) },
+      limited,
+    );
+    return { ...started, outcome: { type: 'stored', ...(history && { release }), missing } };
+  }
   const cluster = createCluster(options);
-  yield* limited(cluster, runTo(cluster, cluster.nowUs + bootLimitUs(cluster), createBootCheck(cluster)));
+  yield* limited(cluster, runToBoot(cluster));
   if (history === undefined) return { cluster, options, outcome: yield* limited(cluster, runScript(cluster, link)) };
-  if (history.end === undefined) return { cluster, options, outcome: { type: 'stored' } };
+  if (history.end === undefined)
+    return { cluster, options, outcome: { type: 'stored', missing: [{ type: 'unknownFaults' }, { type: 'unknownFiles' }] } };
   return {
     cluster,
     options,
-    outcome: { type: 'repeated', release, rejected: yield* limited(cluster, repeat(cluster, inputs, instantUs)) },
+    outcome: { type: 'repeated', release, rejected: yield* limited(cluster, repeatInputs(cluster, inputs, instantUs)) },
   };
 }
 
@@ -87,41 +97,10 @@ function* limited<Result>(cluster: Cluster, steps: Generator<void, Result>): Gen
   }
 }
 
-function* runTo(cluster: Cluster, untilUs: Micros, isDone = (): boolean => false): Generator<void, void> {
-  while (!isDone()) {
-    if ((cluster.nextUs() ?? Number.POSITIVE_INFINITY) > untilUs) return cluster.runUntil(Math.max(untilUs, cluster.nowUs));
-    cluster.step();
-    if (cluster.eventCount % EVENTS_BETWEEN_PAUSES === 0) yield;
-  }
-}
-
 function* runScript(cluster: Cluster, { files, commands, instantUs = 0 }: Link): Generator<void, LinkOutcome> {
   const firstEvent = cluster.eventCount;
   const runner = new ScriptRunner(cluster, { files, hasStartTime: true, reasonToStop: () => exceededWork(cluster, firstEvent) });
   const { exitCode, output } = runner.run(commands.join('\n'), SCRIPT_LIMIT_MS);
   yield* runTo(cluster, instantUs);
   return { type: 'script', exitCode, output: output.slice(-MAX_OUTPUT) };
-}
-
-/** Applies each input at its time, because another release counts other events. Returns the number of rejected writes. */
-function* repeat(cluster: Cluster, inputs: readonly LoggedInput[], instantUs: Micros): Generator<void, number> {
-  // This release may need longer to start.
-  const delayUs = Math.max(0, cluster.nowUs - (inputs[0]?.atUs ?? instantUs));
-  const endedSessions = new Set<number>();
-  let rejected = 0;
-  for (const { atUs, input } of inputs) {
-    yield* runTo(cluster, atUs + delayUs);
-    // It answers a call that only the author's computer has got.
-    if (input.type === 'reply') continue;
-    if (input.type === 'disconnect') yield* runTo(cluster, atUs + delayUs + ANSWER_US, () => endedSessions.has(input.session));
-    let isAnswered = !['api', 'connect', 'login', 'visit'].includes(input.type);
-    cluster.apply(withOwnVersions(cluster, input), (output) => {
-      isAnswered = true;
-      if (output.type === 'end' && 'session' in input) endedSessions.add(input.session);
-      if (output.type === 'api' && output.response.code >= 400 && 'request' in input && input.request.method !== 'GET') rejected++;
-    });
-    yield* runTo(cluster, cluster.nowUs + ANSWER_US, () => isAnswered);
-  }
-  yield* runTo(cluster, instantUs + delayUs);
-  return rejected;
 }

@@ -21,7 +21,9 @@ export const openLink = defineMethod({
     lab.pace.set({ paused: link.instantUs !== undefined });
     await time.travel(async () => {
       const arrival = await time.inSlices(runLink(link, options)).catch((error: unknown) => {
-        throw error instanceof TypeError || error instanceof RangeError ? new Error(`its history does not run (${error.message})`) : error;
+        throw error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError
+          ? new Error(`its history does not run (${error.message})`)
+          : error;
       });
       outcome = arrival.outcome;
       return arrival;

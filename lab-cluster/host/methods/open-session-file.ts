@@ -8,19 +8,17 @@ import { ComputerCaller } from '../computer-caller.ts';
 import { HttpsServing } from '../https-serving.ts';
 import { type ClusterOptions, RELEASE } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
-import {
-  hostOptionsOf,
-  oneLine,
-  otherReleaseReason,
-  type Recording,
-  readSession,
-  type SessionFile,
-} from '../../cluster/time/session-format.ts';
+import { hostOptionsOf, oneLine, otherReleaseReason, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
 import { type Arrival, Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { params } from './start-options.ts';
+import { faultsOfInputs, mayHaveFaults } from '../../cluster/time/snapshots/faults-of-inputs.ts';
+import { type Missing, missingList, missingText } from '../../cluster/time/snapshots/missing.ts';
+import { type Snapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
+import { type StartedSnapshot, startSnapshot } from '../../cluster/time/snapshots/start-snapshot.ts';
+import { addSessionBookmarks } from '../session-bookmarks.ts';
 
 export interface OpenedSession {
   readonly release: string;
@@ -33,6 +31,8 @@ export interface OpenedSession {
   readonly outcome: 'replayed' | 'diverged' | 'stored';
   /** After a replay: its hash and size. */
   readonly replay?: { readonly hash: string; readonly inputs: number; readonly events: number; readonly timeUs: number };
+  /** What did not open, besides a history that was not replayed. */
+  readonly missing: readonly Missing[];
   /** Tells the user what was opened. */
   readonly text: string;
 }
@@ -73,19 +73,35 @@ export const openSessionFile = defineMethod({
       lab.feature(ComputerCaller).limitTo([]);
       return opened.arrival;
     }, 'opening');
-    const { arrival, ...facts } = opened as Opened;
-    if (facts.outcome === 'replayed') addBookmarks(lab, session.recording as Recording, session.dateMs);
+    const { arrival, snapshot, ...facts } = opened as Opened;
+    const { recording, release } = session;
+    const isReplayed = facts.outcome === 'replayed' && typeof recording !== 'string';
+    const bookmarks = addSessionBookmarks(lab, session, isReplayed ? recording.inputs : undefined);
     const { revision, parts } = arrival.cluster;
-    const result = { ...facts, release: session.release, revision, secrets: parts.store.listAt('secrets').length };
-    if (!lab.pace.keepsOldDate) return result;
+    let { missing: ofState } = facts;
+    let date = lab.pace.keepsOldDate ? OLD_DATE : '';
     // Real clients compare the cluster's dates with their own clock. Without them, the exact history is worth more than today's date.
-    if (facts.outcome === 'replayed' && !lab.feature(HttpsServing).isServing) return { ...result, text: `${facts.text} ${OLD_DATE}` };
-    await lab.feature(TimeTravel).travel(() => startState(lab, session, options, lab.platform.dateMs()), 'renewal');
-    return { ...result, text: `${facts.text} ${RENEWED}` };
+    if (lab.pace.keepsOldDate && (!isReplayed || lab.feature(HttpsServing).isServing)) {
+      await lab.feature(TimeTravel).travel(async () => {
+        const renewed = await startState(
+          lab,
+          { ...(snapshot ?? takeSnapshot(arrival.cluster) ?? session), dateMs: lab.platform.dateMs() },
+          options,
+        );
+        ofState = renewed.missing;
+        return renewed;
+      }, 'renewal');
+      date = RENEWED;
+    }
+    const missing = [...ofState, ...bookmarks];
+    const losses = isReplayed ? missing.length > 0 && `Missing: ${missingList(missing)}.` : missingText(missing);
+    const sentences = [facts.text, losses, date].filter(Boolean);
+    return { ...facts, release, revision, secrets: parts.store.listAt('secrets').length, missing, text: sentences.join(' ') };
   },
 });
 
-type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text'> & { readonly arrival: Arrival };
+/** `snapshot`: the one that was started, unless the history was replayed. */
+type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text' | 'missing'> & { readonly arrival: Arrival; readonly snapshot?: Snapshot };
 
 export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOptions {
   const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
@@ -97,53 +113,61 @@ async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Pr
   const { recording, release } = session;
   if (typeof recording === 'string') return openState(lab, session, options, { outcome: 'stored', reason: recording });
   const { start, inputs, end, hash } = recording;
-  const otherRelease = release === RELEASE ? undefined : ({ outcome: 'stored', reason: otherReleaseReason(release) } as const);
-  let arrival: Arrival;
+  const time = lab.feature(TimeTravel);
+  const recorded = { ...options, ...(start && { resume: withSharedKeys(start) }) };
+  let replay: OpenedSession['replay'];
+  let reason: string;
   try {
-    arrival = await lab.feature(TimeTravel).replay({ ...options, ...(start && { resume: withSharedKeys(start) }) }, inputs, end);
+    const arrival = await time.replay(recorded, inputs, end);
+    const { traceHash, eventCount, nowUs } = arrival.cluster;
+    replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
+    if (traceHash === hash)
+      return {
+        arrival,
+        outcome: 'replayed',
+        replay,
+        missing: [],
+        text: `The session was replayed, and matches its recorded hash ${hash}.`,
+      };
+    reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
   } catch (error) {
-    if (error instanceof Cancelled) return openState(lab, session, options, { outcome: 'stored', reason: 'the replay was cancelled' });
-    return openState(lab, session, options, otherRelease ?? { outcome: 'diverged', reason: `its inputs do not run (${messageOf(error)})` });
+    if (error instanceof Cancelled) {
+      const faults = session.faults ?? (mayHaveFaults(inputs) ? undefined : []);
+      return openState(lab, { ...session, faults }, options, { outcome: 'stored', reason: 'the replay was cancelled' });
+    }
+    reason = `its inputs do not run (${messageOf(error)})`;
   }
-  const { traceHash, eventCount, nowUs } = arrival.cluster;
-  const replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
-  if (traceHash === hash)
-    return { arrival, outcome: 'replayed', replay, text: `The session was replayed, and matches its recorded hash ${hash}.` };
-  if (otherRelease !== undefined) return openState(lab, session, options, otherRelease);
-  const reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
-  return { ...(await openState(lab, session, options, { outcome: 'diverged', reason })), replay };
+  const snapshot = { ...session, faults: session.faults ?? (await time.inSlices(faultsOfInputs(recorded, inputs, end.atUs))) };
+  if (release !== RELEASE) return openState(lab, snapshot, options, { outcome: 'stored', reason: otherReleaseReason(release) });
+  return { ...(await openState(lab, snapshot, options, { outcome: 'diverged', reason })), ...(replay && { replay }) };
 }
 
 async function openState(
   lab: Lab,
-  session: SessionFile,
+  snapshot: Snapshot,
   options: ClusterOptions,
   { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
 ): Promise<Opened> {
-  const arrival = await startState(lab, session, options, session.dateMs);
-  return { arrival, outcome, text: `The stored state of the session was opened without its history, because ${reason}.` };
+  const { missing, ...arrival } = await startState(lab, snapshot, options);
+  return {
+    arrival,
+    snapshot,
+    missing,
+    outcome,
+    text: `The stored state of the session was opened without its history, because ${reason}.`,
+  };
 }
 
 async function startState(
   lab: Lab,
-  { state }: SessionFile,
+  snapshot: Snapshot,
   { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
-  dateMs: number,
-): Promise<Arrival> {
+): Promise<StartedSnapshot> {
   try {
     const settings = { ...options, ...lab.feature(HttpsServing).clusterOptions() };
-    return await lab.feature(TimeTravel).startFrom(settings, withSharedKeys(state), dateMs);
+    return await lab.feature(TimeTravel).inSlices(startSnapshot(settings, { ...snapshot, state: withSharedKeys(snapshot.state) }));
   } catch (error) {
     throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
-  }
-}
-
-function addBookmarks(lab: Lab, { inputs, bookmarks }: Recording, dateMs: number): void {
-  const { options } = lab;
-  const time = lab.feature(TimeTravel);
-  for (const { name, timeUs, revision, eventCount, inputs: before } of bookmarks.slice(0, time.bookmarks.room)) {
-    const recording = { inputs: inputs.slice(0, before), end: eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs } };
-    time.bookmarks.add({ name, timeUs, revision, options, recording, dateMs, isHere: true, isFork: false });
   }
 }
 

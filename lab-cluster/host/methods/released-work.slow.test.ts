@@ -24,3 +24,26 @@ test.each(Object.entries(samples))('%s opens with its history, files, fault and 
   lab.type('kubelab fault repair all');
   expect(lab.type('kubectl exec db -- cat /data/note; ssh node-2 cat /tmp/note')).toMatch(/^(?:pod\/web-\S+\n?){3}$/);
 });
+
+test('a session that does not replay gets its fault from its inputs, and names its bookmark', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  const text = samples['managed-1.34']?.session.replace('"options":{', '"options":{"seed":99,') ?? '';
+  const opened = await lab.call('openSessionFile', { text });
+  expect([opened.outcome, faultsOf(lab)]).toEqual(['stored', ['cut-link']]);
+  expect(opened.text).toContain('Also missing: the bookmark “step 1”; any files in emptyDir volumes');
+});
+
+test('a session that is saved again has the state of its bookmark, but no bookmark of the cluster before', async () => {
+  const lab = await TypedLab.start({ workers: 1, calendarMs: 1_800_000_000_000 });
+  lab.type('kubectl create secret generic of-another-cluster');
+  await lab.call('addBookmark', { name: 'private' });
+  await lab.call('openSessionFile', { text: samples['managed-1.34']?.session ?? '' });
+  const { text, leftOut } = await lab.call('saveSessionFile', null);
+  expect([leftOut, text.includes('of-another-cluster')]).toEqual([['private'], false]);
+  const file = JSON.parse(text) as { bookmarks: unknown };
+  expect(JSON.stringify(file.bookmarks).length).toBeLessThan(text.length / 10);
+  expect((await lab.call('openSessionFile', { text: JSON.stringify({ ...file, recording: 'none' }) })).missing).toEqual([]);
+  await lab.call('goToBookmark', { id: lab.bookmarks.find(({ isExact }) => !isExact)?.id ?? 0 });
+  expect([faultsOf(lab), lab.cluster.keyRisk]).toEqual([['stop-dns'], 'shared']);
+  expect(lab.type('kubectl exec db -- cat /data/note; kubectl get pods -l app=quarantine -o name')).toMatch(/^pod\/web-\S+$/);
+});

@@ -6,5 +6,5 @@ import { saveSessionFile } from './save-session-file.ts';
 export const saveSessionTo = defineMethod({
   name: 'saveSessionTo',
   params: { path: text },
-  run: async (lab, { path }) => (await lab.userFiles()).saveSession(path, saveSessionFile.run(lab, null)),
+  run: async (lab, { path }) => (await lab.userFiles()).saveSession(path, await saveSessionFile.run(lab, null)),
 });

@@ -2,7 +2,8 @@
 import type { Bookmark, Bookmarks } from '../bookmarks.ts';
 import { type NotedState, withOptions } from '../saved-notes.ts';
 import type { SavedPast, SavedPoint, SavedRecording } from '../saved-past.ts';
-import { type Cluster, type ClusterOptions, type SavedState, stateAtRevision } from '../../index.ts';
+import { earlierSnapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
+import type { Cluster, ClusterOptions, SavedState } from '../../index.ts';
 import { type BookmarkEntry, type BookmarkFacts, FORMAT, type PastIndex, type PastStore, type TimelineEntry } from './past-store.ts';
 import { TimelineLog } from './timeline-log.ts';
 
@@ -134,9 +135,9 @@ export class PastFolder implements SavedPast {
     return Math.min(this.#store.maxBytes, Math.max(MIN_BUDGET_BYTES, 2 * (this.#present?.options.archiveBytes ?? 0)));
   }
 
-  #markRestart({ state, options, calendarMs }: NotedState, timeline: string | undefined): void {
+  #markRestart({ state, options, calendarMs, activeFaults }: NotedState, timeline: string | undefined): void {
     const name = this.#newName('state');
-    if (this.#store.link?.(name) !== true) this.#unwritten.set(name, withOptions(state, options));
+    if (this.#store.link?.(name) !== true) this.#unwritten.set(name, withOptions({ state, faults: activeFaults }, options));
     this.#startFiles.set(state, name);
     const id = Math.max(0, ...this.#entries.keys()) + 1;
     const number = Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
@@ -146,14 +147,15 @@ export class PastFolder implements SavedPast {
     this.#earlier = [...this.#earlier, { ...facts, isFork: true, isRestart: true }];
   }
 
-  #add({ id, revision, timeUs, recording, state }: Bookmark): void {
+  #add({ id, revision, timeUs, recording, snapshot }: Bookmark): void {
     if (this.#present === undefined || this.#isClosed) return;
     const { cluster, options, name } = this.#present;
     const nearest = (): number => cluster.parts.store.revisionAt(timeUs);
-    const stored = state ?? stateAtRevision(cluster, revision) ?? stateAtRevision(cluster, nearest());
-    if (stored === undefined) return;
     const isNow = recording?.inputs.length === cluster.inputs.length && 'eventCount' in recording.end;
     const hash = isNow && recording.end.eventCount === cluster.eventCount ? { hash: cluster.traceHash } : {};
+    const earlier = (at: number): typeof snapshot => earlierSnapshot(cluster, at, timeUs);
+    const stored = snapshot ?? ('hash' in hash ? takeSnapshot(cluster) : (earlier(revision) ?? earlier(nearest())));
+    if (stored === undefined) return;
     this.#entries.set(id, {
       state: this.#addState(withOptions(stored, options)),
       timelines: recording === undefined ? [] : [name],

@@ -19,7 +19,9 @@ export const unreadableLinks: readonly BadLink[] = [
   ['a cut end', good.slice(0, -5), 'damaged or incomplete'],
   ['a changed letter', `${good.slice(0, 40)}${good[40] === 'A' ? 'B' : 'A'}${good.slice(41)}`, 'damaged or incomplete'],
   ['markup as its content', 'link=<img/src/onerror=alert(1)>', 'not a kubelab link'],
-  ['a later format', good.replace('1.', '3.'), 'format 3'],
+  ['a later format', good.replace('1.', '4.'), 'format 4'],
+  ['a copy of a terabyte', linkWith('0 1000000000000 0\n\n').replace('1.', '3.'), 'more than 16 MiB'],
+  ['1,001 faults', linkWith({ result: { state: { timeUs: 0 }, faults: times(1001, () => 0) } }), 'at most 1000'],
   ['no JSON', linkWith('{'), 'damaged'],
   ['deeply nested lists', linkWith(`${'['.repeat(1e5)}${']'.repeat(1e5)}`), 'content must be a map'],
   ['64 MB of spaces', linkWith(' '.repeat(64e6)), 'more than 16 MiB'],
@@ -55,6 +57,7 @@ export const linksThatDoNotRun: readonly BadLink[] = [
   ['code as an input', withInputs([[1, 1, { type: 'action', run: 'alert(1)' }]]), 'inputs[0] must be'],
   ['an empty request', withInputs([[1, 1, { type: 'api' }]]), 'history does not run'],
   ['an input after its instant', withInputs([[1, 1e15, { type: 'clock' }]]), 'before its instant'],
+  ['a damaged result', linkWith({ result: { dateMs: 0, state: { timeUs: 0 }, faults: [1] } }), 'result.faults[0] must be'],
   ['a damaged state', linkWith({ instantUs: 1, history: { start: { timeUs: 0 }, inputs: [] } }), 'history.start.starts must be'],
   [
     'added nodes',

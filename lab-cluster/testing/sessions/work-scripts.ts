@@ -61,7 +61,12 @@ export const workScripts: readonly WorkScript[] = [
   work('restored-backup', {}, ['kubelab fault backup early', RELABEL], [faults('restore-backup early'), 'sleep 20'], [DEBUG]),
   work('lost-quorum', members, [RELABEL, faults('stop-leader')], [faults('lose-quorum')]),
   work('node-off', {}, [ON_NODE, faults('switch-off node-2'), 'sleep 60'], [RELABEL, faults('kill kube-scheduler')]),
-  work('changed-defaults', {}, [CHANGED_DEFAULTS], [DEBUG, 'sleep 3', faults('stop-registry', 'expire-certificate kubelet/node-1')]),
+  work(
+    'changed-defaults',
+    {},
+    [CHANGED_DEFAULTS, 'sleep 10'],
+    [DEBUG, 'sleep 3', faults('stop-registry', 'expire-certificate kubelet/node-1')],
+  ),
   work('relabelled-pod', {}, [RELABEL]),
   work('debug-container', newer, [DEBUG]),
   work('bad-network', {}, [RELABEL, faults('slow-link node-1', 'lose-packets node-2 --for 10m')]),

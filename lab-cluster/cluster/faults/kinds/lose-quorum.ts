@@ -10,7 +10,8 @@ export const loseQuorum = defineFault({
   summary: 'Stops etcd members until only a minority is running.',
   target: 'etcd',
   targets: () => ['etcd'],
-  plan(world) {
+  plan(world, _target, _values, members) {
+    if (members !== undefined) return stopPlan(world, members);
     const { leader, quorum } = viewEtcd(world);
     const running = new Reach(world).quorum;
     if (running.length === 0) return 'etcd has already lost its quorum';

@@ -7,7 +7,7 @@ import { restoreMembers } from '../../../components/etcd/restore.ts';
 import type { Command } from '../../../components/etcd/state-machine.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
-import { type Backup, backupsOf, snapshot } from '../backups.ts';
+import { type Backup, activeUndos, backupsOf, savedUndo, snapshot } from '../backups.ts';
 import { defineFault, type Observation, type Prediction, type Window, type World } from '../fault.ts';
 import { crash, instancesOf, namesOf } from '../targets.ts';
 
@@ -27,10 +27,11 @@ export const restoreBackup = defineFault({
   summary: 'Replaces the data in etcd with a backup, and restarts the components. Take one with "kubelab fault backup".',
   target: 'backup',
   targets: (world) => namesOf(backupsOf(world)),
-  plan(world, name) {
+  plan(world, name, _values, memory) {
     const backup = backupsOf(world).find((each) => each.name === name);
     if (backup === undefined) return `no backup is named "${name}"`;
-    const present = snapshot(world, '');
+    const present = memory === undefined ? snapshot(world, '') : savedUndo(world, Number(memory[0]));
+    if (present === undefined) return 'the content from before the restore was not saved';
     const { revision } = present;
     return {
       title: `etcd is restored from the backup ${name}`,
@@ -39,10 +40,15 @@ export const restoreBackup = defineFault({
       action: ['restore', `the backup ${name}`],
       processes: namesOf(instancesOf(world, 'etcd')),
       variant: String(revision),
+      memory: [String(revision)],
       forecast: () => forecast(backup, difference(present, backup)),
       begin(ctx) {
-        restore(world, backup, ctx);
-        return (end) => restore(world, present, end);
+        if (memory === undefined) restore(world, backup, ctx);
+        activeUndos(world.kernel).add(present);
+        return (end) => {
+          activeUndos(world.kernel).delete(present);
+          restore(world, present, end);
+        };
       },
       observe: (window) => observeRestore(world, revision, window),
     };

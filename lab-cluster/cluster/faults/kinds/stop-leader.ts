@@ -9,7 +9,8 @@ export const stopLeader = defineFault({
   summary: 'Stops the etcd member that is currently the leader.',
   target: 'etcd',
   targets: () => ['etcd'],
-  plan(world) {
+  plan(world, _target, _values, members) {
+    if (members !== undefined) return stopPlan(world, members);
     const { leader } = viewEtcd(world);
     return leader === undefined ? 'etcd has no leader now' : stopPlan(world, [leader]);
   },

@@ -11,6 +11,7 @@ import { openSavedFolder } from './saved-folder.ts';
 import type { PastIndex } from '../../past/past-store.ts';
 import { INDEX_FILE, readIndex } from './past-files.ts';
 import { decodeLine, encodeLine } from './state-format.ts';
+import { readSession } from '../../../cluster/time/session-format.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-past-'));
@@ -109,8 +110,8 @@ test('forks from and restores an instant before two restarts, and keeps a new bo
 });
 
 /** The folder as another release would have written it. `change` rewrites each record of the index and the timelines. */
-function ofOtherRelease(change = (json: string): string => json): string {
-  const dir = copyOf(original);
+function ofOtherRelease(change = (json: string): string => json, from = original): string {
+  const dir = copyOf(from);
   for (const name of [INDEX_FILE, ...Object.keys(indexIn(dir).timelines)]) {
     const lines = readFileSync(inPast(dir, name), 'utf8').trimEnd().split('\n');
     const records = lines.map((line) => JSON.stringify(decodeLine(Buffer.from(line))).replaceAll(`"${RELEASE}"`, '"0.0.1"'));
@@ -137,6 +138,32 @@ test('opens the stored state of those bookmarks of another release whose hash di
   expect((await lab.goTo('Before restart 1')).note).toContain('kubelab 0.0.1 wrote it');
   expect(await lab.names()).toEqual(['a', 'c']);
   expect(((await lab.call('api', { method: 'GET', path: '/api/v1/nodes' })).body as ObjectList).items).toHaveLength(1);
+});
+
+test('keeps faults through an update: in the cluster, in its bookmarks, and in their session file', async () => {
+  const dir = path.join(root, 'faults');
+  const before = await start(dir);
+  await before.call('fault', { action: 'apply', fault: 'stop-dns' });
+  await before.call('addBookmark', { name: 'no DNS' });
+  await before.call('fault', { action: 'repair', fault: 'all' });
+  await before.call('fault', { action: 'backup' });
+  await before.create('a');
+  await before.call('fault', { action: 'apply', fault: 'restore-backup' });
+  await before.call('pause', null);
+  await before.call('unkeep', null);
+  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, 'other'), dir));
+  const saved = async () => readSession((await lab.call('saveSessionFile', null)).text);
+  expect(await saved()).toMatchObject({
+    faults: [{ fault: 'restore-backup' }],
+    bookmarks: [{ snapshot: { faults: [{ fault: 'stop-dns' }] } }],
+  });
+  expect((await lab.goTo('no DNS')).note).toContain('Nothing else is missing');
+  expect((await saved()).faults).toMatchObject([{ fault: 'stop-dns' }]);
+  await lab.goTo('Before restart 1');
+  expect(await lab.names()).toEqual([]);
+  await lab.call('fault', { action: 'repair', fault: '1' });
+  await lab.call('skip', { ms: 5_000 });
+  expect(await lab.names()).toEqual(['a']);
 });
 
 test('keeps and names a damaged timeline and a damaged state, and ignores a torn last line', async () => {

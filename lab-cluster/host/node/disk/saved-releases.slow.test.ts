@@ -3,10 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { writeSession } from '../../../cluster/time/session-format.ts';
 import { runSnapshotCommand } from '../../../command/etcd-snapshot.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { writeLink } from '../../../features/links/write-link.ts';
 import { createCluster, INSTALLED_RELEASE, type SavedState } from '../../../index.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { readStateFile } from './read-state-file.ts';
@@ -33,8 +31,6 @@ test('a cluster of 1.34 gets the newer formats with its upgrade to 1.35, and kee
   expect([before.isContinuedBy(resume), (await write()).isContinuedBy(resume)]).toEqual([false, true]);
   expect(readFileSync(file, 'utf8')).toContain('"kubelab":3');
   expect(readStateFile(file)?.end?.namesRelease).toBe(true);
-  expect(JSON.parse(writeSession(cluster, options, []).text)).toMatchObject({ format: 2 });
-  expect(writeLink(cluster, options, { files: {}, commands: [] }).fragment.slice(0, 7)).toBe('link=2.');
   expect(createCluster({ ...options, resume }).save()?.files[INSTALLED_RELEASE]).toBe('{}');
 });
 

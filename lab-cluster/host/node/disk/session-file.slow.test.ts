@@ -127,7 +127,7 @@ describe('a session file', () => {
     ['it is damaged: its checksum or compression is wrong', () => gzipSync(text).fill(7, 3000, 3001).fill(8, 3001, 3002)],
     ['it is damaged: its JSON is not valid', () => gzipSync(text.slice(0, 900))],
     ['it holds more than 256 MiB', () => Buffer.concat(Array.from({ length: 257 }).fill(gzipSync(Buffer.alloc(1 << 20))) as Buffer[])],
-    ['in format 3, and this release reads formats 1 and 2', () => changed((session) => (session.format = 3))],
+    ['in format 4, and this release reads formats 1 to 3', () => changed((session) => (session.format = 4))],
     ['it is damaged: state.etcd.keys[3] must be', () => changed(({ state }) => (state.etcd.keys[3] = { key: 'a' }))],
     ['it is damaged: recording.inputs[0] must be', () => changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'action' }]))],
     ['its option workers must be a whole number from 1 to 5000', () => changed(({ options }) => (options.workers = 1e9))],

@@ -1,0 +1,30 @@
+// What did not open with a stored state, besides its history, and the sentences that tell the user. Pure.
+import { listed } from '../../../base/text/phrases.ts';
+
+export type Missing =
+  /** `files`: those of a volume or node. */
+  { readonly type: 'fault' | 'bookmark' | 'files'; readonly name: string } | { readonly type: 'unknownFaults' | 'unknownFiles' };
+
+const MAX_NAMES = 8;
+
+/** For a cluster that has started from a stored state. */
+export function missingText(missing: readonly Missing[]): string {
+  const rest = missing.length === 0 ? 'Nothing else is missing.' : `Also missing: ${missingList(missing)}.`;
+  return `Containers have restarted, without their logs and their files outside volumes. ${rest}`;
+}
+
+export function missingList(missing: readonly Missing[]): string {
+  const has = (type: Missing['type']): boolean => missing.some((each) => each.type === type);
+  const named = (type: Missing['type'], one: string, many: string): string | false => {
+    const names = missing.flatMap((each) => (each.type === type && 'name' in each ? [`“${each.name}”`] : []));
+    return names.length > 0 && `${names.length === 1 ? one : many} ${listed(names, MAX_NAMES)}`;
+  };
+  const parts = [
+    named('fault', 'the fault', 'the faults'),
+    has('unknownFaults') && 'any faults that were active',
+    named('bookmark', 'the bookmark', 'the bookmarks'),
+    named('files', 'over 8 MiB of files on', 'over 8 MiB of files on each of'),
+    has('unknownFiles') && 'any files in emptyDir volumes or on disks over 8 MiB',
+  ].filter((part) => part !== false);
+  return parts.join('; ');
+}

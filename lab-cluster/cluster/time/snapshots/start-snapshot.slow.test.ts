@@ -1,0 +1,56 @@
+// Tests that a snapshot starts with every kind of fault, and names what it lacks.
+import { expect, test } from 'vitest';
+import { TypedLab } from '../../../testing/sessions/typed-lab.ts';
+import { sliceOf } from '../../../testing/slice.ts';
+import type { Cluster } from '../../cluster-types.ts';
+import { faultKinds } from '../../faults/registry.ts';
+import { faultsOfInputs } from './faults-of-inputs.ts';
+import { missingList } from './missing.ts';
+import { type Snapshot, takeSnapshot } from './snapshot.ts';
+import { startSnapshot } from './start-snapshot.ts';
+
+function finished<Result>(steps: Generator<void, Result>): Result {
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
+const restarted = ({ cluster, options }: TypedLab, change: Partial<Snapshot> = {}) =>
+  finished(startSnapshot(options, { ...(JSON.parse(JSON.stringify(takeSnapshot(cluster))) as Snapshot), ...change }));
+const faultsOf = ({ faults }: Cluster): string[] => faults.active.map(({ kind, plan }) => `${kind.name}: ${plan.title}`).sort();
+const processOf = ({ cluster }: TypedLab, start: string): string =>
+  cluster.parts.kernel.processes().find(({ name }) => name.startsWith(start))?.name ?? '';
+
+test.each(sliceOf('saved faults', faultKinds, 7))('$name on the control plane is active again, and can be repaired', async (kind) => {
+  const lab = await TypedLab.start({ preset: 'kubeadm', workers: 1 });
+  lab.type('kubelab fault backup early; kubectl create configmap late');
+  const targets = kind.targets(lab.cluster.faults.world);
+  lab.cluster.apply({
+    type: 'fault',
+    order: { fault: kind.name, target: targets.find((name) => name === 'kube-apiserver') ?? targets[0] ?? '' },
+  });
+  const { cluster, missing } = restarted(lab);
+  expect([missing, faultsOf(cluster), cluster.faults.active.length]).toEqual([[], faultsOf(lab.cluster), 1]);
+  cluster.apply({ type: 'repair', id: 'all' });
+  cluster.runUntil(cluster.nowUs + 30_000_000);
+  expect([faultsOf(cluster), cluster.apiServer, cluster.objectAt('configmaps/default/late')?.kind]).toEqual([[], 'up', 'ConfigMap']);
+});
+
+test('keeps a paused pod on an unplugged node, and names oversized files and an impossible fault', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  lab.type("sleep 5; ssh node-1 'head -c 9000000 /dev/zero > /tmp/large'");
+  lab.type(`kubelab fault apply pause ${processOf(lab, 'coredns')}; kubelab fault apply unplug node-1`);
+  const faults = [...(takeSnapshot(lab.cluster)?.faults ?? []), { fault: 'flood', title: 'the cellar is flooded' }];
+  const { cluster, missing } = restarted(lab, { faults });
+  expect(faultsOf(cluster)).toEqual(faultsOf(lab.cluster));
+  expect(missingList(missing)).toBe('the fault “the cellar is flooded”; over 8 MiB of files on “node-1”');
+});
+
+test('finds the faults that inputs leave active, also where pods have other names', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  lab.wait(5);
+  const pod = processOf(lab, 'coredns');
+  const orders = [`pause ${pod}`, 'stop-dns', 'slow-disk node-1', 'stop-registry --for 1s', 'kill kubelet/node-1'];
+  for (const order of orders) lab.type(`kubelab fault apply ${order}`);
+  lab.type('kubelab fault repair 2; ssh node-1 sudo systemctl start kubelet; sleep 2');
+  const found = finished(faultsOfInputs({ ...lab.options, seed: 99 }, lab.cluster.inputs, lab.cluster.nowUs));
+  expect(found?.map(({ fault, target }) => `${fault} ${target}`)).toEqual(['slow-disk node-1', `pause ${pod}`]);
+});

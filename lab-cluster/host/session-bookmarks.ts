@@ -1,0 +1,34 @@
+// Takes the user's bookmarks to a session file, each with its snapshot, and back.
+import type { LoggedInput } from '../cluster/cluster-types.ts';
+import type { SessionBookmark, SessionFile } from '../cluster/time/session-format.ts';
+import type { Missing } from '../cluster/time/snapshots/missing.ts';
+import { withSharedKeys } from '../cluster/wiring/cluster-keys.ts';
+import type { Lab } from './lab.ts';
+import { TimeTravel } from './time-travel.ts';
+
+export async function bookmarksToSave(lab: Lab): Promise<readonly SessionBookmark[]> {
+  const time = lab.feature(TimeTravel);
+  const saved: SessionBookmark[] = [];
+  for (const bookmark of time.bookmarks.all.filter(({ isFork }) => !isFork)) {
+    const { name, timeUs, revision, isHere, recording } = bookmark;
+    const eventCount = recording && 'eventCount' in recording.end && { eventCount: recording.end.eventCount };
+    const place = isHere && recording && { inputs: recording.inputs.length, ...eventCount };
+    saved.push({ name, timeUs, revision, ...place, snapshot: await time.snapshotOf(bookmark) });
+  }
+  return saved;
+}
+
+/** `replayed`: the inputs of the session, if they have led to its hash. Returns the bookmarks that cannot be added. */
+export function addSessionBookmarks(lab: Lab, session: SessionFile, replayed: readonly LoggedInput[] | undefined): readonly Missing[] {
+  const { options } = lab;
+  const { bookmarks } = lab.feature(TimeTravel);
+  return session.bookmarks.flatMap(({ name, timeUs, revision, eventCount, inputs, snapshot: stored }) => {
+    const end = eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs };
+    const recording = replayed && inputs !== undefined ? { inputs: replayed.slice(0, inputs), end } : undefined;
+    const snapshot = stored && { ...stored, state: withSharedKeys(stored.state) };
+    if (bookmarks.room === 0 || (recording ?? snapshot) === undefined) return [{ type: 'bookmark', name }];
+    const place = recording ? { recording, isHere: true } : { isHere: false, leftUs: Math.min(timeUs, options.resume?.timeUs ?? 0) };
+    bookmarks.add({ name, timeUs, revision, options, snapshot, dateMs: (snapshot ?? session).dateMs, isFork: false, ...place });
+    return [];
+  });
+}
