@@ -70,11 +70,15 @@ export { canContinue, replay, type ReplayEnd, replaySteps } from './cluster/time
 export { INSTALLED_RELEASE, releaseToInstall, savedRelease, saveRelease, withExactRelease } from './cluster/saved/saved-release.ts';
 export { presentRelease } from './cluster/observe/versions.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
+export { ResumedFaults, type SavedFault, savedFault } from './cluster/faults/saved-faults.ts';
+export { missingText } from './cluster/time/snapshots/missing.ts';
+export { earlyFaults } from './cluster/time/snapshots/start-snapshot.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
 export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';
 export { clockOf, type Reach, reachOf } from './cluster/time/reach.ts';
 export {
   historyOptionsOf,
+  faultsIn,
   hostOptionsOf,
   inputEntry,
   inputIn,

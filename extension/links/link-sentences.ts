@@ -2,10 +2,9 @@
 import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
 import type { WrittenLink } from '../../lab-cluster/features/links/write-link.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
-import { clockOf, RELEASE } from '../../lab-cluster/index.ts';
+import { clockOf, missingText, RELEASE } from '../../lab-cluster/index.ts';
 import { named } from '../terminal/sentences.ts';
 import type { MadeLink } from './link-support.ts';
-import { missingText } from '../../lab-cluster/cluster/time/snapshots/missing.ts';
 
 /** Chats and mail programs may cut a longer link. */
 const LONG_CHARACTERS = 8000;

@@ -1,11 +1,8 @@
 // Saves the active faults of a served cluster with its state, and begins them again when the server restarts.
-import { ResumedFaults, type SavedFault, savedFault } from '../cluster/faults/saved-faults.ts';
-import { faultsIn } from '../cluster/time/session-format.ts';
-import { earlyFaults } from '../cluster/time/snapshots/start-snapshot.ts';
 import type { LabFeature } from '../host/lab-feature.ts';
 import { closesPortForGood } from '../host/methods/set-fault.ts';
 import type { StateSource } from '../host/saver.ts';
-import type { Cluster, SavedState } from '../index.ts';
+import { type Cluster, earlyFaults, faultsIn, ResumedFaults, type SavedFault, savedFault, type SavedState } from '../index.ts';
 import { withDate } from './saved-date.ts';
 
 /** Among the state's texts. */

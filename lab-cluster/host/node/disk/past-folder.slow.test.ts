@@ -109,10 +109,10 @@ test('forks from and restores an instant before two restarts, and keeps a new bo
   expect(await lab.names()).toEqual(['a']);
 });
 
-/** The folder as another release would have written it. `change` rewrites each record of the index and the timelines. */
+/** The folder as another release would have written it. `change` rewrites each record of the index, the timelines and the bookmarks. */
 function ofOtherRelease(change = (json: string): string => json, from = original): string {
   const dir = copyOf(from);
-  for (const name of [INDEX_FILE, ...Object.keys(indexIn(dir).timelines)]) {
+  for (const name of [INDEX_FILE, ...Object.keys(indexIn(dir).timelines), ...indexIn(dir).bookmarks.map(({ state }) => state)]) {
     const lines = readFileSync(inPast(dir, name), 'utf8').trimEnd().split('\n');
     const records = lines.map((line) => JSON.stringify(decodeLine(Buffer.from(line))).replaceAll(`"${RELEASE}"`, '"0.0.1"'));
     writeFileSync(inPast(dir, name), records.map((json) => encodeLine(change(json)).toString()).join(''));
@@ -140,8 +140,11 @@ test('opens the stored state of those bookmarks of another release whose hash di
   expect(((await lab.call('api', { method: 'GET', path: '/api/v1/nodes' })).body as ObjectList).items).toHaveLength(1);
 });
 
-test('keeps faults through an update: in the cluster, in its bookmarks, and in their session file', async () => {
-  const dir = path.join(root, 'faults');
+test.each([
+  ['saved with a bookmark', 'activeFaults'],
+  ['only in the inputs of a bookmark', 'ignored'],
+])('keeps faults through an update, also those that are %s', async (_, field) => {
+  const dir = path.join(root, field);
   const before = await start(dir);
   await before.call('fault', { action: 'apply', fault: 'stop-dns' });
   await before.call('addBookmark', { name: 'no DNS' });
@@ -151,7 +154,7 @@ test('keeps faults through an update: in the cluster, in its bookmarks, and in t
   await before.call('fault', { action: 'apply', fault: 'restore-backup' });
   await before.call('pause', null);
   await before.call('unkeep', null);
-  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, 'other'), dir));
+  const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, 'other').replace('activeFaults', field), dir));
   const saved = async () => readSession((await lab.call('saveSessionFile', null)).text);
   expect(await saved()).toMatchObject({
     faults: [{ fault: 'restore-backup' }],
