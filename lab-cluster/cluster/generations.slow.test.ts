@@ -16,8 +16,8 @@ ssh control-plane 'kubeadm upgrade plan && kubeadm upgrade apply -y $(kubeadm ve
 const HISTORIES = [
   { generation: 1, kubernetes: '1.34', hash: '8de347a59d3f18dc', isWhole: false },
   { generation: 1, kubernetes: '1.37', hash: '328b9237e8cc5a23', isWhole: true },
-  { generation: 2, kubernetes: '1.34', hash: 'fea700349753df11', isWhole: true },
-  { generation: 2, kubernetes: '1.37', hash: '09fea9d11b2205ef', isWhole: true },
+  { generation: 2, kubernetes: '1.34', hash: '13288d6b35f954b1', isWhole: true },
+  { generation: 2, kubernetes: '1.37', hash: '7a13911be75f7783', isWhole: true },
 ];
 
 test.each(HISTORIES)('generation $generation of $kubernetes has its corrections, and keeps its hash', ({ hash, isWhole, ...options }) => {
@@ -27,6 +27,16 @@ test.each(HISTORIES)('generation $generation of $kubernetes has its corrections,
   const shown = ['v1.resource.k8s.io', '[upgrade/kubeconfig]', 'pod/web-'].map((text) => output.includes(text));
   expect(shown).toEqual([isWhole, isWhole, options.generation > 1]);
   expect(cluster.traceHash).toBe(hash);
+});
+
+test.each(['managed', 'kubeadm'] as const)('a seed keeps its names, addresses and nodes in all generations of the preset %s', (preset) => {
+  const script =
+    'sleep 30; kubectl create deploy a --image=nginx -r 4; kubectl expose deploy a --port 80; sleep 9; kubectl get po,svc -A -o wide';
+  const [first, newest] = [1, NEWEST_GENERATION].map((generation) =>
+    new ScriptRunner(bootedCluster({ generation, preset, addons: true })).run(script),
+  );
+  expect(newest?.output).toContain('pod/a-');
+  expect(newest?.output).toBe(first?.output);
 });
 
 test('new clusters and the histories of a later kubelab get the newest generation, which has a recorded hash', () => {

@@ -42,7 +42,7 @@ export interface ScriptRunnerOptions {
   readonly link?: ComputerLink;
   /** The caller uses `runWaiting`, so scripts can run `kubelab test`. */
   readonly canWait?: true;
-  /** kubectl takes time to start, as in a terminal. */
+  /** kubectl takes time to start, as in a terminal. A script that only builds a starting state does not need that. */
   readonly hasStartTime?: boolean;
   /** Those of the cluster. With them and `canWait`, minikube and kind may replace it. */
   readonly clusterOptions?: ClusterOptions;

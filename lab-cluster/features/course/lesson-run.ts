@@ -64,7 +64,7 @@ function prepare(lesson: Lesson, cluster: Cluster, options: ProgressOptions = { 
   cluster.runUntil(ADD_ONS_READY_US);
   if (lesson.start !== '') {
     const setup = Object.entries(lesson.setup).map(([path, text]) => [`setup/${path}`, text] as const);
-    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) }, hasStartTime: true });
+    const runner = new ScriptRunner(cluster, { files: { ...lesson.files, ...Object.fromEntries(setup) } });
     const problem = failureOf(runner.run(strict(lesson.start)));
     if (problem !== undefined) throw new Error(`start: ${problem}`);
   }

@@ -13,17 +13,21 @@ interface Correction {
 export const CORRECTIONS = {
   /** Before, the APIService of resource.k8s.io came with the group's first object. */
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
-  /** Before, a new API server drew the uids of two objects that it did not create. That decides all later generated names. */
-  NoUnusedUids: { since: 2 },
   /** Before, an upgrade lacked the phases kubeconfig and upload-config/kubelet, and ignored the versions of etcd and CoreDNS. */
   WholeKubeadmUpgrade: { since: 2, minor: '1.34' },
-  /** Before, kubectl started at once in the scripts of lessons, exam tasks and links, so no controller acted between two calls. */
+  /** Before, kubectl started at once in solutions and in the scripts of links, so no controller acted between two calls. */
   KubectlStartTimeInScripts: { since: 2 },
   /** Before, the hash also covered causes, and the spans that only explain. */
   HashOfEffects: { since: 2 },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 export const NEWEST_GENERATION = Math.max(...Object.values(CORRECTIONS).map(({ since }) => since));
+
+/**
+ * A new API server skips this many uids, in every generation. That is no error, because all random numbers are equally true. Other ones
+ * would move the add-ons to other nodes, and a teacher's lesson that drains a node could fail.
+ */
+export const SKIPPED_UIDS = 2;
 
 const SLOT = 'generation';
 
@@ -53,4 +57,10 @@ export function generationOf({ surroundings }: Pick<Sim, 'surroundings'>): numbe
 export function isCorrected(sim: Pick<Sim, 'surroundings'>, name: keyof typeof CORRECTIONS, release?: Release): boolean {
   const { since, minor }: Correction = CORRECTIONS[name];
   return generationOf(sim) >= since || (minor !== undefined && minor !== release?.minor);
+}
+
+/** For the random numbers that a correction adds. They have their own stream, so that a seed keeps its names, addresses and nodes. */
+export function simOfCorrection(sim: Sim, name: keyof typeof CORRECTIONS, release: Release): Sim {
+  const { since, minor = release.minor }: Correction = CORRECTIONS[name];
+  return generationOf(sim) >= since && minor === release.minor ? sim.child(name) : sim;
 }

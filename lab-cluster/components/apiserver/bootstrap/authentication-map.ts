@@ -38,6 +38,7 @@ export function newAuthenticationMap(server: Server): KubeObject {
   const data = completed(server, {});
   const fieldsV1 = { 'f:data': Object.fromEntries([['.', {}], ...Object.keys(data).map((key) => [`f:${key}`, {}])]) };
   const managedFields = [{ manager: 'kube-apiserver', operation: 'Update', apiVersion: 'v1', time: now, fieldsType: 'FieldsV1', fieldsV1 }];
+  // Its own random numbers leave the generated names of each seed as they are in lessons and docs.
   const uid = sim.child('authentication').rng.uuid();
   return { ...EMPTY, metadata: { ...NAMED, uid, resourceVersion: '', creationTimestamp: now, managedFields }, data } as KubeObject;
 }

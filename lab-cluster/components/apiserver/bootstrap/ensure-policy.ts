@@ -1,7 +1,7 @@
 // Creates the default roles and bindings when the server starts, and restores what is missing in changed ones. Models
 // pkg/registry/rbac/rest PolicyData.EnsureRBACPolicy and component-helpers/auth/rbac/reconciliation.
 // Simplified: writes many objects at once directly into the store, while upstream sends a request for each.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
+import { SKIPPED_UIDS } from '../../../api/shared/releases/generations.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { BindingParts, PolicyRule, Subject } from '../../../api/rbac/rules-and-subjects.ts';
@@ -14,7 +14,6 @@ import { uncovered } from '../authz/covers.ts';
 import { withIdentity } from './with-identity.ts';
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
-const UNUSED_UIDS = 2;
 
 type RbacObject = KubeObject &
   Partial<BindingParts> & { readonly rules?: readonly PolicyRule[] | null; readonly aggregationRule?: unknown };
@@ -33,8 +32,7 @@ export function* ensurePolicy(server: Server, ctx: Context): Task<Result<undefin
       if (next !== found) changed.push(next);
     }
   }
-  if (missing.length === policy.length && !isCorrected(server.sim, 'NoUnusedUids'))
-    for (let drawn = 0; drawn < UNUSED_UIDS; drawn++) server.sim.rng.uuid();
+  if (missing.length === policy.length) for (let drawn = 0; drawn < SKIPPED_UIDS; drawn++) server.sim.rng.uuid();
   return missing.length === 0 && changed.length === 0
     ? { ok: true, value: undefined }
     : yield* server.storage.writeMany(ctx, missing, changed);

@@ -3,7 +3,7 @@
 // apiserver/pkg/apis/flowcontrol/bootstrap and pkg/controlplane/controller/defaultservicecidr.
 // Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
 // later. The address range has its finalizer from the start, while upstream's controller adds it.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
+import { isCorrected, simOfCorrection } from '../../../api/shared/releases/generations.ts';
 import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
 import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
@@ -59,7 +59,8 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   ]) {
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined) continue;
-    missing.push(withIdentity(server.sim, object));
+    const isAdded = object.metadata.name === 'v1.resource.k8s.io';
+    missing.push(withIdentity(isAdded ? simOfCorrection(server.sim, 'AllApiServicesAtStart', server.release) : server.sim, object));
   }
   if (isNew && storedAuthenticationMap(server) === undefined) missing.push(newAuthenticationMap(server));
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;

@@ -25,7 +25,7 @@ export function optionsOfTask(task: ExamTask): ClusterOptions {
 /** Brings a new cluster into the starting state, and returns the candidate's files. Throws an error if the task's `start` fails. */
 export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): UserFiles {
   cluster.runUntil(ADD_ONS_READY_US);
-  const runner = shellWith(cluster, {});
+  const runner = shellWith(cluster, {}, { hasStartTime: false });
   runner.computer.makeFolders(ANSWERS_FOLDER);
   runner.computer.writeText('/root/.kube/config', initialKubeconfig);
   for (const name of task.install) {
@@ -46,7 +46,7 @@ export function startTask(task: ExamTask, cluster: Cluster, samples: Samples): U
 
 /** A new computer that has these files. */
 export function shellWith(cluster: Cluster, files: UserFiles, options?: ConstructorParameters<typeof ScriptRunner>[1]): ScriptRunner {
-  const runner = new ScriptRunner(cluster, { ...options, hasStartTime: true });
+  const runner = new ScriptRunner(cluster, { hasStartTime: true, ...options });
   writeUserFiles(runner.computer.files, files);
   return runner;
 }
