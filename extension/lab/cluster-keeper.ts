@@ -126,7 +126,7 @@ export class ClusterKeeper implements vscode.Disposable {
     if (result.pastProblem !== undefined) void this.#warn(result.pastProblem);
     if (result.damagedFile !== undefined) void this.#reportDamage(result.damagedFile, result.options !== undefined);
     // VS Code gives a window another storage folder while an earlier extension host of the workspace still runs.
-    else if (isExpected && result.options === undefined && window === this.#window)
+    else if (isExpected && result.options === undefined && result.pastProblem === undefined && window === this.#window)
       void this.#warn(`A new cluster starts, because ${this.#whyNoneIsSaved}`);
     if (result.options !== undefined) this.#sayOnce();
     return result.options;

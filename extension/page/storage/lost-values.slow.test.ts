@@ -30,7 +30,7 @@ test('a lost file and a lost cluster are named, and the other work opens and can
   await banner.getByText('the file large.txt').waitFor();
   await tab.home.getByText('Some saved work could not be read').waitFor();
   await tab.page.getByRole('dialog', { name: 'Your saved cluster could not be read' }).waitFor();
-  for (const name of ['Try Again', 'Discard That Part']) await button(tab, name).click();
+  for (const name of ['Try Again', 'Discard']) await button(tab, name).click();
   await audit(tab, 'unreadable work');
   const [zip] = await Promise.all([tab.page.waitForEvent('download'), button(tab, 'Export My Work').click()]);
   const files = unzipSync(readFileSync(await zip.path()));

@@ -51,6 +51,8 @@ async function restart(learner: Learner, profile: Profile): Promise<void> {
 
 async function compare(learner: Learner): Promise<void> {
   if (learner.model.desk !== undefined) await learner.compareDesk();
+  // VS Code offers no Home during an exam.
+  if (learner.model.isExamRunning) return;
   await learner.compareHome();
   await learner.returnToDesk();
 }

@@ -70,7 +70,7 @@ export abstract class Screen {
     const mark = `=${++commands}=`;
     await this.see('window', '.xterm-rows', new RegExp(`${prompt}( \\S+)? \\$$`));
     for (const line of `out=$(${script}); clear; echo "${mark}"$out"${mark}" | tr ' ' ,`.split('\n'))
-      await this.use('window', '.xterm textarea', pasteLine, line);
+      await this.use('window', '.xterm', pasteLine, `${prompt}\n${line}`);
     const text = await this.see('window', '.xterm-rows', new RegExp(`${mark}(?!")\\S*${mark}.*\\$$`));
     return (text.split(mark).at(-2) ?? '').split(',').filter(Boolean);
   }
@@ -93,7 +93,10 @@ export abstract class Screen {
   }
 }
 
-function pasteLine([input]: HTMLElement[], line: string): boolean {
+/** VS Code may show several terminals, so `text` has a prompt before the line. */
+function pasteLine(terminals: HTMLElement[], text: string): boolean {
+  const [prompt = '', line] = text.split('\n');
+  const input = (terminals.find(({ textContent }) => textContent?.includes(prompt)) ?? terminals[0])?.querySelector('textarea');
   input?.dispatchEvent(Object.assign(new Event('paste'), { clipboardData: { getData: () => line } }));
   input?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13 }));
   return input !== undefined;

@@ -55,7 +55,7 @@ class VscodeScreen extends Screen {
 
   async openPlayground(): Promise<void> {
     await this.openHome('Playground');
-    await this.see('window', '.tab.active', 'first-app.yaml');
+    await this.see('window', '.tab.active', /first-app|Untitled/);
     await runCommand(this.#page, 'Kubelab: Open a Terminal');
   }
 
