@@ -6,6 +6,7 @@
 // --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
 // --no-screenshots takes one only after a failure. --slice tries a sample of the screen sizes and lessons.
+// --lean saves CPU time: the window is painted only for screenshots, and VS Code lacks its extensions for other languages.
 // --oldest installs and uses the oldest VS Code that the extension supports.
 // --only matrix, which no other run includes, writes screenshots of all states, sizes and themes to out/screenshots/matrix.
 // --only warnings runs just the first step of drive, --only preview its step with the preview, and --only charts that with a chart.
@@ -24,6 +25,7 @@ import { lastHostLines } from './lib/code-server.mjs';
 import { desktopCommand, desktopExecutable } from './lib/desktop.mjs';
 import { mustRun } from './lib/exec.mjs';
 import { runInCodeServer, runInDesktop } from './lib/host-suite.mjs';
+import { shootWindow } from './lib/lean-vscode.mjs';
 import { manifest } from './lib/manifest.mjs';
 import { withLastingVscode } from './lib/lasting-vscode.mjs';
 import { out } from './lib/paths.mjs';
@@ -182,7 +184,7 @@ async function solveLessons() {
 }
 
 async function runSteps(steps, context, profile = undefined) {
-  const shoot = async (name, page = context.page) => themes !== 'none' && page.screenshot({ path: path.join(screenshots, `${name}.png`) });
+  const shoot = async (name, page = context.page) => themes !== 'none' && shootWindow(page, path.join(screenshots, `${name}.png`));
   let broken = '';
   for (const { name, act } of steps) {
     if (broken) {
@@ -195,7 +197,7 @@ async function runSteps(steps, context, profile = undefined) {
       report.pass(`${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`);
     } catch (error) {
       broken = name;
-      await context.page.screenshot({ path: path.join(screenshots, 'failed.png') });
+      await shootWindow(context.page, path.join(screenshots, 'failed.png'));
       const logs = [...(profile ? lastHostLines(profile) : []), ...context.problems.slice(-5)].join('\n');
       report.fail(name, `${error.stack}\nsee out/screenshots/failed.png\n${await windowText(context.page)}\n${logs}`);
     }

@@ -52,7 +52,8 @@ async function runRest() {
   await inTwoLanes([
     async () => {
       const isPackaged = await script('package', ['package.mjs', '--built', '--check'], IN_A_LANE);
-      if (isPackaged) await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--slice'], IN_A_LANE);
+      if (isPackaged)
+        await scriptUnless(noVscode, 'VS Code suite', ['e2e.mjs', '--packaged', '--no-screenshots', '--lean', '--slice'], IN_A_LANE);
     },
     () => scriptUnless(noBrowser, 'determinism', ['determinism.mjs'], IN_A_LANE),
     () => scriptUnless(noBrowser, 'cluster view', ['view.mjs', '--slice'], IN_A_LANE),

@@ -1,10 +1,11 @@
 // Starts VS Code for the browser with a new profile, and stops all processes that it started.
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeServerEntry, codeServerNode } from './code-server-install.mjs';
 import { cleanEnv, mustRun } from './exec.mjs';
+import { isLean, leanServerFlags } from './lean-vscode.mjs';
 import { freePort } from './local-site.mjs';
 import { quietSettings } from './settings.mjs';
 
@@ -44,7 +45,22 @@ export function lastHostLines({ userData }) {
 
 const profileFlags = (profile) => ['--config', profile.config, '--user-data-dir', profile.userData, '--extensions-dir', profile.extensions];
 
+/** For each .vsix, a profile in which VS Code has installed it, and which no window uses. */
+const installations = new Map();
+
+/** With --lean, VS Code installs the file once, and each profile gets a copy as its only extension. */
 export async function installVsix(profile, vsix) {
+  if (!isLean) return runInstaller(profile, vsix);
+  if (!installations.has(vsix)) {
+    const original = makeProfile();
+    process.once('exit', () => removeProfile(original));
+    await runInstaller(original, vsix);
+    installations.set(vsix, original);
+  }
+  cpSync(installations.get(vsix).extensions, profile.extensions, { recursive: true });
+}
+
+async function runInstaller(profile, vsix) {
   await mustRun(codeServerNode, [codeServerEntry, ...profileFlags(profile), '--install-extension', vsix, '--force'], { env: serverEnv() });
 }
 
@@ -75,6 +91,7 @@ async function startOn(listening, profile, { allowExtensionTests = false, starts
     ...['--disable-telemetry', '--disable-update-check', '--disable-getting-started-override', '--ignore-last-opened'],
     ...(startsUntrusted ? [] : ['--disable-workspace-trust']),
     ...(allowExtensionTests ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
+    ...leanServerFlags(profile),
     ...flags,
   ];
   const env = serverEnv(password ? { PASSWORD: password } : {});

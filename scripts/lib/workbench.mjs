@@ -1,6 +1,7 @@
 // Opens VS Code in a browser for tests.
 import { chromium } from 'playwright-core';
 import { workbenchUrl } from './code-server.mjs';
+import { makeLean } from './lean-vscode.mjs';
 
 export const browserFlags = [
   '--no-sandbox',
@@ -34,6 +35,7 @@ export async function openWorkbench(
 ) {
   const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
   context.setDefaultTimeout(timeoutMs);
+  await makeLean(context);
   const page = await context.newPage();
   const problems = [];
   page.on('console', (message) => {

@@ -1,0 +1,35 @@
+// Spares VS Code the work that no test looks at, in a script that is started with --lean. Benchmarks and pictures use the whole VS Code.
+import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
+import path from 'node:path';
+import { codeServerEntry } from './code-server-install.mjs';
+
+export const isLean = process.argv.includes('--lean');
+
+/** VS Code reads all its own extensions at each load of a window, and starts several. */
+const USED_EXTENSIONS =
+  /^(yaml|json|shellscript|docker|log|markdown-(basics|language-features)|simple-browser|theme-(defaults|monokai|seti|modern-icons))$/;
+
+/** Returns flags for code-server. */
+export function leanServerFlags(profile) {
+  if (!isLean) return [];
+  const all = path.join(codeServerEntry, '../../../lib/vscode/extensions');
+  const used = path.join(profile.folder, 'built-in');
+  const isNew = mkdirSync(used, { recursive: true }) !== undefined;
+  for (const name of isNew ? readdirSync(all) : [])
+    if (USED_EXTENSIONS.test(name)) symlinkSync(path.join(all, name), path.join(used, name));
+  return ['--vscode-option', `builtin-extensions-dir=${used}`];
+}
+
+/** Chromium lays out a transparent window and takes its clicks, but computes no pixels. axe runs inside the webviews, which keep their styles. */
+export async function makeLean(context) {
+  if (!isLean) return;
+  await context.setExtraHTTPHeaders({ 'accept-encoding': 'identity' });
+  await context.addInitScript(() => {
+    if (window === top) addEventListener('DOMContentLoaded', () => document.documentElement.style.setProperty('opacity', '0'));
+  });
+}
+
+/** Also shows a transparent window. */
+export function shootWindow(page, file) {
+  return page.screenshot({ path: file, style: 'html { opacity: 1 !important }' });
+}
