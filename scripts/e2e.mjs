@@ -43,7 +43,8 @@ const themes = process.argv.includes('--no-screenshots') ? 'none' : process.argv
 if (process.argv.includes('--slice')) process.env.KUBELAB_SLICE = 'yes';
 const report = createReport();
 const say = (line) => console.log(line);
-if (process.argv.includes('--slice')) say(describeSeed(sampleSeed(manifest.version)));
+const seed = sampleSeed(manifest.version);
+say(describeSeed(seed));
 
 if (only === 'desktop') {
   if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/build.mjs']);
@@ -69,7 +70,7 @@ if (!process.argv.includes('--packaged')) {
 }
 const browser = await launchBrowser(chromium);
 const drive = (file, name, options) => () => runInNewWindow(`extension/test/drive/${file}.ts`, name, options);
-const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || 1), isWhole: process.argv.includes('--whole') };
+const wish = { exam: flag('--exam') || 'CKA', seed: Number(flag('--seed') || seed % 1_000_000), isWhole: process.argv.includes('--whole') };
 const usualParts = {
   host: runInExtensionHost,
   drive: drive('user-session', 'userSession'),

@@ -1,5 +1,6 @@
 // Actions of a user in VS Code's workbench: open files, type, click CodeLenses, read trees.
 import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { Frame, Locator, Page } from 'playwright-core';
 import { pathTo } from '../command-paths.ts';
 
@@ -24,6 +25,7 @@ export async function retry(
       return;
     } catch (error) {
       if (timeout >= TIMEOUT_MS) throw error;
+      console.log(`     repeats an action: ${stripVTControlCharacters(String(error)).replace(/\s+/g, ' ').slice(0, 300)}`);
       await afterFailure?.();
     }
   }
