@@ -13,7 +13,7 @@ const suite = path.join(dist, 'test/suite.cjs');
 
 /**
  * Runs a bundled `run()` in the extension host of code-server. `files` (name → text) are added to the workspace with the samples.
- * Resolves to `{ code, lines }`, with code 124 after a timeout.
+ * Resolves to `{ code, lines }`, with code 124 if no test ends within `timeoutMs`.
  */
 export async function runInCodeServer(
   browser,
@@ -26,6 +26,11 @@ export async function runInCodeServer(
     const ended = new Promise((resolve) => {
       end = resolve;
     });
+    const timer = setTimeout(() => end(124), timeoutMs).unref();
+    const log = (line) => {
+      lines.push(line);
+      if (/^(ok|FAIL) /.test(line)) timer.refresh();
+    };
     const { context } = await openWorkbench(browser, server, {
       folder,
       payload: [
@@ -35,10 +40,9 @@ export async function runInCodeServer(
       ],
       before: async (page) => {
         await page.exposeFunction('codeAutomationExit', (code) => end(code));
-        await page.exposeFunction('codeAutomationLog', (_type, args) => lines.push(format(...args)));
+        await page.exposeFunction('codeAutomationLog', (_type, args) => log(format(...args)));
       },
     });
-    const timer = setTimeout(() => end(124), timeoutMs);
     const code = await ended;
     clearTimeout(timer);
     await context.close();

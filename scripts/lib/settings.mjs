@@ -25,6 +25,8 @@ export const quietSettings = {
   // Settings, shortcuts and running extensions open as ordinary editors.
   'workbench.editor.useModal': 'off',
   'workbench.reduceMotion': 'on',
+  // In a busy window, the tooltip under the resting mouse would open and cover the next row. Playwright then never clicks that row.
+  'workbench.hover.delay': 3_600_000,
   // Without a graphics card, each of these repaints costs CPU time.
   'editor.cursorBlinking': 'solid',
   'editor.minimap.enabled': false,

@@ -1,4 +1,5 @@
 // Actions of a user in VS Code's workbench: open files, type, click CodeLenses, read trees.
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Frame, Locator, Page } from 'playwright-core';
@@ -25,7 +26,10 @@ export async function retry(
       return;
     } catch (error) {
       if (timeout >= TIMEOUT_MS) throw error;
-      console.log(`     repeats an action: ${stripVTControlCharacters(String(error)).replace(/\s+/g, ' ').slice(0, 300)}`);
+      const causes = stripVTControlCharacters(String(error)).match(
+        /^\w*Error.*|waiting for locator.*|<.*intercepts.*|element (is not|was).*/gm,
+      );
+      console.log(`     repeats an action: ${[...new Set(causes)].join('; ')}`);
       await afterFailure?.();
     }
   }
@@ -81,15 +85,18 @@ async function give(page: Page, answer: Answer, timeout: number): Promise<void> 
   await box.waitFor({ state: 'hidden' });
 }
 
-/** Opens a file of the workspace by its name. Retries, because the search may not find a new file at once. */
+/** Opens a file of the workspace by the end of its path. */
 export function openFile(page: Page, name: string): Promise<void> {
+  // VS Code's search has a stale list of files at first, so it finds a new file only by its whole path.
+  const whole = path.join(new URL(page.url()).searchParams.get('folder') ?? '', name);
+  const query = existsSync(whole) ? whole : name;
   return retry(
     async (timeout) => {
       // Ctrl+P would go to the shell if our terminal has the focus.
       await page.keyboard.press('F1');
-      await page.locator('.quick-input-widget:visible input').first().fill(name, { timeout });
+      await page.locator('.quick-input-widget:visible input').first().fill(query, { timeout });
       const hasText = path.basename(name);
-      await page.locator('.quick-input-list .monaco-list-row').filter({ hasText }).first().click({ timeout });
+      await clickRow(page.locator('.quick-input-list .monaco-list-row').filter({ hasText }).first(), timeout);
       await page.locator('.editor-group-container .tab.active').filter({ hasText }).first().waitFor({ timeout });
     },
     { afterFailure: () => page.keyboard.press('Escape') },
