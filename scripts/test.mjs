@@ -42,6 +42,8 @@ async function runRest() {
   await script('check', ['check.mjs']);
   const built = await script('build', ['build.mjs', '--sizes']);
   if (!built || !(await script('page', ['page.mjs', '--built']))) return;
+  // Most phases bundle their tests with esbuild, a Go program. With more memory, it spends less time on garbage collection.
+  env.GOGC ??= '400';
   // Before the two lanes, because Debian's installer runs only once at a time, and Wine needs it too.
   const noBrowser = await timed('browser', () => problemOf(async () => (env.CHROMIUM = await ensureChromium(say))));
   // Elsewhere, the tests in WebKit say that they are skipped.
@@ -62,7 +64,7 @@ async function runRest() {
     () => script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE),
     () => script('updates', ['updates.mjs', '--slice'], IN_A_LANE),
     () => script('kills', ['kills.mjs', '--slice'], IN_A_LANE),
-    () => script('Windows', ['windows.mjs', '--built'], IN_A_LANE),
+    () => script('Windows', ['windows.mjs', '--built', '--slice'], IN_A_LANE),
     () => script('slow tests', ['unit.mjs', '--slow', '--slice'], IN_A_LANE),
   ]);
 }

@@ -1,5 +1,5 @@
 // npm run windows: runs the built command and the extension's worker with Node for Windows, in a folder with a space and umlauts.
-// On Linux it uses Wine. --built uses the existing build.
+// On Linux it uses Wine. --built uses the existing build. --slice has 12 kills instead of 28.
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -13,6 +13,7 @@ const SAMPLE = 'walkthroughs/samples/my-app.yaml';
 const COPIED = ['dist', 'walkthroughs', 'lab-cluster/testing/testdata/state-format-1.jsonl'];
 
 const isWindows = process.platform === 'win32';
+const isSlice = process.argv.includes('--slice');
 const report = createReport();
 const obstacle = isWindows ? '' : await prepareWine((line) => console.log(line));
 if (obstacle !== '') {
@@ -39,8 +40,8 @@ try {
   });
   const { output } = await mustRun(process.execPath, [path.join(dist, 'serve/kubelab.cjs'), 'run', SAMPLE]);
   await inWindows(['use.mjs', SAMPLE, /^trace hash: (\w+)$/m.exec(output)[1]]);
-  await inWindows(['kills.mjs', 'dist', '--only', 'serve', '--kills', '20']);
-  await inWindows(['kills.mjs', 'dist', '--only', 'worker', '--kills', '8']);
+  await inWindows(['kills.mjs', 'dist', '--only', 'serve', '--kills', isSlice ? '8' : '20']);
+  await inWindows(['kills.mjs', 'dist', '--only', 'worker', '--kills', isSlice ? '4' : '8']);
 } finally {
   if (!isWindows) await stopWine();
   rmSync(folder, { recursive: true, force: true });

@@ -55,17 +55,21 @@ export async function checkInstallations(report) {
 async function checkPackage(folder, env) {
   const { filename, size } = await packCommand(folder);
   if (size > MAX_BYTES) throw new Error(`${filename} has ${size} bytes, more than ${MAX_BYTES}`);
-  const installed = await installAndRun(path.join(folder, 'packed'), path.join(folder, filename), env);
+  await installAndRun(path.join(folder, 'packed'), path.join(folder, filename), env);
+  const installed = await useCommands(path.join(folder, 'packed'), env);
   if (installed !== 1) throw new Error(`it installed ${installed - 1} other packages`);
 }
 
-/** Installs the last commit, without uncommitted changes. */
+/** Installs the last commit, without uncommitted changes. It must have each file of the package, whose commands were tried. */
 async function checkGit(folder, env) {
   if (!existsSync(path.join(root, '.git'))) return 'this is not a Git repository';
   await installAndRun(path.join(folder, 'from-git'), `git+${pathToFileURL(root)}`, env);
+  const packed = readdirSync(path.join(folder, 'packed/node_modules/kubelab'), { recursive: true, encoding: 'utf8' });
+  // Each command saves its own compiled code.
+  const shipped = packed.filter((file) => !file.endsWith('.v8'));
+  expectFiles(path.join(folder, 'from-git/node_modules/kubelab'), shipped);
 }
 
-/** Returns the number of packages that npm installed. */
 async function installAndRun(folder, source, env) {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'package.json'), '{ "private": true }\n');
@@ -76,6 +80,10 @@ async function installAndRun(folder, source, env) {
   if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/run.v8'))) throw new Error('kubelab run saved no compiled code');
   if (existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/programs.v8')))
     throw new Error('kubelab run loaded the programs of containers, which the sample does not need');
+}
+
+/** Returns the number of packages that npm installed. */
+async function useCommands(folder, env) {
   const manifest = path.join(folder, 'shell.yaml');
   writeFileSync(manifest, POD_WITH_SHELL);
   const { output: steps } = await mustRun(installedCommand(folder), ['run', manifest, '--until', '30s'], { cwd: folder, env });

@@ -142,7 +142,7 @@ export async function inspect({ page, shoot }: StepContext, name: string): Promi
 export async function axeFindings(frame: Frame): Promise<readonly string[]> {
   if (await frame.evaluate('window.axe === undefined')) await frame.evaluate(axe.source);
   const { violations } = await frame.evaluate<axe.AxeResults>(
-    "axe.run({ preload: false, iframes: false, rules: { 'target-size': { enabled: true } } })",
+    "axe.run({ preload: false, iframes: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })",
   );
   const findings = violations.flatMap(({ id, nodes }) =>
     nodes.map(({ html, any }) => `${id}: ${html.slice(0, 100)} ${any[0]?.message ?? ''}`),

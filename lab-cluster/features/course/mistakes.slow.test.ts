@@ -4,7 +4,7 @@ import { courseLesson, courseNames, problemsIn } from '../../testing/course/cour
 import { sliceOf } from '../../testing/slice.ts';
 import { mistakeTrials } from './check-lesson.ts';
 
-test.each(sliceOf('mistakes', courseNames(), 6))('%s gives each mistake its hint', (name) => {
+test.each(sliceOf('mistakes', courseNames(), 12))('%s gives each mistake its hint', (name) => {
   const trials = [...mistakeTrials(courseLesson(name))];
   expect(problemsIn(trials)).toEqual([]);
   expect(trials.length).toBeGreaterThanOrEqual(5);

@@ -5,7 +5,7 @@ import { sampleRng } from '../slice.ts';
 import { FAULT_KINDS, type FaultKind } from './chaos-faults.ts';
 import { runChaos } from './chaos.ts';
 
-const SLICE_SEEDS = 25;
+const SLICE_SEEDS = 10;
 const ALL_SEEDS = 500;
 /** Every tenth history runs twice, and must give the same hash. */
 const REPEAT_EVERY = 10;

@@ -12,6 +12,7 @@ import { forwardPort } from '../../../../testing/clients/kubectl-forward.ts';
 import { ServedLab } from '../../../../testing/fixtures/served-lab.ts';
 import { streamPrograms } from '../../../../testing/fixtures/stream-programs.ts';
 import { needs } from '../../../../testing/skip.ts';
+import { sliceOf } from '../../../../testing/slice.ts';
 
 let lab: ServedLab;
 let config: KubeConfig;
@@ -59,7 +60,7 @@ async function killKubelet(): Promise<void> {
   });
 }
 
-describe.each(['1.27', '1.30', '1.33', '1.34'])('kubectl %s', (version) => {
+describe.each(['1.27', ...sliceOf('heavy streams', ['1.30', '1.33', '1.34'])])('kubectl %s', (version) => {
   const binary = findKubectl(version);
   const options = (): { kubeconfig: string; cacheDir: string } => ({
     kubeconfig: lab.kubeconfig,
