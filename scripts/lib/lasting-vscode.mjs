@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { openChromiumProfile } from './chromium.mjs';
 import { installVsix, makeProfile, removeProfile, startCodeServer } from './code-server.mjs';
+import { shootWindow } from './lean-vscode.mjs';
 import { vsixFile } from './paths.mjs';
 import { browserFlags, openWorkbench } from './workbench.mjs';
 import { copySamples } from './workspace.mjs';
@@ -34,7 +35,8 @@ export async function withLastingVscode(screenshot, act) {
     await installVsix(profile, vsixFile);
     await act({ folder, openWindow, quit });
   } catch (error) {
-    await context?.pages().at(-1)?.screenshot({ path: screenshot });
+    const page = context?.pages().at(-1);
+    if (page !== undefined) await shootWindow(page, screenshot);
     throw error;
   } finally {
     await quit().finally(() => removeProfile(profile));
