@@ -35,7 +35,8 @@ interface LinkCluster {
 export function* runLink(link: Link, checked: ClusterOptions): Generator<void, LinkCluster> {
   const { history, instantUs = 0, release = 'unknown' } = link;
   const options: ClusterOptions = {
-    ...asRecorded(checked),
+    // Only a link that pauses at an instant promises one exact state.
+    ...(link.instantUs === undefined ? checked : asRecorded(checked)),
     podLimit: Math.min(checked.podLimit ?? LINK_LIMITS.pods, LINK_LIMITS.pods),
     hasSharedKeys: true,
     ...(history?.start && { resume: withSharedKeys(stateIn(history.start, 'history.start')) }),
