@@ -68,7 +68,7 @@ export class MockExams implements vscode.Disposable {
     const storage = workspaceStorage(extension);
     this.#parts = parts;
     this.entries = parts.catalog.tasks;
-    this.#notes = new SittingNotes(parts.progress, extension.workspaceState);
+    this.#notes = new SittingNotes(parts.progress, extension);
     this.#stores = {
       exam: new SittingStore(host.path.join(storage, 'exam')),
       practice: new SittingStore(host.path.join(storage, 'exam-practice')),

@@ -2,6 +2,7 @@
 import type * as vscode from 'vscode';
 import { isSolved } from '../../lab-cluster/features/paths/results.ts';
 import { isFinished, type Sitting } from '../../lab-cluster/index.ts';
+import { OpenedSolutions } from '../hand-in/opened-solutions.ts';
 import type { ProgressStore } from '../lessons/progress-store.ts';
 import { noRecord } from '../lessons/saved-progress.ts';
 import { examId, examTaskId } from './exam-rows.ts';
@@ -14,8 +15,10 @@ const solutionKey = 'kubelab.exam.openedSolution';
 export class SittingNotes {
   readonly #progress: ProgressStore;
   readonly #memory: vscode.Memento;
+  readonly #solutions: OpenedSolutions;
 
-  constructor(progress: ProgressStore, workspaceState: vscode.Memento) {
+  constructor(progress: ProgressStore, { workspaceState, globalState }: vscode.ExtensionContext) {
+    this.#solutions = new OpenedSolutions(globalState);
     this.#progress = progress;
     this.#memory = workspaceState;
   }
@@ -31,6 +34,7 @@ export class SittingNotes {
   }
 
   noteSolution(sitting: Sitting): void {
+    this.#solutions.addTask(`task/${sitting.tasks[0]?.name}`);
     void this.#memory.update(solutionKey, attemptIdOf(sitting));
   }
 

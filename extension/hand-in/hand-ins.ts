@@ -101,7 +101,9 @@ export class HandIns implements vscode.Disposable {
     const details = await progress.attempts.details(subject);
     if (details?.sitting !== undefined) {
       const { exam, tasks } = details.sitting;
-      const usedSolution = exam === undefined && hasSeenSolution(progress.attempts.all, `task/${tasks[0]?.name}`, subject);
+      const [step, atMs = 0] = [`task/${tasks[0]?.name}`, progress.attempts.find(subject)?.atMs];
+      const usedSolution =
+        exam === undefined && (this.#solutions.hasTaskBefore(step, atMs) || hasSeenSolution(progress.attempts.all, step, subject));
       return sittingDraft(details.sitting, details.work, { usedSolution });
     }
     const entry = catalog.all.find((each) => stepIdOf(each) === subject);

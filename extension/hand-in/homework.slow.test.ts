@@ -12,7 +12,7 @@ import type { User } from '../test/stand-in/user.ts';
 const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
 const paint = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
 
-async function sends(user: User, message: FromHome | { readonly type: 'check' }, page = 'kubelab.home'): Promise<HomeState> {
+async function sends(user: User, message: FromHome | { readonly type: 'check' | 'opened' }, page = 'kubelab.home'): Promise<HomeState> {
   await user.does('clicks', () => {
     user.window.panels.find(page)?.fromPage.fire(message);
     return new Promise((resolve) => setTimeout(resolve, 1000));
@@ -64,6 +64,12 @@ test('the teacher sees a solution that was opened before a reset', () =>
     await presses(user, { type: 'start', id: 'lessons/paint', task: 0 }, 1);
     await user.types(paint('blue'));
     expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 1, notes: ['Opened the solution of task 1.'] });
+    await opens(user, '#/task/paint');
+    await sends(user, { type: 'opened' }, 'kubelab.exam');
+    await user.does('starts again', () => user.app.course.load().exams.practise('paint', 2));
+    await sends(user, { type: 'check' }, 'kubelab.exam');
+    const attempt = user.app.course.load().progress.attempts.all.at(-1);
+    expect([attempt?.seed, (await handsIn(user, attempt?.id ?? '')).grade?.notes]).toEqual([2, ['Opened the solution.']]);
   }));
 
 test('an exam task, and a drill whose cluster has ended, get the points that the learner saw', () =>

@@ -7,8 +7,10 @@ import { isSolved } from '../../lab-cluster/features/paths/results.ts';
 type Opened = Readonly<Record<string, readonly number[]>>;
 
 const openedKey = 'kubelab.handIn.solutions';
+/** When the solution of each exam task was first opened. */
+const datesKey = 'kubelab.handIn.solutionDates';
 
-/** For lessons, whose attempts are listed only when they are finished. */
+/** An attempt is listed only at the end of a lesson, or at the check of an exam task. */
 export class OpenedSolutions {
   readonly #memory: vscode.Memento;
 
@@ -18,6 +20,14 @@ export class OpenedSolutions {
 
   of(step: string): readonly number[] {
     return this.#memory.get<Opened>(openedKey, {})[step] ?? [];
+  }
+
+  addTask(step: string): void {
+    void this.#memory.update(datesKey, { [step]: Date.now(), ...this.#memory.get<object>(datesKey) });
+  }
+
+  hasTaskBefore(step: string, dateMs: number): boolean {
+    return (this.#memory.get<Readonly<Record<string, number>>>(datesKey, {})[step] ?? dateMs) < dateMs;
   }
 
   add(step: string, tasks: readonly number[]): void {

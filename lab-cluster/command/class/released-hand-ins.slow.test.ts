@@ -30,7 +30,7 @@ test.each([
 
 test('an answer of 0.7.0 keeps its points, although the task now asks for more', async () => {
   const text = saved('hand-in/testdata/course/changed-goal');
-  const notes = ['Graded by the earlier revision of the task that the learner had.'];
+  const notes = ['Graded by an earlier revision of the task (0.7.0).'];
   expect(await rowsOf(text)).toMatchObject([{ grade: { points: 5, isExact: true, notes } }]);
   expect(await rowsOf(text.replaceAll('"0.7.0"', '"0.8.0"'))).toMatchObject([{ grade: { points: 1, claim: { points: 5 } } }]);
 });

@@ -8,9 +8,9 @@ const worth = (points: number): string => `title: T\ntasks: [{ title: T, goals: 
 const revisionOf = (points: number): string => lessonOf({ 'lesson.yaml': worth(points) }).revision;
 const folder = {
   'lesson.yaml': worth(1),
-  'earlier/0.10.0.yaml': worth(2),
+  'earlier/0.9.0.yaml': worth(2),
   'earlier/0.8.0.yaml': worth(3),
-  'earlier/week-9.yaml': worth(4),
+  'earlier/99.0.0.yaml': worth(4),
 };
 
 test.each([
@@ -24,6 +24,25 @@ test.each([
   ['0.7.0', revisionOf(5), 'missing', 1],
 ])('release %s with revision %s is %s', (release, revision, found, points) => {
   expect(answeredLesson(folder, { release, revision })).toMatchObject({ found, copy: { tasks: [{ goals: [{ points }] }] } });
+});
+
+test('a file cannot choose a revision that is older than its cluster', () => {
+  const foundIn = (generation: number, revision?: string) =>
+    answeredLesson(folder, { release: '0.7.0', revision, runs: [{ options: { generation } }] }).found;
+  expect([foundIn(1, revisionOf(2)), foundIn(2, revisionOf(2)), foundIn(2), foundIn(2, revisionOf(4))]).toEqual([
+    'earlier',
+    'missing',
+    'present',
+    'earlier',
+  ]);
+});
+
+test('with the same goals, the release chooses the start', () => {
+  const changed = { 'lesson.yaml': `${worth(1)}start: new\nearlier: { 0.9.0: { start: old } }` };
+  expect(['0.9.0', '0.10.0'].map((release) => answeredLesson(changed, { release, revision: revisionOf(1) }).copy.start)).toEqual([
+    'old',
+    'new',
+  ]);
 });
 
 test('an exam task keeps its values in an earlier revision', () => {

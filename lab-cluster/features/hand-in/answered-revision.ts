@@ -1,21 +1,26 @@
 // Finds the revision of a lesson or exam task that a work answers, among those in the reader's own copy.
+import { RELEASE } from '../../base/release.ts';
 import { isNewer } from '../../components/node/packages/catalogue.ts';
 import type { Lesson, LessonFolder } from '../course/lesson.ts';
 import { earlierEditions, readLesson } from '../course/read-lesson.ts';
 import { earlierTexts } from '../course/revisions/earlier-texts.ts';
 import { taskOf } from '../exam/exam-run.ts';
 import type { SatTask } from '../exam/sitting.ts';
-import type { Work } from './work.ts';
+import type { Run, Work } from './work.ts';
 
 export interface Answered<Copy> {
   /** The present revision if the answered one is missing. */
   readonly copy: Copy;
   readonly found: 'present' | 'earlier' | 'missing';
+  /** That of an earlier one. */
+  readonly name?: string;
 }
 
-type Origin = Pick<Work, 'release' | 'revision'>;
+type Origin = Pick<Work, 'release' | 'revision'> & { readonly runs?: readonly Pick<Run, 'options'>[] };
 type Named<Copy> = readonly { readonly name: string; readonly copy: Copy }[];
 type TaskFile = Pick<SatTask, 'name' | 'file' | 'kubernetes'>;
+
+const LAST_OF_GENERATION_1 = '0.9.0';
 
 export function answeredLesson(folder: LessonFolder, origin: Origin): Answered<Lesson> {
   const { lesson, earlier } = revisionsIn(folder);
@@ -35,19 +40,23 @@ export function lessonOf(folder: LessonFolder): Lesson {
 function choose<Copy>(
   present: Copy,
   earlier: Named<Copy>,
-  { release, revision }: Origin,
+  { release, revision, runs }: Origin,
   revisionOf: (copy: Copy) => string,
 ): Answered<Copy> {
-  if (revision !== undefined && revision === revisionOf(present)) return { copy: present, found: 'present' };
-  const [match] = revision === undefined ? releasedSince(release, earlier) : earlier.filter(({ copy }) => revisionOf(copy) === revision);
-  if (match !== undefined) return { copy: match.copy, found: 'earlier' };
-  return { copy: present, found: revision === undefined ? 'present' : 'missing' };
+  // No learner began a cluster of a later generation in a revision that had been replaced before it.
+  const isLater = (runs?.[0]?.options.generation ?? 1) > 1;
+  const possible = earlier.filter(({ name }) => !isLater || !isPastRelease(name) || isNewer(name, LAST_OF_GENERATION_1));
+  const released = possible.filter(({ name }) => isPastRelease(name) && !isNewer(release, name));
+  // The text of the work's release comes first, because it may have the same goals and another start.
+  const ofRelease = released.sort((a, b) => (isNewer(a.name, b.name) ? 1 : -1)).slice(0, 1);
+  const match = [...ofRelease, { copy: present }, ...possible].find(({ copy }) => revision === undefined || revisionOf(copy) === revision);
+  if (match === undefined) return { copy: present, found: 'missing' };
+  return { ...match, found: match.copy === present ? 'present' : 'earlier' };
 }
 
-/** Oldest first. A name that is a version says which release was the last to have that revision. */
-function releasedSince<Copy>(release: string, earlier: Named<Copy>): Named<Copy> {
-  const later = earlier.filter(({ name }) => /^\d+\.\d+\.\d+$/.test(name) && !isNewer(release, name));
-  return later.sort((a, b) => (isNewer(a.name, b.name) ? 1 : -1));
+/** Such a name says which release was the last to have that revision. */
+function isPastRelease(name: string): boolean {
+  return /^\d+\.\d+\.\d+$/.test(name) && isNewer(RELEASE, name);
 }
 
 let last: { readonly key: string; readonly lesson: Lesson; readonly earlier: Named<Lesson> } | undefined;

@@ -14,7 +14,7 @@ import type { WorkSource } from './work.ts';
 /** `sources`: one for each part. Throws an error if the hand-in cannot be graded. */
 export function gradeHandIn(text: string, sources: readonly WorkSource[], options: Pick<ReplayOptions, 'nowMs'> = {}): Grade {
   const [handIn, [first]] = [readHandIn(text), sources];
-  const { title, clusters, tasks, usesEarlier, notes, score, seenScore } =
+  const { title, clusters, tasks, earlier, notes, score, seenScore } =
     first && 'folder' in first ? lessonEvidence(handIn, first.folder, options) : examEvidence(handIn, sources, options);
   const verified = score(verifiedMarks);
   const claim = tasks.some(({ doubt }) => doubt !== undefined) ? (handIn.score ?? seenScore) : verified;
@@ -26,6 +26,6 @@ export function gradeHandIn(text: string, sources: readonly WorkSource[], option
     ...verified,
     ...(!isVerified && { claim }),
     isExact: tasks.every(({ doubt = 'updated' }) => doubt === 'updated'),
-    notes: [...notes, ...gradeNotes(handIn, { tasks, replayed: score(replayedMarks), isVerified, usesEarlier })],
+    notes: [...notes, ...gradeNotes(handIn, { tasks, replayed: score(replayedMarks), isVerified, earlier })],
   };
 }

@@ -14,9 +14,9 @@ interface Known {
   readonly identity?: Identity;
 }
 
-/** A learning platform puts the learner's name and number into the path. */
+/** These put a learner's name and number into the path. For Canvas only the file's name counts, because a dated folder looks alike. */
 const MOODLE = /(?:^|\/)([^/]+?)_(\d+)_assignsubmission_/;
-const CANVAS = /(?:^|\/)([^/_]+)_(?:LATE_)?(\d+)_\d+_/;
+const CANVAS = /^(?:.*\/)?([^/_]+)_(?:LATE_)?(\d+)_\d+_[^/]*$/;
 /** What browsers and file managers add to the name of a second copy. */
 const COPY_SUFFIX = /(?: ?\(\d+\)|(?: -)? copy)+(?=(?:\.[\w-]+)?$)/i;
 

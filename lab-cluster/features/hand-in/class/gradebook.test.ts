@@ -34,6 +34,8 @@ test.each([
   [moodle('Bo Ray_8'), moodle('Ann Lee_7'), 'Bo Ray', 'Ann Lee'],
   [moodle('Ann Lee_8'), moodle('Ann Lee_7'), 'Ann Lee', 'Ann Lee'],
   ['raybo_LATE_124_457_a', 'leeann_123_456_a', 'raybo', 'leeann'],
+  ['hw_1_2_all.zip/bo_3_4_a', 'hw_1_2_all.zip/ann_5_6_a', 'bo', 'ann'],
+  ['hw_1_2_all/bo', 'hw_1_2_all/ann', 'hw_1_2_all/bo', 'hw_1_2_all/ann'],
   ['bo/a', 'ann/a', 'bo/a', 'ann/a'],
   ['learner-1', 'learner-2', 'learner-1', 'learner-2'],
 ])('identical files at %s and %s are both graded and marked', async (one, other, first, second) => {

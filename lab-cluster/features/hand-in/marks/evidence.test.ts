@@ -23,7 +23,7 @@ function workOf(hours: number, rest?: Partial<Work>): Work {
 
 function notesOf(tasks: readonly Evidence[], handIn?: Partial<HandIn>, outcome?: object): string {
   const file = { step: 'lesson/a', parts: [{ work: workOf(1) }], ...handIn } as HandIn;
-  return gradeNotes(file, { tasks, replayed: { points: 1, maxPoints: 2 }, isVerified: true, usesEarlier: false, ...outcome }).join('|');
+  return gradeNotes(file, { tasks, replayed: { points: 1, maxPoints: 2 }, isVerified: true, earlier: [], ...outcome }).join('|');
 }
 
 test.each([
@@ -64,13 +64,13 @@ test('the notes say why a replay is not proof, and what it gave', () => {
     /learner’s run\. The replay alone gives 1\/2\.$/,
   );
   expect(notesOf([evidence('1', '1', 'differed'), evidence('00', '11')])).toMatch(/are the same\.\|.*another mark for 2 goals\.$/);
-  expect(notesOf([evidence('1', '1', 'missing revision')], {}, { isVerified: false })).toMatch(/lacks that revision.*gives 1\/2\.$/);
+  expect(notesOf([evidence('1', '1', 'missing revision')], {}, { isVerified: false })).toMatch(/No revision.*gives 1\/2\.$/);
 });
 
 test('the notes name earlier revisions and opened solutions', () => {
   const tasks = [evidence('1', '1'), { ...evidence('1', '1'), title: 'Old', revision: 'a' }];
-  expect(notesOf(tasks, { step: 'exam/CKA' }, { usesEarlier: true })).toContain('revision of “Old” that');
-  expect(notesOf(tasks, {}, { usesEarlier: true })).toContain('revision of the lesson that');
+  expect(notesOf(tasks, { step: 'exam/CKA' }, { earlier: ['0.7.0', '0.7.0'] })).toContain('revision of “Old” (0.7.0).');
+  expect(notesOf(tasks, {}, { earlier: ['may'] })).toContain('revision of the lesson (may).');
   expect([{ solutions: [1] }, { solutions: [0, 2] }, { solutions: [0], step: 'task/a' }].map((file) => notesOf([], file))).toEqual([
     'Opened the solution of task 2.',
     'Opened the solutions of tasks 1 and 3.',

@@ -26,7 +26,8 @@ export interface Replayed {
   readonly title: string;
   readonly clusters: readonly LessonCluster[];
   readonly tasks: readonly Evidence[];
-  readonly usesEarlier: boolean;
+  /** The names of the earlier revisions that it used. */
+  readonly earlier: readonly string[];
   readonly notes: readonly string[];
   readonly score: (marksOf: (task: Evidence) => GoalMarks) => Score;
   /** The claim of a file that states no score. */

@@ -22,8 +22,8 @@ export function examEvidence(handIn: HandIn, sources: readonly WorkSource[], opt
   const answered = sources
     .filter((source) => 'file' in source)
     .map((source, part) => {
-      const { copy, found } = answeredTask(source, parts[part]?.work ?? { release });
-      return { ...copy, found, task: taskOf(copy, seed) };
+      const { copy, found, name: earlier } = answeredTask(source, parts[part]?.work ?? { release });
+      return { ...copy, found, earlier, task: taskOf(copy, seed) };
     });
   const tasks = answered.map(({ task, samples, found }, part): Evidence => {
     const [{ name: key, title, goals, revision }, work, seen] = [task, parts[part]?.work, handIn.seen[part] ?? ''];
@@ -51,7 +51,7 @@ export function examEvidence(handIn: HandIn, sources: readonly WorkSource[], opt
     title: exam === undefined ? (tasks[0]?.title ?? '') : `${exam} mock exam`,
     clusters: answered.map(({ task }) => task.cluster),
     tasks,
-    usesEarlier: answered.some(({ found }) => found === 'earlier'),
+    earlier: answered.flatMap(({ earlier }) => earlier ?? []),
     notes: [],
     score,
     seenScore: score(claimedMarks),

@@ -10,7 +10,7 @@ interface Outcome {
   /** What the replay alone would give. */
   readonly replayed: Score;
   readonly isVerified: boolean;
-  readonly usesEarlier: boolean;
+  readonly earlier: readonly string[];
 }
 
 const MAX_LISTED = 50;
@@ -39,7 +39,7 @@ function causeOf(doubt: Doubt, { parts }: HandIn): string {
   const other = parts.flatMap(({ work }) => work?.release ?? []).find((release) => release !== RELEASE);
   const place = other === undefined ? '' : ` in Kubelab ${other}`;
   return {
-    'missing revision': `The learner had other goals${place}. Your copy lacks that revision, so the replay used your goals.`,
+    'missing revision': `The file answers other goals${place}. No revision in your copy fits it, so the replay used your present goals.`,
     shortened: 'The replay differed from the learner’s run, because long pauses were shortened.',
     differed: `The replay differed from the learner’s run${place}.`,
     updated: `The replay is exact, but the learner worked${place || ' across an update'}, where the goals may have differed.`,
@@ -47,10 +47,10 @@ function causeOf(doubt: Doubt, { parts }: HandIn): string {
   }[doubt];
 }
 
-function revisionNotes({ step }: HandIn, { tasks, usesEarlier }: Outcome): readonly string[] {
+function revisionNotes({ step }: HandIn, { tasks, earlier }: Outcome): readonly string[] {
   const titles = tasks.flatMap(({ revision, title }) => (revision === undefined ? [] : `“${title}”`));
   const subject = step.startsWith('exam/') ? listed(titles) : `the ${step.split('/')[0]}`;
-  return usesEarlier ? [`Graded by the earlier revision of ${subject} that the learner had.`] : [];
+  return earlier.length === 0 ? [] : [`Graded by an earlier revision of ${subject} (${listed([...new Set(earlier)])}).`];
 }
 
 function solutionNotes({ step, solutions = [] }: HandIn): readonly string[] {

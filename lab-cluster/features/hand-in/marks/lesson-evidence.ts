@@ -49,7 +49,7 @@ export function lessonEvidence({ parts, hints, seen }: HandIn, folder: LessonFol
     title: lesson.title,
     clusters: [lesson.cluster],
     tasks,
-    usesEarlier: attempts.some(({ found }) => found === 'earlier'),
+    earlier: attempts.flatMap(({ name }) => name ?? []),
     notes: undoesStart ? [UNDONE_LESSON] : [],
     score: (marksOf) =>
       totalOf(
@@ -64,9 +64,9 @@ export function lessonEvidence({ parts, hints, seen }: HandIn, folder: LessonFol
 }
 
 function attemptOf(work: Work, folder: LessonFolder, options: ReplayOptions) {
-  const { copy: lesson, found } = answeredLesson(folder, work);
+  const { copy: lesson, found, name } = answeredLesson(folder, work);
   const { tasks: marks, isExact, undoesStart } = replayLesson(work, lesson, options);
-  return { lesson, found, marks, doubt: doubtOf(work, { found, isExact }), undoesStart: undoesStart && !asksForRewind(lesson) };
+  return { lesson, name, marks, doubt: doubtOf(work, { found, isExact }), undoesStart: undoesStart && !asksForRewind(lesson) };
 }
 
 /** Simplified: format 1 has no points. If a task had another number of goals then, each counts as one. */
