@@ -63,6 +63,7 @@ async function runRest() {
     () => script('kubectl', ['kubectl.mjs', '--slice'], IN_A_LANE),
     () => script('long simulations', ['soak.mjs', '--slice'], IN_A_LANE),
     () => script('updates', ['updates.mjs', '--slice'], IN_A_LANE),
+    () => script('hand-ins', ['hand-ins.mjs', '--slice'], IN_A_LANE),
     () => script('kills', ['kills.mjs', '--slice'], IN_A_LANE),
     () => script('Windows', ['windows.mjs', '--built', '--slice'], IN_A_LANE),
     () => script('slow tests', ['unit.mjs', '--slow', '--slice'], IN_A_LANE),
