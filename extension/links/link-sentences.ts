@@ -6,8 +6,8 @@ import { clockOf, missingText, RELEASE } from '../../lab-cluster/index.ts';
 import { named } from '../terminal/sentences.ts';
 import type { MadeLink } from './link-support.ts';
 
-/** Chats and mail programs may cut a longer link. */
-const LONG_CHARACTERS = 8000;
+/** The links of small clusters are shorter. The summary gives their length without a warning. */
+const LONG_CHARACTERS = 16_000;
 /** Half of what Firefox takes as an address. */
 const MAX_ADDRESS_CHARACTERS = 500_000;
 
@@ -28,7 +28,8 @@ export function describeLink(
     fragment.length > LONG_CHARACTERS &&
       `${length} ${isTooLong ? 'That is too long for a URL, so send it as a file.' : 'Chat or email apps may truncate it, so a file is safer.'}`,
   ].filter((warning) => warning !== false);
-  const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}. Nothing is uploaded: the link itself holds all of it.`;
+  const size = fragment.length > LONG_CHARACTERS ? '' : ` ${length} If an app truncates it, send it as a file.`;
+  const summary = `The link opens this cluster at ${clockOf(instantUs)}, with ${contentText(files, commands)}. Nothing is uploaded: the link itself holds all of it.${size}`;
   return { fragment, files, commands, summary, warnings, isTooLong };
 }
 

@@ -235,8 +235,8 @@ test.each(['Cancel', 'two minutes', 'a crash', 'a reload'])('the user’s cluste
 );
 
 test.each([
-  [8000, [], false],
-  [8001, [expect.stringContaining('a file is safer')], false],
+  [16_000, [], false],
+  [16_001, [expect.stringContaining('a file is safer')], false],
   [500_001, [expect.stringContaining('send it as a file')], true],
 ])('a link of %i characters gets the right advice', (length, warnings, isTooLong) => {
   const written = { fragment: 'x'.repeat(length), instantUs: 0, secrets: [], isExact: true, hasResult: true };

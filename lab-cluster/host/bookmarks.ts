@@ -41,13 +41,13 @@ export class Bookmarks {
     return found;
   }
 
-  add(fields: Omit<Bookmark, 'id' | 'isExact'>): BookmarkRow {
+  add(fields: Omit<Bookmark, 'id' | 'isExact'>, { isSaved = true } = {}): BookmarkRow {
     const alike = this.#all.filter(({ isFork, isRestart }) => isFork === fields.isFork && isRestart !== true);
     if (!fields.isFork && this.room === 0) throw new Error(`there are already ${MAX_NAMED} bookmarks: remove one first`);
     const dropped = fields.isFork && alike.length >= MAX_FORKS ? alike[0] : undefined;
     const bookmark = { ...fields, id: this.#nextId++, isExact: fields.recording !== undefined };
     this.#set([...this.#all.filter((other) => other !== dropped), bookmark]);
-    this.onAdd?.(bookmark);
+    if (isSaved) this.onAdd?.(bookmark);
     return rowOf(bookmark);
   }
 

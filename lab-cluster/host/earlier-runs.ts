@@ -6,7 +6,7 @@ import type { Bookmark, Bookmarks } from './bookmarks.ts';
 import { withOptionsOf } from './saved-notes.ts';
 import type { SavedPast, SavedPoint, SavedRecording } from './saved-past.ts';
 import { faultsOfInputs } from '../cluster/time/snapshots/faults-of-inputs.ts';
-import { missingText } from '../cluster/time/snapshots/missing.ts';
+import { missingAt, missingText } from '../cluster/time/snapshots/missing.ts';
 import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 import { startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
 
@@ -35,7 +35,8 @@ export async function arriveAtSaved(around: Surroundings, bookmark: Bookmark): P
   const kept = past.readState(bookmark.id);
   const settings = { ...withOptionsOf(kept, options), eventsBefore: eventCount };
   const { missing, ...arrival } = await time.inSlices(startSnapshot(settings, await keptSnapshot(around, bookmark, kept)));
-  return { ...arrival, note: `Its stored state was opened without its history, because ${reason}. ${missingText(missing)}` };
+  const losses = missingText([...missing, ...missingAt(bookmark, kept.state)]);
+  return { ...arrival, note: `Its stored state was opened without its history, because ${reason}. ${losses}` };
 }
 
 /** Rejects if the bookmark's file cannot be read. */

@@ -32,6 +32,8 @@ export interface SavedPoint {
 export interface SavedPast {
   /** Whether the user's own bookmarks fill the budget of the disk. */
   readonly isFull: boolean;
+  /** For the bookmarks of a session file. They get half of the budget, so that they do not displace the cluster that ran before. */
+  readonly importBytes: number;
   /** The bookmarks of the restarts that have led to the running cluster, newest first. */
   readonly restarts: readonly number[];
   /** Call this with each new cluster, before it runs. The first call adds the kept bookmarks. */

@@ -5,6 +5,8 @@ import type { Missing } from '../cluster/time/snapshots/missing.ts';
 import { withSharedKeys } from '../cluster/wiring/cluster-keys.ts';
 import type { Lab } from './lab.ts';
 import { TimeTravel } from './time-travel.ts';
+import { taggedJson } from '../cluster/time/session-json.ts';
+import { Keeper } from './keeper.ts';
 
 export async function bookmarksToSave(lab: Lab): Promise<readonly SessionBookmark[]> {
   const time = lab.feature(TimeTravel);
@@ -18,17 +20,25 @@ export async function bookmarksToSave(lab: Lab): Promise<readonly SessionBookmar
   return saved;
 }
 
-/** `replayed`: the inputs of the session, if they have led to its hash. Returns the bookmarks that cannot be added. */
+/** `replayed`: the inputs of the session, if they have led to its hash. Returns the bookmarks that cannot be added or saved. */
 export function addSessionBookmarks(lab: Lab, session: SessionFile, replayed: readonly LoggedInput[] | undefined): readonly Missing[] {
   const { options } = lab;
   const { bookmarks } = lab.feature(TimeTravel);
-  return session.bookmarks.flatMap(({ name, timeUs, revision, eventCount, inputs, snapshot: stored }) => {
+  const { past } = lab.feature(Keeper);
+  let roomBytes = past?.importBytes ?? 0;
+  return session.bookmarks.flatMap(({ name, timeUs, revision, eventCount, inputs, snapshot: stored }): Missing[] => {
     const end = eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs };
     const recording = replayed && inputs !== undefined ? { inputs: replayed.slice(0, inputs), end } : undefined;
     const snapshot = stored && { ...stored, state: withSharedKeys(stored.state) };
     if (bookmarks.room === 0 || (recording ?? snapshot) === undefined) return [{ type: 'bookmark', name }];
     const place = recording ? { recording, isHere: true } : { isHere: false, leftUs: Math.min(timeUs, options.resume?.timeUs ?? 0) };
-    bookmarks.add({ name, timeUs, revision, options, snapshot, dateMs: (snapshot ?? session).dateMs, isFork: false, ...place });
-    return [];
+    // Each is saved as a whole state.
+    if (past !== undefined && roomBytes >= 0) roomBytes -= taggedJson((snapshot ?? session).state).length;
+    const isSaved = roomBytes >= 0;
+    bookmarks.add(
+      { name, timeUs, revision, options, snapshot, dateMs: (snapshot ?? session).dateMs, isFork: false, ...place },
+      { isSaved },
+    );
+    return isSaved ? [] : [{ type: 'room', name }];
   });
 }

@@ -25,7 +25,7 @@ import type { BookmarkRow, Past } from './lab-messages.ts';
 import type { LabFeature } from './lab-feature.ts';
 import type { Lab } from './lab.ts';
 import { Spares } from './spares/spares.ts';
-import { missingText } from '../cluster/time/snapshots/missing.ts';
+import { missingAt, missingText } from '../cluster/time/snapshots/missing.ts';
 import { type Snapshot, takeSnapshot } from '../cluster/time/snapshots/snapshot.ts';
 import { RESTART_LIMIT_US, startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
 import { savedFaults } from '../cluster/faults/saved-faults.ts';
@@ -112,7 +112,7 @@ export class TimeTravel implements LabFeature {
       if (options !== undefined && recording !== undefined) return this.replay(options, recording.inputs, recording.end);
       if (options !== undefined && snapshot !== undefined) {
         const started = await this.inSlices(startSnapshot({ ...options, eventsBefore: this.#lab.cluster.eventCount }, snapshot));
-        note = `Its stored state was opened without its history. ${missingText(started.missing)}`;
+        note = `Its stored state was opened without its history. ${missingText([...started.missing, ...missingAt(bookmark, snapshot.state)])}`;
         return started;
       }
       const around = this.#surroundings();

@@ -100,6 +100,8 @@ test.each([
   ],
 ])('%s is rejected', (text, message) => expect(() => readSession(text)).toThrow(new Error(message)));
 
+test('more than 5,000 faults are rejected', () => expect(() => readWith('faults', Array(5001).fill(0))).toThrow('at most 5000'));
+
 test('bytes, big integers, infinite numbers and maps that look like their tags survive', () => {
   const value = {
     bytes: Uint8Array.of(0, 255),

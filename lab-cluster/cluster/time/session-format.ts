@@ -23,6 +23,8 @@ import { changesFrom, type StateChanges, withChanges } from './snapshots/state-c
 const FORMAT = 3;
 /** A cluster has up to 100, and more only by renaming automatic ones. */
 const MAX_BOOKMARKS = 200;
+/** One for each node of the largest cluster. */
+const MAX_FAULTS = 5000;
 /** About 270 years. Later instants would not be exact numbers for long. */
 const LATEST_US = 2 ** 53 - 2 ** 49;
 /** The year 9000. */
@@ -243,7 +245,7 @@ export function snapshotIn({ state, dateMs, faults, tooLarge }: Readonly<Record<
 }
 
 export function faultsIn(faults: unknown, path: string): readonly SavedFault[] {
-  need(Array.isArray(faults), path, 'a list');
+  need(Array.isArray(faults) && faults.length <= MAX_FAULTS, path, `a list of at most ${MAX_FAULTS}`);
   return faults.map((entry: unknown, index) => {
     const { fault, target = '', title, parameters = {}, memory = [] } = isPlainObject(entry) ? entry : {};
     const hasTexts = isPlainObject(parameters) && isTextList([fault, target, ...Object.values(parameters)]) && isTextList(memory);

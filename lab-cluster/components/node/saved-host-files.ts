@@ -11,7 +11,7 @@ export const SAVED_SLOT = 'savedFiles';
 const CHANGES_ONLY: SavedFiles[number] = ['', 0, 0, 0, 0, 'deleted', ''];
 
 /** The folders from which a node's programs follow, and those above them. */
-const OF_SYSTEM = /^\/(?:(?:etc|usr|s?bin|root|opt\/cni|var\/lib\/(?:kubelet|etcd[^/]*|dpkg|apt))(?:\/|$)|(?:opt|var|var\/lib)?$)/;
+export const OF_SYSTEM = /^\/(?:(?:etc|usr|s?bin|root|opt\/cni|var\/lib\/(?:kubelet|etcd[^/]*|dpkg|apt))(?:\/|$)|(?:opt|var|var\/lib)?$)/;
 
 /** Undefined if nothing was written. */
 export function saveHostFiles(machine: Machine): string | undefined {

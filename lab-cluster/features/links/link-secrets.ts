@@ -4,7 +4,9 @@ import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import type { Link } from './link-format.ts';
 import { activeUndos, backupsOf } from '../../cluster/faults/backups.ts';
 import { EMPTY_DIR } from '../../cluster/saved/saved-empty-dirs.ts';
-import { DISK } from '../../cluster/saved/saved-volumes.ts';
+import { DISK, NODE } from '../../cluster/saved/saved-volumes.ts';
+import type { SavedFiles } from '../../components/node/saved-files.ts';
+import { OF_SYSTEM } from '../../components/node/saved-host-files.ts';
 
 const SECRETS = '/registry/secrets/';
 const LOOKS_SECRET =
@@ -30,9 +32,16 @@ export function secretsIn({ files, commands, history, result }: Link, cluster: C
     ...[...names].map((name) => `Secret ${name}`),
     ...Object.entries(files).flatMap(([path, text]) => (LOOKS_SECRET.test(text) ? [`the file ${path}`] : [])),
     ...(volumes.some(([, text]) => LOOKS_SECRET.test(text)) ? ['a file in a volume'] : []),
+    ...(states.some(hasSecretOnNode) ? ['a file on a node'] : []),
     ...(commands.some((line) => LOOKS_SECRET.test(line)) ? ['a command'] : []),
   ];
   return LOOKS_SECRET.test(JSON.stringify(history?.inputs ?? [], withoutBigInts)) ? [...found, 'an earlier request'] : found;
+}
+
+/** The system's own files always mention passwords and keys. */
+function hasSecretOnNode({ files }: SavedState): boolean {
+  const entries = Object.entries(files).flatMap(([name, text]) => (name.startsWith(NODE) ? (JSON.parse(text) as SavedFiles) : []));
+  return entries.some((entry) => !OF_SYSTEM.test(entry[0]) && LOOKS_SECRET.test(entry[6]));
 }
 
 function withoutBigInts(_key: string, value: unknown): unknown {

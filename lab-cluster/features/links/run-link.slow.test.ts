@@ -82,13 +82,15 @@ test('keeps a link short, and shares only the history if the result exceeds the 
   expect(await author.call('makeLink', nothing)).toMatchObject({ isExact: true, hasResult: false });
 });
 
-test('names a Secret in a backup, and a password in a volume', async () => {
+test('names a Secret in a backup, and a password in a volume or on a node', async () => {
   const author = await TypedLab.start({ historyMegabytes: 0 });
   const container = { name: 'a', image: 'busybox', command: ['sleep', '99'], volumeMounts: [{ name: 'a', mountPath: '/a' }] };
   author.type(`kubectl create secret generic db; kubelab fault backup b; kubectl delete secret db
     kubectl run a --image=busybox --overrides='${JSON.stringify({ spec: { containers: [container], volumes: [{ name: 'a', emptyDir: {} }] } })}'
-    sleep 5; kubectl exec a -- sh -c 'echo password=1 > /a/b'`);
+    sleep 5; ssh node-1 true; kubectl exec a -- sh -c 'echo password=1 > /a/b'`);
   expect((await author.call('makeLink', nothing)).secrets).toEqual(['Secret default/db', 'a file in a volume']);
+  author.type("ssh node-1 'echo password=1 > /tmp/b'");
+  expect((await author.call('makeLink', nothing)).secrets).toContain('a file on a node');
 });
 
 test('shares machines that have no cluster yet', async () => {

@@ -38,16 +38,17 @@ export function writeLink(cluster: Cluster, options: ClusterOptions, work: Pick<
   const history = { ...(options.resume && { start: options.resume }), inputs, end: { eventCount, hash } };
   const result = resultOf(cluster);
   const isLogged = cluster.inputsEndUs === undefined && !inputs.includes(undefined);
-  for (const content of isLogged ? [...(result ? [{ history, result }] : []), { history }] : []) {
+  const limited = options.maxWorkers !== undefined && { maxWorkers: Math.min(options.maxWorkers, LINK_LIMITS.workers) };
+  let problem: unknown = new Error('its cluster has not stored anything yet');
+  // The first that fits the limits.
+  for (const content of [isLogged && result && { history, result }, result && { result }, isLogged && { history }]) {
     try {
-      return write(options, content);
-    } catch {
-      // If the result alone exceeds a limit too, the error below names it.
+      if (content) return write('history' in content ? options : { ...options, ...limited }, content);
+    } catch (error) {
+      problem = error;
     }
   }
-  if (result === undefined) throw new Error('its cluster has not stored anything yet');
-  const limited = options.maxWorkers !== undefined && { maxWorkers: Math.min(options.maxWorkers, LINK_LIMITS.workers) };
-  return write({ ...options, ...limited }, { result });
+  throw problem;
 }
 
 /** The keys are in the order of the dictionary, so that copies from it are long. */

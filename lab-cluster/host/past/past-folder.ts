@@ -52,8 +52,16 @@ export class PastFolder implements SavedPast {
   }
 
   get isFull(): boolean {
+    return this.#ownBytes > this.#budgetBytes;
+  }
+
+  get importBytes(): number {
+    return this.#budgetBytes / 2 - this.#ownBytes;
+  }
+
+  get #ownBytes(): number {
     const own = (this.#bookmarks?.all ?? []).flatMap(({ id, isFork }) => (isFork ? [] : (this.#entries.get(id)?.state ?? [])));
-    return this.#sizeOf(own) > this.#budgetBytes;
+    return this.#sizeOf(own);
   }
 
   get restarts(): readonly number[] {

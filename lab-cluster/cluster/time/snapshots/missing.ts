@@ -2,8 +2,9 @@
 import { listed } from '../../../base/text/phrases.ts';
 
 export type Missing =
-  /** `files`: those of a volume or node. */
-  { readonly type: 'fault' | 'bookmark' | 'files'; readonly name: string } | { readonly type: 'unknownFaults' | 'unknownFiles' };
+  /** `files`: those of a volume or node. `room`: a bookmark has opened, but is only in memory. */
+  | { readonly type: 'fault' | 'bookmark' | 'files' | 'room'; readonly name: string }
+  | { readonly type: 'unknownFaults' | 'unknownFiles' | 'earlierFiles' };
 
 const MAX_NAMES = 8;
 
@@ -23,8 +24,15 @@ export function missingList(missing: readonly Missing[]): string {
     named('fault', 'the fault', 'the faults'),
     has('unknownFaults') && 'any faults that were active',
     named('bookmark', 'the bookmark', 'the bookmarks'),
+    named('room', 'the space to keep this bookmark after a reload:', 'the space to keep these bookmarks after a reload:'),
+    has('earlierFiles') && 'the files of that instant (volumes and nodes have later ones)',
     named('files', 'over 8 MiB of files on', 'over 8 MiB of files on each of'),
     has('unknownFiles') && 'any files in emptyDir volumes or on disks over 8 MiB',
   ].filter((part) => part !== false);
   return parts.join('; ');
+}
+
+/** A bookmark that was set in the past can have the disks and the clock of the moment at which it was set. */
+export function missingAt(bookmark: { readonly timeUs: number }, state: { readonly timeUs: number }): readonly Missing[] {
+  return state.timeUs > bookmark.timeUs ? [{ type: 'earlierFiles' }] : [];
 }

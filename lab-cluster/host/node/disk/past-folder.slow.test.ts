@@ -169,6 +169,18 @@ test.each([
   expect(await lab.names()).toEqual(['a']);
 });
 
+test('opens more bookmarks of a session than it can save, names them, and keeps the cluster that ran before', async () => {
+  const dir = copyOf(original);
+  const lab = await start(dir, { historyMegabytes: 4 });
+  const file = JSON.parse((await lab.call('saveSessionFile', null)).text) as { bookmarks: object[] };
+  const bookmarks = Array.from({ length: 20 }, (_, at) => ({ ...file.bookmarks[0], name: `theirs ${at}`, timeUs: 1 }));
+  const { missing } = await lab.call('openSessionFile', { text: JSON.stringify({ ...file, recording: 'none', bookmarks }) });
+  expect(missing.at(-1)).toEqual({ type: 'room', name: 'theirs 19' });
+  expect((await lab.goTo('theirs 19')).note).toContain('the files of that instant');
+  await lab.call('unkeep', null);
+  expect(indexIn(dir).bookmarks.map(({ name }) => name)).toEqual(expect.arrayContaining(['Before opening 2', 'theirs 0']));
+});
+
 test('keeps and names a damaged timeline and a damaged state, and ignores a torn last line', async () => {
   const dir = copyOf(original);
   const { present = '', bookmarks } = indexIn(dir);
