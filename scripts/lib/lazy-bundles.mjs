@@ -238,7 +238,7 @@ export const lazyBundles = [
     file: 'serve/commands.cjs',
     loaders: [{ source: 'lab-cluster/command/load-other-commands.ts', load: 'loadOtherCommands', exported: 'commands' }],
     ownModules:
-      /^lab-cluster\/(command|host|features\/(links|hand-in)|unix\/compress|clients\/(drawing\/(paint|layout|svg-file)|project\/project-(picture|notes)|manifests\/picture))\b(?!.*\/load-)|^node:|^package.json$/,
+      /^lab-cluster\/(command|host|features\/(links|hand-in)|unix\/compress|clients\/(drawing\/(paint|layout|svg-file)|project\/project-(picture|notes)|manifests\/picture))\b(?!.*\/load-)|^node:|^fflate|^package.json$/,
     isOnlyForCommand: true,
   }),
   lazyBundle({
