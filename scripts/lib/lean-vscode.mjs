@@ -25,7 +25,11 @@ export async function makeLean(context) {
   if (!isLean) return;
   await context.setExtraHTTPHeaders({ 'accept-encoding': 'identity' });
   await context.addInitScript(() => {
-    if (window === top) addEventListener('DOMContentLoaded', () => document.documentElement.style.setProperty('opacity', '0'));
+    if (window !== top) return;
+    const sheet = new CSSStyleSheet();
+    // An endless spinner would need 60 frames a second.
+    sheet.replaceSync('html { opacity: 0 } *, ::before, ::after { animation-iteration-count: 1 !important }');
+    document.adoptedStyleSheets = [sheet];
   });
 }
 
