@@ -43,8 +43,14 @@ export class SittingNotes {
     const { sitting } = store;
     const isOver = sitting === undefined || isFinished(sitting);
     this.#progress.noteRunningExam(isOver ? undefined : sitting.exam);
-    if (isOver && sitting !== undefined && this.#progress.attempts.find(attemptIdOf(sitting)) === undefined)
-      await this.#add(sitting, store);
+    if (!isOver || sitting === undefined) return;
+    const attempt = this.#progress.attempts.find(attemptIdOf(sitting));
+    if (attempt === undefined) return this.#add(sitting, store);
+    // The work of a task may have been unreadable at the end of the exam.
+    const known = (await this.#progress.attempts.details(attempt.id).catch(() => undefined))?.work;
+    if (known === undefined || sitting.tasks.every(({ isSeen }, index) => !isSeen || index in known)) return;
+    const work = { ...(await store.works({ mayAsk: false })), ...known };
+    if (store.sitting?.startedMs === sitting.startedMs) await this.#progress.remember(attempt, { sitting, work });
   }
 
   /** A practised task is one attempt. Each check renews it, until the task is solved. */
@@ -82,6 +88,6 @@ export class SittingNotes {
       progress.note(examTaskId(step.replace('task/', '')), { ...noRecord, isFinished: true });
       progress.noteStopped(step, undefined);
     }
-    await progress.remember(attempt, { sitting, work: await store.works().catch(() => ({})) });
+    await progress.remember(attempt, { sitting, work: await store.works() });
   }
 }

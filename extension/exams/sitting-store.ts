@@ -3,8 +3,7 @@ import { host } from '#host';
 import { isFinished, isSitting, type Sitting } from '../../lab-cluster/index.ts';
 import type { KeptFolder } from '../host/host-types.ts';
 import { waitForLock } from '../lab/cluster-keeper.ts';
-import { textOf } from '../lab/errors.ts';
-import { askAboutUnreadable } from '../lab/unreadable-work.ts';
+import { readOrAsk } from '../lab/unreadable-work.ts';
 
 const sittingFile = 'sitting.json';
 
@@ -35,7 +34,9 @@ export class SittingStore {
   /** Windows without a workspace folder share their storage, so another one may have changed the sitting. */
   async readAgain({ mayAsk = true } = {}): Promise<void> {
     const saving = this.#saving;
-    const text = await saving.then(() => (mayAsk ? this.#read(sittingFile) : this.#folder.read(sittingFile)));
+    const text = await saving.then(() =>
+      mayAsk ? readOrAsk(this.#folder, sittingFile, 'Your saved exam work') : this.#folder.read(sittingFile),
+    );
     if (!this.#isOnDisk || saving !== this.#saving) return;
     try {
       const saved: unknown = JSON.parse(text ?? 'null');
@@ -72,19 +73,21 @@ export class SittingStore {
 
   /** By the index of the task. */
   desks(): Promise<Readonly<Record<string, string>>> {
-    return this.#textsByTask(deskFile);
+    return this.#textsByTask((index) => this.#readTask(deskFile(index), index));
   }
 
-  /** The texts for replays of the graded tasks, by their index. */
-  async works(): Promise<Readonly<Record<string, string>>> {
+  /** The texts for replays of the graded tasks, by their index. It leaves out those that cannot be read. */
+  async works({ mayAsk = true } = {}): Promise<Readonly<Record<string, string>>> {
     await this.#saving;
-    return this.#textsByTask(workFile);
+    return this.#textsByTask((index) =>
+      (mayAsk ? this.#readTask(workFile(index), index) : this.#folder.read(workFile(index))).catch(() => undefined),
+    );
   }
 
-  async #textsByTask(fileOf: (index: number) => string): Promise<Readonly<Record<string, string>>> {
+  async #textsByTask(read: (index: number) => Promise<string | undefined>): Promise<Readonly<Record<string, string>>> {
     const texts: Record<string, string> = {};
     for (const index of this.#sitting?.tasks.keys() ?? []) {
-      const text = await this.#read(fileOf(index));
+      const text = await read(index);
       if (text !== undefined) texts[index] = text;
     }
     return texts;
@@ -108,19 +111,8 @@ export class SittingStore {
     return saved;
   }
 
-  /** Rejects if the file cannot be read, and the user wants to keep it. */
-  async #read(name: string): Promise<string | undefined> {
-    try {
-      return await this.#folder.read(name);
-    } catch (error) {
-      const task = /\d+/.exec(name)?.[0];
-      const subject = task === undefined ? 'Your saved exam work' : `Your work on exam task ${task}`;
-      const choice = await askAboutUnreadable(subject, textOf(error));
-      if (choice === undefined) throw new Error(`${subject} could not be read: ${textOf(error)}`, { cause: error });
-      if (choice === 'retry') return this.#read(name);
-      await this.#folder.remove(name);
-      return undefined;
-    }
+  #readTask(name: string, index: number): Promise<string | undefined> {
+    return readOrAsk(this.#folder, name, `Your work on exam task ${index + 1}`);
   }
 
   async #remove(names: RegExp): Promise<void> {

@@ -4,6 +4,7 @@ import { host } from '#host';
 import type { LessonWork } from '../../lab-cluster/features/hand-in/record/lesson-recorder.ts';
 import type { KeptFolder } from '../host/host-types.ts';
 import { sharedStorage } from '../host/places.ts';
+import { readOrAsk } from '../lab/unreadable-work.ts';
 import { parsedJson } from '../lessons/saved-progress.ts';
 
 export interface KeptWork extends LessonWork {
@@ -31,7 +32,7 @@ export class WorkStore {
   /** The latest attempt is the last. Each earlier one has done a task that no later one has. */
   async of(step: string, latest?: KeptWork): Promise<readonly KeptWork[]> {
     await this.#saving;
-    const saved = parsedJson((await this.#folder.read(fileOf(step))) ?? '');
+    const saved = parsedJson((await readOrAsk(this.#folder, fileOf(step), 'Your earlier work for a hand-in')) ?? '');
     const earlier = (Array.isArray(saved) ? saved.filter(isKeptWork) : []).filter(({ attempt }) => attempt !== latest?.attempt);
     const all = latest === undefined ? earlier : [...earlier, latest];
     const lastToDo = (task: number): KeptWork | undefined => all.findLast(({ marks }) => marks[task]?.status === 'done');

@@ -111,6 +111,11 @@ export class ClusterKeeper implements vscode.Disposable {
       result = await this.#lock(shelf, { afresh, discardsUnreadable: choice === 'discard' });
     }
     this.#isKept = result.outcome === 'kept';
+    // A new start of the lesson would also reset the learner's files. So the lesson waits for the next attempt to read it.
+    if (result.outcome === 'unreadable' && result.options === undefined && shelf === 'lesson-cluster') {
+      if (this.running?.shelf === shelf) this.setAside(this.running);
+      throw new Error(`The lesson’s saved cluster could not be read: ${result.problem}.`);
+    }
     const link = shelf === 'link-cluster' || shelf === 'rehearsal-cluster' ? this.running?.link : undefined;
     if (afresh || this.running?.shelf !== shelf) this.running = { shelf, ...(link && { link }) };
     if (result.outcome === 'off') return undefined;

@@ -73,6 +73,9 @@ test('an unreadable row is named, hides no other, and is replaced only after it 
   faults.lostText = undefined;
   await save(tab, { '/workspace/a': 'new', b: 2 });
   expect(contentOf(await newTab())).toEqual({ '/workspace/a': 'large', b: 2 });
+  await Promise.all([newTab({ '/workspace/a': 'larger', c: 1 }), nextChange(tab)]);
+  await save(tab, { c: undefined });
+  expect((await newTab()).get('/workspace/a')).toBe('larger');
   faults.lostText = 'large';
   await tab.discard(tab.unreadableKeys);
   expect([contentOf(await newTab()), tab.problem]).toEqual([{ '/workspace/a': 'new', b: 2 }, undefined]);

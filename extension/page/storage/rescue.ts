@@ -1,5 +1,5 @@
 // The buttons of the banner about a failed storage: export all that this tab has, and discard what cannot be read.
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, zipSync } from 'fflate/browser';
 import type { ProgressStore } from '../../lessons/progress-store.ts';
 import { askQuestion } from '../dialogs/dialog.ts';
 import type { Entry } from '../files/file-tree.ts';

@@ -168,6 +168,8 @@ export class Store {
         this.#unreadable.set(key, row.message);
         continue;
       }
+      // This tab's change was made without the saved value, and must not replace it.
+      if (row !== undefined && this.#unsaved.has(key)) continue;
       if (this.#unreadable.delete(key)) queueMicrotask(() => this.#startWrite());
       if (this.#unsaved.has(key) || [...this.#writes.values()].flat().some((written) => written.key === key)) continue;
       if (row !== undefined) this.#stamps.set(key, row.stamp);
