@@ -60,7 +60,10 @@ async function killKubelet(): Promise<void> {
   });
 }
 
-describe.each(['1.27', ...sliceOf('heavy streams', ['1.30', '1.33', '1.34'])])('kubectl %s', (version) => {
+/** These use WebSockets. A sample must not draw one that is missing. */
+const installed = ['1.30', '1.33', '1.34'].filter((version) => findKubectl(version) !== undefined);
+
+describe.each(['1.27', ...sliceOf('heavy streams', installed, installed.length)])('kubectl %s', (version) => {
   const binary = findKubectl(version);
   const options = (): { kubeconfig: string; cacheDir: string } => ({
     kubeconfig: lab.kubeconfig,

@@ -34,7 +34,10 @@ beforeAll(async () => {
 afterAll(() => lab.stop());
 
 // 1.27 uses SPDY, and the later ones WebSocket.
-describe.each(['1.27', ...sliceOf('large transfers', ['1.30', '1.33', '1.34'])])('kubectl %s', (version) => {
+/** These use WebSockets. A sample must not draw one that is missing. */
+const installed = ['1.30', '1.33', '1.34'].filter((version) => findKubectl(version) !== undefined);
+
+describe.each(['1.27', ...sliceOf('large transfers', installed, installed.length)])('kubectl %s', (version) => {
   const binary = findKubectl(version) ?? '';
   const isMissing = binary === '';
   const options = (): { kubeconfig: string; cacheDir: string } => ({
