@@ -6,6 +6,6 @@ import { startPage } from './start-page.ts';
 void (Reflect.get(globalThis, 'kubelabEarly') as Promise<EarlyPage>).then((early) =>
   startPage(early).catch((error: unknown) => {
     document.getElementById('loading')?.remove();
-    early.header.update({ isBusy: false, problem: `The page did not start: ${textOf(error)}` });
+    early.header.update({ isBusy: false, failure: `The page did not start: ${textOf(error)}` });
   }),
 );

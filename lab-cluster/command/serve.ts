@@ -121,9 +121,7 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     let etcdPorts: EtcdPorts | undefined;
     const lab = new LabInProcess({
       // Programs read the line of JSON from the standard output, so these lines go to the other one.
-      onServices: (ports) => {
-        for (const line of newLines(ports)) output.err(line);
-      },
+      onServices: (ports) => newLines(ports).forEach((line) => output.err(line)),
       onRefusedCall: (port) => complain(refusedCallWarning(port)),
       allowedPorts: args.allowedPorts,
       serve: async (gateway, options) => {

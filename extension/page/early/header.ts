@@ -28,6 +28,8 @@ interface HeaderState {
   readonly owner?: { readonly text: string; readonly tooltip?: string; readonly command?: string } | undefined;
   readonly canShare?: boolean;
   readonly problem?: StorageProblem | undefined;
+  /** Why the page did not start. */
+  readonly failure?: string;
   /** A click waits for the extension or for a cluster. */
   readonly isBusy?: boolean;
 }
@@ -52,7 +54,7 @@ export class Header {
   }
 
   update(changes: HeaderState): void {
-    const { home, work, problem, isBusy } = (this.#state = { ...this.#state, ...changes });
+    const { home, work, problem, failure, isBusy } = (this.#state = { ...this.#state, ...changes });
     const page = readRoute(home ?? work?.address ?? '')?.page;
     const tab = TABS.find(([name]) => name === (page === 'review' ? 'exams' : page));
     const title = tab?.[1] ?? work?.title;
@@ -65,6 +67,7 @@ export class Header {
           ${this.#navigation(tab?.[0])}${this.#buttons()}
         </div>
         <div class="top-busy" role="status">${isBusy === true ? html`<span>${namedIcon('loading', 'spin')}Loading…</span>` : nothing}</div>
+        ${failure === undefined ? nothing : html`<div class="top-problem">${icon('warning', 'warn')}<p role="alert">${failure}</p></div>`}
         ${problem === undefined ? nothing : this.#banner(problem)}`,
       this.element,
     );

@@ -90,7 +90,7 @@ test.each([
   ['seconds', '60 seconds'],
 ] as const)('a replay may reach its limit of %s, but not exceed it', (limit, words) => {
   const spend = (excess: number): void => {
-    const { events, pods, workers, seconds } = { ...REPLAY_LIMITS, [limit]: REPLAY_LIMITS[limit] + excess };
+    const { events, pods, workers, seconds } = Object.assign({ ...REPLAY_LIMITS }, { [limit]: REPLAY_LIMITS[limit] + excess });
     const counts = { parts: { store: { listAt: () => ({ length: pods }) }, machines: { workers: { length: workers } } } };
     const times = [5];
     const budget = new ReplayBudget(() => times.pop() ?? 5 + seconds * 1000);
