@@ -2,8 +2,8 @@
 import { listed } from '../../../base/text/phrases.ts';
 
 export type Missing =
-  /** `files`: those of a volume or node. `room`: a bookmark has opened, but is only in memory. */
-  | { readonly type: 'fault' | 'bookmark' | 'files' | 'room'; readonly name: string }
+  /** `files`: those of a volume or node. `room`: a bookmark has opened, but is only in memory. `pull` names a pod. */
+  | { readonly type: 'fault' | 'bookmark' | 'files' | 'room' | 'pull'; readonly name: string }
   | { readonly type: 'unknownFaults' | 'unknownFiles' | 'earlierFiles' };
 
 const MAX_NAMES = 8;
@@ -22,6 +22,7 @@ export function missingList(missing: readonly Missing[]): string {
   };
   const parts = [
     named('fault', 'the fault', 'the faults'),
+    named('pull', 'the earlier result of the image pull of the pod', 'the earlier results of the image pulls of the pods'),
     has('unknownFaults') && 'any faults that were active',
     named('bookmark', 'the bookmark', 'the bookmarks'),
     named('room', 'the space to keep this bookmark after a reload:', 'the space to keep these bookmarks after a reload:'),

@@ -44,6 +44,17 @@ test('keeps a paused pod on an unplugged node, and names oversized files and an 
   expect(missingList(missing)).toBe('the fault “the cellar is flooded”; over 8 MiB of files on “node-1”');
 });
 
+test('a pod that always pulls keeps running without a registry, or is named if another pod must keep failing', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  lab.type('kubectl run always --image=nginx; sleep 20; kubelab fault apply stop-registry');
+  const { cluster, missing } = restarted(lab);
+  expect([missing, faultsOf(cluster)]).toEqual([[], faultsOf(lab.cluster)]);
+  cluster.runUntil(cluster.nowUs + 20_000_000);
+  expect(cluster.objectAt('pods/default/always')).toMatchObject({ status: { containerStatuses: [{ ready: true }] } });
+  lab.type('kubectl run late --image=redis:7; sleep 10');
+  expect(missingList(restarted(lab).missing)).toBe('the earlier result of the image pull of the pod “default/always”');
+});
+
 test('finds the faults that inputs leave active, also where pods have other names', async () => {
   const lab = await TypedLab.start({ workers: 1 });
   lab.wait(5);

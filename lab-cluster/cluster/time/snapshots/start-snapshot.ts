@@ -1,4 +1,5 @@
 // Starts a cluster from a snapshot, with its faults. That begins a new history.
+import type { Pod } from '../../../api/core/pod/types.ts';
 import { NEWEST_GENERATION } from '../../../api/shared/releases/generations.ts';
 import type { Cluster, ClusterOptions } from '../../cluster-types.ts';
 import { createCluster } from '../../create-cluster.ts';
@@ -35,12 +36,14 @@ export function* startSnapshot(
       cluster,
       runTo(cluster, cluster.nowUs + RESTART_LIMIT_US, () => resumed.advance()),
     );
-    return { cluster, options, missing: resumed.finish().map(({ title }) => ({ type: 'fault', name: title })) };
+    const impossible = resumed.finish().map(({ title }): Missing => ({ type: 'fault', name: title }));
+    return { cluster, options, missing: [...impossible, ...(faults.some(stopsService) ? otherPulls(state, cluster) : [])] };
   }
   const first = yield* start(earlyFaults(state, faults));
-  // An early fault can keep the target of another from starting.
-  const second = first.missing.length > 0 && faults.length > 1 ? yield* start([]) : first;
-  const best = second.missing.length < first.missing.length ? second : first;
+  // An early fault can keep the target of another from starting, or a running pod from pulling its image again.
+  const second = first.missing.length > 0 && (faults.length > 1 || faults.some(stopsService)) ? yield* start([]) : first;
+  const lostFaults = ({ missing }: StartedSnapshot): number => missing.filter(({ type }) => type === 'fault').length;
+  const best = (lostFaults(second) - lostFaults(first) || second.missing.length - first.missing.length) < 0 ? second : first;
   const unknown: Missing[] = snapshot.faults === undefined ? [{ type: 'unknownFaults' }] : [];
   const files: Missing[] = tooLarge?.map((name) => ({ type: 'files', name })) ?? [{ type: 'unknownFiles' }];
   return { ...best, missing: [...best.missing, ...unknown, ...files] };
@@ -48,6 +51,23 @@ export function* startSnapshot(
 
 /** A state without the pulled images needs the registry and DNS for its start. */
 export function earlyFaults(state: Snapshot['state'], faults: readonly SavedFault[]): readonly SavedFault[] {
-  const needed = SAME_PODS in state.files ? [] : faultKinds.filter(({ target }) => target === 'service');
-  return faults.filter(({ fault }) => !needed.some(({ name }) => name === fault));
+  return SAME_PODS in state.files ? faults : faults.filter((fault) => !stopsService(fault));
+}
+
+function stopsService({ fault }: SavedFault): boolean {
+  return faultKinds.some(({ name, target }) => name === fault && target === 'service');
+}
+
+/** The pods that fail to pull an image either in the state or in the started cluster, but not in both. */
+function otherPulls(state: Snapshot['state'], cluster: Cluster): readonly Missing[] {
+  const stored = new Map(state.etcd.keys.map(({ key, value }) => [key, value as Partial<Pod>]));
+  const failsToPull = ({ status }: Partial<Pod>): boolean =>
+    [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some((each) =>
+      ['ErrImagePull', 'ImagePullBackOff'].includes(each.state?.waiting?.reason ?? ''),
+    );
+  return cluster.parts.store.listAt<Pod>('pods').flatMap((pod): Missing[] => {
+    const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
+    const before = stored.get(`/registry/pods/${name}`);
+    return before?.status !== undefined && failsToPull(before) !== failsToPull(pod) ? [{ type: 'pull', name }] : [];
+  });
 }
