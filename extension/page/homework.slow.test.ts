@@ -60,7 +60,12 @@ test('the class page finds the files in nested folders and archives, chosen or d
   await home.getByRole('button', { name: 'Clear the table' }).click();
   const { x = 0, y = 0 } = (await home.getByRole('heading', { name: /^Drop hand-ins/ }).boundingBox()) ?? {};
   const browser = await page.context().newCDPSession(page);
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await browser.send('Input.dispatchDragEvent', { type, x, y, data: { items: [], files: [folder], dragOperationsMask: 1 } });
+  const drop = async (file: string): Promise<void> => {
+    for (const type of ['dragEnter', 'dragOver', 'dragOver', 'dragOver', 'drop'] as const)
+      await browser.send('Input.dispatchDragEvent', { type, x, y, data: { items: [], files: [file], dragOperationsMask: 1 } });
+  };
+  await drop(folder);
   await expectBoth();
+  await drop(path.join(folder, 'all.zip'));
+  await rows.nth(2).waitFor();
 });

@@ -84,7 +84,7 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   }
   if (kind === 'hand-in') throw new Error('The file is damaged or incomplete. Ask the learner to send it again.');
   if (text === '') throw new Error('The file is empty. Ask the learner to send it again.');
-  if (text.startsWith('PK\x03\x04')) throw new Error('This is a document or an archive, not a hand-in. If it contains one, unpack it.');
+  if (text.startsWith('PK\x03\x04')) throw new Error(`This is a document or a packed file, not a hand-in. ${ASK_AGAIN}`);
   throw new Error(`This is ${kind === undefined ? '' : `a ${kind}, `}not a hand-in. ${ASK_AGAIN}`);
 }
 

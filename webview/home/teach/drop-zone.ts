@@ -3,24 +3,29 @@ import { html, type TemplateResult } from 'lit';
 import type { HomeContext } from '../frame/context.ts';
 import { chosenFiles, droppedFiles, type Found, readFiles } from './given-files.ts';
 
-/** All of `content` takes dropped files. */
+/** All of `content` takes dropped files. A sandboxed frame may not list a dropped folder, so a field for folders covers it during a drag. */
 export function dropTarget(context: HomeContext, content: TemplateResult): TemplateResult {
   const handle = (event: DragEvent): void => {
-    event.preventDefault();
+    const { classList } = event.currentTarget as Element;
+    const isOnField = (event.target as Element).matches('.folder-target');
+    const items = event.type === 'drop' ? Array.from(event.dataTransfer?.items ?? []) : [];
     // VS Code would take the drag over, and open the files in editors.
     event.stopPropagation();
-    (event.currentTarget as Element).classList.toggle('is-dragged', event.type === 'dragover');
-    if (event.type === 'drop') void droppedFiles(Array.from(event.dataTransfer?.items ?? [])).then((found) => add(context, found));
+    if (event.type === 'dragover') classList.add('is-dragged');
+    // The field must still be there after this event.
+    if (event.type === 'drop' || (event.type === 'dragleave' && isOnField)) setTimeout(() => classList.remove('is-dragged'));
+    if (origin === 'null' && isOnField && items.length === 1 && items[0]?.webkitGetAsEntry()?.isDirectory === true) return;
+    event.preventDefault();
+    if (items.length > 0) void droppedFiles(items).then((found) => add(context, found));
   };
-  return html`<div class="teach" @dragenter=${handle} @dragover=${handle} @dragleave=${handle} @drop=${handle}>${content}</div>`;
+  // A drag can end without an event for the field.
+  const end = (event: Event): void => (event.currentTarget as Element).classList.remove('is-dragged');
+  return html`<div class="teach" @dragenter=${handle} @dragover=${handle} @dragleave=${handle} @drop=${handle} @mousemove=${end}>${content}
+    <input class="folder-target" type="file" webkitdirectory aria-label="Dropped folder" @change=${addChosen(context)}></div>`;
 }
 
 export function fileChooser(context: HomeContext): TemplateResult {
-  const change = (event: Event): void => {
-    const input = event.target as HTMLInputElement;
-    void add(context, chosenFiles(Array.from(input.files ?? [])));
-    input.value = '';
-  };
+  const change = addChosen(context);
   return html`<label class="link chooser">choose files<input class="screen-reader" type="file" multiple @change=${change}></label> or
     <label class="link chooser">choose a folder<input class="screen-reader" type="file" webkitdirectory @change=${change}></label>`;
 }
@@ -31,4 +36,12 @@ export function privacyNote({ state }: HomeContext): string {
 
 function add({ send }: HomeContext, found: readonly Found[]): Promise<void> {
   return readFiles(found, (given) => send({ type: 'teach', action: 'add', given }));
+}
+
+function addChosen(context: HomeContext): (event: Event) => void {
+  return ({ target }) => {
+    const input = target as HTMLInputElement;
+    void add(context, chosenFiles(Array.from(input.files ?? [])));
+    input.value = '';
+  };
 }

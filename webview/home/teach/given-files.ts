@@ -6,7 +6,7 @@ import type { GivenFile } from '../../../lab-cluster/features/hand-in/class/clas
 /** `file`: its name in the table. */
 export type Found = { readonly file: string } & ({ readonly open: () => Promise<File> } | { readonly problem: string });
 
-const UNREADABLE = 'The browser cannot read it. Use “choose files” or “choose a folder”.';
+const UNREADABLE = 'The browser cannot read it. If it is a folder, drop it alone, or click “choose a folder”.';
 const TOO_MANY = `The folder is too large: it may have ${MAX_ENTRIES} files and folders.`;
 
 export function chosenFiles(files: readonly File[]): readonly Found[] {

@@ -9,6 +9,7 @@ import {
   taskNumber,
 } from '../../../lab-cluster/features/hand-in/class/class-table.ts';
 import type { ClassRow, TaskGrade } from '../../../lab-cluster/features/hand-in/class/class-types.ts';
+import { platformSender } from '../../../lab-cluster/features/hand-in/class/sender.ts';
 import type { HomeContext } from '../frame/context.ts';
 import { icon } from '../frame/icons.ts';
 import { goalMark, withCode } from './goal-mark.ts';
@@ -36,7 +37,10 @@ export function marksTable(context: HomeContext, table: ClassTable, { only, hide
 
 function rowOf({ send }: HomeContext, table: ClassTable, row: ClassRow): TemplateResult {
   const { id, name, file, grade, hints, problem } = row;
-  const head = html`<th scope="row" title=${file}><bdi>${name}</bdi></th>`;
+  const sender = platformSender(file)?.name;
+  const shown = sender !== undefined && name === file ? file.replace(/.*\//, '') : name;
+  const from = sender === undefined || sender === name ? nothing : html`<small class="muted"> from ${sender}</small>`;
+  const head = html`<th scope="row" title=${file}><bdi>${shown}${from}</bdi></th>`;
   const remark = (text: unknown): TemplateResult => html`<td class="remark" colspan=${table.columns.length + 3}>${text}</td>`;
   if (grade === undefined) return html`<tr>${head}${remark(problem === undefined ? 'Grading…' : [icon('warning'), problem])}</tr>`;
   const open = (task?: string): void => send({ type: 'teach', action: 'openCluster', row: id, task });

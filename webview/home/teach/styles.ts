@@ -18,6 +18,9 @@ addStyles(`
   gap:2px;text-align:center;font-size:13px}
 .teach .drop.tall{height:340px;gap:8px}
 .teach.is-dragged .drop{border:1.5px solid var(--acct);background:var(--acc0)}
+.teach .folder-target{display:none;position:fixed;inset:0;z-index:9;width:100%;height:100%;opacity:0}
+.teach.is-dragged .folder-target{display:block}
+.teach .chooser{white-space:nowrap}
 .teach .chooser:has(:focus-visible){outline:2px solid var(--vscode-focusBorder);outline-offset:2px}
 .class-columns{display:grid;grid-template-columns:minmax(0,1fr) 336px;gap:24px;align-items:start}
 .class-side{display:grid;grid-template-columns:minmax(0,1fr);gap:16px}
@@ -28,6 +31,7 @@ addStyles(`
 .marks tr>:first-child{padding-left:18px}
 .marks tr>:last-child{padding-right:18px}
 .marks bdi{display:block;width:max-content;max-width:128px;padding:4px 0;line-height:16px;white-space:normal;overflow-wrap:anywhere}
+.marks bdi small{display:block}
 .marks thead th,.marks tfoot td{position:sticky;background:var(--tint);z-index:1;font-size:12px;line-height:16px;color:var(--mute)}
 .marks thead th{top:0;height:50px;padding-block:8px}
 .marks thead [title]{vertical-align:top}

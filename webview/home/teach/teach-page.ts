@@ -26,7 +26,7 @@ function emptyPage(context: HomeContext): TemplateResult {
     </div>${copiedLink(context)}
     <div class="drop tall">${icon('save')}<h2>Drop hand-ins, a folder or a zip archive here</h2>
       <span>You can also ${fileChooser(context)}.</span>
-      <span class="muted">They are graded again on this computer. ${privacyNote(context)}</span>
+      <span class="muted">They are graded on this computer. ${privacyNote(context)}</span>
       ${state.teach?.isExample ? html`<span role="status">Simulating an example class…</span>` : example}
     </div>`;
 }

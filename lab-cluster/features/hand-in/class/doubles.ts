@@ -1,5 +1,6 @@
 // Finds the hand-ins that share an attempt or a name. A file displaces another only if the same learner sent both. Pure.
 import type { ClassRow } from './class-types.ts';
+import { platformSender } from './sender.ts';
 
 export interface Identity {
   /** Equal for hand-ins that began with the same cluster. */
@@ -14,9 +15,6 @@ interface Known {
   readonly identity?: Identity;
 }
 
-/** These put a learner's name and number into the path. For Canvas only the file's name counts, because a dated folder looks alike. */
-const MOODLE = /(?:^|\/)([^/]+?)_(\d+)_assignsubmission_/;
-const CANVAS = /^(?:.*\/)?([^/_]+)_(?:LATE_)?(\d+)_\d+_[^/]*$/;
 /** What browsers and file managers add to the name of a second copy. */
 const COPY_SUFFIX = /(?: ?\(\d+\)|(?: -)? copy)+(?=(?:\.[\w-]+)?$)/i;
 
@@ -34,9 +32,10 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
     else {
       const isCopy = its.content === identity.content && its.savedMs === identity.savedMs;
       const [own, theirs] = [senderOf(row.file, { isCopy }), senderOf(other.file, { isCopy })];
+      const shown = own.label === theirs.label ? 'key' : 'label';
       const double = isCopy ? 'This is a copy of' : 'The learner handed this attempt in again, as';
       if (own.key !== theirs.key)
-        notes[2] = `From ${own.label}. ${isCopy ? 'An identical file' : 'The same attempt'} came from ${theirs.label}.`;
+        notes[2] = `From ${own[shown]}. ${isCopy ? 'An identical file' : 'The same attempt'} came from ${theirs[shown]}.`;
       else if (isLater) return { ...row, grade: undefined, problem: `${double} ${other.file}.` };
     }
   }
@@ -45,7 +44,7 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
 
 /** Without a platform, a folder stands for a learner. Anyone can rename a copy, but only its author can save an attempt again. */
 function senderOf(file: string, { isCopy }: { readonly isCopy: boolean }): { readonly key: string; readonly label: string } {
-  const [, name, number] = MOODLE.exec(file) ?? CANVAS.exec(file) ?? [];
-  if (name !== undefined) return { key: `${name} ${number}`, label: name };
+  const sender = platformSender(file);
+  if (sender !== undefined) return { key: `${sender.name} (${sender.id})`, label: sender.name };
   return { key: file.replace(isCopy ? COPY_SUFFIX : /[^/]*$/, ''), label: file };
 }

@@ -32,7 +32,8 @@ async function remarksOf(...given: Parameters<typeof bookOf>): Promise<readonly 
 
 test.each([
   [moodle('Bo Ray_8'), moodle('Ann Lee_7'), 'Bo Ray', 'Ann Lee'],
-  [moodle('Ann Lee_8'), moodle('Ann Lee_7'), 'Ann Lee', 'Ann Lee'],
+  [moodle('Ann Lee_8'), moodle('Ann Lee_7'), 'Ann Lee (8)', 'Ann Lee (7)'],
+  ['all.zip/zoë_LATE_1_2_my.zip/a', 'all.zip/anon_aB3xZ_3_a', 'zoë', 'anon'],
   ['raybo_LATE_124_457_a', 'leeann_123_456_a', 'raybo', 'leeann'],
   ['hw_1_2_all.zip/bo_3_4_a', 'hw_1_2_all.zip/ann_5_6_a', 'bo', 'ann'],
   ['hw_1_2_all/bo', 'hw_1_2_all/ann', 'hw_1_2_all/bo', 'hw_1_2_all/ann'],
@@ -47,6 +48,7 @@ test.each([
 
 test.each([
   ['a.kubelab-hand-in', 'a (1).kubelab-hand-in'],
+  ['anon_aB3xZ_3_a', 'anon_aB3xZ_4_a-1'],
   ['may.zip/leeann_123_456_a', 'june.zip/leeann_123_999_a-1'],
 ])('%s and %s are copies from one learner', async (one, other) => {
   expect(await remarksOf({ [one]: drill(), [other]: drill() })).toEqual(['', `Not graded. This is a copy of ${one}.`]);

@@ -102,7 +102,8 @@ export class Gradebook {
       const { text } = given;
       if (row.id >= HAND_IN_LIMITS.files || this.#characters + text.length > HAND_IN_LIMITS.classBytes) throw new Error(CLASS_FULL);
       const { name, step, hints, savedMs, parts } = readHandIn(text);
-      const attempt = JSON.stringify(parts.find(({ work }) => work !== undefined)?.work?.runs[0]?.options ?? name);
+      const work = parts.find((part) => part.work !== undefined)?.work;
+      const attempt = JSON.stringify([work?.seed, work?.runs[0]?.options ?? name]);
       this.#characters += text.length;
       return { row: { ...row, name, step, hints }, text, identity: { attempt, content: String(hashText(taggedJson(parts))), savedMs } };
     } catch (error) {
