@@ -41,9 +41,12 @@ class VscodeScreen extends Screen {
   }
 
   async openHome(page: string): Promise<void> {
-    const isShown = (await this.texts('window', '.tab.active')).some((title) => title.includes('Learn Kubernetes'));
-    if (!isShown) {
+    const hasTab = async (css: string) => (await this.texts('window', css)).some((title) => title.includes('Learn Kubernetes'));
+    if (!(await hasTab('.tab.active'))) {
+      // A hidden Home would take the next click before the command has turned it to its first page.
+      if (await hasTab('.tab')) await this.leaveHome();
       await runCommand(this.#page, 'Open the Course');
+      await this.see('window', '.tab.active', 'Learn Kubernetes');
       await this.see('home', 'nav.top-bar [aria-current]', 'Home');
     }
     await this.click('home', 'nav.top-bar a', page);

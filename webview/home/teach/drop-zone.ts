@@ -3,20 +3,24 @@ import { html, type TemplateResult } from 'lit';
 import type { HomeContext } from '../frame/context.ts';
 import { chosenFiles, droppedFiles, type Found, readFiles } from './given-files.ts';
 
-/** All of `content` takes dropped files. A sandboxed frame may not list a dropped folder, so a field for folders covers it during a drag. */
+/** Chromium lets no sandboxed frame list a dropped folder. A field for folders may, so one covers the page during a drag. */
+const needsField = (): boolean => origin === 'null' && navigator.userAgent.includes('Chrome/');
+
+/** All of `content` takes dropped files. */
 export function dropTarget(context: HomeContext, content: TemplateResult): TemplateResult {
   const handle = (event: DragEvent): void => {
     const { classList } = event.currentTarget as Element;
     const isOnField = (event.target as Element).matches('.folder-target');
-    const items = event.type === 'drop' ? Array.from(event.dataTransfer?.items ?? []) : [];
+    const items = Array.from(event.dataTransfer?.items ?? []);
     // VS Code would take the drag over, and open the files in editors.
     event.stopPropagation();
     if (event.type === 'dragover') classList.add('is-dragged');
     // The field must still be there after this event.
     if (event.type === 'drop' || (event.type === 'dragleave' && isOnField)) setTimeout(() => classList.remove('is-dragged'));
-    if (origin === 'null' && isOnField && items.length === 1 && items[0]?.webkitGetAsEntry()?.isDirectory === true) return;
+    const mayBeFolder = items.length === 1 && (event.type !== 'drop' || items[0]?.webkitGetAsEntry()?.isDirectory === true);
+    if (isOnField && mayBeFolder && needsField()) return;
     event.preventDefault();
-    if (items.length > 0) void droppedFiles(items).then((found) => add(context, found));
+    if (event.type === 'drop') void droppedFiles(items).then((found) => add(context, found));
   };
   // A drag can end without an event for the field.
   const end = (event: Event): void => (event.currentTarget as Element).classList.remove('is-dragged');
