@@ -54,6 +54,7 @@ function rowOf({ send }: HomeContext, table: ClassTable, row: ClassRow): Templat
       : marks;
     return html`<td class=${heat(table, index)}><div class="row">${content}</div></td>`;
   };
+  const notes = [row.isShared && icon('warning'), grade.notes.join(' '), grade.claim && ' Open the cluster to decide.'];
   const score = grade.claim
     ? html`<span class="claim">${scoreText(grade).replace(', ', ',\n')}</span>`
     : html`<b>${grade.points}</b><span class="muted">/${grade.maxPoints}</span>`;
@@ -61,7 +62,7 @@ function rowOf({ send }: HomeContext, table: ClassTable, row: ClassRow): Templat
       <td class="right number">${score}</td>${table.columns.map(cell)}
       <td class="right muted number">${hints}</td>
       <td class="right"><button class="link ${isComplete(grade) ? 'calm' : ''}" aria-label="Open cluster of ${name}" @click=${() => open()}>Open cluster</button></td>
-    </tr>${grade.notes.length > 0 ? html`<tr><td></td>${remark(grade.notes.join(' '))}</tr>` : nothing}`;
+    </tr>${grade.notes.length > 0 ? html`<tr><td></td>${remark(notes)}</tr>` : nothing}`;
 }
 
 function heat({ mostMissed }: ClassTable, column: number): string {

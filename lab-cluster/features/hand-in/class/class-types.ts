@@ -54,6 +54,8 @@ export interface ClassRow {
   readonly name: string;
   readonly step?: string;
   readonly hints?: number;
+  /** Another learner has sent the same attempt. */
+  readonly isShared?: true;
   readonly grade?: Grade | undefined;
   readonly problem?: string;
 }

@@ -39,7 +39,8 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
       else if (isLater) return { ...row, grade: undefined, problem: `${double} ${other.file}.` };
     }
   }
-  return { ...row, grade: { ...row.grade, notes: [...row.grade.notes, ...notes.filter(Boolean)] } };
+  const isShared = (notes[0] ?? notes[2]) !== undefined;
+  return { ...row, ...(isShared && { isShared }), grade: { ...row.grade, notes: [...row.grade.notes, ...notes.filter(Boolean)] } };
 }
 
 /** Without a platform, a folder stands for a learner. Anyone can rename a copy, but only its author can save an attempt again. */

@@ -40,6 +40,7 @@ test.each([
   ['bo/a', 'ann/a', 'bo/a', 'ann/a'],
   ['learner-1', 'learner-2', 'learner-1', 'learner-2'],
 ])('identical files at %s and %s are both graded and marked', async (one, other, first, second) => {
+  expect((await bookOf({ [one]: drill(), [other]: drill() })).rows.map(({ isShared }) => isShared)).toEqual([true, true]);
   expect(await remarksOf({ [one]: drill(), [other]: drill() })).toEqual([
     `From ${first}. An identical file came from ${second}.`,
     `From ${second}. An identical file came from ${first}.`,
