@@ -92,7 +92,7 @@ test.each([
   ['a session file, not', '{"kubelab":"session"}'],
   ['a progress export, not', '{"format":"kubelab-progress"}'],
   ['a shared link, not', 'https://example.org/#link=1.a'],
-  ['an archive', 'PK\x03\x04'],
+  ['a packed file', 'PK\x03\x04'],
   ['This is not a hand-in', 'null'],
   ['too large', ' '.repeat(HAND_IN_LIMITS.bytes + 1)],
 ])('says "%s" of such a file', (problem, text) => {
