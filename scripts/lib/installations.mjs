@@ -104,7 +104,7 @@ async function useCommands(folder, env) {
   return list.trim().split('\n').length - 1;
 }
 
-/** What `npx kubelab` starts, without the time that npm takes. */
+/** What `npx --no kubelab` starts, without the time that npm takes. */
 function installedCommand(folder) {
   return path.join(folder, 'node_modules/.bin', process.platform === 'win32' ? 'kubelab.cmd' : 'kubelab');
 }

@@ -22,7 +22,7 @@ export async function openWebApp() {
   }
   const site = await serveSite((url) => files.get(url.split('?')[0].slice(1) || 'index.html'), await lastingPort(PORT));
   console.log(`Try it yourself at  ${site.url}  (Ctrl+C stops the server)`);
-  console.log('Without a browser:  npx kubelab shell');
+  console.log('Without a browser:  npx --no kubelab shell');
   openBrowser(site.url);
   await untilInterrupted();
   site.close();

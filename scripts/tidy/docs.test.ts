@@ -89,7 +89,7 @@ describe('the manual', () => {
       /^lab-cluster\/(command\/(usage|etcd-snapshot)|features\/cluster-commands\/[\w-]+)\.ts$/.test(file),
     );
     const help = sources.map((file) => readSource(file).text).join('');
-    const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx )?(kubelab [^`]*)`/g));
+    const commands = pages.flatMap(({ text }) => matches(text, /`(?:npx --no )?(kubelab [^`]*)`/g));
     expect(commands.filter((command) => !matches(command, / (--[\w-]+)/g).every((flag) => help.includes(flag)))).toEqual([]);
     expect(commands.length).toBeGreaterThan(50);
   });

@@ -1,7 +1,7 @@
 // Reads the commands in the code blocks of a page of the manual, with the output that the page shows for them.
 
 export interface ShownCommand {
-  /** Without `npx` and without its comment. It has several lines if it has a document or opens a shell. */
+  /** Without its comment. It has several lines if it has a document or opens a shell. */
   readonly line: string;
   /** Each must match the output. Numbers and generated names may differ. */
   readonly shown: readonly RegExp[];
@@ -35,7 +35,7 @@ function consoleCommand(text: string): ShownCommand {
 }
 
 function plain(line: string): string {
-  return line.replace(/ +# .*$/, '').replace(/^npx /, '');
+  return line.replace(/ +# .*$/, '');
 }
 
 function patternOf(line: string): RegExp {
