@@ -13,7 +13,7 @@ interface Manifest {
   };
 }
 
-const MAX_ARCHITECTURE_BYTES = 24_000;
+const MAX_ARCHITECTURE_BYTES = 20_000;
 
 const files = listFiles();
 const pages = files
