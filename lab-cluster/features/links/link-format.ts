@@ -1,4 +1,4 @@
-// The content of a link, with its limits. docs/use/links.md describes the format. Every later release must read it.
+// The content of a link, with its limits. docs/reference/link-format.md describes the format. Every later release must read it.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 
 /** A link may come from a stranger, so these hold for the author and for the reader. */

@@ -45,6 +45,7 @@ export const setups: Readonly<Record<string, PageSetup>> = {
     files: { 'my-app.yaml': APP },
     instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },
   },
+  'editors.md': { files: { 'pod.yaml': 'walkthroughs/samples/pod.yaml' } },
   'admission-policies.md': { options: { kubernetes: '1.36' } },
   'versions.md': { files: { 'k8s/app.yaml': APP, 'pod.yaml': 'walkthroughs/samples/pod.yaml' } },
   'autoscaling.md': { options: { kubernetes: '1.37' } },
