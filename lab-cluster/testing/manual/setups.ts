@@ -52,6 +52,9 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   'command.md': { files: { 'app.yaml': APP }, script: server('shop') },
   'check.md': { files: { 'app.yaml': APP, 'deploy/app.yaml': APP } },
   'try.md': { files: { 'deploy/prod/app.yaml': APP }, instead: { 'try .': 'try deploy' } },
+  'project-images.md': { copies: { shop: 'lab-cluster/testing/manual/testdata/shop' } },
+  'control-plane-flags.md': { options: { preset: 'kubeadm' } },
+  'kubeadm.md': { options: { preset: 'bare' } },
   'certificates.md': { options: { preset: 'kubeadm' } },
   'custom-resources.md': { instead: { 'apply -f boats.yaml': 'get crd boats.harbor.example' } },
   'course-page.md': { copies: { 'my-course': 'walkthroughs/lessons/02-first-pod' } },
@@ -77,7 +80,7 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   },
   'keys.md': { copies: { 'demo.kubelab': 'lab-cluster/testing/testdata/format-1.kubelab' } },
   'network.md': {
-    script: `${server('web')}\nkubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080`,
+    script: 'kubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080',
     instead: { '127.0.0.1:8080': '198.51.100.2', curl: 'curl --fail' },
   },
   'operators.md': { files: { 'deploy/app.yaml': APP }, script: 'kubectl create namespace argocd' },
