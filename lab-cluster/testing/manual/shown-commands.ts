@@ -3,7 +3,7 @@
 export interface ShownCommand {
   /** Without its comment. It has several lines if it has a document or opens a shell. */
   readonly line: string;
-  /** Each must match the output. Numbers and generated names may differ. */
+  /** Each must match the output. Numbers, generated names and the widths of columns may differ. */
   readonly shown: readonly RegExp[];
   /** From a comment such as `# error: …`. */
   readonly error?: string;
@@ -44,6 +44,7 @@ function patternOf(line: string): RegExp {
     escaped
       .replace(/[\w-]+-\w{9,10}-\w{5}\b/g, '\\S+')
       .replace(/\d+/g, '\\d+')
+      .replace(/ {2,}/g, ' +')
       .replaceAll('…', '.*'),
   );
 }
