@@ -80,7 +80,8 @@ export const setups: Readonly<Record<string, PageSetup>> = {
   },
   'keys.md': { copies: { 'demo.kubelab': 'lab-cluster/testing/testdata/format-1.kubelab' } },
   'network.md': {
-    script: 'kubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080',
+    script:
+      'kubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080',
     instead: { '127.0.0.1:8080': '198.51.100.2', curl: 'curl --fail' },
   },
   'operators.md': { files: { 'deploy/app.yaml': APP }, script: 'kubectl create namespace argocd' },
