@@ -13,7 +13,7 @@ import { parseArguments } from './arguments.ts';
 import { runCommand } from './run-command.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
-const REAL = /^kubelab (?:run|try|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
+const REAL = /^kubelab (?:run|try|test|check|draw|serve|grade|lesson|page|envtest|etcd)(?: |$)/;
 
 const filesIn = (folder: string): readonly string[] =>
   readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file.replaceAll(path.sep, '/')}`);
@@ -34,10 +34,10 @@ test.each(pages.filter(({ commands }) => commands.some(isRun)))('the commands of
     terminal ??= openTerminal(files, setup);
     return terminal.run(script, 900_000);
   };
-  for (const { line, shown, error } of commands.filter(isRun)) {
+  for (const { line, shown, error, exitsWith = 0 } of commands.filter(isRun)) {
     const script = Object.entries(setup.instead ?? {}).reduce((text, [from, to]) => text.replace(from, to), line);
     const { exitCode, output } = REAL.test(script) ? await runReal(script) : type(script);
-    if (error === undefined) expect(exitCode, `${script}\n${output}`).toBe(0);
+    if (error === undefined) expect(exitCode, `${script}\n${output}`).toBe(exitsWith);
     else expect(output, script).toContain(error);
     for (const expected of shown) expect(output, script).toMatch(expected);
     if (setup.savesBackup === true && line.includes('snapshot save')) {

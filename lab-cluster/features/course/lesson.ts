@@ -1,4 +1,4 @@
-// A lesson or drill, as `read-lesson.ts` returns it. docs/teach/teachers.md describes the fields for authors.
+// A lesson or drill, as `read-lesson.ts` returns it. docs/reference/lesson-files.md describes the fields for authors.
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
 import type { PartKind } from '../../clients/drawing/flow-types.ts';
 import type { Check } from './check.ts';

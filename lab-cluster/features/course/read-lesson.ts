@@ -1,4 +1,4 @@
-// Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/teach/teachers.md describes the format.
+// Reads the files of a lesson's folder into a lesson, or into a list of problems. docs/reference/lesson-files.md describes the format.
 import { parseDocument } from 'yaml';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import {

@@ -7,6 +7,8 @@ export interface ShownCommand {
   readonly shown: readonly RegExp[];
   /** From a comment such as `# error: …`. */
   readonly error?: string;
+  /** From a comment such as `# exits with 1`, on a command whose output is shown. */
+  readonly exitsWith?: number;
 }
 
 const OPENS_SHELL = /^(?:ssh \S+|kubectl debug .* sh)$/;
@@ -31,7 +33,8 @@ function scriptCommands(text: string): readonly ShownCommand[] {
 
 function consoleCommand(text: string): ShownCommand {
   const [line = '', ...output] = text.trimEnd().split('\n');
-  return { line: plain(line), shown: output.map(patternOf) };
+  const exitsWith = Number(/ # exits with (\d+)$/.exec(line)?.[1] ?? 0);
+  return { line: plain(line), shown: output.map(patternOf), exitsWith };
 }
 
 function plain(line: string): string {
