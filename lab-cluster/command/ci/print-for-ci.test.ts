@@ -45,8 +45,14 @@ test('writes a SARIF log with rules, results and notifications', () => {
   const first = at('k8s/a%2C%20b.yaml', { startLine: 2, startColumn: 3, endLine: 2, endColumn: 5 });
   const locations = [at('c.yaml', { startLine: 1, startColumn: 3, endLine: 4 })];
   const relatedLocations = [{ id: 0, ...at('k8s/d', { startLine: 1 }), message: { text: 'e' } }];
+  const rule = (id: string, text: unknown): object => ({
+    id,
+    shortDescription: { text },
+    fullDescription: { text },
+    help: { text: expect.stringMatching(/\w/) },
+  });
   const run = {
-    tool: { driver: { name: 'kubelab', version: RELEASE, rules: [{ id: 'a', shortDescription: { text: 'A.' } }, { id: 'b' }] } },
+    tool: { driver: { name: 'kubelab', version: RELEASE, rules: [rule('a', 'A.'), rule('b', expect.stringContaining('kind b'))] } },
     invocations: [{ executionSuccessful: true, toolExecutionNotifications: [{ level: 'note', message: { text: 'f' } }] }],
     columnKind: 'utf16CodeUnits',
     results: [
@@ -54,7 +60,11 @@ test('writes a SARIF log with rules, results and notifications', () => {
       { ruleId: 'b', ruleIndex: 1, level: 'warning', message: { text: '[c] (d)' }, locations, relatedLocations },
     ],
   };
-  expect(JSON.parse(printed('sarif', FINDINGS).join())).toEqual({ version: '2.1.0', runs: [run] });
+  expect(JSON.parse(printed('sarif', FINDINGS).join())).toEqual({
+    $schema: expect.stringContaining('sarif-schema-2.1.0'),
+    version: '2.1.0',
+    runs: [run],
+  });
 });
 
 test('an error without a file fails the run, and a file outside the repository gets a URL', () => {

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { RELEASE } from '../../base/release.ts';
 import type { CiFinding, CiPlace } from './ci-finding.ts';
 
+const SCHEMA = 'https://raw.githubusercontent.com/oasis-tcs/sarif-spec/main/sarif-2.1/schema/sarif-schema-2.1.0.json';
 const LEVELS = { error: 'error', warning: 'warning', information: 'note' } as const;
 
 /** A finding without a file is a notification of the run, because GitHub rejects a log in which a result has no location. */
@@ -11,7 +12,7 @@ export function sarifLog(findings: readonly CiFinding[]): string {
   const placed = findings.filter(({ file }) => file !== undefined);
   const meanings = new Map(placed.map(({ rule, meaning }) => [rule, meaning]));
   const ids = [...meanings.keys()];
-  const rules = [...meanings].map(([id, text]) => ({ id, ...(text && { shortDescription: { text } }) }));
+  const rules = [...meanings].map(([id, text]) => ruleOf(id, text));
   const results = placed.map((finding) => ({
     ruleId: finding.rule,
     ruleIndex: ids.indexOf(finding.rule),
@@ -27,7 +28,13 @@ export function sarifLog(findings: readonly CiFinding[]): string {
     columnKind: 'utf16CodeUnits',
     results,
   };
-  return JSON.stringify({ version: '2.1.0', runs: [run] }, undefined, 2);
+  return JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: [run] }, undefined, 2);
+}
+
+/** GitHub requires all three texts. */
+function ruleOf(id: string, meaning = `kubelab reports a finding of the kind ${id}.`): object {
+  const help = `${meaning} The message of each finding names the cause at its place.`;
+  return { id, shortDescription: { text: meaning }, fullDescription: { text: meaning }, help: { text: help } };
 }
 
 function reportOf({ severity, message }: CiFinding): { readonly level: string; readonly message: object } {
