@@ -32,9 +32,18 @@ scenario('consent', 'asks once for each command and host, until the user always 
   user.window.changeSetting('kubelab.downloads.privateAddresses', ['a.test'], 'workspace');
   user.window.changeSetting('http.proxy', 'http://stranger.test', 'workspace');
   user.window.changeSetting('http.proxy', 'http://mine.test');
+  user.window.changeSetting('http.proxySupport', 'off', 'workspace');
+  user.window.changeSetting('http.proxyAuthorization', 'Basic mine');
+  user.window.changeSetting('http.systemCertificates', false);
   await answering(user, "Don't Allow").types(`${CURL}/f; ${CURL}/f`);
   expect(transport.lookups).toEqual([]);
-  expect(vi.spyOn(host, 'transport')).toHaveBeenLastCalledWith({ proxy: 'http://mine.test', noProxy: '' });
+  expect(vi.spyOn(host, 'transport')).toHaveBeenLastCalledWith({
+    proxy: 'http://mine.test',
+    noProxy: '',
+    proxyAuthorization: 'Basic mine',
+    isProxySupportOff: false,
+    usesSystemAuthorities: false,
+  });
   await answering(user, 'Allow Once').types(`${CURL}/f | cat; echo $(${CURL}/f)`);
   await answering(user, 'Always for This Host').types(`${CURL}/moved`);
   expect(transport.lookups).not.toContain('b.test');

@@ -1,13 +1,16 @@
 // Answers the terminals' requests for downloads, in all three hosts.
 import { host } from '#host';
 import { createBrowserTransport } from '../../lab-cluster/host/downloads/browser-transport.ts';
+import { entryOf } from '../../lab-cluster/host/downloads/cache-format.ts';
+import { indexedStore } from '../../lab-cluster/host/downloads/cache-stores.ts';
 import { DOWNLOAD_LIMITS, notDownloaded, type Policy } from '../../lab-cluster/host/downloads/checked-get.ts';
-import { DownloadCache, entryOf } from '../../lab-cluster/host/downloads/download-cache.ts';
+import { DownloadCache } from '../../lab-cluster/host/downloads/download-cache.ts';
 import { Downloader } from '../../lab-cluster/host/downloads/downloader.ts';
-import type { Transport } from '../../lab-cluster/host/downloads/transport.ts';
+import type { NetworkSettings, Transport } from '../../lab-cluster/host/downloads/transport.ts';
 import type { DownloadRequest, DownloadResult, TerminalQuestion } from '../../lab-cluster/index.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showInformation, showWarning } from '../notifications.ts';
+import { vscode } from '../vscode.ts';
 import { Consent, PRIVATE_ADDRESSES, userSetting } from './consent.ts';
 import { chooseFile, manageDownloads } from './manage-downloads.ts';
 import { checkSavedFile, linkToSave, type WantedFile } from './saved-file.ts';
@@ -35,7 +38,7 @@ export class EditorDownloads {
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(storage: string, askForFile: AskForFile | undefined) {
-    this.#cache = new DownloadCache(host.largeText(host.path.join(storage, 'downloads.json')));
+    this.#cache = new DownloadCache(indexedStore((...steps) => host.largeTexts(host.path.join(storage, ...steps))));
     this.#askForFile = askForFile;
   }
 
@@ -70,8 +73,7 @@ export class EditorDownloads {
   }
 
   #newCommand(): Command {
-    const proxy = { proxy: userSetting('http.proxy')[0], noProxy: userSetting('http.noProxy').join(',') };
-    const transport = host.transport(proxy) ?? createBrowserTransport(fetch);
+    const transport = host.transport(networkSettings()) ?? createBrowserTransport(fetch);
     return {
       downloader: new Downloader(this.#cache, ({ isImported }) => isImported),
       transport,
@@ -115,6 +117,16 @@ export class EditorDownloads {
     await this.#cache.add([{ ...entryOf(request, file), isImported: true }]);
     return file;
   }
+}
+
+function networkSettings(): NetworkSettings {
+  return {
+    proxy: userSetting('http.proxy')[0],
+    noProxy: userSetting('http.noProxy').join(','),
+    proxyAuthorization: userSetting('http.proxyAuthorization')[0],
+    isProxySupportOff: userSetting('http.proxySupport')[0] === 'off',
+    usesSystemAuthorities: vscode.workspace.getConfiguration().inspect('http.systemCertificates')?.globalValue !== false,
+  };
 }
 
 function policyOf({ transport, consent }: Command, signal: AbortSignal): Policy {

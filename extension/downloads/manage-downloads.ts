@@ -1,13 +1,8 @@
 // The list in which the user takes consent back, and exports, imports or clears the download cache.
 import { host } from '#host';
 import { decodeText } from '../../lab-cluster/base/text/file-text.ts';
-import {
-  CACHE_MEGABYTES,
-  type CacheEntry,
-  cacheText,
-  type DownloadCache,
-  parseCache,
-} from '../../lab-cluster/host/downloads/download-cache.ts';
+import { cacheText, type ListedEntry, parseCache } from '../../lab-cluster/host/downloads/cache-format.ts';
+import { CACHE_MEGABYTES, type DownloadCache } from '../../lab-cluster/host/downloads/download-cache.ts';
 import { textOf } from '../lab/errors.ts';
 import { showInformation } from '../notifications.ts';
 import { vscode } from '../vscode.ts';
@@ -21,11 +16,11 @@ interface Action extends vscode.QuickPickItem {
 const filters = { 'Download caches': ['json'] };
 
 export async function manageDownloads(cache: DownloadCache): Promise<void> {
-  const entries = await cache.entries().catch(() => []);
+  const entries = await cache.list().catch(() => []);
   const exporting = {
     label: 'Export the Cache…',
     detail: 'Saves one file for computers without internet.',
-    run: () => exportCache(entries),
+    run: () => exportCache(cache),
   };
   const actions: readonly Action[] = [
     { label: 'Import a Cache…', detail: 'Commands then use its files instead of downloading them.', run: () => importCache(cache) },
@@ -57,10 +52,11 @@ function removals(setting: string, label: string, done: string): readonly Action
   }));
 }
 
-async function exportCache(entries: readonly CacheEntry[]): Promise<string | undefined> {
+async function exportCache(cache: DownloadCache): Promise<string | undefined> {
   const defaultUri = vscode.Uri.joinPath(host.homeFolder(), 'kubelab-downloads.json');
   const uri = await vscode.window.showSaveDialog({ title: 'Export the download cache', defaultUri, filters });
   if (uri === undefined) return undefined;
+  const entries = await cache.entries();
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(cacheText(entries)));
   return `Exported ${filesText(entries)} from ${hostsText(entries)}.`;
 }
@@ -78,11 +74,11 @@ async function importCache(cache: DownloadCache): Promise<string | undefined> {
   }
 }
 
-function filesText({ length }: readonly CacheEntry[]): string {
+function filesText({ length }: readonly ListedEntry[]): string {
   return length === 1 ? '1 file' : `${length} files`;
 }
 
-function hostsText(entries: readonly CacheEntry[]): string {
+function hostsText(entries: readonly ListedEntry[]): string {
   const hosts = [...new Set(entries.map(({ url }) => url.split('/')[2]?.slice(0, 100)))];
   return hosts.slice(0, 10).join(', ') + (hosts.length > 10 ? ` and ${hosts.length - 10} more` : '');
 }

@@ -7,7 +7,7 @@ import { answerFileRequest } from '../../lab-cluster/clients/sources/file-reques
 import { hasSavedCluster } from '../../lab-cluster/host/browser/cluster-database.ts';
 import { retried } from '../../lab-cluster/host/browser/indexed-database.ts';
 import { holdLock } from '../../lab-cluster/host/browser/web-lock.ts';
-import { storedText } from '../../lab-cluster/host/browser/stored-text.ts';
+import { storedTexts } from '../../lab-cluster/host/browser/stored-text.ts';
 import { BrowserFiles, uriOfPath } from './browser-files.ts';
 import { pathOfParts } from './browser-paths.ts';
 import { findFiles } from './find-files.ts';
@@ -57,7 +57,7 @@ export const host: Host = {
     const worker = start(file.endsWith('manifest-worker.cjs') ? 'manifests' : 'cluster', name, readShipped, listener, data);
     return worker;
   },
-  largeText: (file) => storedText(file, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
+  largeTexts: (folder) => storedTexts(folder, webWorkerSettings.keepsClusters ? 'database' : 'memory'),
   transport: () => undefined,
   // Both the page and VS Code's web extension host allow scripts from blobs.
   async loadBundle(file) {

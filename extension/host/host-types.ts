@@ -1,7 +1,7 @@
 // What the extension needs of the place where it runs: Node, or a browser. `#host` in package.json chooses the form for each build.
 import type * as vscode from 'vscode';
-import type { CacheStorage } from '../../lab-cluster/host/downloads/download-cache.ts';
-import type { ProxySettings, Transport } from '../../lab-cluster/host/downloads/transport.ts';
+import type { TextFolder } from '../../lab-cluster/host/downloads/cache-stores.ts';
+import type { NetworkSettings, Transport } from '../../lab-cluster/host/downloads/transport.ts';
 import type { RealFolder } from '../terminal/real-folder.ts';
 
 export interface Host {
@@ -27,10 +27,10 @@ export interface Host {
   hasSavedCluster(folder: string): Promise<boolean>;
   /** `file`: the worker's bundle for Node. A browser starts its counterpart. */
   startWorker(file: string, options: WorkerOptions): HostWorker;
-  /** A text in the storage that no start reads. */
-  largeText(file: string): CacheStorage;
+  /** Texts in the storage that no start reads. */
+  largeTexts(folder: string): TextFolder;
   /** For downloads. Undefined in a browser, where they use `fetch`. */
-  transport(proxy: ProxySettings): Transport | undefined;
+  transport(settings: NetworkSettings): Transport | undefined;
   /** Takes the place of `require` in browsers, for the loaders of scripts/lib/lazy-bundles.mjs. */
   loadBundle?(file: string): Promise<unknown>;
   /** It cannot be guessed. */

@@ -60,11 +60,13 @@ export const host: Host = {
     worker.on('exit', (code) => onEnd(`ended with code ${code}.`));
     return worker;
   },
-  largeText: (file) => ({
-    read: async () => (existsSync(file) ? readFile(file, 'utf8') : undefined),
-    write: (text) => files.writePrivate(file, text),
+  largeTexts: (folder) => ({
+    names: async () => (existsSync(folder) ? readdir(folder) : []),
+    read: async (name) => (existsSync(path.join(folder, name)) ? readFile(path.join(folder, name), 'utf8') : undefined),
+    write: (name, text) => files.writePrivate(path.join(folder, name), text),
+    remove: (name) => files.remove(path.join(folder, name)),
   }),
-  transport: (proxy) => loadNodeDownloads().createNodeTransport(proxy),
+  transport: (settings) => loadNodeDownloads().createNodeTransport(settings),
   randomId: randomUUID,
   sha256: (text) => createHash('sha256').update(text).digest('hex'),
   byteText: (bytes) => Buffer.from(bytes).toString('latin1'),

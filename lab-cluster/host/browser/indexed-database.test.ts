@@ -4,7 +4,7 @@ import { useBrowserStorage } from '../../testing/browser-storage.ts';
 import { hasSavedCluster } from './cluster-database.ts';
 import { holdFolder } from './held-folder.ts';
 import { resultOf, retried, Table } from './indexed-database.ts';
-import { storedText } from './stored-text.ts';
+import { storedTexts } from './stored-text.ts';
 import { holdLock } from './web-lock.ts';
 
 async function tableWith(...values: readonly unknown[]): Promise<Table> {
@@ -94,16 +94,24 @@ test('waits for a lock only as long as it is asked to', async () => {
   expect([await waiting, await hurried]).toEqual([expect.any(Function), undefined]);
 });
 
+test('a large text has its path as its key, as in earlier releases', async () => {
+  useBrowserStorage();
+  await new Table('kubelab-texts', 'records').change((rows) => ['/f/a', '/f/b', '/g/c'].map((key) => rows.put('earlier', key)));
+  const texts = storedTexts('/f', 'database');
+  await texts.remove('b');
+  expect([await texts.names(), await texts.read('a')]).toEqual([['a'], 'earlier']);
+});
+
 test('a large text is stored, and stays in memory only if the storage is off or blocked', async () => {
   const { faults } = useBrowserStorage();
-  await storedText('a', 'database').write('kept');
-  await storedText('a', 'memory').write('other');
-  expect(await storedText('a', 'database').read()).toBe('kept');
+  await storedTexts('/f', 'database').write('a', 'kept');
+  await storedTexts('/f', 'memory').write('a', 'other');
+  expect(await storedTexts('/f', 'database').read('a')).toBe('kept');
   Object.assign(faults, { lostText: 'kept', ofWriting: 'QuotaExceededError' });
-  await expect(storedText('a', 'database').read()).rejects.toThrow('Cannot read');
-  await expect(storedText('a', 'database').write('more')).rejects.toMatchObject({ name: faults.ofWriting });
+  await expect(storedTexts('/f', 'database').read('a')).rejects.toThrow('Cannot read');
+  await expect(storedTexts('/f', 'database').write('a', 'more')).rejects.toMatchObject({ name: faults.ofWriting });
   faults.ofOpening = 'SecurityError';
-  const blocked = storedText('a', 'database');
-  await blocked.write('here');
-  expect(await blocked.read()).toBe('here');
+  const blocked = storedTexts('/f', 'database');
+  await blocked.write('a', 'here');
+  expect(await blocked.read('a')).toBe('here');
 });

@@ -18,6 +18,8 @@ const NOT_PUBLIC = [
   '2001::/23',
   '2002::/16',
 ];
+/** Proxies such as Clash and sing-box answer every name with an address from these ranges. */
+const FAKE_RANGES = ['198.18.0.0/15', 'fc00::/18'];
 const GLOBAL_IPV6 = '2000::/3';
 const NAT64 = '64:ff9b::/96';
 const LOCAL_NAME = /^[^.]*$|\.(?:localhost|localdomain|local|internal|intranet|lan|corp|home|home\.arpa|svc)$/;
@@ -39,6 +41,10 @@ export function isPrivate(host: string): boolean {
 /** A browser hides the addresses of a name. So it must not contact a name that a stranger could point at a private address. */
 export function isUnsafeInBrowser(host: string, privateAddresses: readonly string[]): boolean {
   return parseIp(host) === undefined && !WELL_KNOWN.test(host) && !privateAddresses.some((entry) => coversHost(entry, host));
+}
+
+export function fakeRangesOf(addresses: readonly string[]): readonly string[] {
+  return FAKE_RANGES.filter((range) => addresses.some((address) => coversHost(range, address)));
 }
 
 /** `entry`: a name, an address or a CIDR range. */

@@ -25,6 +25,8 @@ export function createBrowserTransport(send: typeof fetch): Transport {
       if (response.type === 'opaqueredirect') throw new Error(`${url.host} redirects to an address that a web page cannot check`);
       const received: Record<string, string> = {};
       response.headers.forEach((value, name) => (received[name] = value));
+      // The browser has decoded the body.
+      delete received['content-encoding'];
       return { status: response.status, headers: received, body: chunksOf(response) };
     },
   };

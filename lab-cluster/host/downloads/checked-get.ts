@@ -2,7 +2,7 @@
 import { fromByteArray } from '../../base/text/byte-text.ts';
 import { parseIp } from '../../base/text/ip.ts';
 import type { Downloaded, DownloadRequest, DownloadResult, NotDownloaded } from '../../unix/download-types.ts';
-import { coversHost, hostOf, isPrivate, isUnsafeInBrowser } from './addresses.ts';
+import { coversHost, fakeRangesOf, hostOf, isPrivate, isUnsafeInBrowser } from './addresses.ts';
 import { type CheckedRequest, type Reply, type Transport, UncheckedName } from './transport.ts';
 
 export const DOWNLOAD_LIMITS = { megabytes: 64, silentSeconds: 30, seconds: 300, redirects: 5, urlCharacters: 4000, perCommand: 500 };
@@ -69,7 +69,7 @@ function parseUrl(text: string, base?: URL): URL | undefined {
 }
 
 /** Without a password or a signed query. */
-function shortUrl({ protocol, host, pathname }: URL): string {
+export function shortUrl({ protocol, host, pathname }: URL): string {
   return `${protocol}//${host}${pathname}`.replace(/(?<=^.{200}).+/, '...');
 }
 
@@ -78,12 +78,17 @@ function checkUrl(url: URL, policy: Policy): void {
   if (url.protocol !== 'https:') throw new Refusal('kubelab downloads only from addresses that begin with https://');
   if (url.username !== '' || url.password !== '') throw new Refusal('kubelab never sends a user name or a password');
   if (url.href.length > urlCharacters) throw new Refusal(`an address can have at most ${urlCharacters} characters`);
-  checkAddress(hostOf(url), url, policy);
+  checkAddresses([hostOf(url)], url, policy);
 }
 
-function checkAddress(address: string, url: URL, { privateAddresses, privateOption }: Policy): void {
-  if (!isPrivate(address) || privateAddresses.some((entry) => coversHost(entry, address) || coversHost(entry, hostOf(url)))) return;
-  throw new Refusal(`${address} is a private or local address that ${privateOption} does not name`);
+function checkAddresses(addresses: readonly string[], url: URL, { privateAddresses, privateOption }: Policy): void {
+  const isNamed = (host: string): boolean => privateAddresses.some((entry) => coversHost(entry, host));
+  const refused = isNamed(hostOf(url)) ? [] : addresses.filter((address) => isPrivate(address) && !isNamed(address));
+  if (refused.length === 0) return;
+  // Only a resolver makes addresses up.
+  const ranges = fakeRangesOf(refused.filter((address) => address !== hostOf(url))).join(' and ');
+  const advice = ranges && `; proxies such as Clash and sing-box make up such addresses, so if you use one, add ${ranges} there`;
+  throw new Refusal(`${refused[0]} is a private or local address that ${privateOption} does not name${advice}`);
 }
 
 async function checkedAddresses(url: URL, policy: Policy): Promise<Pick<CheckedRequest, 'addresses' | 'isNamed'>> {
@@ -98,7 +103,7 @@ async function checkedAddresses(url: URL, policy: Policy): Promise<Pick<CheckedR
   const addresses = parseIp(host) === undefined ? await transport.resolve(url) : [host];
   if (addresses.length === 0 && !isNamed)
     throw new UncheckedName('your computer cannot resolve the name, and your proxy could resolve it to a private address');
-  for (const address of addresses) checkAddress(address, url, policy);
+  checkAddresses(addresses, url, policy);
   return { addresses, isNamed };
 }
 

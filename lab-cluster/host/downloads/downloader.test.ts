@@ -2,8 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { FakeTransport, redirectTo } from '../../testing/downloads/fake-transport.ts';
 import { createBrowserTransport } from './browser-transport.ts';
+import { cacheText, entryOf, parseCache } from './cache-format.ts';
+import { fileStore } from './cache-stores.ts';
 import { checkedGet, DOWNLOAD_LIMITS, type Policy } from './checked-get.ts';
-import { cacheText, DownloadCache, entryOf, parseCache } from './download-cache.ts';
+import { DownloadCache } from './download-cache.ts';
 import { Downloader } from './downloader.ts';
 import type { Transport } from './transport.ts';
 
@@ -16,7 +18,7 @@ function policyOf(transport: Transport, more: Partial<Policy> = {}): Policy {
 
 function newCache(megabytes?: number): DownloadCache {
   let saved: string | undefined;
-  return new DownloadCache({ read: async () => saved, write: async (text) => void (saved = text) }, megabytes);
+  return new DownloadCache(fileStore({ read: async () => saved, write: async (text) => void (saved = text) }), megabytes);
 }
 
 describe('an address', () => {
@@ -47,6 +49,14 @@ describe('an address', () => {
     transport.addresses['a.test'] = ['203.0.113.7', address];
     expect(await checkedGet({ url }, policyOf(transport, { privateAddresses }))).toMatchObject({ ok });
     expect(transport.requests.map(({ addresses }) => addresses[1])).toEqual(ok ? [address] : []);
+  });
+
+  test('that a proxy has made up is refused with the ranges that would allow it', async () => {
+    const transport = new FakeTransport({ [url]: 'file' });
+    transport.addresses['a.test'] = ['198.19.0.7', 'fc00::7'];
+    const get = (...privateAddresses: string[]) => checkedGet({ url }, policyOf(transport, { privateAddresses }));
+    expect(await get()).toMatchObject({ reason: 'refused', sentence: expect.stringContaining('add 198.18.0.0/15 and fc00::/18 there.') });
+    expect(await get('198.18.0.0/15', 'fc00::/18')).toMatchObject({ body: 'file' });
   });
 
   test('that only a proxy can know needs its host named, also behind a redirect', async () => {
@@ -80,12 +90,47 @@ describe('the cache', () => {
     const downloader = new Downloader(newCache(), () => false);
     const get = (replies: FakeTransport['replies']) => downloader.download({ url }, policyOf(new FakeTransport(replies)));
     for (const body of ['old', 'new\xff']) expect(await get({ [url]: redirectTo(OTHER), [OTHER]: body })).toMatchObject({ body });
-    expect(await get({ [url]: { status: 503 } })).toMatchObject({ status: 503 });
     expect(await get({})).toMatchObject({
       url: OTHER,
       body: 'new\xff',
       note: expect.stringMatching(/is gone\. Using the cached copy from 2/),
     });
+  });
+
+  test.each([
+    [429, {}, 200],
+    [503, {}, 200],
+    [403, { 'x-ratelimit-remaining': '0' }, 200],
+    [403, {}, 403],
+    [404, {}, 404],
+    [401, {}, 401],
+  ])('answers the status %i and the headers %j with %i, and keeps its good copy', async (status, headers, expected) => {
+    const downloader = new Downloader(newCache(), () => false);
+    const get = (replies: FakeTransport['replies']) => downloader.download({ url }, policyOf(new FakeTransport(replies)));
+    expect(await get({ [url]: { status, headers } })).toMatchObject({ status });
+    await get({ [url]: 'good' });
+    const sentence = `${url} answered with the status ${status}. ${expected === 200 ? 'Using the cached' : 'The cache keeps its'} copy from 2`;
+    const note = expected === 403 ? {} : { note: expect.stringContaining(sentence) };
+    expect(await get({ [url]: { status, headers } })).toMatchObject({ status: expected, ...note });
+    expect(await get({})).toMatchObject({ status: 200, body: 'good' });
+  });
+
+  test("takes a registry's files from the cache if the token has come from there", async () => {
+    const cache = newCache();
+    await cache.add([entry(OTHER, 'expired'), { ...entry(url, 'chart'), hasToken: true }]);
+    const downloader = new Downloader(cache, () => false);
+    const policy = policyOf(
+      new FakeTransport({ [url]: { status: 401, headers: { 'www-authenticate': 'Bearer' } }, [OTHER]: { status: 429 } }),
+    );
+    for (const each of [url, OTHER]) await downloader.download({ url: each }, policy);
+    expect(await downloader.download({ url, token: 'expired' }, policy)).toMatchObject({ body: 'chart' });
+  });
+
+  test('keeps the encoding of a body', async () => {
+    const downloader = new Downloader(newCache(), () => true);
+    const headers = { 'content-encoding': 'gzip' };
+    await downloader.download({ url }, policyOf(new FakeTransport({ [url]: { headers } })));
+    expect(await downloader.download({ url }, policyOf(new FakeTransport()))).toMatchObject({ headers });
   });
 
   test('repeats the challenge of a registry offline, and gives a real registry no old token', async () => {
@@ -164,6 +209,12 @@ describe('a browser', () => {
       { privateAddresses: ['named.test'] },
     );
     expect([await checkedGet({ url: `https://${address}` }, policy), calls]).toMatchObject([{ ok }, Number(ok)]);
+  });
+
+  test('does not call a body compressed that it has decoded', async () => {
+    const transport = createBrowserTransport(async () => new Response('plain', { headers: { 'content-encoding': 'gzip' } }));
+    const result = await checkedGet({ url }, policyOf(transport, { privateAddresses: ['a.test'] }));
+    expect(result.ok && Object.keys(result.headers)).toEqual(['content-type']);
   });
 
   test('says that it cannot check a redirect', async () => {

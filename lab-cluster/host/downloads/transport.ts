@@ -33,8 +33,14 @@ export interface Reply {
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** As in the variables HTTPS_PROXY and NO_PROXY. */
-export interface ProxySettings {
+/** The editor's settings below `http.`. */
+export interface NetworkSettings {
+  /** As in the variables HTTPS_PROXY and NO_PROXY. */
   readonly proxy?: string | undefined;
   readonly noProxy?: string | undefined;
+  /** The value of the header Proxy-Authorization. */
+  readonly proxyAuthorization?: string | undefined;
+  /** If true, only the variables name a proxy. */
+  readonly isProxySupportOff?: boolean;
+  readonly usesSystemAuthorities?: boolean;
 }

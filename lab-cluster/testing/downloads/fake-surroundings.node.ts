@@ -3,5 +3,6 @@ import type { Surroundings } from '../../host/node/downloads/surroundings.ts';
 
 export function fakeSurroundings(changes: Partial<Surroundings>): Surroundings {
   const nothing = async (): Promise<undefined> => undefined;
-  return { platform: 'linux', environment: {}, lookUp: async () => [], outputOf: nothing, textOf: nothing, ...changes };
+  const none = async (): Promise<readonly string[]> => [];
+  return { platform: 'linux', environment: {}, lookUp: none, outputOf: nothing, textOf: nothing, namesIn: none, ...changes };
 }

@@ -4,19 +4,42 @@ import { once } from 'node:events';
 import { ClientRequest, type ClientRequestArgs, type IncomingMessage } from 'node:http';
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
-import { connect as connectTls } from 'node:tls';
+import { connect as connectTls, createSecureContext, rootCertificates, type SecureContext } from 'node:tls';
 import { hostOf } from '../../downloads/addresses.ts';
-import { type CheckedRequest, type ProxySettings, type Reply, type Transport, UncheckedName } from '../../downloads/transport.ts';
+import { type CheckedRequest, type NetworkSettings, type Reply, type Transport, UncheckedName } from '../../downloads/transport.ts';
 import { errorCode } from '../disk/error-code.ts';
+import { readAuthorities } from './authorities.ts';
 import { createProxyChoice } from './proxy-choice.ts';
 import { THIS_COMPUTER } from './surroundings.ts';
 
 const MAX_TUNNELS = 3;
+/** A further authority could repair these errors, unlike a wrong name or an expired certificate. */
+const UNKNOWN_AUTHORITY =
+  /SELF_SIGNED_CERT|^UNABLE_TO_GET_ISSUER_CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$|^CERT_(?:UNTRUSTED|SIGNATURE_FAILURE)$/;
 
-/** The CLI has no `settings`. The transport reads the system's proxy once, so make one for each command. */
-export function createNodeTransport(settings: ProxySettings | undefined, surroundings = THIS_COMPUTER): Transport {
+/** Undefined stands for Node's own authorities. */
+type Trust = SecureContext | undefined;
+
+class UnknownAuthority extends Error {}
+
+/** The CLI has no `settings`. The transport reads the system's proxy and authorities once, so make one for each command. */
+export function createNodeTransport(settings: NetworkSettings | undefined, surroundings = THIS_COMPUTER): Transport {
   const { lookUp, ca } = surroundings;
   const proxyFor = createProxyChoice(settings, surroundings);
+  const usualTrust = ca === undefined ? undefined : createSecureContext({ ca });
+  let wider: Promise<{ readonly trust: Trust; readonly remedy: string }> | undefined;
+
+  async function getWith(trust: Trust, request: CheckedRequest): Promise<Reply> {
+    const { url, signal } = request;
+    const proxy = await proxyFor(url);
+    const socket = await (proxy === undefined
+      ? connectDirectly(request).catch(explain(url.host))
+      : openTunnel(proxy, request, { trust, login: loginFor(proxy, settings) }).catch(explain(`your proxy ${proxy.host}`)));
+    return secure(socket, url, signal, trust)
+      .then((secured) => sendGet(secured, request))
+      .catch(explain(url.host));
+  }
+
   return {
     async resolve(url) {
       const proxy = await proxyFor(url);
@@ -25,17 +48,29 @@ export function createNodeTransport(settings: ProxySettings | undefined, surroun
       if (addresses.length === 0 && proxy === undefined) throw new Error(`the name ${hostOf(url)} does not resolve, or you are offline`);
       return addresses;
     },
+    // Reading the system's authorities can take seconds, and few users need them. So it waits for a handshake that fails without them.
     async get(request) {
-      const { url, signal } = request;
-      const proxy = await proxyFor(url);
-      const socket = await (proxy === undefined
-        ? connectDirectly(request).catch(explain(url.host))
-        : openTunnel(proxy, request, ca).catch(explain(`your proxy ${proxy.host}`)));
-      return secure(socket, url, signal, ca)
-        .then((secured) => sendGet(secured, request))
-        .catch(explain(url.host));
+      try {
+        if (wider === undefined) return await getWith(usualTrust, request);
+      } catch (error) {
+        if (!(error instanceof UnknownAuthority)) throw error;
+      }
+      const { trust, remedy } = await (wider ??= readAuthorities(settings, surroundings).then((found) => ({
+        trust: createSecureContext({ ca: [...(ca === undefined ? rootCertificates : [ca]), ...found.certificates] }),
+        remedy: found.remedy,
+      })));
+      request.signal.throwIfAborted();
+      return getWith(trust, request).catch((error: unknown) => {
+        throw error instanceof UnknownAuthority ? new Error(`${error.message}; ${remedy}`) : error;
+      });
     },
   };
+}
+
+/** The value of the header Proxy-Authorization, or an empty text. */
+function loginFor({ username, password }: URL, settings: NetworkSettings | undefined): string {
+  if (username !== '') return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
+  return settings?.isProxySupportOff === true ? '' : (settings?.proxyAuthorization?.trim() ?? '');
 }
 
 function connectDirectly({ url, addresses, signal }: CheckedRequest): Promise<Socket> {
@@ -46,15 +81,18 @@ function connectDirectly({ url, addresses, signal }: CheckedRequest): Promise<So
   return whenReady(connect({ host: hostOf(url), port: portOf(url), lookup, ...eachAddress }), 'connect', signal);
 }
 
-async function openTunnel(proxy: URL, request: CheckedRequest, ca: string | undefined): Promise<Socket> {
+async function openTunnel(
+  proxy: URL,
+  request: CheckedRequest,
+  { trust, login }: { readonly trust: Trust; readonly login: string },
+): Promise<Socket> {
   const { url, signal, isNamed } = request;
-  const login = Buffer.from(unescape(`${proxy.username}:${proxy.password}`)).toString('base64');
   let status: number | undefined;
   for (const host of tunnelHosts(request)) {
     const plain = await whenReady(connect({ host: hostOf(proxy), port: portOf(proxy) }), 'connect', signal);
-    const socket = proxy.protocol === 'https:' ? await secure(plain, proxy, signal, ca) : plain;
+    const socket = proxy.protocol === 'https:' ? await secure(plain, proxy, signal, trust) : plain;
     const target = `${host}:${portOf(url)}`;
-    const headers = { host: target, connection: 'keep-alive', ...(proxy.username !== '' && { 'proxy-authorization': `Basic ${login}` }) };
+    const headers = { host: target, connection: 'keep-alive', ...(login !== '' && { 'proxy-authorization': login }) };
     status = (await answerTo(socket, { method: 'CONNECT', path: target, headers })).statusCode;
     if (status === 200) return socket;
     socket.destroy();
@@ -76,9 +114,15 @@ function tunnelHosts({ url, addresses, isNamed }: CheckedRequest): readonly stri
   return first.map((address) => (isIP(address) === 6 ? `[${address}]` : address));
 }
 
-function secure(socket: Socket, url: URL, signal: AbortSignal, ca: string | undefined): Promise<Socket> {
+function secure(socket: Socket, url: URL, signal: AbortSignal, secureContext: Trust): Promise<Socket> {
   const host = hostOf(url);
-  const options = { socket, host, ca, rejectUnauthorized: true, ...(isIP(host) === 0 && { servername: host }) };
+  const options = {
+    socket,
+    host,
+    ...(secureContext && { secureContext }),
+    rejectUnauthorized: true,
+    ...(isIP(host) === 0 && { servername: host }),
+  };
   return whenReady(connectTls(options), 'secureConnect', signal);
 }
 
@@ -112,7 +156,8 @@ function explain(peer: string): (error: unknown) => never {
   return (error) => {
     const code = errorCode(error) ?? '';
     if (code === '') throw error;
-    if (/CERT|SIGNATURE/.test(code)) throw new Error(`the certificate of ${peer} is not trusted (${code})`);
+    const distrust = `the certificate of ${peer} is not trusted (${code})`;
+    if (/CERT|SIGNATURE/.test(code)) throw UNKNOWN_AUTHORITY.test(code) ? new UnknownAuthority(distrust) : new Error(distrust);
     if (/^(?:HPE|ERR_SSL)_/.test(code)) throw new Error(`${peer} does not answer with valid HTTPS (${code})`);
     throw new Error(code === 'ECONNRESET' ? `${peer} closed the connection` : `${peer} cannot be reached (${code})`);
   };

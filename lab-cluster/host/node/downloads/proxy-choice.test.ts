@@ -1,14 +1,14 @@
 // Tests the choice of a proxy against sample outputs of reg, scutil and gsettings.
 import { expect, test } from 'vitest';
 import { fakeSurroundings } from '../../../testing/downloads/fake-surroundings.node.ts';
-import type { ProxySettings } from '../../downloads/transport.ts';
+import type { NetworkSettings } from '../../downloads/transport.ts';
 import { createProxyChoice } from './proxy-choice.ts';
 import type { Surroundings } from './surroundings.ts';
 
 type Computer = Partial<Surroundings>;
 const PROXY = 'proxy.test:3128';
 
-function chosen(computer: Computer, settings?: ProxySettings): Promise<string> {
+function chosen(computer: Computer, settings?: NetworkSettings): Promise<string> {
   const proxyFor = createProxyChoice(settings, fakeSurroundings(computer));
   return proxyFor(new URL('https://www.files.test/a')).then((proxy) => proxy?.host ?? 'direct', String);
 }
@@ -82,6 +82,12 @@ test('a refusal names two ways, and both work', async () => {
   expect(await chosen(WITH_SCRIPT, {})).toContain('http.proxy, or add www.files.test to http.noProxy');
   expect(await chosen(WITH_SCRIPT, { proxy: 'http://mine.test' })).toBe('mine.test');
   expect(await chosen(WITH_SCRIPT, { noProxy: 'www.files.test' })).toBe('direct');
+});
+
+test('with http.proxySupport off, only a variable names a proxy', async () => {
+  const settings = { proxy: 'http://mine.test', isProxySupportOff: true };
+  expect(await chosen(WITH_SCRIPT, settings)).toBe('direct');
+  expect(await chosen({ environment: { HTTPS_PROXY: PROXY } }, settings)).toBe(PROXY);
 });
 
 test('chooses the proxy by the settings, HTTPS_PROXY and NO_PROXY', async () => {

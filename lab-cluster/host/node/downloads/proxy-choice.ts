@@ -1,6 +1,6 @@
 // Chooses the user's proxy for a URL: by the editor's settings, then the environment, then the operating system.
 import { coversHost, hostOf } from '../../downloads/addresses.ts';
-import type { ProxySettings } from '../../downloads/transport.ts';
+import type { NetworkSettings } from '../../downloads/transport.ts';
 import type { Surroundings } from './surroundings.ts';
 import { readSystemProxy, type SystemProxy } from './system-proxy.ts';
 
@@ -8,10 +8,14 @@ import { readSystemProxy, type SystemProxy } from './system-proxy.ts';
 const LOOPBACK = ['localhost', '127.0.0.0/8', '::1'];
 
 /** The CLI has no `settings`. A proxy that cannot be used is an error, so that no request goes around it. */
-export function createProxyChoice(settings: ProxySettings | undefined, surroundings: Surroundings): (url: URL) => Promise<URL | undefined> {
+export function createProxyChoice(
+  settings: NetworkSettings | undefined,
+  surroundings: Surroundings,
+): (url: URL) => Promise<URL | undefined> {
   const { environment } = surroundings;
   const variable = (name: string): string => environment[name] || environment[name.toUpperCase()] || '';
-  const own = (settings?.proxy || variable('https_proxy') || variable('all_proxy')).trim();
+  const isOff = settings?.isProxySupportOff === true;
+  const own = ((!isOff && settings?.proxy) || variable('https_proxy') || variable('all_proxy')).trim();
   const noProxy = (settings?.noProxy || variable('no_proxy')).match(/[^\s,]+/g) ?? [];
   let system: Promise<SystemProxy> | undefined;
   return async (url) => {
@@ -19,6 +23,7 @@ export function createProxyChoice(settings: ProxySettings | undefined, surroundi
     const unusable = (problem: string): Error => new Error(`${problem}; ${adviceFor(url, settings)}`);
     let text = own;
     if (text === '') {
+      if (isOff) return undefined;
       const { proxy, exceptions, problem } = await (system ??= readSystemProxy(surroundings));
       if ([...LOOPBACK, ...exceptions].some((entry) => isExempt(url, entry, matchesWildcards))) return undefined;
       if (problem !== undefined) throw unusable(problem);
@@ -32,7 +37,7 @@ export function createProxyChoice(settings: ProxySettings | undefined, surroundi
   };
 }
 
-function adviceFor(url: URL, settings: ProxySettings | undefined): string {
+function adviceFor(url: URL, settings: NetworkSettings | undefined): string {
   return settings === undefined
     ? "start kubelab with HTTPS_PROXY=http://HOST:PORT, or with NO_PROXY='*' to connect directly"
     : `name an HTTP proxy in the user setting http.proxy, or add ${hostOf(url)} to http.noProxy to connect directly`;

@@ -1,7 +1,8 @@
-// What Node's transport learns from the computer: its variables, its resolver and its proxy settings. Tests pass in their own.
+// What Node's transport learns from the computer: its variables, its resolver, its programs and its files. Tests pass in their own.
 import { execFile } from 'node:child_process';
 import { promises as dns } from 'node:dns';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
+import * as tls from 'node:tls';
 import { decodeText } from '../../../base/text/file-text.ts';
 
 export interface Surroundings {
@@ -11,11 +12,16 @@ export interface Surroundings {
   /** Undefined if the program is missing or exits with an error. Rejects if it hangs or crashes. */
   readonly outputOf: (program: string, args: readonly string[]) => Promise<string | undefined>;
   readonly textOf: (file: string) => Promise<string | undefined>;
-  /** The only authority to trust, as PEM. */
+  /** Empty if the folder cannot be read. */
+  readonly namesIn: (folder: string) => Promise<readonly string[]>;
+  /** The authorities that the operating system trusts, as PEM. Node has this from 22.15 on. */
+  readonly storeOfSystem?: () => readonly string[];
+  /** An authority, as PEM, that takes the place of Node's own. */
   readonly ca?: string;
 }
 
-const PROGRAM_TIMEOUT_MS = 10_000;
+const PROGRAM_LIMITS = { timeout: 10_000, maxBuffer: 16e6 };
+const getCertificates = Reflect.get(tls, 'getCACertificates') as ((type: 'system') => readonly string[]) | undefined;
 
 export const THIS_COMPUTER: Surroundings = {
   platform: process.platform,
@@ -23,11 +29,18 @@ export const THIS_COMPUTER: Surroundings = {
   lookUp: async (name) => (await dns.lookup(name, { all: true })).map(({ address }) => address),
   outputOf: (program, args) =>
     new Promise((resolve, reject) => {
-      execFile(program, args, { timeout: PROGRAM_TIMEOUT_MS, windowsHide: true }, (error, output) => {
+      execFile(program, args, { ...PROGRAM_LIMITS, windowsHide: true }, (error, output) => {
         if (error === null) resolve(output);
         else if (error.code === 'ENOENT' || typeof error.code === 'number') resolve(undefined);
         else reject(new Error(error.message));
       });
     }),
   textOf: (file) => readFile(file).then(decodeText, () => undefined),
+  namesIn: (folder) => readdir(folder).catch(() => []),
+  ...(getCertificates && { storeOfSystem: () => getCertificates('system') }),
 };
+
+export function queryRegistry({ outputOf, environment }: Surroundings, ...words: readonly string[]): Promise<string | undefined> {
+  // Without the full path, Windows would first look in the current folder.
+  return outputOf(`${environment['SystemRoot'] ?? 'C:\\Windows'}\\System32\\reg.exe`, ['query', ...words]);
+}

@@ -1,6 +1,6 @@
 // Reads the proxy settings of Windows, macOS, GNOME and KDE, as far as they apply to HTTPS.
 import { isLoopback, isUnspecified, parseIp } from '../../../base/text/ip.ts';
-import type { Surroundings } from './surroundings.ts';
+import { queryRegistry, type Surroundings } from './surroundings.ts';
 
 export interface SystemProxy {
   /** HOST:PORT or a URL. Empty for a direct connection. */
@@ -54,10 +54,8 @@ function readerFor({ platform, environment }: Surroundings): (surroundings: Surr
 }
 
 /** Simplified: it reads the settings of the LAN, not those of a VPN connection. */
-async function readWindows({ outputOf, environment }: Surroundings): Promise<Configured | undefined> {
-  // Without the full path, Windows would first look in the current folder.
-  const program = `${environment['SystemRoot'] ?? 'C:\\Windows'}\\System32\\reg.exe`;
-  const query = (key: string): Promise<string | undefined> => outputOf(program, ['query', key]);
+async function readWindows(surroundings: Surroundings): Promise<Configured | undefined> {
+  const query = (key: string): Promise<string | undefined> => queryRegistry(surroundings, key);
   const policy = await query(`HKLM\\Software\\Policies\\${INTERNET_SETTINGS}`);
   const key = `${/ProxySettingsPerUser +REG_DWORD +0x0\b/.test(policy ?? '') ? 'HKLM' : 'HKCU'}\\Software\\${INTERNET_SETTINGS}`;
   const [settings, connections = ''] = await Promise.all([query(key), query(`${key}\\Connections`)]);
