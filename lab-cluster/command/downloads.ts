@@ -1,4 +1,5 @@
 // Downloads for the commands of the CLI. Their code loads with the first request.
+import { httpsFormOf, noteOnHttpsForm } from '../base/text/https-form.ts';
 import { printable } from '../base/text/printable.ts';
 import { loadNodeDownloads } from '../host/node/downloads/load-node-downloads.ts';
 import type { CancellableDownload, DownloadFlags } from '../host/node/downloads/node-downloads.ts';
@@ -9,7 +10,9 @@ export function commandDownload(flags: DownloadFlags, output?: Pick<Output, 'err
   let download: CancellableDownload | undefined;
   return async (request, signal) => {
     download ??= loadNodeDownloads().downloadByFlags(flags);
-    const result = await download(request, signal);
+    const url = httpsFormOf(request.url);
+    if (url !== request.url) output?.err(`note: ${printable(request.url)}: ${noteOnHttpsForm('kubelab')}`);
+    const result = await download({ ...request, url }, signal);
     if (result.ok && result.note !== undefined) output?.err(`note: ${printable(result.note)}`);
     return result;
   };

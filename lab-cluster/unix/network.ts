@@ -34,6 +34,8 @@ export interface Network {
   readonly download?: (request: DownloadRequest, pid: number) => Task<DownloadResult>;
   /** Present with `download`: whether the address is that of a simulated site without this page. */
   readonly lacksPage?: (address: Bytes, port: number, path: Bytes) => boolean;
+  /** Present with `download`: how to reach this host, if it is a name of the user's own cluster. */
+  readonly noteOnOwnHost?: (host: Bytes, port: number) => string | undefined;
   /** Present in the network of a machine itself. */
   readonly layout?: (() => NetworkLayout) | undefined;
 }

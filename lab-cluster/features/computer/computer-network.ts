@@ -16,6 +16,7 @@ import type { Attempt, Bytes } from '../../unix/open-file.ts';
 import { connectEnds } from '../../unix/sockets/connection.ts';
 import { NetworkNamespace } from '../../unix/sockets/network-namespace.ts';
 import { type ComputerLink, machinesOf } from './computer-link.ts';
+import { noteOnOwnHost } from './own-hosts.ts';
 import { localNode } from '../../cluster/presets/local-cluster.ts';
 
 /** How long Linux tries to connect. */
@@ -76,6 +77,10 @@ export class ComputerNetwork implements Network {
     if (service !== undefined) return yield* this.#visit(service, to);
     if (protocol === 'tcp' && !own.isListening(port)) yield* this.#print(noteOnLocalPort(this.#link, port));
     return own.open(port, { from: `${address}:${own.nextPort()}`, to, namespace: own });
+  }
+
+  noteOnOwnHost(host: Bytes, port: number): string | undefined {
+    return noteOnOwnHost(this.#link, host, port);
   }
 
   route(address: Bytes): readonly Bytes[] | 'silent' {

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster-types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { fakeDownloads } from '../../testing/fixtures/fake-downloads.ts';
 import { packedFiles } from '../../testing/fixtures/packed-files.ts';
+import { compress } from '../../unix/compress/gzip-format.ts';
 import { ScriptRunner } from './script-runner.ts';
 
 const SITE = 'https://files.test';
@@ -22,7 +23,11 @@ const shop = (name: string): string =>
     'shop/outer-file/kustomization.yaml': 'configMapGenerator: [{name: a, files: [/etc/hosts]}]',
   });
 
+const encoded = (body: string) => ({ body, headers: { 'content-encoding': 'gzip' } });
+
 const ANSWERS = {
+  [`${SITE}/gzip.yaml`]: encoded([...compress(note('z'))].join('')),
+  [`${SITE}/damaged.yaml`]: encoded(note('z')),
   [`${SITE}/a.yaml`]: note('a'),
   [`${SITE}/moved`]: { body: 'new\n', url: 'https://other.test/elsewhere' },
   [`${SITE}/cut`]: { ok: false, reason: 'failed', sentence: 'It was cut.' },
@@ -51,6 +56,11 @@ test.each([
   [`curl --proto =https --tlsv1.2 -fsSL ${SITE}/a.yaml`, note('a')],
   [`curl -sLO --output-dir d --create-dirs ${SITE}/moved; cat d/moved`, 'new\n'],
   [`curl -s ${SHOP}/releases/download/v1/b.yaml`, note('b')],
+  [`curl -sLo a -w '%{url_effective} %{num_redirects}' ${SITE}/moved`, 'https://other.test/elsewhere 1'],
+  [`curl -sLo a -w '%{url_effective} %{num_redirects}' ${SITE}/a.yaml`, `${SITE}/a.yaml 0`],
+  [`kubectl create --dry-run=client -o name -f ${SITE}/gzip.yaml`, 'configmap/z\n'],
+  [`kustomize create --resources ${SITE}/gzip.yaml; kustomize build | grep name:`, '  name: z\n'],
+  [`curl -s --compressed ${SITE}/gzip.yaml; curl -s ${SITE}/gzip.yaml | gunzip`, note('z').repeat(2)],
   [`curl -sLI ${SITE}/moved`, 'HTTP/1.1 200 OK\r\ncontent-length: 4\r\n\r\n'],
   [`curl -sLD - -o a ${SITE}/moved | head -1`, 'HTTP/1.1 200 OK\r\n'],
   [`for i in 1 2; do wget -q --show-progress -nc -P d ${SITE}/moved; done; cat d/*`, 'new\n'],
@@ -63,6 +73,7 @@ test.each([
 
 test.each([
   [`kubectl apply -f ${SITE}/none`, 1, 'server reported 404 Not Found, status code=404'],
+  [`kubectl apply -f ${SITE}/damaged.yaml`, 1, 'damaged gzip data'],
   [`kubectl apply -f ${SITE}/declined`, 1, 'Allow it first.'],
   [`kubectl apply -k ${SHOP}/none`, 1, "the repository has no folder 'none'"],
   [`kubectl apply -k ${SHOP}/circle`, 1, 'cycle detected'],
@@ -84,7 +95,8 @@ test.each([
   [`curl -s -d secret ${SITE}/a.yaml`, 'Nothing was sent'],
   [`curl -s -X DELETE ${SITE}/a.yaml`, 'Nothing was sent'],
   [`wget -q --post-data secret ${SITE}/a.yaml`, 'Nothing was sent'],
-  ['curl -s files.test/a.yaml', 'Downloads need HTTPS'],
+  ['curl -s files.test:8080/a.yaml', 'Downloads need HTTPS'],
+  ['curl files.test', 'Could not resolve host'],
   ['curl https://shop.example/a', 'Could not resolve host'],
   ['curl -s https://example.com', 'kubelab simulates this page'],
   [`curl -s ${FLANNEL}`, 'A short stand-in'],
@@ -136,8 +148,27 @@ describe('a downloaded binary', () => {
   });
 });
 
-test('kubectl asks for an http address only over HTTPS, and says so', () => {
-  const { output, requests } = run('kubectl create --dry-run=client -o name -f http://files.test/a.yaml');
-  expect(output).toMatch(/^kubelab: downloads need HTTPS.*\nconfigmap\/a\n$/);
-  expect(requests).toHaveLength(1);
+test.each([
+  ['kubectl', 'create --dry-run=client -o name -f http://files.test/a.yaml'],
+  ['kustomize', 'create --resources http://files.test/a.yaml; kustomize build'],
+  ['curl', '-s files.test/a.yaml'],
+  ['wget', '-qO- http://files.test/a.yaml'],
+  ['helm', 'repo add files http://files.test'],
+])('%s asks for an http address only over HTTPS, and says so', (program, words) => {
+  const { stderr, requests } = run(`${program} ${words}`);
+  expect(stderr.match(/^kubelab: .*/gm)).toEqual([`kubelab: downloads need HTTPS, so ${program} tries this address with https://.`]);
+  expect(requests).toEqual([{ url: expect.stringMatching(/^https:\/\/files\.test\//) }]);
+});
+
+test("curl and wget do not take the names of the user's cluster for real hosts", () => {
+  const { stderr, requests } = run(`kubectl create ingress shop --rule='shop.own.test/*=shop:80,tls' --rule='*.all.test/*=shop:80'
+    curl -sk https://shop.own.test/; wget -q a.all.test/cart; curl -s kubernetes.default/healthz`);
+  expect([requests, stderr.match(/^kubelab: .*/gm)]).toEqual([
+    [],
+    [
+      expect.stringContaining('your Ingress shop, but DNS does not lead there. Use curl --resolve shop.own.test:443:ADDRESS'),
+      expect.stringContaining('"ADDRESS a.all.test" to /etc/hosts'),
+      expect.stringContaining('the name of a Service'),
+    ],
+  ]);
 });

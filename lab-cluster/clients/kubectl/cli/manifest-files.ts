@@ -4,7 +4,8 @@ import type { Task } from '../../../base/sim/sim.ts';
 import { decodeText, encodingProblem, withReplacementCharacters } from '../../../base/text/file-text.ts';
 import { loadDownloads } from '../../../components/network/downloads/load-downloads.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
-import { download } from '../../../unix/download.ts';
+import { download, overHttps } from '../../../unix/download.ts';
+import { withDecodedBody } from '../../../unix/http/decoded-body.ts';
 import { reasonOf } from '../../../unix/http/status.ts';
 import { withoutLogin } from '../../../unix/http/url.ts';
 import type { Bytes } from '../../../unix/program.ts';
@@ -51,10 +52,9 @@ export function* readManifestFiles(
 function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> {
   const text = loadDownloads().find(url);
   if (text !== undefined) return { source: url, text };
-  // Simplified: downloads need HTTPS, which most public hosts also offer at their default port.
-  const secure = url.replace(/^http(?=:\/\/[^/:@]+\/)/, 'https');
-  if (secure !== url) yield* ctx.complain('kubelab: downloads need HTTPS, so kubectl tries this address with https://.\n');
-  const response = yield* download(ctx.process, { url: secure });
+  // On a node, `download` prints no note, but saved histories have kubectl's.
+  const secure = yield* overHttps(ctx.process, url, 'kubectl');
+  const response = withDecodedBody(yield* download(ctx.process, { url: secure }));
   const failure = `unable to read URL "${withoutLogin(url)}"`;
   if (!response.ok) return new KubectlError(`${failure}: ${response.sentence}`);
   const { status, body } = response;

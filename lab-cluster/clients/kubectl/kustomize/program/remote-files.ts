@@ -7,6 +7,7 @@ import type { ArchivedFile, FolderArchive } from '../../../../unix/archive/folde
 import { downloadRepository, type GitHubAddress, parseGitHubAddress } from '../../../../unix/archive/github-archive.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import { download } from '../../../../unix/download.ts';
+import { withDecodedBody } from '../../../../unix/http/decoded-body.ts';
 import { withoutLogin } from '../../../../unix/http/url.ts';
 import type { Bytes, Process } from '../../../../unix/program.ts';
 import type { SourceFiles } from '../../../rendering/rendering.ts';
@@ -85,7 +86,7 @@ export class RemoteFiles {
     if (address !== undefined && !(/^https?:/.test(url) && GITHUB_FILE.test(address.path))) return yield* this.#fetchFolder(address);
     if (OTHER_REPOSITORY.test(url))
       return 'repositories outside github.com are not simulated. Clone it outside kubelab, and name that folder.';
-    const response = yield* download(this.#process, { url });
+    const response = withDecodedBody(yield* download(this.#process, { url }));
     if (!response.ok) return response.sentence;
     return response.status === 200 ? this.#addFile(response.body) : `the server answered with status ${response.status}`;
   }

@@ -146,7 +146,8 @@ class Download {
     let heads = '';
     for (;;) {
       this.#last = yield* transfer.run(url, this.#method, data);
-      const { status, headers, head } = this.#last.response;
+      const { status, headers, head, redirectedTo } = this.#last.response;
+      if (redirectedTo !== undefined) [this.#url, this.#redirects] = [redirectedTo, this.#redirects + 1];
       heads += head;
       const location = headerOf(headers, 'location');
       if (!this.#options.has('L') || location === undefined || status < 300 || status > 399) break;

@@ -2,7 +2,7 @@
 import { isIpv4 } from '../../../../base/text/ip.ts';
 import { errorText } from '../../../files/error-text.ts';
 import type { Task } from '../../../../base/sim/sim.ts';
-import { type ClientResponse, exchange, requestHead } from '../../../http/client.ts';
+import { exchange, requestHead } from '../../../http/client.ts';
 import { headerOf } from '../../../http/message.ts';
 import type { Url } from '../../../http/url.ts';
 import type { Bytes, Process } from '../../../program.ts';
@@ -12,7 +12,7 @@ import { isLoopback } from '../../../sockets/loopback.ts';
 import { resolveHost } from '../../../sockets/resolver.ts';
 import { cipherOf, CLIENT_PAIR_HEADER, HANDSHAKE_ERRORS, shakeHands, TLS_VERSIONS } from '../../../sockets/tls.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
-import { explainOnNode, realDownload } from '../real-download.ts';
+import { explainOnNode, realDownload, type RealResponse } from '../real-download.ts';
 import { relay } from '../relay.ts';
 import { readAuthorities } from './authorities.ts';
 import { readClientPair, verifiedProblem } from './mutual-tls.ts';
@@ -32,7 +32,7 @@ export interface TransferTimes {
 }
 
 export interface Transferred {
-  readonly response: ClientResponse;
+  readonly response: RealResponse;
   readonly address: Bytes;
   readonly local: Bytes;
   readonly times: TransferTimes;
@@ -69,7 +69,8 @@ export class Transfer {
 
   *run(url: Url, method: Bytes, body: Bytes | undefined): Task<Transferred> {
     const options = this.#options;
-    const wanted = { url, method, hasBody: body !== undefined, followsRedirects: options.has('L'), ignored: options.ignoredInDownloads };
+    const choices = { followsRedirects: options.has('L'), decodesBody: options.has('β'), ignored: options.ignoredInDownloads };
+    const wanted = { url, method, hasBody: body !== undefined, ...choices };
     const response = options.addressOf(url) === undefined ? yield* realDownload(this.#process, wanted) : undefined;
     if (response === undefined) return yield* this.#request(url, method, body);
     if (response === 'failed') throw new ToolFailure('Failure when receiving data from the peer', 56);
