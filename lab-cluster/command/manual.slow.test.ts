@@ -6,6 +6,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ScriptRunner } from '../features/computer/script-runner.ts';
 import { bootedCluster } from '../testing/fixtures/boot.ts';
+import { fakeDownloads } from '../testing/fixtures/fake-downloads.ts';
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { NOT_RUN, type PageSetup, setups } from '../testing/manual/setups.ts';
 import { type ShownCommand, shownCommands } from '../testing/manual/shown-commands.ts';
@@ -81,8 +82,9 @@ function enterFolder(files: Readonly<Record<string, string>>, { copies = {} }: P
   for (const [name, from] of Object.entries(copies)) cpSync(path.join(ROOT, from), name, { recursive: true });
 }
 
-function openTerminal(files: Readonly<Record<string, string>>, { options = {}, script = '' }: PageSetup): ScriptRunner {
-  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), { files, hasStartTime: true });
+function openTerminal(files: Readonly<Record<string, string>>, { options = {}, script = '', downloads }: PageSetup): ScriptRunner {
+  const internet = downloads && { download: fakeDownloads(downloads).download };
+  const terminal = new ScriptRunner(bootedCluster({ addons: true, ...options }), { files, hasStartTime: true, ...internet });
   const { exitCode, output } = terminal.run(`set -e\n${script}\nsleep 40`);
   expect(exitCode, output).toBe(0);
   return terminal;

@@ -7,6 +7,8 @@ export interface PageSetup {
   readonly files?: Readonly<Record<string, string>>;
   /** Folders and other files, which only the real command gets. */
   readonly copies?: Readonly<Record<string, string>>;
+  /** What the internet answers, by URL. */
+  readonly downloads?: Readonly<Record<string, string>>;
   /** Runs in the terminal before the first command. */
   readonly script?: string;
   /** Parts of commands, and what the test types in their place. */
@@ -35,6 +37,10 @@ const server = (name: string, type = 'LoadBalancer'): string =>
   `kubectl create deployment ${name} --image=nginx:1.27\nkubectl expose deployment ${name} --port=80 --type=${type}`;
 /** Only a served cluster has ports on the computer. The first load balancer has this address. */
 const OUTSIDE = { '127.0.0.1:8080': '198.51.100.1' };
+const POD_ON_THE_WEB = {
+  'https://k8s.io/examples/pods/simple-pod.yaml':
+    'apiVersion: v1\nkind: Pod\nmetadata: { name: nginx }\nspec:\n  containers:\n  - name: web\n    image: nginx:1.14.2\n',
+};
 
 export const setups: Readonly<Record<string, PageSetup>> = {
   // The terminal of this test cannot replace its cluster, so `minikube start` finds its own.
@@ -46,6 +52,8 @@ export const setups: Readonly<Record<string, PageSetup>> = {
     instead: { 'my-app.yaml': 'my-app.yaml && sleep 20', 'k get': 'kubectl get', '8080:80 &': '8080:80 >/dev/null &' },
   },
   'editors.md': { files: { 'pod.yaml': 'walkthroughs/samples/pod.yaml' } },
+  'downloads.md': { downloads: POD_ON_THE_WEB },
+  'download-commands.md': { downloads: POD_ON_THE_WEB },
   'admission-policies.md': { options: { kubernetes: '1.36' } },
   'versions.md': { files: { 'k8s/app.yaml': APP, 'pod.yaml': 'walkthroughs/samples/pod.yaml' } },
   'autoscaling.md': { options: { kubernetes: '1.37' } },
