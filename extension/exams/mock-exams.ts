@@ -159,9 +159,10 @@ export class MockExams implements vscode.Disposable {
     await services.lab.call('actInExam', { action: 'end' }).catch(() => undefined);
   }
 
-  /** A review shows the solution, and the learner may go back to the task. */
-  noteReview(attempt: string): void {
+  /** A review shows the solution of `step`. The learner may go back to the task, or meet it again in a later attempt. */
+  noteReview(attempt: string, step: string | undefined): void {
     const { sitting } = this.#stores.practice;
+    if (step?.startsWith('task/') === true) this.#notes.noteShownSolution(step);
     if (sitting !== undefined && attemptIdOf(sitting) === attempt) this.#notes.noteSolution(sitting);
   }
 

@@ -33,8 +33,13 @@ export class SittingNotes {
       this.#progress.noteStopped(`task/${sitting.tasks[0]?.name}`, 0);
   }
 
+  /** For the hand-ins of later attempts. */
+  noteShownSolution(step: string): void {
+    this.#solutions.addTask(step);
+  }
+
   noteSolution(sitting: Sitting): void {
-    this.#solutions.addTask(`task/${sitting.tasks[0]?.name}`);
+    this.noteShownSolution(`task/${sitting.tasks[0]?.name}`);
     void this.#memory.update(solutionKey, attemptIdOf(sitting));
   }
 

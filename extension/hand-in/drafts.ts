@@ -37,12 +37,8 @@ export function lessonDraft(step: string, lesson: Lesson, works: readonly KeptWo
   };
 }
 
-/** `works`: the work texts, by the index of the task. */
-export function sittingDraft(
-  { exam, seed, tasks }: Sitting,
-  works: Readonly<Record<string, string>>,
-  { usedSolution = false } = {},
-): Draft {
+/** `works`: the work texts, by the index of the task. `solutions`: the tasks whose solutions the learner had opened. */
+export function sittingDraft({ exam, seed, tasks }: Sitting, works: Readonly<Record<string, string>>, solutions: readonly number[]): Draft {
   const lost = tasks.flatMap(({ isSeen }, index) => (isSeen && works[index] === undefined ? [index + 1] : []));
   const [first] = tasks;
   if (first === undefined || lost.length === tasks.filter(({ isSeen }) => isSeen).length)
@@ -50,7 +46,7 @@ export function sittingDraft(
   const parts = tasks.map(({ name: task }, index) => ({ task, ...(works[index] !== undefined && { work: readWork(works[index]) }) }));
   const seen = tasks.map(({ results = [] }) => seenText(results));
   const score = exam === undefined ? pointsOf(first) : { points: scoreOf(exam, tasks).percent, maxPoints: 100 };
-  const claims = { hints: 0, seen, score, solutions: usedSolution ? [0] : [] };
+  const claims = { hints: 0, seen, score, solutions };
   const content = { step: exam === undefined ? `task/${first.name}` : `exam/${exam}`, seed, ...claims, files: {}, parts };
   if (exam === undefined) {
     const { points, maxPoints } = score;

@@ -56,7 +56,10 @@ export class HandIns implements vscode.Disposable {
   /** Call this at each change of the running lesson. It keeps the work whenever a task ends. */
   note(running: RunningLesson): void {
     const { attempt, state, isOver, entry } = running;
-    this.#solutions.add(stepIdOf(entry), attempt.solutions ?? []);
+    // A jump shows the solutions of the tasks before it. So does a lesson that continues, but the learner has done those tasks.
+    const { doneTasks } = this.#parts.progress.of(entry.id);
+    const jumpedOver = state.tasks.flatMap(({ status }, task) => (status === 'skipped' && !doneTasks.includes(task) ? [task] : []));
+    this.#solutions.add(stepIdOf(entry), [...new Set([...(attempt.solutions ?? []), ...jumpedOver])]);
     const key = `${attempt.id} ${state.current} ${isOver}`;
     if (key === this.#lastNoted || (state.current === 0 && !isOver)) return;
     this.#lastNoted = key;
@@ -100,11 +103,11 @@ export class HandIns implements vscode.Disposable {
     const { services, catalog, progress } = this.#parts;
     const details = await progress.attempts.details(subject);
     if (details?.sitting !== undefined) {
-      const { exam, tasks } = details.sitting;
-      const [step, atMs = 0] = [`task/${tasks[0]?.name}`, progress.attempts.find(subject)?.atMs];
-      const usedSolution =
-        exam === undefined && (this.#solutions.hasTaskBefore(step, atMs) || hasSeenSolution(progress.attempts.all, step, subject));
-      return sittingDraft(details.sitting, details.work, { usedSolution });
+      const atMs = progress.attempts.find(subject)?.atMs ?? 0;
+      const isOpened = (step: string): boolean =>
+        this.#solutions.hasTaskBefore(step, atMs) || hasSeenSolution(progress.attempts.all, step, subject);
+      const solutions = details.sitting.tasks.flatMap(({ name }, task) => (isOpened(`task/${name}`) ? [task] : []));
+      return sittingDraft(details.sitting, details.work, solutions);
     }
     const entry = catalog.all.find((each) => stepIdOf(each) === subject);
     // After a reload, the lesson's cluster may not run yet.

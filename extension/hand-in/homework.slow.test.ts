@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { marksIn } from '../../lab-cluster/testing/hand-in/samples.ts';
+import type { FromExamPage } from '../../webview/exam/protocol.ts';
 import type { FromHome, HomeState } from '../../webview/home/protocol.ts';
 import { smallCourse } from '../test/small-course.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
@@ -12,7 +13,7 @@ import type { User } from '../test/stand-in/user.ts';
 const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
 const paint = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
 
-async function sends(user: User, message: FromHome | { readonly type: 'check' | 'opened' }, page = 'kubelab.home'): Promise<HomeState> {
+async function sends(user: User, message: FromHome | FromExamPage, page = 'kubelab.home'): Promise<HomeState> {
   await user.does('clicks', () => {
     user.window.panels.find(page)?.fromPage.fire(message);
     return new Promise((resolve) => setTimeout(resolve, 1000));
@@ -70,6 +71,34 @@ test('the teacher sees a solution that was opened before a reset', () =>
     await sends(user, { type: 'check' }, 'kubelab.exam');
     const attempt = user.app.course.load().progress.attempts.all.at(-1);
     expect([attempt?.seed, (await handsIn(user, attempt?.id ?? '')).grade?.notes]).toEqual([2, ['Opened the solution.']]);
+  }));
+
+test('the teacher sees the solutions that a jump has shown, but not those of tasks that were done before', () =>
+  withUser(options, async (user) => {
+    await opens(user, '#/lesson/paint');
+    await user.types(paint('blue'));
+    await user.waits(1);
+    for (const task of [2, 0]) await presses(user, { type: 'start', id: 'lessons/paint', task }, 1);
+    for (const colour of ['blue', 'green']) await user.types(paint(colour));
+    await user.waits(1);
+    expect((await handsIn(user, 'lesson/paint')).grade).toMatchObject({ points: 2, notes: ['Opened the solution of task 2.'] });
+  }));
+
+test('the teacher sees that the review of an earlier mock exam has shown a solution', () =>
+  withUser(options, async (user) => {
+    const sit = async (): Promise<string> => {
+      await user.runs('startExam', 'CKA', 42);
+      await sends(user, { type: 'start', exam: 'CKA', seed: 42 }, 'kubelab.exam');
+      await user.answers('End Exam').runs('endExam');
+      await user.waits(1);
+      return user.app.course.load().progress.attempts.all.at(-1)?.id ?? '';
+    };
+    const first = await sit();
+    await opens(user, `#/review/${first}/1`);
+    const second = await sit();
+    const notesOf = async (attempt: string) => (await handsIn(user, attempt)).grade?.notes;
+    expect(await notesOf(first)).toEqual([]);
+    expect(await notesOf(second)).toContain('Opened the solution of task 1.');
   }));
 
 test('an exam task, and a drill whose cluster has ended, get the points that the learner saw', () =>

@@ -73,7 +73,7 @@ export class Reviews implements vscode.Disposable {
     const shown = this.#finished.get(key) ?? { attempt, result: attempt.results[index ?? -1], state: { attempt: attempt.id, index } };
     this.#shown = shown;
     if (exams.running === 'exam') return post({ attempt: attempt.id, index, note: EXAM_RUNS });
-    exams.noteReview(attempt.id);
+    exams.noteReview(attempt.id, shown.result?.step);
     if (this.#finished.has(key)) return post(shown.state);
     try {
       await this.#readSaved(shown);

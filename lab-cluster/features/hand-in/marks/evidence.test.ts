@@ -71,11 +71,9 @@ test('the notes name earlier revisions and opened solutions', () => {
   const tasks = [evidence('1', '1'), { ...evidence('1', '1'), title: 'Old', revision: 'a' }];
   expect(notesOf(tasks, { step: 'exam/CKA' }, { earlier: ['0.7.0', '0.7.0'] })).toContain('revision of “Old” (0.7.0).');
   expect(notesOf(tasks, {}, { earlier: ['may'] })).toContain('revision of the lesson (may).');
-  expect([{ solutions: [1] }, { solutions: [0, 2] }, { solutions: [0], step: 'task/a' }].map((file) => notesOf([], file))).toEqual([
-    'Opened the solution of task 2.',
-    'Opened the solutions of tasks 1 and 3.',
-    'Opened the solution.',
-  ]);
+  expect(
+    [{ solutions: [1] }, { solutions: [0, 2], step: 'exam/CKA' }, { solutions: [0], step: 'task/a' }].map((file) => notesOf([], file)),
+  ).toEqual(['Opened the solution of task 2.', 'Opened the solutions of tasks 1 and 3.', 'Opened the solution.']);
 });
 
 test('an earlier attempt counts only for a task that it did and the latest one skipped', () => {

@@ -55,7 +55,7 @@ function revisionNotes({ step }: HandIn, { tasks, earlier }: Outcome): readonly 
 
 function solutionNotes({ step, solutions = [] }: HandIn): readonly string[] {
   if (solutions.length === 0) return [];
-  if (!step.startsWith('lesson/')) return ['Opened the solution.'];
+  if (/^(?:drill|task)\//.test(step)) return ['Opened the solution.'];
   const numbers = listed(
     solutions.map((task) => String(task + 1)),
     MAX_LISTED,
