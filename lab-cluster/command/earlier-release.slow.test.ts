@@ -1,6 +1,6 @@
 // Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the samples, with one
 // change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the real clock. For all other dates, the tests
-// set the clock back.
+// set the clock back. The samples of 0.9.0 run Kubernetes 1.37, so their state files have format 3. They hold no credentials of the server.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -24,14 +24,15 @@ interface Sample extends Credentials {
 }
 
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-earlier-'));
+const PODS = '/api/v1/namespaces/default/pods';
 const soon = { timeout: 60_000 };
 
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** Also sets the clock to a minute after the sample was made. */
-function unpack(name: string): Sample & { readonly dir: string } {
-  const sample = JSON.parse(gunzipSync(readFileSync(samplePath(`${name}.json.gz`))).toString()) as Sample;
+function unpack(name: string, release = '0.1.0'): Sample & { readonly dir: string } {
+  const sample = JSON.parse(gunzipSync(readFileSync(samplePath(`${name}.json.gz`, release))).toString()) as Sample;
   const dir = mkdtempSync(path.join(root, name));
   for (const [file, text] of Object.entries(sample.files)) {
     mkdirSync(path.dirname(path.join(dir, file)), { recursive: true });
@@ -42,8 +43,8 @@ function unpack(name: string): Sample & { readonly dir: string } {
   return { ...sample, dir };
 }
 
-async function expectWhole(user: ClusterUser, { uids }: Sample): Promise<void> {
-  expect(await user.call('GET', '/version')).toMatchObject({ gitVersion: 'v1.34.9+kubelab' });
+async function expectWhole(user: ClusterUser, { uids }: Sample, version = 'v1.34.9'): Promise<void> {
+  expect(await user.call('GET', '/version')).toMatchObject({ gitVersion: expect.stringContaining(version) });
   for (const [collection, expected] of Object.entries(uids)) {
     const { items } = await user.call<ObjectList>('GET', collection);
     expect(items.map(({ metadata }) => metadata.uid)).toEqual(expected);
@@ -125,14 +126,36 @@ test('a data directory of the preset kubeadm keeps its objects, and works', asyn
   await expectRollout(user);
 });
 
+test('a data directory of 0.9.0 keeps its objects and its version of Kubernetes, and works', async () => {
+  const sample = unpack('data-directory', '0.9.0');
+  vi.restoreAllMocks();
+  const { user } = await served(['--data', sample.dir]);
+  await expectWhole(user, sample, 'v1.37.');
+  await expectRollout(user);
+});
+
+test("the editor's cluster of 0.9.0 keeps its fault, and its bookmark replays exactly", async () => {
+  const { dir, uids } = unpack('editor', '0.9.0');
+  const lab = editor();
+  const stateOf = async () => {
+    const pods = (await lab.call('api', { method: 'GET', path: PODS })).body as ObjectList;
+    return [pods.items.map(({ metadata }) => metadata.uid), lab.cluster?.faults.active.map(({ kind }) => kind.name)];
+  };
+  await lab.call('keep', { dir: path.join(dir, 'cluster'), holder: 'window' });
+  const { past } = await lab.call('start', { timeOfDay: true });
+  await lab.call('resume', null);
+  expect(await stateOf()).toEqual([uids[PODS], ['stop-dns']]);
+  const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'before the fault')?.id ?? 0 });
+  expect([note, ...(await stateOf())]).toEqual([undefined, uids[PODS], []]);
+});
+
 test("a session of the preset kubeadm from over a year ago is served with new certificates, at today's date", async () => {
   const { command, user } = await served(['--session', samplePath('old-certificates.kubelab')]);
   expect(command.err[0]).toContain('restarted with new ones');
-  const pods = '/api/v1/namespaces/default/pods';
   const pod = { metadata: { name: 'new' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
-  const { metadata } = await user.call<{ metadata: { creationTimestamp: string } }>('POST', pods, pod);
+  const { metadata } = await user.call<{ metadata: { creationTimestamp: string } }>('POST', PODS, pod);
   expect(Date.parse(metadata.creationTimestamp)).toBeGreaterThan(Date.now() - 3_600_000);
-  await expect.poll(() => user.call('GET', `${pods}/new`), soon).toMatchObject({ status: { phase: 'Running' } });
+  await expect.poll(() => user.call('GET', `${PODS}/new`), soon).toMatchObject({ status: { phase: 'Running' } });
 });
 
 test('a lesson continues at its task', async () => {

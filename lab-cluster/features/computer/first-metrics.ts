@@ -13,7 +13,7 @@ const FIRST_PODS_US = 3_000_000;
 const POLL_MS = 1000;
 
 export function waitingForFirstMetrics(kubectl: Tool, link: ComputerLink): Tool {
-  // The scripts of lessons, exam tasks and links keep their timing.
+  // A script that only builds a starting state does not wait.
   if (link.passTime === undefined) return kubectl;
   return {
     ...kubectl,

@@ -1,4 +1,4 @@
-// Reads the samples of what release 0.1.0 has saved. Never write them again: users have data of this form.
+// Reads the samples of what earlier releases have saved. Never write them again: users have data of this form.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -9,8 +9,8 @@ interface BrowserStorage {
   readonly page: readonly { readonly key: string; readonly value: { readonly bytes?: string } }[];
 }
 
-export function samplePath(name: string): string {
-  return path.join(import.meta.dirname, '../testdata/saved-by-0.1.0', name);
+export function samplePath(name: string, release = '0.1.0'): string {
+  return path.join(import.meta.dirname, `../testdata/saved-by-${release}`, name);
 }
 
 /**
@@ -18,6 +18,6 @@ export function samplePath(name: string): string {
  * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
  */
 export function browserStorage(release = '0.1.0'): BrowserStorage {
-  const text = brotliDecompressSync(readFileSync(samplePath(`../saved-by-${release}/browser-storage.json.br`))).toString();
+  const text = brotliDecompressSync(readFileSync(samplePath('browser-storage.json.br', release))).toString();
   return JSON.parse(text.replace(/(?<=\\"seed\\":1,\\"startedMs\\":)\d+/, String(Date.now()))) as BrowserStorage;
 }
