@@ -15,7 +15,9 @@ export interface Work {
   readonly release: string;
   /** That of the lesson or task. Before 0.10.0 there was none, and the release tells it. */
   readonly revision?: string | undefined;
-  /** Another release or revision marked a part of this lesson or drill. */
+  /** Of a lesson or drill: a hash of what made its clusters. */
+  readonly setup?: string | undefined;
+  /** Another release, revision or setup marked a part of this lesson or drill. */
   readonly spansUpdate?: true | undefined;
   /** Of an exam task: the seed of its values. */
   readonly seed?: number;

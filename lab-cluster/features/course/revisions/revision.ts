@@ -2,7 +2,9 @@
 import { isPlainObject } from '../../../api/shared/object/plain-object.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';
+import { hashText } from '../../../base/text/hash-text.ts';
 import { sortedJson } from '../../../clients/kubectl/values.ts';
+import type { Lesson } from '../lesson.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -18,6 +20,15 @@ export function lessonRevision({ kind = 'lesson', tasks }: Fields): string {
 /** The values are drawn in their order. The items and minutes set the task's weight in an exam. */
 export function taskRevision({ values, items, minutes, settle, goals }: Fields): string {
   return hashOf([Object.entries(values ?? {}), items, minutes, settle, goalsIn(goals)]);
+}
+
+/**
+ * A hash of what makes a lesson's clusters, at its start and after a skip. A history's hash does not cover the written values, so it
+ * can miss an edit of these. Only the same release compares it.
+ */
+export function setupOf({ cluster, start, setup, files, images, tasks }: Lesson): string {
+  const scripts = tasks.map(({ solution, question }) => [solution, question?.outcome]);
+  return String(hashText(sortedJson([cluster, start, setup, files, images, scripts])));
 }
 
 function goalsIn(goals: unknown): unknown {

@@ -57,6 +57,26 @@ test('a stricter lesson grades by the copy in earlier/, and without it lowers no
   expect(graded({ 'lesson.yaml': STRICTER }, honest)).toMatchObject({ points: 1, claim: honest.score, isExact: false });
 });
 
+test.each([
+  ['lowers', 'a', 'b', { points: 1, maxPoints: 2 }],
+  ['grants', 'b', 'a', undefined],
+])('another value in the start leaves the replay exact, and %s no mark', (_, theirs, ours, claim) => {
+  const withStart = (value: string): LessonFolder => ({
+    'lesson.yaml': `title: Copy
+cluster: { workers: 1 }
+start: kubectl create configmap a --from-literal=key=${value}
+tasks: [{ title: T, goals: [{ title: A, object: configmap/a, has: { data: { key: a } } }, { title: B, object: secret/b }] }]`,
+  });
+  const work = readWork(recordedWork({ folder: withStart(theirs) }, ['kubectl get configmaps']));
+  const points = Number(theirs === 'a');
+  expect(graded(withStart(ours), { seen: [`${points}0`], score: { points, maxPoints: 2 } }, work)).toMatchObject({
+    points: 0,
+    claim,
+    isExact: true,
+    notes: [expect.stringContaining('has changed since')],
+  });
+});
+
 test('an easier lesson grants nothing', () => {
   const easier = { 'lesson.yaml': LESSON.replace('configmap/c', 'configmap/a') };
   expect(graded(easier, honest)).toMatchObject({

@@ -58,7 +58,7 @@ test('a total leaves out optional tasks, and hints never make it negative', () =
 test('the notes say why a replay is not proof, and what it gave', () => {
   const old = { parts: [{}, { work: workOf(1, { release: '0.9.0' }) }] };
   expect(notesOf([evidence('1', '1', 'updated')])).toBe('');
-  expect(notesOf([evidence('0', '1', 'updated')])).toMatch(/worked across an update.* alone gives 1\/2\.$/);
+  expect(notesOf([evidence('0', '1', 'updated')])).toMatch(/has changed since the learner began.* alone gives 1\/2\.$/);
   expect(notesOf([evidence('0', '1', 'updated')], old)).toContain('worked in Kubelab 0.9.0,');
   expect(notesOf([evidence('1', '0', 'differed'), evidence('1', '1', 'updated')])).toMatch(
     /learner’s run\. The replay alone gives 1\/2\.$/,

@@ -9,7 +9,7 @@ import { REPLAY_LIMITS } from '../replay-budget.ts';
 import { durationMsOf, type Work } from '../work.ts';
 import type { GoalMarks, TaskOutline } from './points.ts';
 
-/** Why a replay cannot refute a claim. `updated`: the history is exact, but other code or other goals marked the learner. */
+/** Why a replay cannot refute a claim. `updated`: the history is exact, but the learner had other code, goals or starting values. */
 export type Doubt = 'missing revision' | 'shortened' | 'differed' | 'updated' | 'unrecorded';
 
 /** Of one task. */
@@ -37,13 +37,14 @@ export interface Replayed {
 const MAX_SENTENCE = 400;
 const ONLY_REPLAYED = 'Only the replay reached it. The learner did not.';
 
+/** `setup`: that of the lesson which was replayed. */
 export function doubtOf(
   work: Work,
-  { found, isExact }: Pick<Answered<unknown>, 'found'> & { readonly isExact: boolean },
+  { found, isExact, setup }: Pick<Answered<unknown>, 'found'> & Pick<Work, 'setup'> & { readonly isExact: boolean },
 ): Doubt | undefined {
   if (found === 'missing') return 'missing revision';
   if (!isExact) return durationMsOf(work) > REPLAY_LIMITS.exactHours * 3_600_000 ? 'shortened' : 'differed';
-  return work.release === RELEASE && work.spansUpdate !== true ? undefined : 'updated';
+  return work.release === RELEASE && work.spansUpdate !== true && (work.setup ?? setup) === setup ? undefined : 'updated';
 }
 
 export function replayedMarks({ goals, results }: Evidence): GoalMarks {

@@ -42,7 +42,10 @@ function causeOf(doubt: Doubt, { parts }: HandIn): string {
     'missing revision': `The file answers other goals${place}. No revision in your copy fits it, so the replay used your present goals.`,
     shortened: 'The replay differed from the learner’s run, because long pauses were shortened.',
     differed: `The replay differed from the learner’s run${place}.`,
-    updated: `The replay is exact, but the learner worked${place || ' across an update'}, where the goals may have differed.`,
+    updated:
+      other === undefined
+        ? 'The replay is exact, but the lesson or Kubelab has changed since the learner began.'
+        : `The replay is exact, but the learner worked${place}, where the goals may have differed.`,
     unrecorded: 'The file lacks the work of a task.',
   }[doubt];
 }

@@ -1,5 +1,6 @@
 // Replays the attempts in the hand-in of a lesson or drill, each in its own revision.
 import type { LessonFolder } from '../../course/lesson.ts';
+import { setupOf } from '../../course/revisions/revision.ts';
 import { answeredLesson, lessonOf } from '../answered-revision.ts';
 import { asksForRewind } from '../asks-for-rewind.ts';
 import type { HandIn } from '../hand-in-file.ts';
@@ -66,7 +67,8 @@ export function lessonEvidence({ parts, hints, seen }: HandIn, folder: LessonFol
 function attemptOf(work: Work, folder: LessonFolder, options: ReplayOptions) {
   const { copy: lesson, found, name } = answeredLesson(folder, work);
   const { tasks: marks, isExact, undoesStart } = replayLesson(work, lesson, options);
-  return { lesson, name, marks, doubt: doubtOf(work, { found, isExact }), undoesStart: undoesStart && !asksForRewind(lesson) };
+  const doubt = doubtOf(work, { found, isExact, setup: setupOf(lesson) });
+  return { lesson, name, marks, doubt, undoesStart: undoesStart && !asksForRewind(lesson) };
 }
 
 /** Simplified: format 1 has no points. If a task had another number of goals then, each counts as one. */

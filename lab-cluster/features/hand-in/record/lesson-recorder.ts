@@ -5,13 +5,14 @@ import { checksIn } from '../../course/check.ts';
 import type { Deed } from '../../course/deeds.ts';
 import type { Lesson } from '../../course/lesson.ts';
 import type { Progress } from '../../course/progress.ts';
+import { setupOf } from '../../course/revisions/revision.ts';
 import { marksBefore, marksOf, type TaskMarks } from '../lesson-marks.ts';
 import type { TaskOutline } from '../marks/points.ts';
 import type { Begin, Note, Work } from '../work.ts';
 import { type Recording, WorkRecorder } from './work-recorder.ts';
 
 /** What has marked the learner. */
-interface Marker extends Pick<Work, 'release' | 'revision' | 'spansUpdate'> {
+interface Marker extends Pick<Work, 'release' | 'revision' | 'setup' | 'spansUpdate'> {
   readonly tasks: readonly TaskOutline[];
 }
 
@@ -129,14 +130,14 @@ export class LessonRecorder {
   }
 }
 
-function markerOf({ revision, tasks }: Lesson, earlier: LessonRecording | undefined): Marker {
-  const before = earlier?.marker;
+function markerOf(lesson: Lesson, earlier: LessonRecording | undefined): Marker {
+  const [{ revision, tasks }, setup, before] = [lesson, setupOf(lesson), earlier?.marker];
+  const isSame = before?.release === RELEASE && before.revision === revision && (before.setup ?? setup) === setup;
   // A recording that has ended keeps its marks.
-  if (before !== undefined && (earlier?.recording.end !== undefined || (before.release === RELEASE && before.revision === revision)))
-    return before;
+  if (before !== undefined && (isSame || earlier?.recording.end !== undefined)) return before;
   const outlines = tasks.map(({ isOptional = false, goals }) => ({
     isOptional,
     goals: goals.map(({ title, points }) => ({ title, points })),
   }));
-  return { release: RELEASE, revision, tasks: outlines, ...(earlier && { spansUpdate: true }) };
+  return { release: RELEASE, revision, setup, tasks: outlines, ...(earlier && { spansUpdate: true }) };
 }

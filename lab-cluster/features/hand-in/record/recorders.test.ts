@@ -109,10 +109,11 @@ test('long output is kept only for a task that asks for a text', () => {
 test('a recording says that it spans an update, unless it had ended before', () => {
   const saved = JSON.stringify(lessonRecorder().recorder.save());
   const older = saved.replace(/"release":"[^"]*"/, '"release":"0.1.0"');
-  const works = [saved, older, saved.replace('"marker"', '"none"'), older.replace('"runs"', '"end":"","runs"')].map((text) =>
+  const [unmarked, ended] = [saved.replace('"marker"', '"none"'), older.replace('"runs"', '"end":"","runs"')];
+  const works = [saved, older, unmarked, ended, saved.replace('"setup":"', '$&1')].map((text) =>
     readWork(lessonRecorder({}, JSON.parse(text)).recorder.work.text),
   );
-  expect([works.map(({ spansUpdate }) => spansUpdate), works[3]?.release]).toEqual([[undefined, true, true, undefined], '0.1.0']);
+  expect([works.map(({ spansUpdate }) => spansUpdate), works[3]?.release]).toEqual([[undefined, true, true, undefined, true], '0.1.0']);
 });
 
 test('a generated name or address gets one alias, which finds its object again', () => {
