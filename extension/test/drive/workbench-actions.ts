@@ -18,9 +18,9 @@ const FIRST_ANSWER_MS = 20_000;
  */
 export async function retry(
   act: (timeout: number) => Promise<unknown>,
-  { firstMs = FIRST_ATTEMPT_MS, afterFailure }: { readonly firstMs?: number; readonly afterFailure?: () => Promise<unknown> } = {},
+  { afterFailure }: { readonly afterFailure?: () => Promise<unknown> } = {},
 ): Promise<void> {
-  for (let timeout = firstMs; ; timeout *= 2) {
+  for (let timeout = FIRST_ATTEMPT_MS; ; timeout *= 2) {
     try {
       await act(timeout);
       return;
@@ -112,22 +112,33 @@ export function codeLens(page: Page, text: string | RegExp): Locator {
   return page.locator('.codelens-decoration > a, .codelens-decoration > span').filter({ hasText: text });
 }
 
-/**
- * Clicks a CodeLens, and repeats the click if `effect` times out. After a change of tabs, VS Code first shows cached CodeLenses without
- * commands, so this waits for the link.
- */
-export async function clickLens(page: Page, text: string | RegExp, effect: (timeout: number) => Promise<unknown>): Promise<void> {
+/** After a change of tabs, VS Code first shows cached CodeLenses without commands, so this waits for the link. */
+export function clickLens(page: Page, text: string | RegExp, effect: (timeout: number) => Promise<unknown>): Promise<void> {
   const lens = page.locator('.codelens-decoration > a').filter({ hasText: text }).first();
-  await lens.waitFor();
-  // A second click would run the command twice, so the first attempt has a long timeout.
-  const firstMs = 45_000;
-  await retry(
-    async (timeout) => {
-      await lens.click();
-      await effect(timeout);
-    },
-    { firstMs },
+  return runOnce(page, () => lens.click(), effect);
+}
+
+/**
+ * A click without `effect` fails the test, because a second click would hide a command that ignores the first. The one exception is
+ * VS Code's own report that it has dropped the command, which happens while it replaces a CodeLens or a quick fix.
+ */
+async function runOnce(page: Page, click: () => Promise<unknown>, effect: (timeout: number) => Promise<unknown>): Promise<void> {
+  const reports = page.locator('.notification-list-item').filter({ hasText: 'Actual command not found' });
+  const report = reports.nth(await reports.count());
+  await click();
+  // The report is gone by the time that the effect has timed out.
+  const isDropped = report.waitFor({ timeout: FIRST_ANSWER_MS }).then(
+    () => true,
+    () => false,
   );
+  try {
+    await effect(TIMEOUT_MS);
+  } catch (error) {
+    if (!(await isDropped)) throw error;
+    console.log('     repeats an action: VS Code has dropped its command');
+    await click();
+    await effect(TIMEOUT_MS);
+  }
 }
 
 /** Chooses an action in the menu of the first row of CodeLenses. The menu is opened again until it has that action. */
@@ -177,19 +188,16 @@ export async function hoverText(page: Page, word: string | RegExp, expected: str
   });
 }
 
-/** Applies the quick fix with this text at the caret, and repeats that if `effect` times out. */
+/** Applies the quick fix with this text at the caret. The list is opened again until it has that fix. */
 export function quickFix(page: Page, text: string, effect: (timeout: number) => Promise<unknown>): Promise<void> {
-  return retry(
-    async (timeout) => {
-      await page.keyboard.press('Control+.');
-      const row = page.locator('.action-widget .monaco-list-row').filter({ hasText: text }).first();
-      // Older releases of VS Code cover the list until the mouse moves.
-      await row.hover({ force: true, timeout });
-      await row.click({ timeout });
-      await effect(timeout);
-    },
-    { afterFailure: () => page.keyboard.press('Escape') },
-  );
+  const choose = async (timeout: number): Promise<void> => {
+    await page.keyboard.press('Control+.');
+    const row = page.locator('.action-widget .monaco-list-row').filter({ hasText: text }).first();
+    // Older releases of VS Code cover the list until the mouse moves.
+    await row.hover({ force: true, timeout });
+    await row.click({ timeout });
+  };
+  return runOnce(page, () => retry(choose, { afterFailure: () => page.keyboard.press('Escape') }), effect);
 }
 
 /** Opens the side bar's view container with this title. */
