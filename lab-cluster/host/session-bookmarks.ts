@@ -25,10 +25,12 @@ export function addSessionBookmarks(lab: Lab, session: SessionFile, replayed: re
   const { options } = lab;
   const { bookmarks } = lab.feature(TimeTravel);
   const { past } = lab.feature(Keeper);
+  const endUs = typeof session.recording === 'string' ? 0 : session.recording.end.atUs;
   let roomBytes = past?.importBytes ?? 0;
   return session.bookmarks.flatMap(({ name, timeUs, revision, eventCount, inputs, snapshot: stored }): Missing[] => {
     const end = eventCount === undefined ? { timeUs } : { eventCount, atUs: timeUs };
-    const recording = replayed && inputs !== undefined ? { inputs: replayed.slice(0, inputs), end } : undefined;
+    // Saving replays a bookmark without a snapshot. So one beyond the end of the history could keep the next save busy for years.
+    const recording = replayed && inputs !== undefined && timeUs <= endUs ? { inputs: replayed.slice(0, inputs), end } : undefined;
     const snapshot = stored && { ...stored, state: withSharedKeys(stored.state) };
     if (bookmarks.room === 0 || (recording ?? snapshot) === undefined) return [{ type: 'bookmark', name }];
     const place = recording ? { recording, isHere: true } : { isHere: false, leftUs: Math.min(timeUs, options.resume?.timeUs ?? 0) };

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { readSession } from '../../cluster/time/session-format.ts';
 import { readLink } from '../../features/links/link-text.ts';
 import { fingerprintOf } from '../../testing/sessions/random-session.ts';
 import { type RecordedWork, USER_FILES } from '../../testing/sessions/recorded-work.ts';
@@ -31,6 +32,15 @@ test('a session that does not replay gets its fault from its inputs, and names i
   const opened = await lab.call('openSessionFile', { text });
   expect([opened.outcome, faultsOf(lab)]).toEqual(['stored', ['cut-link']]);
   expect(opened.text).toContain('Also missing: the bookmark “step 1”; any files in emptyDir volumes');
+});
+
+test('a bookmark beyond the end of its history is named, and does not keep a save busy', async () => {
+  const lab = await TypedLab.start({ workers: 1 });
+  const file = JSON.parse(samples['managed-1.34']?.session ?? '');
+  file.recording.bookmarks = [{ name: 'far', timeUs: 1e15, revision: 1, inputs: 0 }];
+  const opened = await lab.call('openSessionFile', { text: JSON.stringify(file) });
+  expect(opened).toMatchObject({ outcome: 'replayed', missing: [{ type: 'bookmark', name: 'far' }] });
+  expect(readSession((await lab.call('saveSessionFile', null)).text).bookmarks).toEqual([]);
 });
 
 test('a session that is saved again has the state of its bookmark, but no bookmark of the cluster before', async () => {
