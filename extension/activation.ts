@@ -33,6 +33,8 @@ import { type Arrangement, CourseLoader, type LoadCourse } from './lessons/cours
 import { createLinkLoader } from './links/link-loader.ts';
 import { registerLinkHandler } from './links/uri-handler.ts';
 import { createLog } from './log.ts';
+import { registerTerminalLinks } from './manual/manual-link.ts';
+import { ManualPanel } from './manual/manual-panel.ts';
 import { confirm, showInformation } from './notifications.ts';
 import { createConfigDiagnostics } from './project/config-diagnostics.ts';
 import { ProjectWorker } from './project/project-worker.ts';
@@ -90,6 +92,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     clusterView,
     debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app, arrangement),
+    manual: arrangement?.manual ?? new ManualPanel(extension),
     rehearsals: createRehearsalLoader(() => app),
     links: () => links(),
     sentManifests: new Emitter(),
@@ -110,10 +113,11 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     sources,
     vscode.Disposable.from(...connectStore(lab, store, mapper)),
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
-    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects),
+    vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
     ...createViews(app, new KindNotes(reader), files),
     manifests,
     registerLinkHandler(),
+    registerTerminalLinks((place) => app.manual.show(place)),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),
   );
@@ -139,7 +143,7 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     createBookmarksView(lab),
     createWaitingNotice(lab, clusterView),
     createPacketNotice(lab, clusterView),
-    createDiagnostics(manifests, app.extension.extensionUri),
+    createDiagnostics(manifests),
     createConfigDiagnostics(manifests, reader),
     createCodeLenses({ lab, store, manifests, picture: clusterView, addresses, verdicts, sources, defaultNamespace: () => app.namespace }),
     files,

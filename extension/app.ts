@@ -19,6 +19,7 @@ import type { ServiceAddresses } from './lab/service-addresses.ts';
 import type { CourseLoader } from './lessons/course-loader.ts';
 import type { SentManifests } from './lessons/services.ts';
 import type { LinkSupport } from './links/link-support.ts';
+import type { ManualPanel } from './manual/manual-panel.ts';
 import type { Question } from './notifications.ts';
 import type { ProjectWorker } from './project/project-worker.ts';
 import type { SourceSupport } from './sources/source-support.ts';
@@ -65,6 +66,7 @@ export interface App {
   readonly columns: Columns;
   readonly debug: DebugSupport;
   readonly course: CourseLoader;
+  readonly manual: Pick<ManualPanel, 'show' | 'dispose'>;
   /** Loads them at the first call. Both commands take the arguments of the explorer's menu. */
   rehearsals(): Record<'rehearse' | 'rehearseUpgrade', (clicked: unknown, selected: unknown) => Promise<void>>;
   /** Loads them at the first call. */

@@ -18,6 +18,7 @@ import { currentCommit, esbuildOptions, LARGE_PROGRAMS } from './build/esbuild-o
 import { duration, run } from './lib/exec.mjs';
 import { readFlags } from './lib/flags.mjs';
 import { writeGenerated } from './lib/generated-file.mjs';
+import { writeManual } from './lib/manual.mjs';
 import { bundledPackages, writeNotices } from './lib/notices.mjs';
 import { QUICK_QUALITY, writePageKit } from './lib/page-build.mjs';
 import { dist, out, root } from './lib/paths.mjs';
@@ -53,6 +54,8 @@ for (const bundle of bundlesOf(parts)) {
 }
 await esbuild.stop();
 for (const { file, write } of dataFiles) await record.once(file, write);
+// Outside the record, so that a changed page makes no bundle stale.
+writeManual();
 if (flags.sizes) reportSizes();
 if (isBroken) process.exit(flags.partly ? 0 : 1);
 if (isWanted('extension') && isWanted('command')) {

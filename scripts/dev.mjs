@@ -11,6 +11,7 @@ import { createLiveBundle } from './build/live-bundle.mjs';
 import { watchFolders } from './build/watch-folders.mjs';
 import { duration, mustRun } from './lib/exec.mjs';
 import { readFlags } from './lib/flags.mjs';
+import { writeManual } from './lib/manual.mjs';
 import { pageKit } from './lib/page-build.mjs';
 import { dist, root } from './lib/paths.mjs';
 import { sampleWorkspace } from './start/sample-workspace.mjs';
@@ -33,6 +34,7 @@ let isBuilding = false;
 sampleWorkspace();
 // It would not fit the new bundles.
 rmSync(pageKit, { force: true });
+writeManual();
 await generate();
 watchFolders(
   FOLDERS.map((name) => path.join(root, name)),

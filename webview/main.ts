@@ -19,6 +19,11 @@ addEventListener('message', ({ data }: MessageEvent<ToView>) => {
   if (data.type === 'sync') requestAnimationFrame(() => editor.postMessage({ type: 'synced' }));
   else conductor.take(data);
 });
+// Any sentence of the view can name a page of the manual.
+addEventListener('click', ({ target }) => {
+  const place = (target as Element).closest('[data-manual]')?.getAttribute('data-manual');
+  if (typeof place === 'string') editor.postMessage({ type: 'openManual', place });
+});
 document.addEventListener('visibilitychange', () => conductor.setVisible(!document.hidden));
 
 export const view = new ClusterView();

@@ -144,6 +144,7 @@ export type FromView =
   | { readonly type: 'copy'; readonly text: string }
   | { readonly type: 'analogy'; readonly analogy: Analogy }
   | { readonly type: 'openLesson' }
+  | { readonly type: 'openManual'; readonly place: string }
   | { readonly type: 'showBookmarks' }
   | { readonly type: 'answerLesson'; readonly choice: number }
   | { readonly type: 'applyPreview' | 'closePreview' }

@@ -161,7 +161,6 @@ scenario(
     await user.writes('deployment.yaml', '# My own\n');
     await user.runs('openSampleWithTypo');
     expect(user.editor.document.getText()).toBe(sample('deployment.yaml'));
-    await user.runs('showCoverage');
   },
 );
 

@@ -35,6 +35,7 @@ import { newLesson } from './new-lesson.ts';
 import { openClusterView } from './open-cluster-view.ts';
 import { openLesson } from './open-lesson.ts';
 import { openLessonText } from './open-lesson-text.ts';
+import { openManual } from './open-manual.ts';
 import { openSample } from './open-sample.ts';
 import { openSampleChart, openSampleOverlay } from './open-sample-source.ts';
 import { openSampleWithTypo } from './open-sample-with-typo.ts';
@@ -199,6 +200,7 @@ export const commands: readonly Command[] = [
   manageDownloads,
   openSession,
   importObjects,
+  openManual,
   openSample,
   openSampleWithTypo,
   openSampleChart,

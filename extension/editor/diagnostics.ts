@@ -2,6 +2,7 @@
 import { vscode } from '../vscode.ts';
 import { type Manifests, manifestDocuments } from './manifests.ts';
 import { fileSelector } from '../host/places.ts';
+import { warningCode } from '../manual/manual-link.ts';
 import { explainedDiagnostic, originalTextHover } from './original-texts.ts';
 import type { Problem } from '../../lab-cluster/clients/manifests/manifest-types.ts';
 
@@ -14,15 +15,14 @@ export const severities = {
   information: vscode.DiagnosticSeverity.Information,
 };
 
-export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri): vscode.Disposable {
+export function createDiagnostics(manifests: Manifests): vscode.Disposable {
   const errors = vscode.languages.createDiagnosticCollection('kubelab');
   // Warnings arrive later than errors. In one collection, they would vanish for a moment at each keystroke.
   const warnings = vscode.languages.createDiagnosticCollection('kubelab-application');
-  const manual = vscode.Uri.joinPath(extensionUri, 'docs/reference/warnings.md');
   const show = (collection: vscode.DiagnosticCollection, document: vscode.TextDocument, problems: readonly Problem[]): void => {
     collection.set(
       document.uri,
-      problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem, manual)),
+      problems.slice(0, maxShown).map((problem) => diagnosticOf(document, problem)),
     );
   };
   const fixes: vscode.CodeActionProvider = {
@@ -46,11 +46,11 @@ export function createDiagnostics(manifests: Manifests, extensionUri: vscode.Uri
   );
 }
 
-function diagnosticOf(document: vscode.TextDocument, problem: Problem, manual: vscode.Uri): vscode.Diagnostic {
+function diagnosticOf(document: vscode.TextDocument, problem: Problem): vscode.Diagnostic {
   const range = new vscode.Range(document.positionAt(problem.start), document.positionAt(problem.end));
   const diagnostic = explainedDiagnostic(range, problem, severities[problem.severity]);
   diagnostic.source = 'kubelab';
-  if (problem.outcome !== undefined) diagnostic.code = { value: problem.code, target: manual };
+  if (problem.outcome !== undefined) diagnostic.code = warningCode(problem.code);
   return diagnostic;
 }
 

@@ -65,11 +65,12 @@ export class Home implements vscode.Disposable {
   /** Fires when Home changes to one of its own pages. */
   readonly onRoute = this.#routes.event;
 
-  /** Shows a page of Home, a step or the playground. */
+  /** Shows a page of Home, a step, the playground or the manual. */
   async open(hash = '#/'): Promise<unknown> {
     const { room, openStep, openPlayground } = this.#parts;
     const route = readRoute(hash);
     if (route !== undefined && isHomePage(route)) return this.#show(hash, route, null);
+    if (route?.page === 'manual') return vscode.commands.executeCommand('kubelab.openManual', route.place || undefined);
     const step = route?.page === 'step' ? await this.#find(route.step) : undefined;
     if (step === undefined && route?.page !== 'playground')
       return this.#show('#/', { page: 'home' }, `This course has nothing at “${hash.slice(0, 100)}”. Search for it under Paths.`);

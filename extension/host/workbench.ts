@@ -42,6 +42,7 @@ export const workbenchMembers = {
     'onDidChangeWindowState',
     'onDidCloseTerminal',
     'onDidOpenTerminal',
+    'registerTerminalLinkProvider',
     'registerTerminalProfileProvider',
     'registerTreeDataProvider',
     'registerUriHandler',

@@ -1,5 +1,6 @@
 // Loads the course when the user first needs it. In Node it is a bundle of its own, so that it does not slow down the activation.
 import { vscode } from '../vscode.ts';
+import type { ManualPanel } from '../manual/manual-panel.ts';
 import type { Columns } from '../views/editor-columns.ts';
 import { examPageType, homePageType, lessonPageType, lessonsViewId } from '../views/registry.ts';
 import type { Course } from './course.ts';
@@ -13,6 +14,7 @@ export type LoadCourse = () => typeof Course;
 export interface Arrangement {
   readonly columns: Columns;
   readonly createLayout: CreateLayout;
+  readonly manual: Pick<ManualPanel, 'show' | 'dispose'>;
 }
 
 export class CourseLoader implements vscode.Disposable {

@@ -25,7 +25,8 @@ export async function startPage(early: EarlyPage): Promise<void> {
   for (const [id, handler] of Object.entries(workspace.commands)) commands.register(id, handler);
   const places = new Places(shell, (): App => app);
   const context = { ...workspace.context, subscriptions: [], extension: { packageJSON: { version } } };
-  const { app } = await activate(context as unknown as api.ExtensionContext, createArrangement(places));
+  const arrangement = createArrangement(places, (place): void => navigation.showManual(place));
+  const { app } = await activate(context as unknown as api.ExtensionContext, arrangement);
   app.terminals.askForFile = async (...question) => (await loadFileDrop())(...question);
   const navigation = new Navigation(shell, app, places);
   addPageCommands(shell, app, places);

@@ -80,6 +80,7 @@ function createWindow({ commands, workspace, messages, status, frame, panels, te
     onDidCloseTerminal: terminals.onDidClose,
     onDidOpenTerminal: terminals.onDidOpen,
     registerUriHandler: (handler: api.UriHandler) => commands.register('kubelab.page.handleUri', (uri: api.Uri) => handler.handleUri(uri)),
+    registerTerminalLinkProvider: terminals.registerLinkProvider,
     registerTerminalProfileProvider: (_id: string, provider: { provideTerminalProfile(): { options: api.ExtensionTerminalOptions } }) =>
       commands.register('workbench.action.terminal.new', () => terminals.create(provider.provideTerminalProfile().options).show()),
   };

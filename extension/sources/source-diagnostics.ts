@@ -1,5 +1,6 @@
 // Underlines the problems of charts and overlays in the files that cause them, also in closed ones, and offers their quick fixes.
 import { vscode } from '../vscode.ts';
+import { warningCode } from '../manual/manual-link.ts';
 import { host } from '#host';
 import { fileSelector, hasPath } from '../host/places.ts';
 import { severities } from '../editor/diagnostics.ts';
@@ -103,9 +104,8 @@ export class SourceDiagnostics implements vscode.CodeActionProvider, vscode.Disp
   #diagnosticOf(problem: Shown): vscode.Diagnostic {
     const { severity, code, related, isAboutApplication, by } = problem;
     const diagnostic = explainedDiagnostic(rangeOf(problem), problem, severities[severity]);
-    const manual = vscode.Uri.joinPath(this.#app.extension.extensionUri, 'docs/reference/warnings.md');
     diagnostic.source = by;
-    if (problem.explanation === undefined) diagnostic.code = isAboutApplication ? { value: code, target: manual } : code;
+    if (problem.explanation === undefined) diagnostic.code = isAboutApplication ? warningCode(code) : code;
     diagnostic.relatedInformation = related.map((each) => new vscode.DiagnosticRelatedInformation(locationOf(each), each.message));
     return diagnostic;
   }

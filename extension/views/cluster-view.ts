@@ -432,6 +432,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
       case 'closePreview':
         this.endPreview();
         return;
+      case 'openManual':
+        await vscode.commands.executeCommand('kubelab.openManual', message.place);
+        return;
       case 'savePicture':
         await vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
         return;

@@ -15,6 +15,8 @@ export const homePageType = 'kubelab.home';
 /** The panel of mock exams. */
 export const examPageType = 'kubelab.exam';
 
+export const manualPageType = 'kubelab.manual';
+
 export const rehearsalPageType = 'kubelab.rehearsal';
 
 /** The session of the Run and Debug view. */
@@ -69,7 +71,7 @@ export const welcomes = [
       'It works like a managed cloud cluster. [Other presets](command:kubelab.startPreset) simulate self-hosted clusters.',
       'Then apply a manifest, and the cluster view shows what each component does.',
       '[Open a Sample Manifest](command:kubelab.openSample)',
-      'New to Kubernetes? The first lesson of [the course](command:kubelab.openLesson) takes a few minutes.',
+      'New to Kubernetes? The first lesson of [the course](command:kubelab.openLesson) takes a few minutes. [The manual](command:kubelab.openManual) explains the rest.',
     ],
   },
   {

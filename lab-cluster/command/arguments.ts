@@ -139,6 +139,7 @@ export type Arguments =
   | CourseArguments
   | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
+  | { readonly command: 'manual'; readonly query: string }
   | { readonly command: 'etcd'; readonly words: readonly string[] }
   | { readonly command: 'envtest'; readonly words: readonly string[] }
   | { readonly command: 'version' }
@@ -242,6 +243,9 @@ export function parseArguments(args: readonly string[]): Arguments {
   const [command = '', ...rest] = args;
   const topic = command === 'help' ? (rest[0] ?? '') : command;
   const usageTopic = isTopic(topic) ? topic : undefined;
+  // A subcommand has at most three words. A question may also begin with the name of a command, such as "why".
+  const isQuery = usageTopic === undefined ? !/^(?:-|$|help$|version$)/.test(topic) : rest.length > 3;
+  if (command === 'help' && isQuery) return { command: 'manual', query: rest.join(' ') };
   if (command === '' || command === 'help' || args.includes('--help') || args.includes('-h'))
     return { command: 'help', usage: usageTopic === undefined ? OVERVIEW : USAGE[usageTopic] };
   if (command === '--version' || command === 'version') return { command: 'version' };

@@ -10,6 +10,7 @@ import { hasHandIns } from './class/class-files.ts';
 import { gradeClass } from './class/grade-class.ts';
 import { answerOrders } from './class/grader-thread.ts';
 import { grade } from './grade.ts';
+import { showManual } from './help.ts';
 import { kubectlMismatch } from './kubeconfig-files.ts';
 import { checkLessons } from './lesson.ts';
 import { buildPage } from './page/page.ts';
@@ -37,6 +38,8 @@ async function runOtherCommand(args: OtherArguments, output: Output): Promise<nu
       return args.kubeconfig === undefined && args.context === undefined ? check(args, output) : checkBesideCluster(args, output);
     case 'page':
       return buildPage(args, output);
+    case 'manual':
+      return showManual(args.query, output);
     case 'draw':
       return draw(args, output);
     case 'try':

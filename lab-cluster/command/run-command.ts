@@ -2,11 +2,13 @@
 import { describeBuild, RELEASE } from '../base/release.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { Arguments } from './arguments.ts';
+import { referringOutput } from './help-references.ts';
 import { loadOtherCommands } from './load-other-commands.ts';
 import { run } from './run.ts';
 
 /** Returns the exit code. */
-export async function runCommand(args: Arguments, output: Output): Promise<number> {
+export async function runCommand(args: Arguments, plainOutput: Output): Promise<number> {
+  const output = referringOutput(plainOutput);
   switch (args.command) {
     case 'help':
       output.out(args.usage);

@@ -2,6 +2,7 @@
 import { printable } from '../base/text/printable.ts';
 import type { Terminal, Tone, TonedText } from '../host/node/terminal-output.ts';
 import type { RunStep } from '../index.ts';
+import { withHelpCommands } from './help-references.ts';
 
 /** In a narrower terminal, the actor begins the sentence and has no column. */
 const MIN_TEXT_COLUMNS = 44;
@@ -43,7 +44,7 @@ export class RunScreen {
   /** Writes `body` beside `lead`, on as many lines as it needs. */
   hang(lead: readonly TonedText[], body: readonly TonedText[]): void {
     const indent = lead.reduce((sum, { text }) => sum + text.length, 0);
-    const parts = body.map(({ text, tone }) => ({ text: printable(text).replaceAll(/[\n\t]/g, ' '), tone }));
+    const parts = body.map(({ text, tone }) => ({ text: printable(withHelpCommands(text)).replaceAll(/[\n\t]/g, ' '), tone }));
     const whole = parts.map(({ text }) => text).join('');
     let start = 0;
     for (const row of rowsOf(whole, Math.max(1, this.#columns - indent))) {

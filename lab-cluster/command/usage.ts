@@ -1,4 +1,5 @@
 // The texts of `kubelab --help`.
+import { manualReference } from '../base/text/manual-reference.ts';
 import { TEST_USAGE } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { MAX_DRAWN_OBJECTS } from '../clients/manifests/picture/drawn-objects.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
@@ -10,7 +11,6 @@ import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from '../features/cluste
 export const MAX_NODES = 5000;
 
 export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to ${NEWEST_RELEASE.minor} on this computer.
-
 Try manifests, Helm charts and Kustomize overlays:
   try [FOLDER]         run a whole repository, and list what its cluster needs
   check FILE…          print their errors and warnings, without a cluster
@@ -38,7 +38,8 @@ Teach:
   grade FOLDER         grade the hand-ins of a class, or a learner's files
   page                 write the course, or your own lessons, as a web app
 
-kubelab COMMAND --help has the details. kubelab --version prints the version.`;
+kubelab COMMAND --help has the details. kubelab --version prints the version.
+kubelab help WORDS searches the manual. kubelab help manual lists its pages.`;
 
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 
@@ -70,7 +71,7 @@ that has any of these.
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
+  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
   --trace FILE       write every step to FILE as JSON
   --sequence FILE    write a sequence diagram of the main steps to FILE as SVG
   --all              print every step with what it saw, decided and wrote. Without it, a terminal gets only the steps that
@@ -83,7 +84,7 @@ ${releaseUsage(21, AS_IN_CONFIG)}
 
 Exits with 0 if the cluster got that far, otherwise with 1.`;
 
-const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you allow it (docs/use/downloads.md):
+const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you allow it (${manualReference('use/downloads')}):
   --allow-downloads      download public files and charts over HTTPS, without your credentials, through your proxy.
                          If only DHCP or a Windows VPN connection sets the proxy, kubelab bypasses it: set HTTPS_PROXY
   --allow-address A,B    also allow these private host names, IP addresses or CIDR ranges. A proxy may resolve these names
@@ -106,7 +107,7 @@ ${PRESET_LINES}
   --nodes N          number of worker nodes, 1 to ${MAX_NODES} (default 3, or 1 with the preset cka)
   --seed N           another seed gives another history (default 1)
   --runtime NAME     container runtime of the nodes: containerd (default), cri-o or docker
-  --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
+  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
 ${releaseUsage(21)}
 
 ${DOWNLOAD_USAGE}
@@ -140,25 +141,25 @@ ${releaseUsage(21, `${BASE_RELEASE.minor}, or as saved`)}
   --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
                      can while it has something to do, and its clock stands still in between
   --data DIR         save the cluster in DIR and continue from there at the next start (default: save nothing)
-  --images DIR       folder with YAML files that describe your own container images (docs/use/images.md)
+  --images DIR       folder with YAML files that describe your own container images (${manualReference('use/images')})
   --audit-log FILE   append every request to FILE as an audit.k8s.io/v1 event. Secrets are replaced by REDACTED. The file
                      grows without limit; remove it while no server uses it
   --session FILE     continue the cluster of a session file, which "kubelab save" or the editor has written
   --import FILE      first create the objects of another cluster: the output of kubectl get -o yaml or -o json
-  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (docs/use/keys.md)
+  --new-keys         replace the keys of a saved cluster or session. Its tokens and signed certificates end (${manualReference('use/keys')})
   --allow-ports N,N  let a cluster from a session file or import call webhooks and APIServices on these ports of this computer
   --history MB       memory for the requests that "kubelab save" puts into a session file (default 16). When it is full,
                      the file gets only the stored state
   --etcd-port N      let etcdctl and other clients of etcd connect to this port of 127.0.0.1 (0: any free port; default: no
                      port). The line of JSON names it as "etcd". Without --etcd-tls, every user of the computer can use it
-  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (docs/use/etcdctl.md)
+  --etcd-tls         clients of etcd need ca.crt, admin.crt and admin.key of the data directory (${manualReference('use/etcdctl')})
   --etcd-quota-bytes N  etcd raises the alarm NOSPACE when its database would grow beyond N bytes (default 2147483648)
 
 Like a real API server, this one keeps the last five to ten minutes of history.`;
 
 const SAVE_USAGE = `kubelab save FILE [--kubeconfig FILE] [--context NAME]
 
-Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (docs/use/time.md).
+Saves a served cluster as a session file: its stored state, its settings, and the inputs that led there (${manualReference('use/time')}).
 The file holds the cluster's Secrets and keys without encryption. "kubelab serve --session FILE" and the editor open it.
 
   --kubeconfig FILE  the kubeconfig of the served cluster (default: $KUBECONFIG, or ~/.kube/config)
@@ -237,7 +238,7 @@ const GRADE_USAGE = `kubelab grade FOLDER [--lessons DIR] [--csv FILE] [--junit 
 kubelab grade LESSON --submission DIR [--junit FILE] ${RELEASE_SYNOPSIS}
 
 The first form replays the files that learners saved with Hand in, and prints their marks and the most missed goal
-(docs/teach/homework.md). It exits with 1 if a file cannot be graded, or if its marks are not verified.
+(${manualReference('teach/homework')}). It exits with 1 if a file cannot be graded, or if its marks are not verified.
 
   FOLDER             a folder or zip archive with hand-ins at any depth, or one hand-in
   --lessons DIR      the folder with your own lessons and drills
@@ -260,7 +261,7 @@ const LESSON_USAGE = `kubelab lesson check FOLDER… ${RELEASE_SYNOPSIS}
 Reads each lesson and tries it in simulated clusters: no task is done before the learner acts, each solution passes, and each
 mistake gets its hint. It also tries four cheats: do nothing, echo the expected text, write the status, grant everything.
 For a file NAME.path.yaml, it checks that each step of the path exists. For the folder of a course, it checks all its lessons and
-paths. docs/teach/teachers.md describes the format.
+paths. For the format, see ${manualReference('teach/teachers')}.
 
 ${releaseUsage(21, AS_IN_LESSON)}
 

@@ -1,4 +1,5 @@
 // The end of `kubelab run`: the broken objects with their causes, then the risks, then what the results only assume.
+import { referencesIn } from '../base/text/manual-reference.ts';
 import { DESPITE_RISK } from '../base/text/further-assumptions.ts';
 import { counted, listed } from '../base/text/phrases.ts';
 import { grouped } from '../clients/application/surroundings.ts';
@@ -122,7 +123,7 @@ function assumedLines(judged: readonly Judged[], most: number): readonly string[
   if (groups.size === 0) return [];
   const lines = [...groups].map(([text, objects]) => `  ${listed(objects.map(({ name }) => name))}: ${text}`);
   const rest = lines.length - most;
-  const advice = new Set(assumed.flatMap(({ why }) => (why.hasRisk === true || !why.next.includes('docs/') ? [] : [why.next])));
+  const advice = new Set(assumed.flatMap(({ why }) => (why.hasRisk === true || referencesIn(why.next).length === 0 ? [] : [why.next])));
   return [
     `${counted(assumed.length, 'object')} ${assumed.length === 1 ? 'is' : 'are'} only assumed to work:`,
     ...lines.slice(0, most),

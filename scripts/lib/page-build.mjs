@@ -40,21 +40,21 @@ const FILES = [
   'dist/extension/course.json',
   'dist/extension/exam-tasks.json',
   'dist/extension/paths.json',
-  ...['home', 'main', 'lesson', 'exam', 'rehearsal'].map((name) => `dist/webview/${name}.js`),
+  ...['home', 'main', 'lesson', 'exam', 'rehearsal', 'manual'].map((name) => `dist/webview/${name}.js`),
   ...lazyInBrowsers.map(({ file }) => `dist/${file}`),
-  'docs/reference/coverage.md',
+  'dist/manual/manual.json',
   'media/cluster-light.svg',
 ];
 
 /** `quality` is that of Brotli, by default a high one. Returns the files by their names. */
 export async function writePage(quality) {
   const { siteFiles, writeSite } = await importBuilt('site.mjs');
-  const files = siteFiles(await pageParts(), quality);
+  const files = siteFiles(await pageParts(filesBelow('dist/manual/pictures')), quality);
   writeSite(pageFolder, files);
   return files;
 }
 
-/** The kit only names the files that the npm package has anyway. */
+/** The kit only names the files that the npm package has anyway. It lacks the manual's pictures, which would add a quarter to it. */
 export async function writePageKit(quality) {
   const { files, ...parts } = await pageParts();
   const packed = read('.npmignore').split(/\r?\n/);
@@ -68,8 +68,8 @@ export async function writePageKit(quality) {
 }
 
 /** The `PageParts` of lab-cluster/command/page/site.ts. */
-async function pageParts() {
-  const shipped = [...FILES, ...JSON.parse(read('dist/web/parts.json')), ...FOLDERS.flatMap(filesBelow)];
+async function pageParts(pictures = []) {
+  const shipped = [...FILES, ...pictures, ...JSON.parse(read('dist/web/parts.json')), ...FOLDERS.flatMap(filesBelow)];
   const files = Object.fromEntries([
     ...shipped.map((file) => [file, read(file)]),
     ...['early.js', 'early.css', 'main.js', 'main.css', 'markdown.js'].map((name) => [`page/${name}`, read(`dist/page-code/${name}`)]),

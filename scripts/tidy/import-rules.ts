@@ -159,6 +159,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/features/try': feature(),
   'lab-cluster/features/links': feature('features/computer'),
   'lab-cluster/features/debug': feature(),
+  'lab-cluster/features/manual': { ours: [], packages: ['minisearch', 'stemmer'] },
 
   'lab-cluster/index.ts': { ours: lab(...belowHost), packages: [] },
 
@@ -171,7 +172,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
 
   // The command uses the host directly, without a worker.
   'lab-cluster/command': {
-    ours: lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'components/etcd-api'),
+    ours: lab('base', 'index.ts', 'host', 'clients', 'features/cluster-commands', 'features/manual', 'components/etcd-api'),
     packages: ['node:*', 'yaml'],
   },
   // It reads the paths of a teacher.
@@ -206,6 +207,8 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/home/review/review-protocol.ts',
       ...lab('features/hand-in/work.ts', 'features/hand-in/read-work.ts'),
       'webview/rehearsal/protocol.ts',
+      'webview/manual/protocol.ts',
+      ...lab('features/manual/manual-types.ts'),
       'package.json',
     ],
     packages: ['vscode', '@vscode/debugprotocol', '#host', 'node:*', 'yaml'],
@@ -213,7 +216,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'extension/page': {
     ours: [
       ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
-      ...lab('host/stored/record-folder.ts'),
+      ...lab('host/stored/record-folder.ts', 'features/manual/manual-types.ts'),
       'extension',
       'webview/home/routes.ts',
       'package.json',
@@ -222,7 +225,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'webview/home/routes.ts',
       'webview/lesson/protocol.ts',
     ],
-    types: ['webview/lesson/markdown.ts', 'webview/exam/protocol.ts', 'webview/home/protocol.ts'],
+    types: ['webview/lesson/markdown.ts', 'webview/exam/protocol.ts', 'webview/home/protocol.ts', 'webview/manual/protocol.ts'],
     packages: [
       'vscode',
       '@vscode/debugprotocol',
@@ -239,12 +242,17 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // The development page applies files as the editor does.
   'webview/dev/apply-file.ts': { ours: lab('clients'), types: [...lab('index.ts'), 'webview/protocol.ts'], packages: ['yaml'] },
   'webview/dev/play-lesson.ts': { ours: lab('features/course', 'base/text'), types: ['webview/dev'], packages: [] },
+  'webview/manual': {
+    ours: [...lab('features/manual', 'base/text/phrases.ts'), 'webview/theme', 'webview/home/routes.ts'],
+    packages: ['lit', 'markdown-it', 'highlight.js'],
+  },
   webview: {
     ours: lab(
       'clients/drawing',
       'features/paths',
       'features/hand-in/class',
       'base/text/file-text.ts',
+      'base/text/manual-reference.ts',
       'features/exam/curricula.ts',
       'features/exam/score.ts',
       'features/exam/sitting.ts',

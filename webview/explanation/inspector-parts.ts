@@ -1,4 +1,5 @@
 // The parts of the explanation that many subjects use. A part without content is left out.
+import { type Reference, splitAtReferences } from '../../lab-cluster/base/text/manual-reference.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Analogy, DiffLine, Explanation, Reason } from '../../lab-cluster/index.ts';
 import { roleText } from '../role-text.ts';
@@ -22,7 +23,8 @@ type NameForm = 'whole' | 'short';
 
 /** A sentence, with names and addresses in the font of the editor. */
 export function prose(text: string, names: NameForm = 'whole'): unknown {
-  return withNames(sentence(text), names);
+  const link = ({ page, label }: Reference) => html`<button class="link" data-manual=${page}>${label}</button>`;
+  return splitAtReferences(sentence(text), link).map((piece) => (typeof piece === 'string' ? withNames(piece, names) : piece));
 }
 
 /** The same for a part of a sentence. */

@@ -1,4 +1,4 @@
-// Reads and writes the addresses of Home's pages and of the course's steps. Pure, and shared with the hosts.
+// Reads and writes the addresses of Home's pages, of the course's steps and of the manual. Pure, and shared with the hosts.
 
 export type Route =
   | { readonly page: 'home' | 'exams' | 'teach' | 'playground' }
@@ -7,6 +7,8 @@ export type Route =
   | { readonly page: 'review'; readonly attempt: string; readonly task?: string | undefined }
   /** `subject`: a lesson or drill, or the id of an attempt at an exam task or a mock exam. */
   | { readonly page: 'hand-in'; readonly subject: string }
+  /** `place` is a page with an optional anchor, such as `use/try#exit-codes`. Without it: the contents. */
+  | { readonly page: 'manual'; readonly place?: string }
   /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. The name of a teacher's lesson has slashes. */
   | { readonly page: 'step'; readonly step: string };
 
@@ -18,6 +20,7 @@ export function readRoute(hash: string): Route | undefined {
   if (page === undefined) return { page: 'home' };
   if (['lesson', 'drill', 'task'].includes(page) && first !== undefined) return { page: 'step', step: parts.join('/') };
   if (page === 'hand-in') return { page, subject: parts.slice(1).join('/') };
+  if (page === 'manual') return { page, place: [parts.slice(1, 3).join('/'), ...parts.slice(3, 4)].join('#') };
   if (parts.length > 3) return undefined;
   if (page === 'paths') return { page, path: first, stage: /^[1-9]\d{0,3}$/.test(second ?? '') ? Number(second) : undefined };
   if (first === undefined) return page === 'exams' || page === 'teach' || page === 'playground' ? { page } : undefined;
@@ -28,13 +31,14 @@ export function hashOf(route: Route): string {
   if (route.page === 'paths') return joined('paths', route.path, route.stage);
   if (route.page === 'review') return joined('review', route.attempt, route.task);
   if (route.page === 'hand-in') return joined('hand-in', ...route.subject.split('/'));
+  if (route.page === 'manual') return joined('manual', ...(route.place?.match(/[^/#]+/g) ?? []));
   if (route.page === 'step') return joined(...route.step.split('/'));
   return route.page === 'home' ? '#/' : joined(route.page);
 }
 
 /** Home draws these pages itself. The host opens the others. */
 export function isHomePage({ page }: Route): boolean {
-  return page !== 'step' && page !== 'playground';
+  return page !== 'step' && page !== 'playground' && page !== 'manual';
 }
 
 function joined(...parts: readonly (string | number | undefined)[]): string {

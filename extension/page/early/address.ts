@@ -24,9 +24,16 @@ export function writeAddress(address: string, how: 'push' | 'replace'): void {
   else history.replaceState(history.state, '', address);
 }
 
+/** Home's pages and the manual cover the workbench. */
 export function isOfHome(address: string): boolean {
   const route = readRoute(address);
-  return route !== undefined && isHomePage(route);
+  return route !== undefined && (isHomePage(route) || route.page === 'manual');
+}
+
+/** Undefined unless the address is one of the manual. */
+export function manualPlaceOf(address: string): string | undefined {
+  const route = readRoute(address);
+  return route?.page === 'manual' ? (route.place ?? '') : undefined;
 }
 
 export function hasLink(): boolean {

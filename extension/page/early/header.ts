@@ -21,8 +21,10 @@ export interface Work {
 }
 
 interface HeaderState {
-  /** The address of Home's page, while it covers the workbench. */
+  /** The address of Home's page or of the manual, while it covers the workbench. */
   readonly home?: string | undefined;
+  /** That of the manual's current page. */
+  readonly manualTitle?: string;
   readonly work?: Work | undefined;
   /** Says whose cluster runs. */
   readonly owner?: { readonly text: string; readonly tooltip?: string; readonly command?: string } | undefined;
@@ -40,6 +42,7 @@ const TABS = [
   ['exams', 'Exams'],
   ['playground', 'Playground'],
   ['teach', 'Teach'],
+  ['manual', 'Manual'],
 ] as const;
 
 export class Header {
@@ -54,10 +57,10 @@ export class Header {
   }
 
   update(changes: HeaderState): void {
-    const { home, work, problem, failure, isBusy } = (this.#state = { ...this.#state, ...changes });
+    const { home, manualTitle, work, problem, failure, isBusy } = (this.#state = { ...this.#state, ...changes });
     const page = readRoute(home ?? work?.address ?? '')?.page;
     const tab = TABS.find(([name]) => name === (page === 'review' ? 'exams' : page));
-    const title = tab?.[1] ?? work?.title;
+    const title = (page === 'manual' && manualTitle) || (tab?.[1] ?? work?.title);
     document.title = title === undefined || page === 'home' ? PRODUCT : `${title} · ${PRODUCT}`;
     this.element.classList.toggle('is-at-home', home !== undefined);
     render(

@@ -1,20 +1,25 @@
-// Home in the web app: a frame that covers the workbench. Its pages work before the extension has loaded, and other wishes wait for that.
+// Home and the manual in the web app: frames that cover the workbench. They work before the extension has loaded, and other wishes wait.
 import type { FromHome, ToHome } from '../../../webview/home/protocol.ts';
+import { hashOf } from '../../../webview/home/routes.ts';
 import { Emitter } from '../../lab/emitter.ts';
 import { homePageType } from '../../views/registry.ts';
 import { FrameView } from '../panels/frame-view.ts';
 import type { Themes } from '../theme/themes.ts';
-import { HOME, isOfHome, servedAddress, writeAddress } from './address.ts';
+import { HOME, isOfHome, manualPlaceOf, servedAddress, writeAddress } from './address.ts';
 import type { Header } from './header.ts';
+import { ManualView } from './manual-view.ts';
 
 export class HomeView {
   readonly element = Object.assign(document.createElement('main'), { className: 'home-area', hidden: true });
   readonly #view: FrameView;
+  readonly #manual: ManualView;
   readonly #header: Header;
   readonly #changes = new Emitter<void>();
   readonly #waiting: FromHome[] = [];
   #receiver: ((message: FromHome) => void) | undefined;
   #route = HOME;
+  /** The manual's address, while it is shown in place of Home. */
+  #manualRoute: string | undefined;
 
   readonly onVisibility = this.#changes.event;
 
@@ -23,7 +28,8 @@ export class HomeView {
     this.#header = header;
     this.#view = new FrameView(homePageType, 'Home', () => themes.current);
     this.#view.html = html;
-    this.element.append(this.#view.element);
+    this.#manual = new ManualView(header, themes, (place) => this.#receive({ type: 'open', route: hashOf({ page: 'manual', place }) }));
+    this.element.append(this.#view.element, this.#manual.frame.element);
     themes.onChange(() => this.#view.paint());
     this.#view.onDidReceiveMessage((data) => {
       const message = data as FromHome;
@@ -37,22 +43,29 @@ export class HomeView {
   }
 
   get route(): string {
-    return this.#route;
+    return this.#manualRoute ?? this.#route;
   }
 
-  show(route = this.#route): void {
-    if (route !== this.#route) this.post({ route });
-    this.#route = route;
-    this.#view.load();
+  show(route = this.route): void {
+    const place = manualPlaceOf(route);
+    const entersManual = place !== undefined && this.#manualRoute === undefined;
+    this.#manualRoute = place === undefined ? undefined : route;
+    this.#view.element.hidden = place !== undefined;
+    this.#manual.frame.element.hidden = place === undefined;
     this.#setShown(true);
+    if (place === undefined) this.#showHome(route);
+    else this.#manual.show(place);
+    // Its search opens with a key.
+    if (entersManual) this.focus();
   }
 
   hide(): void {
+    this.#manualRoute = undefined;
     this.#setShown(false);
   }
 
   focus(): void {
-    this.#view.focus();
+    (this.#manualRoute === undefined ? this.#view : this.#manual.frame).focus();
   }
 
   post(changes: ToHome): void {
@@ -65,17 +78,25 @@ export class HomeView {
     for (const message of this.#waiting.splice(0)) receiver(message);
   }
 
+  #showHome(route: string): void {
+    if (route !== this.#route) this.post({ route });
+    this.#route = route;
+    this.#view.load();
+  }
+
   #receive(message: FromHome): void {
     const page = message.type === 'open' && isOfHome(message.route) ? message.route : undefined;
     if (message.type === 'open') writeAddress(message.route, 'push');
-    if (page !== undefined) this.show((this.#route = page));
+    // Home has changed to its own page already.
+    if (page !== undefined && manualPlaceOf(page) === undefined) this.#route = page;
+    if (page !== undefined) this.show(page);
     if (this.#receiver !== undefined) return this.#receiver(message);
     this.#waiting.push(message);
     if (message.type !== 'ready' && message.type !== 'smallCluster') this.#header.update({ isBusy: page === undefined });
   }
 
   #setShown(isShown: boolean): void {
-    this.#header.update({ home: isShown ? this.#route : undefined });
+    this.#header.update({ home: isShown ? this.route : undefined });
     if (isShown === this.isShown) return;
     this.element.hidden = !isShown;
     this.#changes.fire();

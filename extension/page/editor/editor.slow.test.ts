@@ -107,8 +107,6 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
   await tab.pane.getByText('This text updates with the cluster.').waitFor();
   await expectColour('black');
 
-  await runCommand(tab, 'Show Which Kubernetes Features');
-  await tab.page.locator('dialog table').first().waitFor();
   expect(tab.errors).toEqual([]);
 });
 

@@ -6,7 +6,6 @@ import { EventEmitter, type Range, type Selection, TabInputText, TabInputTextDif
 import type { TextDocument } from '../values/text-document.ts';
 import { type EditorServices, elementWith } from './editor-context.ts';
 import { type EditorTab, editorPane } from './editor-pane.ts';
-import { showManualPage } from './markdown-view.ts';
 import { revealName } from './reveal-name.ts';
 import { type DecorationType, TextEditor } from './text-editor.ts';
 
@@ -109,7 +108,6 @@ export class Editors {
       const { documents } = this.#services;
       this.#open({ label, original: await documents.open(left), document: await documents.open(right) }, options);
     },
-    'markdown.showPreview': async (uri: Uri) => showManualPage((await this.#services.documents.open(uri)).getText()),
     'workbench.actions.view.problems': () => this.#listProblems(),
   };
 

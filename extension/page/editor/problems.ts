@@ -95,6 +95,7 @@ export class Problems {
     const buttons = this.#isUnfolded
       ? [
           ...fixes.map(({ title }) => link(title, () => this.#apply(problem, title))),
+          typeof problem.code === 'object' ? link('Explain', () => this.#follow(problem.code as { readonly target: api.Uri })) : '',
           count > 1 ? link('Next problem', () => this.#goTo(index + 1)) : '',
           link('Hide', fold),
         ]
@@ -104,6 +105,11 @@ export class Problems {
         <div class=${severityName(problem.severity)}>${icon('warning')}${buttons}</div>`,
       this.element,
     );
+  }
+
+  /** The target of a code is a command, with its arguments as the query. */
+  #follow({ target }: { readonly target: api.Uri }): unknown {
+    return this.#context.host.executeCommand(target.path, ...(JSON.parse(target.query) as unknown[]));
   }
 
   async #fixesFor(problem: api.Diagnostic): Promise<readonly api.CodeAction[]> {

@@ -6,8 +6,9 @@ import type { CourseServices } from '../../lessons/services.ts';
 import { Uri, ViewColumn } from '../values/api-values.ts';
 import type { Places } from './places.ts';
 
-export function createArrangement(places: Places): Arrangement {
+export function createArrangement(places: Places, showManual: Arrangement['manual']['show']): Arrangement {
   return {
+    manual: { show: showManual, dispose: () => undefined },
     columns: {
       forLesson: () => Promise.resolve(ViewColumn.One),
       forFiles: () => Promise.resolve(ViewColumn.Two),

@@ -4,7 +4,7 @@ import type { FromHome } from '../../../webview/home/protocol.ts';
 import { hashOf } from '../../../webview/home/routes.ts';
 import type { App } from '../../app.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
-import { HOME, hasLink, isOfHome, OPENED_LINK, PLAYGROUND, writeAddress } from '../early/address.ts';
+import { HOME, hasLink, isOfHome, manualPlaceOf, OPENED_LINK, PLAYGROUND, writeAddress } from '../early/address.ts';
 import { isEmbedded } from '../embed/embedded.ts';
 import { homePanel } from '../panels/home-panel.ts';
 import type { Shell } from '../shell.ts';
@@ -77,6 +77,10 @@ export class Navigation {
     this.#updateSoon();
   }
 
+  showManual(place = ''): void {
+    this.#showHome(hashOf({ page: 'manual', place }));
+  }
+
   /** The user sees the earlier work behind the link's question, and stays there after Cancel. */
   async #startWithLink(openLink: () => Promise<void>): Promise<void> {
     await this.#places.showOwnCluster();
@@ -132,7 +136,7 @@ export class Navigation {
     this.#isBehind = this.#isOpening;
     this.#shell.header.update({ isBusy: false });
     this.#shell.home.show(address);
-    this.#passOn({ type: 'open', route: address });
+    if (manualPlaceOf(address) === undefined) this.#passOn({ type: 'open', route: address });
   }
 
   /** Back returns to a finished step as the user has left it. After a click, the course decides whether it starts again. */

@@ -8,7 +8,9 @@ const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', res
 void loadPage(async (pack, size) => {
   const read = (): Promise<Uint8Array> => gunzip(new Response(bytesOfPackText(document.getElementById(pack)?.textContent ?? '')));
   try {
-    return pack === INLINE_PACKS.home ? await read() : decompress(await parsed.then(read), size);
+    if (pack === INLINE_PACKS.home) return await read();
+    const bytes = await parsed.then(read);
+    return pack === INLINE_PACKS.rest ? decompress(bytes, size) : bytes;
   } catch (cause) {
     throw new Error('This file is incomplete or damaged. Download it again.', { cause });
   }

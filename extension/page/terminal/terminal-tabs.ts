@@ -6,6 +6,7 @@ import type { Pane, Tab } from '../frame/pane.ts';
 import type { Themes } from '../theme/themes.ts';
 import { Disposable, EventEmitter } from '../values/api-values.ts';
 import { Screen } from './screen.ts';
+import { linksInRow } from './terminal-links.ts';
 
 type PageTerminal = Pick<api.Terminal, 'name' | 'creationOptions' | 'show' | 'dispose'>;
 
@@ -17,6 +18,7 @@ export class TerminalTabs {
   readonly #themes: Themes;
   readonly #memory: api.Memento;
   readonly #screens = new Map<PageTerminal, Screen>();
+  readonly #linkProviders = new Set<api.TerminalLinkProvider>();
   readonly #activations = new EventEmitter<PageTerminal | undefined>();
   readonly #opens = new EventEmitter<PageTerminal>();
   readonly #closes = new EventEmitter<PageTerminal>();
@@ -36,12 +38,19 @@ export class TerminalTabs {
     return [...this.#screens.keys()];
   }
 
+  readonly registerLinkProvider = (provider: api.TerminalLinkProvider): Disposable => {
+    this.#linkProviders.add(provider);
+    return new Disposable(() => this.#linkProviders.delete(provider));
+  };
+
   readonly create = (creationOptions: api.ExtensionTerminalOptions): PageTerminal => {
     const { name, pty, location } = creationOptions;
     // Unlike in VS Code, no shell here holds real files or ports, so the jobs of the playground may go on too.
     if (pty instanceof ShellTab) pty.keepsJobs = true;
     const screen = new Screen();
     const { terminal } = screen;
+    for (const provider of this.#linkProviders)
+      terminal.registerLinkProvider({ provideLinks: (row, answer) => void linksInRow(terminal, row, provider).then(answer) });
     const dispose = (): void => {
       if (!this.#screens.delete(created)) return;
       subscriptions.dispose();

@@ -66,7 +66,7 @@ export const apiServer: readonly Step[] = [
       await openFile(page, 'priority-level.yaml');
       await codeLens(page, 'Simplified').and(page.locator('[title*="requests are not queued"]')).first().waitFor();
       await context.shoot('15-simplified-dark');
-      await clickLens(page, 'Simplified', (timeout) => editorTab(page, 'coverage').waitFor({ timeout }));
+      await clickLens(page, 'Simplified', (timeout) => editorTab(page, 'Kubelab Manual').waitFor({ timeout }));
       await webview(page, 'h1:has-text("What kubelab implements")');
       await takeScreenshots(context, '16-coverage');
       await closeTab(page, 'coverage');

@@ -31,11 +31,14 @@ export class Installation {
       'webview/lesson.js': 'lessonPage()',
       'webview/exam.js': 'examPage()',
       'webview/home.js': 'homePage()',
+      'webview/manual.js': 'manualPage()',
       'webview/rehearsal.js': 'rehearsalPage()',
     };
     this.#write('extension/dist', { ...pages, 'extension/course.cjs': '', 'extension/course.json': JSON.stringify(indexOf(course)) });
     this.#write('extension/dist', { 'extension/exam-tasks.json': JSON.stringify(examIndexOf(course)) });
     this.#write('extension/dist', { 'extension/paths.json': JSON.stringify(pathIndexOf(course)) });
+    const manual = JSON.stringify({ introduction: '', parts: [], pages: [], pictures: { 'a.png': { width: 1, height: 1 } } });
+    this.#write('extension/dist/manual', { 'manual.json': manual, 'pictures/a.png.txt': 'data:a' });
     const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');
     if (hasSamples) cpSync(samples, this.path('extension/walkthroughs/samples'), { recursive: true });
     // The bundle of the course gets the code that the test has loaded.

@@ -14,7 +14,7 @@ import { Trees } from './trees.ts';
 import { EventEmitter, Uri } from './values.ts';
 
 /** Commands of VS Code whose effect the stand-in leaves out. The transcript names them. */
-const SHOWN_COMMANDS = /^(?:workbench\.actions?\.|markdown\.showPreview$|vscode\.open$)/;
+const SHOWN_COMMANDS = /^(?:workbench\.actions?\.|vscode\.open$)/;
 
 export interface Settings {
   readonly user: Map<string, unknown>;
@@ -37,6 +37,7 @@ export class Workbench {
   readonly trees = new Trees(this.screen);
   readonly languages = new Languages(this.screen, this.documents, this.tabs);
   readonly debugger = new Debugger(this.screen);
+  readonly terminalLinks = new Map<string, api.TerminalLinkProvider>();
   readonly uriHandlers = new Map<string, api.UriHandler>();
   readonly trustGrants = new EventEmitter<void>();
   readonly focusChanges = new EventEmitter<{ readonly focused: boolean }>();
@@ -82,6 +83,8 @@ export class Workbench {
       ...this.panels.window,
       ...this.terminals.window,
       ...this.trees.window,
+      registerTerminalLinkProvider: (provider: api.TerminalLinkProvider) =>
+        this.screen.register(this.terminalLinks, EXTENSION_ID, provider),
       registerUriHandler: (handler: api.UriHandler) => this.screen.register(this.uriHandlers, EXTENSION_ID, handler),
       ...this.#events({
         onDidChangeActiveTextEditor: this.tabs.editorChanges,

@@ -2,7 +2,7 @@
 
 export const PACK_INDEX_ID = 'kubelab-packs';
 /** The ids of the packs in the single file. */
-export const INLINE_PACKS = { home: 'kubelab-home-pack', rest: 'kubelab-pack' } as const;
+export const INLINE_PACKS = { home: 'kubelab-home-pack', rest: 'kubelab-pack', manual: 'kubelab-manual-pack' } as const;
 export const SERVICE_WORKER = 'kubelab-offline.js';
 
 /** The hash of each pack by its name, in the form of Subresource Integrity. */

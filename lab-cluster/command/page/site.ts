@@ -22,6 +22,7 @@ const NOTICES = 'licences.txt';
 
 /** All that Home needs. Together with index.html, it must stay below 400 KB. */
 const HOME_FILES = /^(?:page\/early\.|dist\/webview\/home\.js$|dist\/extension\/.*\.json$)/;
+const MANUAL_FILES = /^dist\/(?:manual\/|webview\/manual\.js$)/;
 /** Files that share a pack. Each other file has its own, as the workers expect. */
 const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
   home: HOME_FILES,
@@ -29,7 +30,6 @@ const SHARED_PACKS: Readonly<Record<string, RegExp>> = {
   lessons: /^walkthroughs\/(?:lessons|drills)\//,
   exams: /^walkthroughs\/exam-tasks\//,
   samples: /^walkthroughs\//,
-  docs: /^docs\//,
 };
 const EARLY_FILES = [
   'page/main.js',
@@ -126,18 +126,24 @@ function integrityOf(bytes: Buffer): string {
   return `sha256-${createHash('sha256').update(bytes).digest('base64')}`;
 }
 
-/** Home has a pack of its own, which the browser unpacks before it has read the rest of the file. */
+/** The browser unpacks Home's pack before it has read the rest of the file, and that of the manual only on first use. */
 function singleFileHtml(parts: PageParts, served: PackIndex, quality: number): string {
   const all = served.flatMap((pack) => pack.files);
-  const [home, rest] = [all.filter(([file]) => HOME_FILES.test(file)), all.filter(([file]) => !HOME_FILES.test(file))];
+  const [home, manual] = [all.filter(([file]) => HOME_FILES.test(file)), all.filter(([file]) => MANUAL_FILES.test(file))];
+  const rest = all.filter((file) => !home.includes(file) && !manual.includes(file));
   const contentOf = (files: typeof all): Buffer => Buffer.concat(files.map(([file]) => Buffer.from(parts.files[file] ?? '')));
   const textOf = (content: Buffer, level: number): string => Buffer.from(packTextOf(gzipSync(content, { level }))).toString('latin1');
   const index = [
     { name: INLINE_PACKS.home, isEarly: false, files: home },
     { name: INLINE_PACKS.rest, isEarly: true, files: rest },
+    { name: INLINE_PACKS.manual, isEarly: false, files: manual },
   ];
   // Around Brotli, gzip only adds a checksum.
-  return pageHtml(parts, index, { home: textOf(contentOf(home), 9), rest: textOf(tightlyPacked(contentOf(rest), quality), 0) });
+  return pageHtml(parts, index, {
+    home: textOf(contentOf(home), 9),
+    manual: textOf(contentOf(manual), 9),
+    rest: textOf(tightlyPacked(contentOf(rest), quality), 0),
+  });
 }
 
 function dataElement(id: string, text: string): string {
@@ -171,7 +177,7 @@ ${outline}
 ${dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c'))}
 ${inline === undefined ? '' : dataElement(INLINE_PACKS.home, inline.home)}
 <script>${inline === undefined ? loaders.served : loaders.singleFile}</script>
-${inline === undefined ? '' : dataElement(INLINE_PACKS.rest, inline.rest)}
+${inline === undefined ? '' : dataElement(INLINE_PACKS.manual, inline.manual) + dataElement(INLINE_PACKS.rest, inline.rest)}
 </body>
 </html>
 `;

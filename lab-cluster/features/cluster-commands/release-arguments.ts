@@ -1,4 +1,5 @@
 // The flags --kubernetes and --feature-gates, for every command that has a cluster or checks for one.
+import { manualReference } from '../../base/text/manual-reference.ts';
 import { COMPARISON_NOTE, choiceIn, type ReleaseChoice, VERSION_WORDS, versionIn } from '../../api/shared/releases/choice.ts';
 import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import type { CommandLine } from './command-line.ts';
@@ -11,7 +12,11 @@ export const AS_IN_CONFIG = `as in .kubelab/config.yaml, or ${BASE_RELEASE.minor
 export function releaseUsage(column: number, usual = BASE_RELEASE.minor): string {
   const entry = (flag: string, ...lines: readonly string[]): string => [`  ${flag}`, ...lines].join(`\n${' '.repeat(column)}`);
   return [
-    entry('--kubernetes VERSION', `${VERSION_WORDS} (default: ${usual}).`, `${COMPARISON_NOTE} See docs/use/versions.md`.trim()),
+    entry(
+      '--kubernetes VERSION',
+      `${VERSION_WORDS} (default: ${usual}).`,
+      `${COMPARISON_NOTE} See ${manualReference('use/versions')}`.trim(),
+    ),
     entry('--feature-gates GATES', 'switches feature gates in all components: NAME=true,NAME=false'),
   ].join('\n');
 }

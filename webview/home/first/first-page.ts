@@ -33,6 +33,7 @@ export function firstPage(context: HomeContext): TemplateResult {
     <div class="other-places">
       ${place(href({ page: 'playground' }), 'terminal', 'Playground', 'An empty cluster for your own files.')}
       ${place(href({ page: 'teach' }), 'board', 'Teach', 'Set homework, and grade the hand-ins.')}
+      ${place(href({ page: 'manual' }), 'lesson', 'Manual', 'Guides, reference and search.')}
     </div>
     <small>Have you started on another computer? <button class="link" @click=${() => send({ type: 'importProgress' })}>Load your progress</button></small>
   </div>`;
@@ -69,7 +70,7 @@ addStyles(`
 .first-page .choices{display:grid;grid-template-columns:repeat(auto-fit,minmax(22%,1fr));gap:16px}
 .first-page .has-many{grid-template-columns:repeat(3,1fr)}
 .first-page>small{margin-top:12px}
-.other-places{display:grid;grid-template-columns:1fr 1fr;gap:16px;margin-top:16px}
+.other-places{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:16px;margin-top:16px}
 .other-places a{height:52px;padding:0 14px 0 22px;border-radius:10px;gap:10px}
 .other-places a:hover{background:var(--tint)}
 .other-places .icon:first-child{margin-right:7px}
@@ -87,7 +88,8 @@ addStyles(`
   .hero .lead{font-size:15px;line-height:22px;margin:8px 0 14px}
   .hero .start{order:2;flex-direction:column;gap:6px;margin-top:14px;font-size:13px}
   .hero .button{width:100%}
-  .other-places{gap:8px;margin-top:8px}
-  .other-places a{height:44px;padding:0 10px 0 16px;gap:4px}}
+  .other-places{grid-template-columns:repeat(3,auto);gap:8px;margin-top:8px}
+  .other-places :is(.grow,.icon:last-child){display:none}
+  .other-places a{height:44px;padding:0 6px;gap:0;justify-content:center}}
 @media(max-width:760px) and (max-height:500px){.hero .start{order:0;margin:0 0 14px}}
 `);

@@ -10,6 +10,7 @@ const TABS = [
   ['exams', 'Exams'],
   ['playground', 'Playground'],
   ['teach', 'Teach'],
+  ['manual', 'Manual'],
 ] as const;
 
 export function header({ href }: HomeContext, route: Route): TemplateResult {

@@ -1,4 +1,5 @@
 // An object that no simulated operator or controller acts on is only stored, so the simulation cannot say whether it works.
+import { manualReference } from '../../../base/text/manual-reference.ts';
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { kindOf } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
@@ -9,7 +10,7 @@ import type { Surroundings } from '../surroundings.ts';
 import { installedPrograms, placeholderFor, placeholderText } from './installed-programs.ts';
 import { mentions } from './known-image.ts';
 
-const DESCRIBE_OPERATOR = 'To simulate the operator, describe it in an image file. See docs/use/operators.md';
+const DESCRIBE_OPERATOR = `To simulate the operator, describe it in an image file. See ${manualReference('use/operators')}`;
 
 /** The custom kinds that a component of the simulation reads. */
 const OF_COMPONENTS: Readonly<Record<string, ComponentName>> = { 'metallb.io': 'metallb-controller' };

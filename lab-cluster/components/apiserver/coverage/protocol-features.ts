@@ -23,12 +23,12 @@ export const PROTOCOL_FEATURES: readonly ProtocolFeature[] = [
   },
   {
     name: 'etcd with Raft: quorum, elections, snapshots, damaged disks',
-    simplified: 'The timeouts are fixed, and a member keeps fewer log entries. See docs/use/etcd.md.',
+    simplified: 'The timeouts are fixed, and a member keeps fewer log entries. See [etcd](../use/etcd.md).',
     test: 'lab-cluster/components/etcd/replica.test.ts',
   },
   {
     name: "etcd's v3 API over gRPC: keys, transactions, watches, leases, quota, alarms, defragmentation, snapshots",
-    simplified: 'There are no users or roles, and sizes are estimates. See docs/use/etcdctl.md.',
+    simplified: 'There are no users or roles, and sizes are estimates. See [etcdctl](../use/etcdctl.md).',
     test: 'lab-cluster/host/node/grpc/ports.slow.test.ts',
   },
   {

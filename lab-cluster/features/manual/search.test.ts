@@ -1,0 +1,48 @@
+// Tests the search on a small manual.
+import { expect, test } from 'vitest';
+import type { Manual } from './manual-types.ts';
+import { createSearch } from './search.ts';
+
+const manual: Manual = {
+  introduction: '',
+  parts: [{ title: 'Use', topics: [{ title: 'chaos', entries: [{ place: 'use/faults', label: 'faults' }] }] }],
+  pictures: {},
+  pages: [
+    { id: 'teach/homework', title: 'Homework', markdown: 'Collect files.\n\n## Grading\n\nDrop the files of your **learners** here.' },
+    { id: 'use/faults', title: 'Faults', markdown: 'How do I do it?\n\n```sh\n## no heading\nkubelab fault inject\n```' },
+    {
+      id: 'use/network',
+      title: 'Networks',
+      markdown: `${'Filler text. '.repeat(30)}A NetworkPolicy works since 1.35. See [the marking scheme](teach/homework#grading).
+
+## Errors
+
+| what | why |
+|---|---|
+| \`refused\` | no listener |
+| \`timed out\` | a firewall |`,
+    },
+  ],
+};
+const search = createSearch(manual);
+
+test.each([
+  ['How do I grade what my students did?', 'teach/homework#grading'],
+  ['homewrok', 'teach/homework'],
+  ['firew', 'use/network#errors'],
+  ['policies', 'use/network'],
+  ['1.35', 'use/network'],
+  ['chaos', 'use/faults'],
+  ['heading', 'use/faults'],
+])('"%s" finds %s first', (query, place) => expect(search(query)[0]?.place).toBe(place));
+
+test('the text of a link finds its target', () => {
+  expect(search('scheme').map(({ place }) => place)).toContain('teach/homework#grading');
+});
+
+test.each(['', ' ?! ', 'how do I', 'zzzz', 'constructor __proto__'])('"%s" finds nothing', (query) => expect(search(query)).toEqual([]));
+
+test('an excerpt is the row or the part of a paragraph with the words, without Markdown', () => {
+  expect(search('firewalls')[0]?.excerpt).toEqual(['timed out · a ', 'firewall', '']);
+  expect(search('works')[0]?.excerpt).toEqual(['…Filler text. A NetworkPolicy ', 'works', ' since 1.35. See the marking scheme.']);
+});

@@ -1,0 +1,96 @@
+// Makes the manual of the packages from docs/: the contents, the pages without those on internals, and their pictures.
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { writeGenerated } from './generated-file.mjs';
+import { dist, root } from './paths.mjs';
+
+const PAGE = /^docs\/((?:learn|teach|use|reference)\/[\w-]+)\.md$/;
+const CONTENTS = 'docs/README.md';
+const CODE_OR_LINK = /^ *(`{3,})[^]*?^ *\1$|(`+)(?:(?!\2).)+\2|<!--[^]*?-->|(!?)\[((?:`[^`]*`|[^[\]])*)\]\(([^()\s]*)\)/gm;
+
+const readInRepository = (file) => readFileSync(path.join(root, file));
+
+/** Leaves unchanged files untouched. */
+export function writeManual() {
+  const manual = compileManual();
+  const folder = path.join(dist, 'manual/pictures');
+  const pictures = new Map(Object.keys(manual.pictures).map((name) => [path.join(folder, `${name}.txt`), name]));
+  for (const name of existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []) {
+    const file = path.join(folder, name);
+    if (statSync(file).isFile() && !pictures.has(file)) rmSync(file);
+  }
+  for (const [file, name] of pictures)
+    writeGenerated(file, `data:image/${path.extname(name).slice(1)};base64,${readInRepository(`media/${name}`).toString('base64')}`);
+  writeGenerated(path.join(dist, 'manual/manual.json'), JSON.stringify(manual));
+}
+
+/** Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. `read` gets a path in the repository, and returns its bytes. */
+export function compileManual(read = readInRepository) {
+  const pictures = {};
+  const textOf = (file) => read(file).toString().replaceAll('\r\n', '\n');
+  const notePicture = (name) => (pictures[name] = sizeOf(name, read(`media/${name}`)));
+  const [top, ...chapters] = textOf(CONTENTS).split(/^## /m);
+  const named = chapters.map(partOf).filter(({ topics }) => topics.length > 0);
+  const parts = [partOf(`\n${top}`), ...named];
+  const places = parts.flatMap(({ topics }) => topics.flatMap(({ entries }) => entries.map(({ place }) => place)));
+  const pages = [...new Set(places.map((place) => place.replace(/#.*/, '')))].map((id) => {
+    const file = `docs/${id}.md`;
+    return { id, ...splitTitle(withPlaces(textOf(file), file, notePicture)) };
+  });
+  return { introduction: splitTitle(withPlaces(top, CONTENTS, notePicture)).markdown, parts, pages, pictures };
+}
+
+/** Each line is a topic. Its title is bold, or the first cell of a row. Neighbours without a title are one topic. */
+function partOf(chapter) {
+  const [title, ...lines] = chapter.split('\n');
+  const topics = [];
+  for (const line of lines) {
+    const entries = [...line.matchAll(CODE_OR_LINK)].flatMap(({ 4: label, 5: target }) => {
+      const place = target && placeOf(target, CONTENTS);
+      return place ? [{ place, label }] : [];
+    });
+    const topic = /^(?:- \*\*|\| )([^[|*]+?):?(?:\*\*| \|)/.exec(line)?.[1] ?? '';
+    if (entries.length > 0 && topic === '' && topics.at(-1)?.title === '') topics.at(-1).entries.push(...entries);
+    else if (entries.length > 0) topics.push({ title: topic, entries });
+  }
+  return { title, topics };
+}
+
+function splitTitle(text) {
+  const [line, title] = /^# (.*)\n/m.exec(text);
+  return { title: title.replaceAll('`', ''), markdown: text.replace(line, '').trim() };
+}
+
+/** A link to a file that the packages lack becomes text, and names that file. */
+function withPlaces(text, file, notePicture) {
+  return text.replace(CODE_OR_LINK, (all, _fence, _code, mark, label, target) => {
+    if (all.startsWith('<!--')) return '';
+    if (target === undefined || /^https?:/.test(target)) return all;
+    const named = pathOf(target, file);
+    if (mark === '!') {
+      notePicture(path.posix.relative('media', named));
+      return `![${label}](${path.posix.relative('media', named)})`;
+    }
+    const place = placeOf(target, file);
+    if (place !== undefined) return `[${label}](${place})`;
+    const isPath = label.replaceAll('`', '').replace(/\/$/, '') === named;
+    return isPath ? `${label} (in kubelab’s source)` : `${label} (\`${named}\` in kubelab’s source)`;
+  });
+}
+
+function pathOf(target, file) {
+  return target.startsWith('#') ? file : path.posix.join(path.posix.dirname(file), target.replace(/\/?(?:#.*)?$/, ''));
+}
+
+function placeOf(target, file) {
+  const named = pathOf(target, file);
+  if (named === CONTENTS) return target.endsWith('#internals') ? undefined : '';
+  const id = PAGE.exec(named)?.[1];
+  return id && `${id}${/#.*/.exec(target)?.[0] ?? ''}`;
+}
+
+function sizeOf(name, bytes) {
+  if (name.endsWith('.png')) return { width: bytes.readUInt32BE(16), height: bytes.readUInt32BE(20) };
+  if (name.endsWith('.gif')) return { width: bytes.readUInt16LE(6), height: bytes.readUInt16LE(8) };
+  throw new Error(`The manual can show only PNG and GIF files, not media/${name}`);
+}

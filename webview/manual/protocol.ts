@@ -1,0 +1,16 @@
+// The messages between the manual and its host: an editor tab, or the web app.
+import type { Manual } from '../../lab-cluster/features/manual/manual-types.ts';
+
+export type ToManual =
+  /** The web app keeps the history in the browser. `address` is its own, without a fragment. */
+  | { readonly type: 'manual'; readonly manual: Manual; readonly host: 'web' | 'vscode'; readonly address?: string | undefined }
+  | { readonly type: 'show'; readonly place: string }
+  /** Without `url`, this copy of the manual lacks the picture. */
+  | { readonly type: 'picture'; readonly name: string; readonly url?: string | undefined };
+
+export type FromManual =
+  | { readonly type: 'ready' }
+  /** The user followed a link, and the manual already shows its place. */
+  | { readonly type: 'open'; readonly place: string }
+  | { readonly type: 'title'; readonly title: string }
+  | { readonly type: 'picture'; readonly name: string };
