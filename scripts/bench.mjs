@@ -20,6 +20,7 @@ import { measureLibrary } from './bench/library.mjs';
 import { measureLinks } from './bench/links.mjs';
 import { measureEtcd } from './bench/etcd.mjs';
 import { measureHttps } from './bench/https.mjs';
+import { measureInstalled } from './bench/installed.mjs';
 import { measureLargest, measureNodes } from './bench/nodes.mjs';
 import { measurePortForward } from './bench/port-forward.mjs';
 import { measureHandIns } from './bench/hand-ins.mjs';
@@ -72,6 +73,7 @@ Measures this version of kubelab, and prints a table.
                   project     reading a repository of 10,000 files beside one of 1,000
                   warnings    warnings about applications: while typing, and in kubelab check
                   check       kubelab check of 1,200 objects, beside kubeconform and the version of --before
+                  installed   a second kubelab try and test after an installation, beside the first or the version of --before
                   typing      from a keystroke in a template to the problems of a small and a large chart
                   editor      the editor's checks of manifests
                   keystroke   from a keystroke to its diagnostics in a real VS Code. It runs only if it is named
@@ -130,6 +132,7 @@ const parts = {
   project: () => measureProject(),
   warnings: () => measureWarnings(),
   check: () => measureCheck({ quick, other }),
+  installed: () => measureInstalled({ quick, other }),
   typing: () => measureChartTyping({ say }),
   // These need a browser and VS Code, so they are loaded only when they run.
   paint: async () => (await import('./bench/first-paint.mjs')).measureFirstPaint({ quick, say, other }),

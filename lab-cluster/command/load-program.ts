@@ -1,7 +1,9 @@
 // Loads the built program for the CLI or the library, with the V8 code caches of its bundles.
+import { existsSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { runBundle, type SaveCache } from '../host/node/compiled-bundle.ts';
+import type { CacheName } from './code-caches.ts';
 import type * as Program from './program.ts';
 
 /** These have a cache, too: the other commands, and the shell and servers of containers, which many clusters load. */
@@ -10,25 +12,30 @@ const CACHED_PARTS = ['../serve/commands.cjs', '../unix/programs.cjs', '../unix/
 const LATE_MODULES = /^node:(child_process|crypto|http|http2|https|os|tls|v8|worker_threads)$/;
 
 interface Options {
-  readonly cacheName?: 'program' | 'run' | 'check';
+  readonly cacheName?: CacheName;
+  /** New caches go there, and not beside the program. */
+  readonly userFolder?: string | undefined;
   /** Called for each bundle that loads without a usable cache. */
   readonly onUncached?: (save: SaveCache) => void;
 }
 
-/** `folder` has program.cjs and all caches. */
-export function loadProgram(folder: string, { cacheName = 'program', onUncached }: Options = {}): typeof Program {
+/** `folder` has program.cjs and its caches. */
+export function loadProgram(folder: string, { cacheName = 'program', userFolder, onUncached }: Options = {}): typeof Program {
+  // These commands run other code of the shared bundles than the others do.
+  const hasOwnParts = cacheName !== 'program' && cacheName !== 'run';
   const loadBundle = (name: string, cache: string): unknown => {
     const file = path.join(folder, name);
     const ofNode = Module.createRequire(file);
     const load = (other: string): unknown => {
-      // A check runs other code of the shared bundles than a cluster does.
-      if (cacheName === 'check' && other.endsWith('.cjs')) return loadBundle(other, `check-${path.basename(other, '.cjs')}`);
+      // Two folders can have a bundle of the same name.
+      if (hasOwnParts && other.endsWith('.cjs')) return loadBundle(other, `${cacheName}${other.slice(2, -4).replaceAll('/', '-')}`);
       if (CACHED_PARTS.includes(other)) return loadBundle(other, path.basename(other, '.cjs'));
       return LATE_MODULES.test(other) ? loadOnFirstUse(() => ofNode(other) as object) : ofNode(other);
     };
-    const bundle = runBundle(file, { cacheFile: path.join(folder, `${cache}.v8`), load });
-    if (bundle.saveCache !== undefined) onUncached?.(bundle.saveCache);
-    return bundle.exports;
+    const own = path.join(userFolder ?? folder, `${cache}.v8`);
+    const { exports, saveCache } = runBundle(file, { cacheFile: existsSync(own) ? own : path.join(folder, `${cache}.v8`), load });
+    if (saveCache !== undefined) onUncached?.((target = own) => saveCache(target));
+    return exports;
   };
   return loadBundle('program.cjs', cacheName) as typeof Program;
 }

@@ -1,6 +1,6 @@
 // Tests the built CLI as a process: closed pipes, full disks, a damaged code cache and its own bugs.
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -48,6 +48,25 @@ describe(
       writeFileSync(at('dist/serve/run.v8'), damaged);
       const renewed = cacheAfterRun();
       expect([renewed.equals(damaged), renewed.equals(cacheAfterRun())]).toEqual([false, true]);
+    });
+
+    test.each(['try', 'test --only start'])('"%s" saves its code caches once it has a report, and then uses them', (line) => {
+      const prefix = line.replace(/ .*/, '');
+      const caches = (): readonly string[] =>
+        readdirSync(at('dist/serve')).flatMap((name) => (name.startsWith(prefix) ? `${name} ${statSync(at(`dist/serve/${name}`)).ino}` : []));
+      expect([sh(`rm -f dist/serve/${prefix}*.v8; kubelab ${line} missing.yaml`).status, caches()]).toEqual([1, []]);
+      writeFileSync(at('crash.yaml'), POD.replace('nginx', "busybox, command: ['false']"));
+      expect(sh(`kubelab ${line} crash.yaml`).status).toBe(1);
+      const saved = caches();
+      expect(saved).toContainEqual(expect.stringMatching(`^${prefix}.v8`));
+      expect([sh(`kubelab ${line} crash.yaml`).status, caches()]).toEqual([1, saved]);
+    });
+
+    test('prints to a standard output that fstat refuses', () => {
+      const refusing = `const fs = require('fs'), { fstatSync } = fs;
+fs.fstatSync = (file, options) => { if (file === 1) throw new Error('EINVAL: invalid argument, fstat'); return fstatSync(file, options); };`;
+      writeFileSync(at('refusing.cjs'), refusing);
+      expect(sh("export NODE_OPTIONS='-r ./refusing.cjs'; kubelab --version")).toEqual({ status: 0, stdout: `${RELEASE}\n`, stderr: '' });
     });
 
     test.each([

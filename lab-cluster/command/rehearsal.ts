@@ -5,6 +5,7 @@ import { loadRehearsal, type RehearsalRequest, type RehearsalResult } from '../i
 import { readImageFolder } from './image-folder.ts';
 import { EXIT_CODES, type RehearsalArguments } from '../features/cluster-commands/rehearsal-arguments.ts';
 import { printForCi } from './ci/print-for-ci.ts';
+import { reports } from './code-caches.ts';
 import { keyOf, requestOf } from './project-request.ts';
 import { ciFindings } from './rehearsal/ci-findings.ts';
 import type { ThreadData } from './rehearsal/helper-thread.ts';
@@ -58,6 +59,7 @@ async function rehearseFiles(
   if (result.type === 'refused')
     errors.push(...result.errors.map((line) => paths.reduce((text, file) => text.split(file).join(shown(file)), line)));
   if (result.type !== 'report') return undefined;
+  reports.publish('test');
   const { report } = result;
   const { terminal } = output;
   if (args.format === 'json') output.out(reportJson(report, shown));

@@ -7,6 +7,7 @@ import { loadTry, type TryReport } from '../index.ts';
 import type { TryArguments } from './arguments.ts';
 import type { CiFinding } from './ci/ci-finding.ts';
 import { printForCi } from './ci/print-for-ci.ts';
+import { reports } from './code-caches.ts';
 import { parseCondition } from './condition.ts';
 import { commandDownload } from './downloads.ts';
 import { requestOf } from './project-request.ts';
@@ -46,6 +47,7 @@ export async function runTry(args: TryArguments, output: Output): Promise<number
     return 1;
   }
   const { report, cluster, roots } = result;
+  reports.publish('try');
   printReport(report, args, output);
   const failure = args.fail === undefined ? [] : failNode(cluster, args.fail, () => undefined);
   for (const line of failure) (args.format === 'text' ? output.out : output.err)(line);

@@ -1,6 +1,5 @@
 // Starts the threads that play a part of a large rehearsal.
 import { availableParallelism, totalmem } from 'node:os';
-import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import type { Played, Player } from '../../features/rehearsal/run/play.ts';
 
@@ -30,8 +29,6 @@ export class Threads {
 
   start(wanted: number, workerData: unknown): readonly Player[] {
     const length = helperCount(wanted, availableParallelism(), [totalmem(), process.constrainedMemory()]);
-    // Each thread optimises the same code again. Inlining doubles that work, and gains less than it costs.
-    if (length > 0) setFlagsFromString('--no-turbo-inlining');
     return Array.from({ length }, () => this.add(workerData));
   }
 

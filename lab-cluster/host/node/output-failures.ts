@@ -15,7 +15,7 @@ export function handleOutputFailures(): void {
   // If a warning cannot be printed, the server must still end properly.
   stderr.on('error', () => {});
   // Node's own stream for a file reports nothing if the disk takes only a part of the last write.
-  if (fstatSync(stdout.fd).isFile()) Object.assign(stdout, { _write: writeWholeChunk });
+  if (isFile(stdout.fd)) Object.assign(stdout, { _write: writeWholeChunk });
   process.once('exit', (code) => {
     // The event comes too late for a command that exits right after its last write.
     const error = failure ?? stdout.errored;
@@ -29,6 +29,15 @@ export function handleOutputFailures(): void {
 export function isReaderGone(error: unknown): boolean {
   const code = errorCode(error) ?? '';
   return ['EPIPE', 'ECONNRESET', 'ENOTCONN', 'EOF'].includes(code) || (code === 'EIO' && process.stdout.isTTY);
+}
+
+/** Wine refuses `fstat` for some outputs that accept writes. */
+function isFile(descriptor: number): boolean {
+  try {
+    return fstatSync(descriptor).isFile();
+  } catch {
+    return false;
+  }
 }
 
 function writeWholeChunk(chunk: Buffer, _encoding: string, done: (error?: unknown) => void): void {

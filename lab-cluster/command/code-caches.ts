@@ -1,0 +1,56 @@
+// Decides which V8 code caches a command uses, when it saves them, and where.
+import { channel } from 'node:diagnostics_channel';
+import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
+import path from 'node:path';
+
+/** Compiled code loads sooner if there is less of it, so the commands that users wait for have files of their own. */
+export type CacheName = 'program' | 'run' | 'check' | 'try' | 'test';
+
+export interface CachePlan {
+  readonly name: CacheName;
+  /** A cache has only the code that has run. A command that ends before it does its work would save too little. */
+  readonly savesAfter: 'success' | 'report' | 'never';
+  /** V8 rejects a cache that was saved with other flags, so they are set before any bundle loads. */
+  readonly v8Flags: readonly string[];
+}
+
+/** `try` and `test` publish here when they have a report. Their exit code 1 can also mean that no cluster has started. */
+export const reports = channel('kubelab:report');
+
+export function cachePlan([command = '', ...words]: readonly string[], v8Version: string): CachePlan {
+  const has = (flag: string): boolean => words.some((word) => word.startsWith(flag));
+  // Most checks and tries end before optimised code pays for its compilation, so V8 waits longer. Later versions lack this flag.
+  const optimisesLate = v8Version.startsWith('11.3.') ? ['--interrupt-budget=3000000'] : [];
+  if (words.includes('--help') || words.includes('-h')) return { name: 'program', savesAfter: 'never', v8Flags: [] };
+  if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'success', v8Flags: optimisesLate };
+  if (command === 'try') return { name: 'try', savesAfter: 'report', v8Flags: optimisesLate };
+  // Each thread optimises the same code again. Inlining doubles that work, and gains less than it costs.
+  if (command === 'test') return { name: 'test', savesAfter: 'report', v8Flags: ['--no-turbo-inlining'] };
+  const startsCluster = ['run', 'serve', 'shell'].includes(command) || (command === 'envtest' && has('--secure-port'));
+  return { name: command === 'run' && !has('--preset') ? 'run' : 'program', savesAfter: startsCluster ? 'success' : 'never', v8Flags: [] };
+}
+
+/** The user's folder for the caches of a program in a read-only `folder`, as after `sudo npm install --global`. Otherwise undefined. */
+export function userCacheFolder(folder: string, environment: NodeJS.ProcessEnv): string | undefined {
+  if (isWritable(folder)) return undefined;
+  const { XDG_CACHE_HOME: caches, HOME: home = '' } = environment;
+  const own = path.join(caches || path.join(home, '.cache'), 'kubelab');
+  if (!path.isAbsolute(own)) return undefined;
+  try {
+    mkdirSync(own, { recursive: true, mode: 0o700 });
+    // A cache is code, so no other user may be able to replace it.
+    const { uid, mode } = statSync(own);
+    return uid === process.getuid?.() && (mode & 0o022) === 0 ? own : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
