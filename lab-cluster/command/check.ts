@@ -23,7 +23,7 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   const { format, unchecked, isStrict, isComplete, skipsOtherFiles, ignored } = args;
   for (const hint of ignored.flatMap((name) => unknownNameHint(name) ?? [])) output.err(`warning: --ignore: ${hint}`);
   const schemas = args.schemas === undefined ? undefined : schemasAt(args.schemas);
-  const project = readNamedProject(args, { definitions: new Definitions(schemas), skipsOtherFiles });
+  const project = readNamedProject(args, { definitions: new Definitions(schemas), readsOwners: true, skipsOtherFiles });
   const images = catalogueOf(project, args.images, output);
   if (images === undefined) return 1;
   const { findings: found, objects, isTooLarge, model } = checkProject(project, { unchecked, ignored, images, cluster });

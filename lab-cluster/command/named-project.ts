@@ -2,7 +2,7 @@
 import { expectedMessage } from '../base/text/internal-error.ts';
 import type { Definitions } from '../clients/manifests/definitions.ts';
 import { loadProject } from '../clients/project/load-project.ts';
-import type { Part, Project, RenderedPart } from '../clients/project/project-types.ts';
+import type { Part, Project, ProjectRequest, RenderedPart } from '../clients/project/project-types.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { ImageCatalogue } from '../index.ts';
@@ -14,17 +14,12 @@ export type NamedProject = Project & Pick<NamedRequest, 'shown'>;
 /** A chart or an overlay of such a project. */
 export type NamedSource = RenderedPart & Pick<NamedRequest, 'shown'>;
 
-export function readNamedProject(
-  args: SourceArguments,
-  options: { readonly isLiteral?: boolean; readonly skipsOtherFiles?: boolean; readonly definitions?: Definitions } = {},
-): NamedProject {
+type Options = Pick<ProjectRequest, 'isLiteral' | 'readsOwners' | 'skipsOtherFiles'> & { readonly definitions?: Definitions };
+
+export function readNamedProject(args: SourceArguments, { definitions, ...options }: Options = {}): NamedProject {
   const { request, files, shown } = requestOf(args);
   return {
-    ...loadProject().readProject(
-      { ...request, isLiteral: options.isLiteral, skipsOtherFiles: options.skipsOtherFiles },
-      files,
-      options.definitions,
-    ),
+    ...loadProject().readProject({ ...request, ...options }, files, definitions),
     shown,
   };
 }

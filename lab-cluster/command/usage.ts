@@ -183,7 +183,8 @@ A summary on standard error says what was not checked, and what the cluster must
 
   FILE               a file of at most 32 MB, - for standard input, a pattern such as *.yaml, or a folder: all .yaml, .yml and
                      .json files in it and below, and what its Flux and Argo CD objects name. A Helm chart (its
-                     folder, one of its files, or a .tgz) and a kustomize overlay are rendered, also inside a folder
+                     folder, one of its files, or a .tgz) and a kustomize overlay (its folder, or a file that it lists)
+                     are rendered as a whole, also inside a folder
   --format FORMAT    text (default): FILE:LINE:COLUMN: SEVERITY: MESSAGE, then the quick fixes that the editor offers.
                      json: a list of {file, line, column, endLine, endColumn, severity, rule, message, explanation, fixes}.
                      sarif: SARIF 2.1.0, for code scanning. github: annotations for GitHub Actions
@@ -192,7 +193,8 @@ A summary on standard error says what was not checked, and what the cluster must
   --strict           warnings count as errors
   --complete         the files are all there is: an object that they need and do not have is an error
   --schemas DIR      JSON schemas of more custom kinds, in one of kubeconform's layouts. Common kinds are built in
-  --skip-other-files skips named files of other tools, and succeeds without objects. For pre-commit hooks
+  --skip-other-files for pre-commit hooks: skips named files of other tools, and succeeds without objects.
+                     A file of a base then stands for the overlays that use it
   --ignore NAMES     switches these warnings off, with commas between them. In a file: # kubelab-ignore: NAME
   --images DIR       a folder of image files that describe your own images
   --kubeconfig FILE  also uses the objects of the cluster from "kubelab serve" that this file leads to

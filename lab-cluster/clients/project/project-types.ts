@@ -29,7 +29,9 @@ export interface ProjectRequest extends ReleaseChoice {
   readonly prefer?: readonly string[] | undefined;
   /** For `kubelab run`: nothing gets a stand-in, and a folder's files are applied as kubectl applies them. */
   readonly isLiteral?: boolean | undefined;
-  /** A named file may belong to another tool, like one in a folder. */
+  /** For `kubelab check`: each named file of a chart or an overlay stands for all of it, also a patch or a complete object. */
+  readonly readsOwners?: boolean | undefined;
+  /** The named files are those of a commit. They may belong to other tools, and one of a base stands for the overlays that use it. */
   readonly skipsOtherFiles?: boolean | undefined;
   /** The user has typed the paths. Texts keep their line ends, and a named patch is taken as it is. */
   readonly commandLine?:

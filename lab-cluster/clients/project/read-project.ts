@@ -104,6 +104,7 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
       ({ start, message }) => `${request.commandLine?.nameOf(file) ?? file}:${lineAt(files.text(file) ?? '', start)}: ${message}`,
     ),
     folders: [],
+    covered: new Set(),
     reader: cached(() => new (loadSources().SourceReader)(checkManifest, definitions)),
     allPaths: cached(() => {
       // A single file in a folder such as Downloads has nothing to do with the folders beside it.

@@ -4,7 +4,9 @@ import { folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
 import { isBelow } from '../../rendering/is-below.ts';
 import { isComponent, nameOf, namedPaths, sourceAt, sourceOf, wholeSources } from '../../sources/source-of.ts';
 import type { Source } from '../../sources/source-types.ts';
+import { MANIFEST_NAME } from '../files/listing.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
+import { ownersOf } from './owners.ts';
 import type { Reading, Seed } from './reading.ts';
 import { isExample } from './variants.ts';
 
@@ -24,10 +26,16 @@ export function discover(reading: Reading): Discovery {
   return { ...found, seeds: withSettings(reading, found.seeds) };
 }
 
-function discoverFile({ named: path, files, request }: Reading): Discovery {
+function discoverFile(reading: Reading): Discovery {
+  const { named: path, files, request } = reading;
   const nothing = { seeds: [], roles: new Map<string, FileRole>(), otherFiles: [], unreadable: [] };
+  const owners = request.readsOwners ? ownersOf(reading) : [];
+  if (owners.length > 0)
+    return { ...nothing, seeds: owners.map((source) => ({ path: source.path, source })), roles: ownRole(reading, owners) };
   const own = sourceAt(path, files);
   if (own !== undefined && files.bytes(path) !== undefined) return { ...nothing, seeds: [{ path: own.path, source: own }] };
+  // A page or a script may quote a manifest.
+  if (request.skipsOtherFiles && !MANIFEST_NAME.test(path) && files.bytes(path) !== undefined) return { ...nothing, otherFiles: [path] };
   const text = files.text(path);
   if (text === undefined) return { ...nothing, unreadable: [path] };
   const role = roleOf(path, files.text);
@@ -37,6 +45,13 @@ function discoverFile({ named: path, files, request }: Reading): Discovery {
   if (whole !== undefined && isPart) return { ...nothing, seeds: [{ path: whole.path, source: whole }] };
   if (request.skipsOtherFiles && !isMeantForCluster(text)) return { ...nothing, otherFiles: [path] };
   return { ...nothing, seeds: [{ path }], roles: new Map([[path, role]]) };
+}
+
+/** With a role, the named file is still checked if its overlay cannot be built. */
+function ownRole({ named, files }: Reading, owners: readonly Source[]): Discovery['roles'] {
+  const role = roleOf(named, files.text);
+  const hasObjects = role !== 'configuration' && sourceAt(named, files) === undefined && isMeantForCluster(files.text(named) ?? '');
+  return new Map(hasObjects && owners.every(({ type }) => type === 'overlay') ? [[named, role]] : []);
 }
 
 function discoverFolder({ named, files, yamlBelow }: Reading): Discovery {

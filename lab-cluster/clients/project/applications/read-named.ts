@@ -64,9 +64,8 @@ function applicationsOf(reading: Reading, all: readonly Candidate[]): readonly P
 
 /** The check of a chart or an overlay covers its files. Those of an overlay that cannot be built are checked one by one. */
 function manifestsOf(reading: Reading, all: readonly Candidate[], roles: Discovery['roles']): readonly CheckedManifest[] {
-  const { named } = reading;
+  const { named, covered } = reading;
   const plain = new Map<string, { readonly part: ManifestPart; readonly owner: Candidate }>();
-  const covered = new Set<string>();
   const inCharts = new Set<string>();
   for (const owner of all)
     for (const part of owner.parts) {

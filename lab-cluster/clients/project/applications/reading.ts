@@ -13,6 +13,8 @@ export interface Reading {
   readonly files: SourceFiles;
   readonly config: ProjectConfig;
   readonly errors: string[];
+  /** The files of the overlays that are built so far, for any named path. */
+  readonly covered: Set<string>;
   reader(): SourceReader;
   /** All files of the repository. */
   allPaths(): readonly string[];

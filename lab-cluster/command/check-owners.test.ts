@@ -1,0 +1,102 @@
+// Tests that `kubelab check` of one file checks the chart or the overlay that has it, also as the pre-commit hook calls it.
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { type CheckArguments, parseArguments } from './arguments.ts';
+import { check } from './check.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const [HOOK] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [{ entry: string; args: string[]; types: string[] }];
+const HOOK_FLAGS = [...HOOK.entry.split(' ').slice(2), ...HOOK.args];
+const web = (name: string, spec = 'replicas: 1'): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  ${spec}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: nginx}]}
+`;
+const patchOf = (name: string): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${name}}\nspec: {replicas: 2}\n`;
+const jsonPatch = (index: number): string => `- {op: replace, path: /spec/template/spec/containers/${index}/image, value: httpd}\n`;
+const MISSPELT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndta: {}\n';
+const GOOD: Files = {
+  '.git/HEAD': '',
+  'base/kustomization.yaml': 'resources: [web.yaml]',
+  'base/web.yaml': web('web'),
+  'more/kustomization.yaml': 'apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\npatches: [{path: patch.yaml}]',
+  'more/patch.yaml': patchOf('web'),
+  'dev/kustomization.yaml': 'resources: [../base]\ncomponents: [../more]',
+  'prod/kustomization.yaml': `resources: [../base]
+patches: [{path: patches/image.yaml, target: {kind: Deployment}}, {path: replicas.yaml}]
+configMapGenerator: [{name: settings, envs: [settings.env]}]`,
+  'prod/patches/image.yaml': jsonPatch(0),
+  'prod/replicas.yaml': patchOf('web'),
+  'prod/settings.env': 'MODE=prod\n',
+  'chart/Chart.yaml': 'apiVersion: v2\nname: chart\nversion: 1.0.0',
+  'chart/values.yaml': 'replicas: 1',
+  'chart/files/name.txt': 'web',
+  'chart/templates/_helpers.tpl': '{{ define "name" }}{{ .Files.Get "files/name.txt" }}{{ end }}',
+  'chart/templates/web.yaml': web('"{{ include "name" . }}"', 'replicas: {{ .Values.replicas }}'),
+};
+
+function run(changes: Files, names: readonly string[], flags: readonly string[] = []): { code: number; text: string } {
+  const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-owners-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries({ ...GOOD, ...changes })) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), text);
+  }
+  const lines: string[] = [];
+  const print = (line: string): void => void lines.push(line);
+  const args = parseArguments(['check', ...flags, ...names.map((name) => path.join(folder, name))]);
+  return { code: check(args as CheckArguments, { out: print, err: print }), text: lines.join('\n') };
+}
+
+test.each([
+  ['prod/patches/image.yaml', jsonPatch(3)],
+  ['prod/replicas.yaml', patchOf('wbe')],
+  ['prod/settings.env', 'MODE=a\nMODE=b\n'],
+  ['more/patch.yaml', patchOf('wbe')],
+  ['chart/templates/_helpers.tpl', '{{ define "name" }}Not A Name{{ end }}'],
+  ['chart/files/name.txt', 'Not A Name'],
+  ['chart/values.yaml', 'replicas: many'],
+])('passes the intact %s, and fails the broken one, alone and as a hook', (name, broken) => {
+  const codes = [{}, { [name]: broken }].flatMap((changes) => [[], HOOK_FLAGS].map((flags) => run(changes, [name], flags).code));
+  expect(codes).toEqual([0, 0, 1, 1]);
+});
+
+test.each(['base/web.yaml', 'base/kustomization.yaml'])('only the hook checks the overlays that use %s', (name) => {
+  expect([[], HOOK_FLAGS].map((flags) => run({ 'base/web.yaml': web('shop') }, [name], flags).code)).toEqual([0, 1]);
+});
+
+test('reports a mistake once, however many files of its overlays are named', () => {
+  const names = Object.keys(GOOD).filter((name) => /^(base|prod)\//.test(name));
+  const { text } = run({ 'base/web.yaml': web('web', 'replcas: 1') }, names, HOOK_FLAGS);
+  expect(text.match(/: error: /g)).toHaveLength(1);
+});
+
+test('still checks the named file if its overlay cannot be built', () => {
+  const remote = { 'far/kustomization.yaml': 'resources: [a.yaml, https://example.com/b.yaml]', 'far/a.yaml': MISSPELT };
+  expect(run(remote, ['far/a.yaml'], HOOK_FLAGS)).toMatchObject({ code: 1, text: expect.stringContaining('has no `dta`') });
+});
+
+test('checks a manifest by itself if no kustomization or chart uses it', () => {
+  const unused = { 'prod/unused.yaml': MISSPELT, 'chart/examples/a.yaml': MISSPELT, 'chart/a.txt': MISSPELT };
+  expect(Object.keys(unused).map((name) => run(unused, [name]).code)).toEqual([1, 1, 1]);
+});
+
+test('the hook gets all text files, and skips a page that quotes a manifest', () => {
+  expect(HOOK.types).toEqual(['text']);
+  expect(run({ 'README.md': MISSPELT }, ['README.md'], HOOK_FLAGS)).toMatchObject({ code: 0, text: expect.stringContaining('Skipped 1') });
+});
+
+test('the recipe in the manual runs the same command on the same files as the hook', () => {
+  const recipe = /^repos:\n {2}- repo: local[^`]*/m.exec(readFileSync('docs/reference/ci.md', 'utf8'))?.[0] ?? '';
+  const entry = [HOOK.entry, ...HOOK.args].join(' ');
+  expect(parse(recipe)).toMatchObject({ repos: [{ hooks: [{ entry, types: HOOK.types }] }] });
+});
