@@ -2,12 +2,16 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './lib/exec.mjs';
+import { ensurePackages } from './lib/packages.mjs';
 import { root } from './lib/paths.mjs';
+import { refusalOf } from './lib/prepare-refusal.mjs';
 
-// Without the development packages the build is not possible. The installation still succeeds.
-if (existsSync(path.join(root, 'node_modules/esbuild'))) {
-  const isForPackage = ['pack', 'publish'].includes(process.env.npm_command);
-  const { code } = await run(process.execPath, ['scripts/build.mjs', '--command', ...(isForPackage ? ['--small'] : [])], { show: true });
-  process.exit(code);
+const refusal = refusalOf(process.env);
+if (refusal !== undefined) {
+  console.error(`error: ${refusal}`);
+  process.exit(1);
 }
-console.log('the kubelab command was not built: the development packages are missing');
+// For a global installation from Git, as pre-commit makes it, npm installs no development packages.
+if (!existsSync(path.join(root, 'node_modules/esbuild'))) await ensurePackages(console.error, { isOnlyForBuild: true });
+const small = process.env.npm_command === 'pack' ? ['--small'] : [];
+process.exit((await run(process.execPath, ['scripts/build.mjs', '--command', ...small], { show: true })).code);

@@ -8,13 +8,12 @@ export const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'),
 
 export const extensionId = `${manifest.publisher}.${manifest.name}`.toLowerCase();
 
-/** Calls `pack` with a temporary folder that has these files and folders, and a package.json with further `fields`. */
+/** Calls `pack` with a temporary folder that has these files and folders, and a package.json with these `fields`. */
 export async function inCopyOf(names, fields, pack) {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-package-'));
   try {
     for (const name of new Set(names)) cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
-    // The scripts work only in a checkout.
-    writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify({ ...manifest, scripts: undefined, ...fields }, null, 2)}\n`);
+    writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(fields, null, 2)}\n`);
     return await pack(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });

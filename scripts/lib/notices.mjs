@@ -19,6 +19,7 @@ const MATERIAL = [
   ],
   ['Messages, default roles and other built-in objects of the simulated cluster', 'Kubernetes, copyright The Kubernetes Authors'],
   ['Messages and the API of the simulated etcd', 'etcd, copyright The etcd Authors'],
+  ['Messages, flags and rules of the simulated helm, and the chart of `helm create`', 'Helm, copyright The Helm Authors'],
   ['Messages and cost rules of CEL', 'cel-go, copyright Google LLC'],
   ['The decoder in the package `brotli`, which unpacks `kubelab.html`', 'Brotli, copyright 2013 Google Inc.'],
   [
@@ -59,6 +60,13 @@ These parts are under the Apache License 2.0, whose text is in the file LICENSE.
 | part | source |
 |---|---|
 ${MATERIAL.map((row) => `| ${row.join(' | ')} |`).join('\n')}
+
+Templates follow the names, behaviour and messages of two more projects:
+
+| part | source |
+|---|---|
+| The functions of Helm's templates | Sprig, copyright Masterminds, under the MIT licence |
+| The template language of helm, kubectl and docker | Go's package \`text/template\`, copyright The Go Authors, under the BSD-3-Clause licence |
 
 The simulated programs print messages and default pages like those of the real ones, such as nginx and busybox. \`walkthroughs/samples/README.md\` names the articles whose short examples are among the samples.
 

@@ -30,7 +30,13 @@ export async function ensurePackages(say, { isOnlyForBuild = false } = {}) {
 
 /** No package needs its install script, and our own would build the CLI. The network may fail temporarily. */
 function installIn(cwd) {
-  return mustRun('npm', ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, env: cleanEnv(), attempts: 3 });
+  // An outer npm, which installs kubelab itself, passes its settings on.
+  const here = ['--global=false', '--location=project', '--dry-run=false'];
+  return mustRun('npm', ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', ...here], {
+    cwd,
+    env: cleanEnv(),
+    attempts: 3,
+  });
 }
 
 /** npm cannot install a part of a package.json, so it gets a shorter one. The lock file still decides the versions. */

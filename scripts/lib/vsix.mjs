@@ -1,9 +1,10 @@
 // Packs the built extension for VS Code.
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { detailsPage, publicAddresses, repositoryFields } from './details-page.mjs';
+import { detailsPage, publicAddresses } from './details-page.mjs';
 import { mustRun } from './exec.mjs';
-import { inCopyOf } from './manifest.mjs';
+import { inCopyOf, manifest } from './manifest.mjs';
+import { extensionManifest } from './package-manifests.mjs';
 import { dist, root } from './paths.mjs';
 import { packageProgram } from './programs.mjs';
 
@@ -13,7 +14,7 @@ export async function packExtension(file, publicUrl) {
   // In the checkout, vsce would test each file against each pattern, also the whole VS Code in .cache.
   const included = [...read('.vscodeignore').matchAll(/^!(.+)/gm)].map(([, pattern]) => pattern.replace(/\/[^/]*\*.*/, ''));
   const words = ['package', '--no-dependencies', '--readme-path', 'dist/details.md', '--allow-missing-repository', '--out', file];
-  await inCopyOf(['.vscodeignore', ...included], repositoryFields(publicUrl), (cwd) =>
+  await inCopyOf(['.vscodeignore', ...included], extensionManifest(manifest, publicUrl), (cwd) =>
     mustRun(packageProgram('@vscode/vsce', 'vsce'), words, { cwd }),
   );
 }
