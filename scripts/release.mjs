@@ -6,6 +6,7 @@ import { createWriteStream, mkdirSync, readdirSync, readFileSync, rmSync, writeF
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import yazl from 'yazl';
+import { expectNoDeadLinks } from './lib/dead-links.mjs';
 import { publicAddresses } from './lib/details-page.mjs';
 import { run } from './lib/exec.mjs';
 import { readFlags } from './lib/flags.mjs';
@@ -27,6 +28,7 @@ await runStep(`Building ${manifest.name} ${manifest.version}`, ['scripts/build.m
 await step('Packing the extension', () => packExtension(fileWith('.vsix'), publicUrl));
 await step('Packing the npm package', () => packCommand(folder, publicUrl));
 await step('Packing the web app', packWebApp);
+for (const name of readdirSync(folder)) expectNoDeadLinks(path.join(folder, name));
 
 const files = readdirSync(folder).map((name) => ({ name, bytes: readFileSync(path.join(folder, name)) }));
 const sums = files.map(({ name, bytes }) => `${createHash('sha256').update(bytes).digest('hex')}  ${name}\n`);

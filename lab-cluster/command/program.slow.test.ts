@@ -53,7 +53,9 @@ describe(
     test.each(['try', 'test --only start'])('"%s" saves its code caches once it has a report, and then uses them', (line) => {
       const prefix = line.replace(/ .*/, '');
       const caches = (): readonly string[] =>
-        readdirSync(at('dist/serve')).flatMap((name) => (name.startsWith(prefix) ? `${name} ${statSync(at(`dist/serve/${name}`)).ino}` : []));
+        readdirSync(at('dist/serve')).flatMap((name) =>
+          name.startsWith(prefix) ? `${name} ${statSync(at(`dist/serve/${name}`)).ino}` : [],
+        );
       expect([sh(`rm -f dist/serve/${prefix}*.v8; kubelab ${line} missing.yaml`).status, caches()]).toEqual([1, []]);
       writeFileSync(at('crash.yaml'), POD.replace('nginx', "busybox, command: ['false']"));
       expect(sh(`kubelab ${line} crash.yaml`).status).toBe(1);

@@ -16,11 +16,11 @@ export async function measureInstalled({ quick, other }) {
   try {
     const copies = [root, other ?? []].flat().map((checkout, index) => copyOf(checkout, path.join(folder, String(index))));
     const rows = [];
-    for (const command of ['try', 'test']) {
+    for (const command of ['try', 'test --only start']) {
       const rounds = [];
       for (let round = 0; round < (quick ? 3 : 7); round++) {
         const calls = [];
-        for (const copy of copies) calls.push(await twoCalls(copy, [command, path.join(samples, 'my-app.yaml')]));
+        for (const copy of copies) calls.push(await twoCalls(copy, [...command.split(' '), path.join(samples, 'my-app.yaml')]));
         rounds.push({ ours: calls[0].second, theirs: calls[1]?.second ?? calls[0].first });
       }
       for (const [figure, name] of Object.entries(FIGURES)) {

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { extensionId } from './manifest.mjs';
 import { codeServerEntry, codeServerNode, isCodeServerInstalled } from './code-server-install.mjs';
 import { installVsix, makeProfile, removeProfile } from './code-server.mjs';
+import { expectNoDeadLinks } from './dead-links.mjs';
 import { cleanEnv, duration, mustRun } from './exec.mjs';
 import { packCommand } from './npm-package.mjs';
 import { root, samples, vsixFile } from './paths.mjs';
@@ -37,6 +38,7 @@ export async function checkInstallations(report) {
   const checks = {
     'the npm package is small, has no dependencies and runs': () => checkPackage(folder, env),
     'npm installs the command from Git': () => checkGit(folder, env),
+    'the extension has no dead link': () => expectNoDeadLinks(vsixFile),
     'VS Code installs the extension': checkExtension,
   };
   for (const [name, check] of Object.entries(checks)) {
@@ -55,6 +57,7 @@ export async function checkInstallations(report) {
 async function checkPackage(folder, env) {
   const { filename, size } = await packCommand(folder);
   if (size > MAX_BYTES) throw new Error(`${filename} has ${size} bytes, more than ${MAX_BYTES}`);
+  expectNoDeadLinks(path.join(folder, filename));
   await installAndRun(path.join(folder, 'packed'), path.join(folder, filename), env);
   const installed = await useCommands(path.join(folder, 'packed'), env);
   if (installed !== 1) throw new Error(`it installed ${installed - 1} other packages`);
@@ -93,11 +96,13 @@ async function useCommands(folder, env) {
   writeFileSync(path.join(submission, 'solution.sh'), 'kubectl set image deployment/shop shop=nginx:1.27\n');
   await mustRun(installedCommand(folder), ['grade', 'shop-does-not-start', '--submission', submission], { cwd: folder, env });
   await mustRun(installedCommand(folder), ['test', path.join(samples, 'my-app.yaml'), '--only', 'start'], { cwd: folder, env });
+  expectFiles(path.join(folder, 'node_modules/kubelab/dist/serve'), ['test.v8']);
   await mustRun(installedCommand(folder), ['page', '--lessons', path.join(root, 'walkthroughs/lessons/02-first-pod')], {
     cwd: folder,
     env,
   });
   expectFiles(path.join(folder, 'kubelab-page'), ['index.html', 'kubelab.html', 'kubelab-offline.js', 'licences.txt']);
+  for (const site of ['kubelab-page', 'kubelab-page/kubelab.html']) expectNoDeadLinks(path.join(folder, site));
   const { output: list } = await mustRun('npm', ['ls', '--all', '--parseable'], { cwd: folder, env });
   await useLibrary(folder, env);
   await useEnvtest(folder, env);

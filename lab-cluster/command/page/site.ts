@@ -168,6 +168,7 @@ function pageHtml(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>Learning Lab for Kubernetes</title>
+<meta name="description" content="Learn Kubernetes on a simulated cluster that runs in your browser.">
 <link rel="icon" href="data:image/svg+xml,${encodeURIComponent(files['media/cluster-light.svg'] ?? '')}">
 <!-- Apache-2.0. Licences in the page's menu shows that licence, and the notices of the work of others that the page contains. -->
 </head>
