@@ -13,7 +13,7 @@ export function expectNoDeadLinks(location) {
   if (dead.length > 0) throw new Error(`${path.basename(location)} has dead links:\n${dead.join('\n')}`);
 }
 
-/** `files` has the bytes of each file by its path. Returns lines such as `README.md: docs/a.md`. */
+/** `files` has the bytes of each file by its path. Returns lines such as `README.md: gone.md`. */
 export function deadLinks(files) {
   const names = [...files.keys()];
   const exists = (name) => files.has(name) || names.some((each) => each.startsWith(`${name.replace(/\/$/, '')}/`));
