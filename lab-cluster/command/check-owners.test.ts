@@ -74,6 +74,21 @@ test.each(['base/web.yaml', 'base/kustomization.yaml'])('only the hook checks th
   expect([[], HOOK_FLAGS].map((flags) => run({ 'base/web.yaml': web('shop') }, [name], flags).code)).toEqual([0, 1]);
 });
 
+test('the hook checks a library chart through the charts that use it', () => {
+  const library = { 'common/Chart.yaml': 'apiVersion: v2\nname: common\nversion: 1.0.0\ntype: library' };
+  const user = {
+    'chart/Chart.yaml': `${GOOD['chart/Chart.yaml']}\ndependencies: [{name: common, version: 1.0.0, repository: "file://../common/"}]`,
+    'chart/templates/_helpers.tpl': '',
+  };
+  const codeWith = (others: Files, name: string): number =>
+    run(
+      { ...library, ...others, 'common/templates/_a.tpl': `{{ define "name" }}${name}{{ end }}` },
+      ['common/templates/_a.tpl'],
+      HOOK_FLAGS,
+    ).code;
+  expect([codeWith({}, 'Not A Name'), codeWith(user, 'web'), codeWith(user, 'Not A Name')]).toEqual([0, 0, 1]);
+});
+
 test('reports a mistake once, however many files of its overlays are named', () => {
   const names = Object.keys(GOOD).filter((name) => /^(base|prod)\//.test(name));
   const { text } = run({ 'base/web.yaml': web('web', 'replcas: 1') }, names, HOOK_FLAGS);

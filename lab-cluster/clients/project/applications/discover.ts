@@ -29,8 +29,9 @@ export function discover(reading: Reading): Discovery {
 function discoverFile(reading: Reading): Discovery {
   const { named: path, files, request } = reading;
   const nothing = { seeds: [], roles: new Map<string, FileRole>(), otherFiles: [], unreadable: [] };
-  const owners = request.readsOwners ? ownersOf(reading) : [];
-  if (owners.length > 0)
+  const owners = request.readsOwners ? ownersOf(reading) : undefined;
+  if (owners?.length === 0) return { ...nothing, otherFiles: [path] };
+  if (owners !== undefined)
     return { ...nothing, seeds: owners.map((source) => ({ path: source.path, source })), roles: ownRole(reading, owners) };
   const own = sourceAt(path, files);
   if (own !== undefined && files.bytes(path) !== undefined) return { ...nothing, seeds: [{ path: own.path, source: own }] };

@@ -1,27 +1,28 @@
 // Finds the charts or overlays that a named file belongs to, because a patch or a helper template is right or wrong only with them.
-import { MAX_FOLDERS } from '../../manifests/file-role.ts';
-import { foldersAbove } from '../../manifests/warnings/folders.ts';
-import { isComponent, namedPaths, overlaysOf, sourceAt, sourceOf } from '../../sources/source-of.ts';
+import { MAX_FOLDERS, resolved } from '../../manifests/file-role.ts';
+import { folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
+import { isComponent, namedPaths, overlaysOf, sourceAt, sourceOf, wholeSources } from '../../sources/source-of.ts';
 import type { OverlaySource, Source } from '../../sources/source-types.ts';
 import { MANIFEST_NAME } from '../files/listing.ts';
 import { isMeantForCluster } from '../files/other-tools.ts';
 import type { Reading } from './reading.ts';
 import { isExample } from './variants.ts';
 
-/** Empty if the file stands for itself. */
-export function ownersOf(reading: Reading): readonly Source[] {
+/** Undefined if the file stands for itself. Empty for a changed file of a library chart that no chart uses. */
+export function ownersOf(reading: Reading): readonly Source[] | undefined {
   const { named, files, request } = reading;
-  if (files.bytes(named) === undefined) return [];
   const own = sourceAt(named, files);
-  if (own !== undefined && !request.skipsOtherFiles) return [];
-  if (own !== undefined) return own.type === 'overlay' ? applied(reading, own) : [sourceOf(named, files) ?? own];
+  if (files.bytes(named) === undefined || (own !== undefined && !request.skipsOtherFiles)) return undefined;
   const above = foldersAbove(named).slice(0, MAX_FOLDERS);
-  const listing = above.filter((folder) => namedPaths(folder, files).includes(named));
-  if (listing.length > 0) return listing.flatMap((path) => applied(reading, { type: 'overlay', path }));
-  const chart = above.find((folder) => sourceAt(`${folder}/Chart.yaml`, files) !== undefined);
-  const source =
-    sourceOf(named, files) ?? (chart !== undefined && isChartData(reading, chart) ? sourceOf(`${chart}/Chart.yaml`, files) : undefined);
-  return source === undefined ? [] : [source];
+  const listing = own?.type === 'overlay' ? [own.path] : above.filter((folder) => namedPaths(folder, files).includes(named));
+  if (listing.length > 0) {
+    const overlays = listing.flatMap((path) => applied(reading, { type: 'overlay', path }));
+    return overlays.length > 0 ? overlays : undefined;
+  }
+  const folder = above.find((each) => sourceAt(`${each}/Chart.yaml`, files) !== undefined);
+  const isData = folder !== undefined && isChartData(reading, folder);
+  const chart = sourceOf(named, files) ?? (isData ? sourceOf(`${folder}/Chart.yaml`, files) : undefined);
+  return chart && (request.skipsOtherFiles ? [...wholeSources([chart], files), ...dependents(reading, chart)] : [chart]);
 }
 
 /** A component cannot be built alone. A changed base can break each overlay that uses it. */
@@ -30,6 +31,16 @@ function applied({ files, request, root }: Reading, overlay: OverlaySource): rea
   const users = request.skipsOtherFiles ? overlaysOf(overlay, files) : [];
   // A base that only examples use is the application.
   return users.every(({ path }) => isExample(path.slice(root.length))) ? [overlay, ...users] : users;
+}
+
+/** The charts of the repository that name this one by its folder. */
+function dependents(reading: Reading, chart: Source): readonly Source[] {
+  const { files } = reading;
+  const uses = (file: string): boolean =>
+    [...(files.text(file) ?? '').matchAll(/\bfile:\/\/([^\s"',}]+?)\/?(?![^\s"',}])/g)].some(
+      ([, folder]) => resolved(`${folderOf(file)}/${folder}`) === chart.path,
+    );
+  return reading.allPaths().flatMap((file) => (file.endsWith('/Chart.yaml') && uses(file) ? (sourceOf(file, files) ?? []) : []));
 }
 
 /** Templates can read it with `.Files`. Other YAML in a chart's folder is an example, or belongs to another tool. */
