@@ -15,7 +15,7 @@ const filesOf = (texts: Readonly<Record<string, string>>): Map<string, Buffer> =
   new Map(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)]));
 
 test('each package has its own description, and no field of the other package or of development', () => {
-  const [extension, command] = [extensionManifest(manifest), commandManifest(manifest)] as [object, object];
+  const [extension, command] = [extensionManifest(manifest, undefined), commandManifest(manifest, undefined)] as [object, object];
   const fieldsOf = (fields: object, names: string): readonly string[] => names.split(' ').filter((name) => name in fields);
   expect(fieldsOf(extension, 'private scripts devDependencies bin exports')).toEqual([]);
   expect(fieldsOf(command, 'private scripts devDependencies contributes browser icon')).toEqual([]);
@@ -24,7 +24,7 @@ test('each package has its own description, and no field of the other package or
 });
 
 test('no field of package.json is left out of the packages unnoticed', () => {
-  const packed = { ...extensionManifest(manifest), ...commandManifest(manifest) } as object;
+  const packed = { ...extensionManifest(manifest, undefined), ...commandManifest(manifest, undefined) } as object;
   expect(Object.keys(manifest).filter((name) => !(name in packed))).toEqual(['sideEffects', 'imports', 'scripts', 'devDependencies']);
 });
 

@@ -45,6 +45,7 @@ export class Renderings {
       files,
       config: { applications: [], prefer: [], exclude: [] },
       errors: [],
+      covered: new Set(),
       reader: () => this.#reader,
       allPaths: () => [],
       yamlBelow: () => [],
