@@ -2,7 +2,8 @@
 import { vscode } from '../vscode.ts';
 import { utf8Length } from '../../lab-cluster/base/text/utf8.ts';
 import { HAND_IN_LIMITS, plainName, TOO_LARGE } from '../../lab-cluster/features/hand-in/class/file-limits.ts';
-import { HAND_IN_EXTENSION, writeHandIn } from '../../lab-cluster/features/hand-in/hand-in-file.ts';
+import { HAND_IN_EXTENSION } from '../../lab-cluster/features/hand-in/class/file-kind.ts';
+import { writeHandIn } from '../../lab-cluster/features/hand-in/hand-in-file.ts';
 import { nameOf, stepIdOf } from '../../lab-cluster/features/paths/course-index.ts';
 import type { HandInState } from '../../webview/home/teach/protocol.ts';
 import type { Home, HomeParts } from '../home/home.ts';

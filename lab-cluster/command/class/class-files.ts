@@ -7,7 +7,7 @@ import { readText } from '../../clients/manifests/manifest-file.node.ts';
 import type { GivenFile } from '../../features/hand-in/class/class-types.ts';
 import { Archives, isArchive, isHidden, sizeProblem } from '../../features/hand-in/class/archives.ts';
 import type { Material } from '../../features/hand-in/class/gradebook.ts';
-import { HAND_IN_EXTENSION, kindOfFile } from '../../features/hand-in/hand-in-file.ts';
+import { HAND_IN_EXTENSION, kindOfFile } from '../../features/hand-in/class/file-kind.ts';
 import { nameOf } from '../../features/paths/course-index.ts';
 import { reasonOf } from '../../host/node/disk/error-code.ts';
 import type { TaskEntry } from '../../index.ts';

@@ -3,6 +3,7 @@ import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { RELEASE } from '../../base/release.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
 import type { Score } from './class/class-types.ts';
+import { kindOfFile } from './class/file-kind.ts';
 import { HAND_IN_LIMITS, plainName, TOO_LARGE } from './class/file-limits.ts';
 import { checkedWork, expectField, isRelease, isText, isTextMap, isWhole } from './read-work.ts';
 import type { Work } from './work.ts';
@@ -12,7 +13,6 @@ const FORMAT = 2;
 const MAX_GOALS = 1000;
 const MAX_PARTS = 50;
 const ASK_AGAIN = 'Ask the learner to click Hand in.';
-export const HAND_IN_EXTENSION = 'kubelab-hand-in';
 
 export interface HandIn {
   readonly release: string;
@@ -66,16 +66,8 @@ export function readHandIn(text: string): HandIn {
   return { release, name: plainName(name), savedMs, step, seed, ...claims, files, parts: checkedParts(parts, step, seed) };
 }
 
-/** What else of Kubelab a learner may send by mistake. `start`: the beginning of the file. */
-export function kindOfFile(start: string): 'hand-in' | 'session file' | 'shared link' | 'progress export' | undefined {
-  if (/"kubelab":\s*"hand-in"/.test(start)) return 'hand-in';
-  if (/^\s*\{\s*"kubelab":\s*"session"/.test(start)) return 'session file';
-  if (/^\s*\{\s*"(?:format|kubelab)":\s*"(?:kubelab[- ])?progress/.test(start)) return 'progress export';
-  return /^\s*(?:\S*[#&])?link=\d+\./.test(start) ? 'shared link' : undefined;
-}
-
 function parsed(text: string): Readonly<Record<string, unknown>> {
-  const kind = kindOfFile(text.slice(0, 1000));
+  const kind = kindOfFile(text);
   try {
     const file = parseTaggedJson(text);
     if (isPlainObject(file) && file['kubelab'] === 'hand-in') return file;

@@ -26,6 +26,17 @@ test('finds files in folders and in a learner’s own archive, without those of 
   expect(listed(packed)).toEqual(['c.zip/Jörg_7_file/a: one', 'c.zip/lee/b.ZIP/./b: two', 'c.zip/../up: three']);
 });
 
+test('the other files in a learner’s own archive get no rows, and take no room', () => {
+  const handIn = '{"kubelab":"hand-in"';
+  const packed = zip({ 'al_1_2_a.zip': zip({ ...many(600), work: bytes(handIn) }), 'bo_3_4_a.zip': zip(many(600)), 'c.zip': zip(many(2)) });
+  expect(listed(packed)).toEqual([
+    `c.zip/al_1_2_a.zip/work: ${handIn}`,
+    expect.stringContaining('bo_3_4_a.zip: The archive has no hand-in'),
+    'c.zip/c.zip/f0: x',
+    'c.zip/c.zip/f1: x',
+  ]);
+});
+
 test('opens neither a document nor a third level of archives', () => {
   const inner = zip({ a: bytes('x') });
   const files = new Archives().unpack('c.zip', zip({ 'a.docx': inner, 'b.zip': zip({ 'c.zip': inner }) }));
@@ -35,6 +46,7 @@ test('opens neither a document nor a third level of archives', () => {
 test.each([
   ['macOS', 'J\xc3\xb6rg', 'Jörg'],
   ['Windows', 'J\x94rg\xff', 'Jörg?'],
+  ['Windows in Europe', 'S\x9b\xe1\xc6o', 'Søßão'],
 ])('reads the names that %s writes', (_, written, name) => {
   expect(listed(edited(zip({ Joerg: bytes('x') }), 'Joerg', written))).toEqual([`c.zip/${name}: x`]);
 });

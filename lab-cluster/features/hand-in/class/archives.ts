@@ -3,15 +3,19 @@ import { unzipSync } from 'fflate/browser';
 import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
 import type { GivenFile } from './class-types.ts';
+import { HAND_IN_EXTENSION, kindOfFile } from './file-kind.ts';
 import { HAND_IN_LIMITS, TOO_LARGE } from './file-limits.ts';
+import { platformSender } from './sender.ts';
 
 /** With folders and hidden files. */
 export const MAX_ENTRIES = 10_000;
 const LIMITS = `${HAND_IN_LIMITS.files} files, with ${HAND_IN_LIMITS.classBytes >> 20} MiB unpacked`;
 const ARCHIVE_TOO_LARGE = `The archive is too large: the archives of a class may have ${LIMITS}.`;
 const DAMAGED = 'The archive is damaged or incomplete. Download it again.';
+const NO_HAND_IN = 'The archive has no hand-in. Ask the learner to click Hand in.';
 const LOCKED = 'The file cannot be unpacked. It is damaged, has a password, or uses a rare compression method.';
-const LETTERS_OF_437 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ';
+/** From byte 0x80 on. The Latin letters of code page 437 have the same places. */
+const LETTERS_OF_850 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø?Ø??áíóúñÑ???????????????ÁÂÀ??????????????ãÃ????????ðÐÊËÈıÍÎÏ?????Ì?ÓßÔÒõÕ?þÞÚÛÙýÝ';
 
 interface Entry {
   /** Its place in the archive, because two entries can have the same name. */
@@ -54,9 +58,22 @@ export class Archives {
     return entries.flatMap((entry): readonly GivenFile[] => {
       const [file, content] = [`${archive}/${entry.name.replaceAll('\\', '/')}`, contents.get(entry)];
       if (content?.length !== entry.bytes) return [{ file, problem: sizeOf(entry) > HAND_IN_LIMITS.bytes ? TOO_LARGE : LOCKED }];
-      return isArchive(file) && depth === 0 ? this.unpack(file, content, 1) : [{ file, text: decodeText(content) }];
+      return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: decodeText(content) }];
     });
   }
+
+  /** A learner may zip a whole project. Its other files would fill the table, and take the room of the learners after it. */
+  #unpackInner(archive: string, packed: Uint8Array): readonly GivenFile[] {
+    const files = this.unpack(archive, packed, 1);
+    if (files.length === 1 || platformSender(archive) === undefined) return files;
+    const kept = files.filter(mayBeHandIn);
+    this.#files -= files.length - Math.max(kept.length, 1);
+    return kept.length > 0 ? kept : [{ file: archive, problem: NO_HAND_IN }];
+  }
+}
+
+function mayBeHandIn(given: GivenFile): boolean {
+  return 'problem' in given || given.file.endsWith(`.${HAND_IN_EXTENSION}`) || kindOfFile(given.text) !== undefined;
 }
 
 function sizeOf({ bytes, packedBytes }: Entry): number {
@@ -95,9 +112,9 @@ function contentsOf(packed: Uint8Array, entries: readonly Entry[]): readonly (re
   return half === 0 ? [] : [entries.slice(0, half), entries.slice(half)].flatMap((part) => contentsOf(packed, part));
 }
 
-/** For names that are not marked as UTF-8. Those of macOS are UTF-8 all the same, and Windows uses code page 437 or a relative. */
+/** For names that are not marked as UTF-8. Those of macOS are UTF-8 all the same, and Windows uses code page 437 or 850. */
 function filenameDecoder(bytes: Uint8Array): string {
   const name = decodeText(bytes);
   if (encodingProblem(name) === undefined) return name;
-  return fromByteArray(bytes).replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_437[byte.charCodeAt(0) - 0x80] ?? '?');
+  return fromByteArray(bytes).replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_850[byte.charCodeAt(0) - 0x80] ?? '?');
 }

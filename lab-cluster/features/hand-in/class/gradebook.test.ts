@@ -34,6 +34,8 @@ test.each([
   [moodle('Bo Ray_8'), moodle('Ann Lee_7'), 'Bo Ray', 'Ann Lee'],
   [moodle('Ann Lee_8'), moodle('Ann Lee_7'), 'Ann Lee (8)', 'Ann Lee (7)'],
   ['all.zip/zoë_LATE_1_2_my.zip/a', 'all.zip/anon_aB3xZ_3_a', 'zoë', 'anon'],
+  ['all.zip/bo_1_2_my.zip/hw_2026_10_a', 'all.zip/ann_3_4_my.zip/hw_2026_10_a', 'bo', 'ann'],
+  ['LATE_anon_Zx9Qw_4_a', 'anon_aB3xZ_3_a', 'anon (Zx9Qw)', 'anon (aB3xZ)'],
   ['raybo_LATE_124_457_a', 'leeann_123_456_a', 'raybo', 'leeann'],
   ['hw_1_2_all.zip/bo_3_4_a', 'hw_1_2_all.zip/ann_5_6_a', 'bo', 'ann'],
   ['hw_1_2_all/bo', 'hw_1_2_all/ann', 'hw_1_2_all/bo', 'hw_1_2_all/ann'],
