@@ -40,7 +40,8 @@ export function withDoubles({ row, identity }: Known, graded: readonly Known[]):
     }
   }
   const isShared = (notes[0] ?? notes[2]) !== undefined;
-  return { ...row, ...(isShared && { isShared }), grade: { ...row.grade, notes: [...row.grade.notes, ...notes.filter(Boolean)] } };
+  // These notes come first, because the row's warning sign is about them.
+  return { ...row, ...(isShared && { isShared }), grade: { ...row.grade, notes: [...notes.filter(Boolean), ...row.grade.notes] } };
 }
 
 /** Without a platform, a folder stands for a learner. Anyone can rename a copy, but only its author can save an attempt again. */

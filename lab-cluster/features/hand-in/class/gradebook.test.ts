@@ -132,3 +132,9 @@ test.each([
   await expect(book.clusterOf(0, '9')).rejects.toThrow('no cluster for task 9.');
   await expect(book.clusterOf(1)).rejects.toThrow('no cluster.');
 });
+
+test('the note on a shared attempt comes before those of the grade', async () => {
+  const grader: Grader = async () => ({ ...gradeWith('+'), notes: ['Opened the solution.'] });
+  const [first] = await remarksOf({ a: drill(), b: drill({ name: 'Bo' }) }, grader);
+  expect(first).toBe('Bo handed in the same attempt. Opened the solution.');
+});
