@@ -1,18 +1,21 @@
-// npm run pictures: renews the screenshots and the moving pictures in media/, from a real VS Code and the web app. It needs ffmpeg.
-// --packaged uses the build and the .vsix that exist. The pictures have the fonts Inter and JetBrains Mono if those are installed.
+// npm run pictures: renews the pictures in media/ from a real VS Code, and those in media/manual/ from the web app. It needs ffmpeg.
+// The pictures have the fonts Inter and JetBrains Mono if those are installed.
+//   --only NAME,…   renews only these pictures of media/manual/, without VS Code. "manual" stands for all of them
+//   --packaged      uses the build that exists: the .vsix and dist/page/
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { bundleForNode } from './lib/bundle.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { installCodeServer } from './lib/code-server-install.mjs';
 import { mustRun } from './lib/exec.mjs';
-import { QUICK_QUALITY, writePage } from './lib/page-build.mjs';
 import { out, root } from './lib/paths.mjs';
 import { findProgram } from './lib/programs.mjs';
 import { withVscode } from './lib/session.mjs';
 import { launchBrowser, openWorkbench } from './lib/workbench.mjs';
 
+const { values: flags } = parseArgs({ options: { only: { type: 'string' }, packaged: { type: 'boolean' } } });
 const say = (line) => console.log(line);
 const screenshots = path.join(out, 'pictures');
 const settings = {
@@ -29,23 +32,28 @@ if (findProgram('ffmpeg') === undefined) {
   console.error('ffmpeg was not found. Install it, for example with `apt-get install ffmpeg`.');
   process.exit(1);
 }
-await installCodeServer(say);
-if (!process.argv.includes('--packaged')) await mustRun(process.execPath, ['scripts/package.mjs']);
-rmSync(screenshots, { recursive: true, force: true });
-mkdirSync(screenshots, { recursive: true });
+const { scenes, takePicture } = await import(pathToFileURL(await bundleForNode('extension/test/page/pictures/scenes.ts')).href);
+const names = flags.only === undefined || flags.only === 'manual' ? Object.keys(scenes) : flags.only.split(',');
+const unknown = names.find((name) => !Object.hasOwn(scenes, name));
+if (unknown !== undefined) {
+  console.error(`No scene is named "${unknown}". The scenes are: ${Object.keys(scenes).join(', ')}.`);
+  process.exit(1);
+}
+const withEditor = flags.only === undefined;
+if (withEditor) await installCodeServer(say);
+if (!flags.packaged)
+  for (const script of withEditor ? ['package', 'page'] : ['page']) await mustRun(process.execPath, [`scripts/${script}.mjs`]);
+if (withEditor) rmSync(screenshots, { recursive: true, force: true });
+mkdirSync(path.join(screenshots, 'manual'), { recursive: true });
 preferFonts();
 // Coloured edges of letters would use up the palette.
 const browser = await launchBrowser(await ensureChromium(say), ['--disable-lcd-text', '--font-render-hinting=none']);
 try {
-  await shootVscode();
-  await shootWebApp();
+  if (withEditor) await shootVscode();
+  for (const name of names) await shootScene(name);
 } finally {
   await browser.close();
 }
-for (const name of ['first-apply', 'first-lesson'])
-  await encode(['-f', 'concat', '-i', `${name}.txt`], `${name}.gif`, ['-fps_mode', 'vfr']);
-for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor', 'page'])
-  await encode(['-i', `${name}.png`], `${name}.png`, ['-compression_level', '9']);
 
 /** Chromium on Linux reads this file. Other systems have good default fonts. */
 function preferFonts() {
@@ -70,12 +78,25 @@ async function shootVscode() {
     }
     await page.context().close();
   });
+  for (const name of ['first-apply', 'first-lesson'])
+    await encode(['-f', 'concat', '-i', `${name}.txt`], `${name}.gif`, ['-fps_mode', 'vfr']);
+  for (const name of ['lesson', 'drill', 'cluster-view', 'terminal', 'fault', 'application', 'editor']) await encodeStill(`${name}.png`);
 }
 
-async function shootWebApp() {
-  const { takePagePicture } = await import(pathToFileURL(await bundleForNode('extension/test/page/picture.ts')).href);
-  await writePage(QUICK_QUALITY);
-  await takePagePicture(browser, path.join(screenshots, 'page.png'));
+/** A scene that fails keeps its old picture, and the others still run. */
+async function shootScene(name) {
+  const file = `manual/${name}.png`;
+  try {
+    await takePicture(browser, scenes[name], path.join(screenshots, file));
+    await encodeStill(file);
+  } catch (error) {
+    console.error(`The scene ${name} failed. out/pictures/${file} shows its window.\n${error.message}`);
+    process.exitCode = 1;
+  }
+}
+
+function encodeStill(name) {
+  return encode(['-i', name], name, ['-compression_level', '9']);
 }
 
 /** A grey border separates the picture from a dark page. 256 colours without dithering keep text sharp and the file small. */

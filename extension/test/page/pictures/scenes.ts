@@ -1,0 +1,43 @@
+// The table of the scenes from which `npm run pictures` makes media/manual/NAME.png, and the function that takes one picture.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser, Locator } from 'playwright-core';
+import { newProfile, PageTab, serveSite } from '../driver.ts';
+import { clusterScenes } from './cluster-scenes.ts';
+import { courseScenes } from './course-scenes.ts';
+import type { Scene } from './scene.ts';
+import { toolScenes } from './tool-scenes.ts';
+
+export const scenes: Readonly<Record<string, Scene>> = { ...courseScenes, ...clusterScenes, ...toolScenes };
+
+/** A diagram gets its layout a moment after its card, and no element says when. */
+const SETTLE_MS = 2000;
+
+/** If the scene fails, `file` shows the whole window. */
+export async function takePicture(browser: Browser, scene: Scene, file: string): Promise<void> {
+  const [width, height] = scene.window;
+  const site = await serveSite();
+  const profile = await newProfile(browser, { viewport: { width, height }, colorScheme: 'dark', serviceWorkers: 'block' });
+  try {
+    const tab = await PageTab.open(profile, site.url + scene.address);
+    const parts = await scene.act(tab).catch(async (error: unknown) => {
+      await tab.page.screenshot({ path: file });
+      throw error;
+    });
+    // No tooltip belongs to the corner.
+    await tab.page.mouse.move(0, 0);
+    await sleep(SETTLE_MS);
+    await tab.page.screenshot({ path: file, ...(parts && { clip: await rectangleAround(parts, scene.margin ?? 0) }) });
+  } finally {
+    await profile.close();
+    site.close();
+  }
+}
+
+async function rectangleAround(parts: readonly Locator[], margin: number): Promise<Record<'x' | 'y' | 'width' | 'height', number>> {
+  const boxes = (await Promise.all(parts.map((part) => part.boundingBox()))).filter((box) => box !== null);
+  const x = Math.ceil(Math.min(...boxes.map((box) => box.x))) - margin;
+  const y = Math.ceil(Math.min(...boxes.map((box) => box.y))) - margin;
+  const right = Math.floor(Math.max(...boxes.map((box) => box.x + box.width))) + margin;
+  const bottom = Math.floor(Math.max(...boxes.map((box) => box.y + box.height))) + margin;
+  return { x, y, width: right - x, height: bottom - y };
+}
