@@ -105,6 +105,19 @@ test('checks a manifest by itself if no kustomization or chart uses it', () => {
   expect(Object.keys(unused).map((name) => run(unused, [name]).code)).toEqual([1, 1, 1]);
 });
 
+test.each(['files', 'crds', 'templates'])(
+  "checks a manifest without actions in a chart's %s, even if a dependency is missing",
+  (folder) => {
+    const name = `chart/${folder}/a.yaml`;
+    const chart = `${GOOD['chart/Chart.yaml']}\ndependencies: [{name: db, version: 1.0.0, repository: "https://example.com"}]`;
+    for (const flags of [[], HOOK_FLAGS])
+      expect(run({ 'chart/Chart.yaml': chart, [name]: MISSPELT }, [name], flags)).toMatchObject({
+        code: 1,
+        text: expect.stringContaining('has no `dta`'),
+      });
+  },
+);
+
 test('the hook gets all text files, and skips a page that quotes a manifest', () => {
   expect(HOOK.types).toEqual(['text']);
   expect(run({ 'README.md': MISSPELT }, ['README.md'], HOOK_FLAGS)).toMatchObject({ code: 0, text: expect.stringContaining('Skipped 1') });

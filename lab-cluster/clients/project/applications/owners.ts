@@ -1,5 +1,5 @@
 // Finds the charts or overlays that a named file belongs to, because a patch or a helper template is right or wrong only with them.
-import { MAX_FOLDERS, resolved } from '../../manifests/file-role.ts';
+import { MAX_FOLDERS, resolved, roleOf } from '../../manifests/file-role.ts';
 import { folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
 import { isComponent, namedPaths, overlaysOf, sourceAt, sourceOf, wholeSources } from '../../sources/source-of.ts';
 import type { OverlaySource, Source } from '../../sources/source-types.ts';
@@ -20,6 +20,7 @@ export function ownersOf(reading: Reading): readonly Source[] | undefined {
     return overlays.length > 0 ? overlays : undefined;
   }
   const folder = above.find((each) => sourceAt(`${each}/Chart.yaml`, files) !== undefined);
+  if (folder !== undefined && isPlainManifest(reading)) return undefined;
   const isData = folder !== undefined && isChartData(reading, folder);
   const chart = sourceOf(named, files) ?? (isData ? sourceOf(`${folder}/Chart.yaml`, files) : undefined);
   return chart && (request.skipsOtherFiles ? [...wholeSources([chart], files), ...dependents(reading, chart)] : [chart]);
@@ -41,6 +42,12 @@ function dependents(reading: Reading, chart: Source): readonly Source[] {
       ([, folder]) => resolved(`${folderOf(file)}/${folder}`) === chart.path,
     );
   return reading.allPaths().flatMap((file) => (file.endsWith('/Chart.yaml') && uses(file) ? (sourceOf(file, files) ?? []) : []));
+}
+
+/** Its chart may leave it out, or may not render at all. Then nothing would check it. */
+function isPlainManifest({ named, files }: Reading): boolean {
+  const text = files.text(named) ?? '';
+  return MANIFEST_NAME.test(named) && !text.includes('{{') && roleOf(named, files.text) !== 'configuration' && isMeantForCluster(text);
 }
 
 /** Templates can read it with `.Files`. Other YAML in a chart's folder is an example, or belongs to another tool. */
