@@ -55,10 +55,11 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     address: PLAYGROUND,
     window: [WIDTH, 700],
     async act(tab) {
-      await applyText(tab, 'shop.yaml', SHOP);
+      // Below the lower Service, the note crosses no line.
+      await applyText(tab, 'shop.yaml', SHOP.replace('cahce', 'cache').replace('selector: { app: orders', 'selector: { app: order'));
       await run(tab, 'kubectl wait --for=condition=Available deployment --all');
       const view = await liveView(tab, 'Application');
-      await card(view, 'cache').waitFor();
+      await card(view, 'orders').waitFor();
       await view.locator('[data-open]').first().waitFor();
       return [pane(tab, 'picture')];
     },
