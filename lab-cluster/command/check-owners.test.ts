@@ -120,7 +120,13 @@ test.each(['files', 'crds', 'templates'])(
 
 test('the hook gets all text files, and skips a page that quotes a manifest', () => {
   expect(HOOK.types).toEqual(['text']);
-  expect(run({ 'README.md': MISSPELT }, ['README.md'], HOOK_FLAGS)).toMatchObject({ code: 0, text: expect.stringContaining('Skipped 1') });
+  const page = { 'README.md': `# Shop\n\nApply this:\n\n${MISSPELT}` };
+  expect(run(page, ['README.md'], HOOK_FLAGS)).toMatchObject({ code: 0, text: expect.stringContaining('Skipped 1') });
+});
+
+test("the hook checks a manifest with any name, and skips another tool's template", () => {
+  const files = { 'a.yaml.out': `---\n# Source: a\n\n${MISSPELT}`, 'a.yaml.j2': MISSPELT.replace('name: a', 'name: "{{ name }}"') };
+  expect(Object.keys(files).map((name) => run(files, [name], HOOK_FLAGS).code)).toEqual([1, 0]);
 });
 
 test('the recipe in the manual runs the same command on the same files as the hook', () => {

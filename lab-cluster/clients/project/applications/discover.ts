@@ -5,7 +5,7 @@ import { isBelow } from '../../rendering/is-below.ts';
 import { isComponent, nameOf, namedPaths, sourceAt, sourceOf, wholeSources } from '../../sources/source-of.ts';
 import type { Source } from '../../sources/source-types.ts';
 import { MANIFEST_NAME } from '../files/listing.ts';
-import { isMeantForCluster } from '../files/other-tools.ts';
+import { isMeantForCluster, isOnlyManifest } from '../files/other-tools.ts';
 import { ownersOf } from './owners.ts';
 import type { Reading, Seed } from './reading.ts';
 import { isExample } from './variants.ts';
@@ -35,9 +35,9 @@ function discoverFile(reading: Reading): Discovery {
     return { ...nothing, seeds: owners.map((source) => ({ path: source.path, source })), roles: ownRole(reading, owners) };
   const own = sourceAt(path, files);
   if (own !== undefined && files.bytes(path) !== undefined) return { ...nothing, seeds: [{ path: own.path, source: own }] };
-  // A page or a script may quote a manifest.
-  if (request.skipsOtherFiles && !MANIFEST_NAME.test(path) && files.bytes(path) !== undefined) return { ...nothing, otherFiles: [path] };
   const text = files.text(path);
+  const hasOtherName = !MANIFEST_NAME.test(path) && files.bytes(path) !== undefined;
+  if (request.skipsOtherFiles && hasOtherName && !isOnlyManifest(text ?? '')) return { ...nothing, otherFiles: [path] };
   if (text === undefined) return { ...nothing, unreadable: [path] };
   const role = roleOf(path, files.text);
   const whole = role === 'manifest' ? undefined : sourceOf(path, files);

@@ -23,6 +23,12 @@ export function isMeantForCluster(given: string): boolean {
   });
 }
 
+/** For a file that is not named like a manifest. A page or a script may quote one, and another tool may fill in a template. */
+export function isOnlyManifest(text: string): boolean {
+  const firstLine = /^(?!#|---|\s*$).*/m.exec(text)?.[0] ?? '';
+  return /^(?:apiVersion|kind):/.test(firstLine) && !/\{[{%]|\$\{/.test(text);
+}
+
 function isBrokenManifest(text: string): boolean {
   const kind = /^\W{0,5}kind\W{1,4}(\w+)/im.exec(text)?.[1] ?? '';
   return looksLikeManifest(text) || beginsLikeManifest(text) || (/^\W{0,5}apiVersion/im.test(text) && KINDS.includes(kind));
