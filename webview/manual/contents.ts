@@ -62,9 +62,14 @@ export function neighbours({ manual: { pages }, page, href }: Reading): Template
   return html`<nav class="neighbours" aria-label="Previous and next page">${link(pages[at - 1], 'Previous')}${link(pages[at + 1], 'Next')}</nav>`;
 }
 
+/** A list has room only for what stands before the colon. */
+export function titleParts(title: string): readonly (string | undefined)[] {
+  return title.split(/: (.*)/);
+}
+
 function pageLinks({ manual, page, href }: Reading, { entries }: Topic): TemplateResult {
   return html`<ul>${entries.map(({ place, label }) => {
-    const title = manual.pages.find(({ id }) => id === place)?.title ?? plainText(label);
-    return html`<li><a href=${href(place)} data-place=${place} aria-current=${place === page?.id ? 'page' : nothing}>${title}</a></li>`;
+    const [name, more] = titleParts(manual.pages.find(({ id }) => id === place)?.title ?? plainText(label));
+    return html`<li><a href=${href(place)} data-place=${place} aria-current=${place === page?.id ? 'page' : nothing}>${name}</a>${more && html`<small>${more}</small>`}</li>`;
   })}</ul>`;
 }

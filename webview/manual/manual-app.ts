@@ -3,6 +3,7 @@ import './styles.ts';
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { ManualPage } from '../../lab-cluster/features/manual/manual-types.ts';
+import type { Hit } from '../../lab-cluster/features/manual/search.ts';
 import { hashOf } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
 import { neighbours, outline, pageList, partCards, partOf, type Reading } from './contents.ts';
@@ -36,7 +37,7 @@ export class ManualApp {
   receive(message: ToManual): void {
     if (message.type === 'manual') {
       this.#start = message;
-      this.#search = new SearchDialog(message.manual, (place) => this.#follow(place));
+      this.#search = new SearchDialog(message.manual, (hit) => this.#openHit(hit));
     } else if (message.type === 'show') this.#showForHost(message.place);
     else if (message.type === 'picture') this.#setPicture(message.name, message.url);
   }
@@ -52,6 +53,18 @@ export class ManualApp {
   #follow(target: string | -1 | 1): void {
     this.#go(target);
     this.#send({ type: 'open', place: this.#trail.current?.place ?? '' });
+  }
+
+  /** A section can be long, so the paragraph or row that was found is marked and brought into view. */
+  #openHit({ place, excerpt }: Hit): void {
+    this.#follow(place);
+    const letters = (text: string | null): string => text?.replace(/[^\p{L}\d]/gu, '') ?? '';
+    const wanted = letters(excerpt.join(''));
+    const blocks = [...this.#root.querySelectorAll('article :is(.is-target, p, li, tr, pre):not(.folded-outline *)')];
+    const start = blocks.findIndex((block) => block.matches('.is-target'));
+    const found = blocks.slice(start + 1).find(({ textContent }) => wanted !== '' && letters(textContent).includes(wanted));
+    found?.classList.add('is-found');
+    if (found !== undefined && found.getBoundingClientRect().top > innerHeight * 0.75) found.scrollIntoView({ block: 'center' });
   }
 
   #go(target: string | -1 | 1): void {
@@ -75,7 +88,7 @@ export class ManualApp {
     const { place = '', scrollPx } = this.#trail.current ?? {};
     const name = CSS.escape(place.split('#')[1] ?? '');
     const target = this.#root.querySelector<HTMLElement>(`article :is([id="${name}"], [data-name="${name}"])`);
-    this.#root.querySelector('.is-target')?.classList.remove('is-target');
+    for (const { classList } of this.#root.querySelectorAll('.is-target, .is-found')) classList.remove('is-target', 'is-found');
     target?.classList.add('is-target');
     if (scrollPx !== undefined || target === null) scrollTo(0, scrollPx ?? 0);
     else target.scrollIntoView();

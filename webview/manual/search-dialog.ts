@@ -4,17 +4,18 @@ import { counted, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { Manual } from '../../lab-cluster/features/manual/manual-types.ts';
 import { createSearch, type Hit } from '../../lab-cluster/features/manual/search.ts';
 import { icon } from '../theme/icons.ts';
+import { titleParts } from './contents.ts';
 
 export class SearchDialog {
   readonly element = Object.assign(document.createElement('dialog'), { className: 'search', ariaLabel: 'Search the manual' });
   readonly #manual: Manual;
-  readonly #open: (place: string) => void;
+  readonly #open: (hit: Hit) => void;
   #search: ((query: string) => readonly Hit[]) | undefined;
   #query = '';
   #hits: readonly Hit[] = [];
   #chosen = 0;
 
-  constructor(manual: Manual, open: (place: string) => void) {
+  constructor(manual: Manual, open: (hit: Hit) => void) {
     this.#manual = manual;
     this.#open = open;
   }
@@ -53,14 +54,14 @@ export class SearchDialog {
   #choose(hit: Hit | undefined): void {
     if (hit === undefined) return;
     this.element.close();
-    this.#open(hit.place);
+    this.#open(hit);
   }
 
   #draw(): void {
     const hits = this.#hits;
     const row = (hit: Hit, at: number) =>
       html`<li id="hit-${at}" role="option" aria-selected=${at === this.#chosen} @click=${() => this.#choose(hit)}>
-        <div class="hit-title"><b>${hit.title}${hit.heading === '' ? nothing : html`<span> › </span>${hit.heading}`}</b>
+        <div class="hit-title"><b>${hit.heading === '' ? hit.title : html`${titleParts(hit.title)[0]}<span> › </span>${hit.heading}`}</b>
           <small>${upperFirst(hit.place.replace(/\/.*/, ''))}</small></div>
         <p>${hit.excerpt.map((piece, index) => (index % 2 === 0 ? piece : html`<mark>${piece}</mark>`))}</p>
       </li>`;

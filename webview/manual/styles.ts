@@ -50,6 +50,7 @@ main{padding:36px 0 64px}
 .pages details{margin-top:8px;padding-top:8px;border-top:1px solid var(--line)}
 .pages summary{padding:6px 8px 6px 12px;border-radius:6px;color:var(--hi);font-weight:600}
 .pages p{padding:12px 12px 2px;color:var(--mute);font-size:11px;font-weight:600;letter-spacing:.5px;text-transform:uppercase}
+.pages small{display:none}
 .pages summary+p{padding-top:4px}
 
 .outline{position:sticky;top:0;align-self:start;max-height:100vh;padding:42px 0 24px;overflow:auto;font-size:13px;line-height:18px}
@@ -81,6 +82,7 @@ main>.to-search{width:100%;height:48px;margin-top:20px;padding:0 14px 0 16px;gap
 .topics{display:grid;grid-template-columns:repeat(auto-fill,minmax(230px,1fr));gap:20px 32px;margin-top:16px}
 .topic h3{margin-bottom:4px;font-size:14px}
 .topic a{display:inline-block;padding:3px 0;color:var(--acct)}
+.topic small{display:block;margin:-3px 0 3px;color:var(--mute);font-size:13px}
 .topic a:hover{text-decoration:underline}
 .topic.is-untitled{grid-column:1/-1}
 .topic.is-untitled ul{columns:230px;column-gap:32px}
@@ -105,7 +107,7 @@ mark{border-radius:2px;background:var(--mark);color:var(--hi)}
 .keys kbd:nth-child(n+3){margin-left:12px}
 dialog.menu{width:min(320px,86vw);height:100%;max-height:none;margin:0;border-width:0 1px 0 0;overscroll-behavior:contain}
 .menu .pages{min-height:100%;padding-top:12px}
-.menu .tool{float:right;margin-left:8px}
+.menu .tool{position:sticky;top:12px;float:right;width:36px;margin-left:8px;background:var(--raised)}
 .menu .pages a{padding-block:8px;font-size:14px}
 dialog.enlarged{max-width:calc(100vw - 16px);max-height:none;border-radius:10px;overflow:hidden;cursor:zoom-out}
 .enlarged div{max-height:calc(100vh - 18px);overflow:auto}

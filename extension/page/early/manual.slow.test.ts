@@ -22,6 +22,7 @@ test('loads on first use, finds a page for a question, and follows Back and Forw
   await audit(tab, 'the search');
   await page.keyboard.press('Enter');
   await page.waitForURL(/#\/manual\/teach\/homework/);
+  await manual.locator('.is-found').waitFor();
   await page.goBack();
   await manual.getByRole('main').getByRole('link', { name: 'The cluster view' }).click();
   await manual.locator('article img[src]').first().waitFor();

@@ -69,7 +69,7 @@ export const apiServer: readonly Step[] = [
       await clickLens(page, 'Simplified', (timeout) => editorTab(page, 'Kubelab Manual').waitFor({ timeout }));
       await webview(page, 'h1:has-text("What kubelab implements")');
       await takeScreenshots(context, '16-coverage');
-      await closeTab(page, 'coverage');
+      await closeTab(page, 'Kubelab Manual');
       await closeTab(page, 'priority-level.yaml');
     },
   },

@@ -9,6 +9,14 @@ const FILLERS = new Set(
   would you your now happen happens really actually able currently exactly tell see say says`.split(/\s+/),
 );
 
+/** Many questions have these words, whatever they are about. */
+const WEAK_STEMS = new Set(
+  `add between change choose create difference exist find give kubelab know look make mean more new open put run send set show start stuck
+  support take use work write`
+    .split(/\s+/)
+    .map(stemmer),
+);
+
 /** The words of one line count for each other, with a lower weight. */
 const SYNONYMS = `kubernetes k8s
 student pupil learner class
@@ -25,16 +33,16 @@ stop pause freeze
 resume continue
 break kill crash fault chaos failure
 slow fast speed performance quick
-limit maximum
+limit maximum many much
 ci pipeline
 cli commandline
 repository repo project
 app application
 picture diagram visualize visualise graph
 folder directory
-internet network online offline download
+internet online offline download
 privacy telemetry consent
-accuracy accurate faithful realistic
+accuracy accurate faithful realistic fidelity trustworthy
 simulated supported implemented
 validate lint check
 error mistake problem
@@ -47,6 +55,12 @@ practice practise
 licence license
 phone mobile tablet ipad iphone android
 mac macos
+partition unplug isolate
+cheat tamper forge
+computer laptop
+colleague teammate coworker share
+corporate company
+question task
 spreadsheet csv excel
 autocomplete completion
 stuck hang
@@ -79,6 +93,10 @@ export function termsOf(word: string): string[] {
   const terms = isFiller(word) ? [] : [word, ...(parts.length > 1 ? parts : [])].map(stemmer);
   knownTerms.set(word, terms);
   return terms;
+}
+
+export function isWeak(stem: string): boolean {
+  return WEAK_STEMS.has(stem);
 }
 
 export function synonymsOf(stem: string): readonly string[] {

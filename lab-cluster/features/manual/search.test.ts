@@ -29,6 +29,7 @@ const search = createSearch(manual);
 test.each([
   ['How do I grade what my students did?', 'teach/homework#grading'],
   ['homewrok', 'teach/homework'],
+  ['home work', 'teach/homework'],
   ['firew', 'use/network#errors'],
   ['policies', 'use/network'],
   ['1.35', 'use/network'],

@@ -2,7 +2,7 @@
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 import type { Manual, ManualPage } from './manual-types.ts';
-import { isFiller, synonymsOf, termsOf, WORD, wordsOf } from './search-words.ts';
+import { isFiller, isWeak, synonymsOf, termsOf, WORD, wordsOf } from './search-words.ts';
 import { linksIn, plainText, type Section, sectionsOf } from './sections.ts';
 
 export interface Hit {
@@ -36,10 +36,12 @@ const MAX_QUERY_WORDS = 24;
 const EXCERPT_LENGTH = 190;
 const SYNONYM_WEIGHT = 0.5;
 const GUESS_WEIGHT = 0.6;
+const WEAK_WEIGHT = 0.45;
 /** The shares of a passage's score. `phrases`: words that are neighbours in the query and in the passage. */
 const SHARES = { passage: 0.3, section: 0.3, page: 0.4, phrases: 0.1 };
 /** A guide answers most questions better than a table does. */
 const REFERENCE_WEIGHT = 0.85;
+const REFERENCE_PAGE = /^reference\/|\/curricula$/;
 /** Only the best passages are read again for phrases. */
 const MAX_CANDIDATES = 150;
 
@@ -66,7 +68,7 @@ export function createSearch(manual: Manual): (query: string) => readonly Hit[] 
     const candidates = [...totals(inPassages, (id) => passages[id])].map(([passage, own]) => {
       const { page, section } = passage;
       const score = SHARES.passage * own + SHARES.section * (ofSection.get(section) ?? 0) + SHARES.page * (ofPage.get(page) ?? 0);
-      return { passage, score: page.id.startsWith('reference/') ? score * REFERENCE_WEIGHT : score };
+      return { passage, score: REFERENCE_PAGE.test(page.id) ? score * REFERENCE_WEIGHT : score };
     });
     const ranked = bestFirst(
       bestFirst(candidates)
@@ -120,14 +122,19 @@ function wishesOf(query: string, index: MiniSearch<Entry>): readonly Wish[] {
   const words = wordsOf(query).slice(0, MAX_QUERY_WORDS);
   // A lone "do" may be the start of "docker".
   const telling = words.length === 1 ? words : words.filter((word) => !isFiller(word));
-  return [...new Set(telling.map(stemmer))].map((stem, at, all) => {
-    const isKnown = index.search(stem).length > 0;
+  const isKnown = (stem: string): boolean => index.search(stem).length > 0;
+  // The manual writes "back up" and "config map" as one word.
+  const compounds = words.slice(1).flatMap((word, at) => (isFiller(words[at] ?? '') ? [] : [stemmer(`${words[at]}${word}`)]));
+  return [...new Set([...compounds.filter(isKnown), ...telling.map(stemmer)])].map((stem, at, all) => {
+    const weight = isWeak(stem) ? WEAK_WEIGHT : 1;
+    const synonyms = synonymsOf(stem);
     // An unknown word has a typo, or is not finished yet.
-    const guesses = isKnown ? [] : index.search(stem, { prefix: at === all.length - 1, fuzzy: stem.length > 4 && 0.2 });
+    const guesses =
+      isKnown(stem) || synonyms.length > 0 ? [] : index.search(stem, { prefix: at === all.length - 1, fuzzy: stem.length > 4 && 0.2 });
     return new Map([
       ...guesses.flatMap(({ terms }) => terms.map((term) => [term, GUESS_WEIGHT] as const)),
-      ...synonymsOf(stem).map((term) => [term, SYNONYM_WEIGHT] as const),
-      [stem, 1],
+      ...synonyms.map((term) => [term, weight * SYNONYM_WEIGHT] as const),
+      [stem, weight],
     ]);
   });
 }
