@@ -1,4 +1,4 @@
-// Opens the manual. A link names a place, such as `use/try#exit-codes`.
+// Opens this manual, with its contents and its search. A link can name a page, such as `use/try`.
 import { defineCommand } from './command.ts';
 
 export const openManual = defineCommand({

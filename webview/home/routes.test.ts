@@ -8,6 +8,8 @@ test.each<[string, Route]>([
   ['#/paths', { page: 'paths' }],
   ['#/paths/cka/5', { page: 'paths', path: 'cka', stage: 5 }],
   ['#/review/a-1/2', { page: 'review', attempt: 'a-1', task: '2' }],
+  ['#/manual', { page: 'manual', place: '' }],
+  ['#/manual/use/keys/open-ports', { page: 'manual', place: 'use/keys#open-ports' }],
   ['#/task/canary', { page: 'step', step: 'task/canary' }],
   ['#/lesson/workspace/my%20course/100%25%23', { page: 'step', step: 'lesson/workspace/my course/100%#' }],
 ])('reads and writes %s', (hash, route) => {

@@ -7,7 +7,7 @@ export type Route =
   | { readonly page: 'review'; readonly attempt: string; readonly task?: string | undefined }
   /** `subject`: a lesson or drill, or the id of an attempt at an exam task or a mock exam. */
   | { readonly page: 'hand-in'; readonly subject: string }
-  /** `place` is a page with an optional anchor, such as `use/try#exit-codes`. Without it: the contents. */
+  /** `place` is a page with an optional anchor, such as `use/keys#replace-the-keys`. Without it: the contents. */
   | { readonly page: 'manual'; readonly place?: string }
   /** `step` is `lesson/NAME`, `drill/NAME` or `task/NAME`. The name of a teacher's lesson has slashes. */
   | { readonly page: 'step'; readonly step: string };

@@ -178,7 +178,7 @@ ${outline}
 ${dataElement(PACK_INDEX_ID, JSON.stringify(index).replaceAll('<', '\\u003c'))}
 ${inline === undefined ? '' : dataElement(INLINE_PACKS.home, inline.home)}
 <script>${inline === undefined ? loaders.served : loaders.singleFile}</script>
-${inline === undefined ? '' : dataElement(INLINE_PACKS.manual, inline.manual) + dataElement(INLINE_PACKS.rest, inline.rest)}
+${inline === undefined ? '' : dataElement(INLINE_PACKS.rest, inline.rest) + dataElement(INLINE_PACKS.manual, inline.manual)}
 </body>
 </html>
 `;

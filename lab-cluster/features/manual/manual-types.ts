@@ -22,7 +22,7 @@ export interface ManualPart {
 }
 
 export interface ManualPage {
-  /** Such as `use/try`. A *place* is an id with an optional anchor, such as `use/try#exit-codes`. The contents are the empty place. */
+  /** Such as `use/try`. A *place* is an id with an optional anchor, such as `use/keys#replace-the-keys`. The contents are the empty place. */
   readonly id: string;
   readonly title: string;
   /** Without the title. Each link has a place or a web address, and each picture its name. */
