@@ -433,11 +433,9 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         this.endPreview();
         return;
       case 'openManual':
-        await vscode.commands.executeCommand('kubelab.openManual', message.place);
-        return;
+        return vscode.commands.executeCommand('kubelab.openManual', message.place);
       case 'savePicture':
-        await vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
-        return;
+        return vscode.commands.executeCommand('kubelab.savePicture', message.pictures);
       case 'selected':
         this.#selections.fire(message.object);
         return;
@@ -451,8 +449,7 @@ export class ClusterView implements vscode.WebviewPanelSerializer, vscode.Dispos
         await writeAnalogy(vscode.workspace.getConfiguration(), message.analogy);
         return;
       case 'openLesson':
-        await vscode.commands.executeCommand('kubelab.openLessonText');
-        return;
+        return vscode.commands.executeCommand('kubelab.openLessonText');
       case 'answerLesson':
         this.#lessonAnswers.fire(message.choice);
         return;

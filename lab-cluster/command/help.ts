@@ -1,6 +1,7 @@
 // `kubelab help`: prints the contents of the manual, one of its pages, or the sections that answer a question.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { decodeText } from '../base/text/file-text.ts';
 import { MANUAL_FILE, type Manual } from '../features/manual/manual-types.ts';
 import { createSearch } from '../features/manual/search.ts';
 import { replaceLinks, sectionsOf } from '../features/manual/sections.ts';
@@ -25,7 +26,7 @@ export function showManual(query: string, output: Output, root = packageFolder()
     return 1;
   }
   const { terminal } = output;
-  for (const { text, tone = 'plain', isProse } of manualLines(JSON.parse(readFileSync(file, 'utf8')) as Manual, query)) {
+  for (const { text, tone = 'plain', isProse } of manualLines(JSON.parse(decodeText(readFileSync(file))) as Manual, query)) {
     if (terminal === undefined) output.out(text);
     else if (isProse === true) new RunScreen(terminal).say(text, tone);
     else terminal.write([{ text, tone }]);

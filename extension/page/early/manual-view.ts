@@ -14,7 +14,7 @@ export class ManualView {
   readonly frame: FrameView;
   readonly #header: Header;
   readonly #onOpen: (place: string) => void;
-  #loading: Promise<void> | undefined;
+  #isWanted = false;
   #manual: Manual | undefined;
   #place = '';
 
@@ -31,11 +31,12 @@ export class ManualView {
   show(place: string): void {
     this.#place = place;
     this.#post({ type: 'show', place });
-    this.#loading ??= this.#load();
+    if (!this.#isWanted) void this.#load();
   }
 
   async #load(): Promise<void> {
     const { frame } = this;
+    this.#isWanted = true;
     frame.element.replaceChildren(note('status', 'Loading the manual…'));
     try {
       const [script, text] = await Promise.all([shippedText('dist/webview/manual.js'), shippedText(MANUAL_FILE)]);
@@ -50,7 +51,7 @@ export class ManualView {
     } catch (error) {
       frame.element.replaceChildren(note('alert', (error as Error).message));
       // The network may be back at the next attempt.
-      this.#loading = undefined;
+      this.#isWanted = false;
     }
   }
 

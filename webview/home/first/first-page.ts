@@ -31,8 +31,8 @@ export function firstPage(context: HomeContext): TemplateResult {
     </div>
     <div class="choices ${paths.length > 4 ? 'has-many' : ''}">${choices(context, paths)}</div>
     <div class="other-places">
-      ${place(href({ page: 'playground' }), 'terminal', 'Playground', 'An empty cluster for your own files.')}
-      ${place(href({ page: 'teach' }), 'board', 'Teach', 'Set homework, and grade the hand-ins.')}
+      ${place(href({ page: 'playground' }), 'terminal', 'Playground', 'A cluster for your own files.')}
+      ${place(href({ page: 'teach' }), 'board', 'Teach', 'Set and grade homework.')}
       ${place(href({ page: 'manual' }), 'lesson', 'Manual', 'Guides, reference and search.')}
     </div>
     <small>Have you started on another computer? <button class="link" @click=${() => send({ type: 'importProgress' })}>Load your progress</button></small>
@@ -58,7 +58,7 @@ function startButton({ state, href }: HomeContext): TemplateResult | typeof noth
 
 function place(link: string, shape: HomeIcon, title: string, sentence: string): TemplateResult {
   return html`<a class="box row" href=${link}>
-    ${icon(shape)}<b>${title}</b><span class="muted no-phone ellipsis">${sentence}</span><span class="grow"></span>${icon('right')}
+    ${icon(shape)}<b>${title}</b><span class="muted wide-only ellipsis">${sentence}</span><span class="grow"></span>${icon('right')}
   </a>`;
 }
 
@@ -71,7 +71,7 @@ addStyles(`
 .first-page .has-many{grid-template-columns:repeat(3,1fr)}
 .first-page>small{margin-top:12px}
 .other-places{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:16px;margin-top:16px}
-.other-places a{height:52px;padding:0 14px 0 22px;border-radius:10px;gap:10px}
+.other-places a{height:52px;padding:0 14px 0 18px;border-radius:10px;gap:8px}
 .other-places a:hover{background:var(--tint)}
 .other-places .icon:first-child{margin-right:7px}
 @media(max-height:740px){.hero{margin:8px 0 28px}}
