@@ -44,7 +44,9 @@ export class ManualApp {
 
   /** A browser does not say that Back or Forward was pressed, so a neighbour in the trail counts as that. */
   #showForHost(place: string): void {
-    const isWeb = this.#start?.host === 'web';
+    // The host names the place again when it sends the pages.
+    if (this.#start === undefined) return;
+    const isWeb = this.#start.host === 'web';
     if (isWeb && place === this.#trail.current?.place) return;
     const step = isWeb ? ([-1, 1] as const).find((each) => this.#trail.neighbour(each) === place) : undefined;
     this.#go(step ?? place);
