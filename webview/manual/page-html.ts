@@ -72,7 +72,9 @@ rules['fence'] = (tokens, index) => {
   const text = content.trimEnd();
   const code = highlighter.getLanguage(language) === undefined ? escapeHtml(text) : highlighter.highlight(text, { language }).value;
   const copy = ['', 'text'].includes(language) ? '' : '<button class="copy" aria-live="polite">Copy</button>';
-  return `<div class="block"><pre tabindex="0"><code data-language="${escapeHtml(language)}">${code.replace(/[✓✗≈]/g, (sign) => `<span data-sign="${sign}">${sign}</span>`)}</code></pre>${copy}</div>\n`;
+  // A long sentence of a program wraps, as in a terminal. Columns and files scroll.
+  const wraps = ['', 'text', 'console'].includes(language) && !/^(?=.{80}).*\S {2,}\S/m.test(text);
+  return `<div class="block${wraps ? ' wraps' : ''}"><pre tabindex="0"><code data-language="${escapeHtml(language)}">${code.replace(/[✓✗≈]/g, (sign) => `<span data-sign="${sign}">${sign}</span>`)}</code></pre>${copy}</div>\n`;
 };
 
 rules['code_inline'] = (tokens, index) => {

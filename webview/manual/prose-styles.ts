@@ -27,6 +27,7 @@ addStyles(`
 .block pre{margin:0;padding:14px 18px;overflow:auto;border:1px solid var(--line);border-radius:10px;font-size:15px;line-height:21px;
   background:linear-gradient(var(--tint),var(--tint)) right/24px 100% no-repeat local,linear-gradient(90deg,#0000,var(--outline)) right/20px 100% no-repeat var(--tint)}
 .block code{display:block;width:max-content;line-height:inherit}
+@media(min-width:600px){.wraps code{width:auto;white-space:pre-wrap;overflow-wrap:anywhere}}
 .copy{position:absolute;top:8px;right:8px;padding:0 10px;border:1px solid var(--outline);border-radius:6px;background:var(--bg);font-size:12px;opacity:0}
 .block:hover .copy,.copy:focus-visible{opacity:1}
 @media(hover:none){.copy{top:-13px;opacity:1}.block:has(.copy){margin-top:24px}}
@@ -54,7 +55,7 @@ tr:is(.is-target,.is-found){background:var(--acc0);box-shadow:inset 3px 0 var(--
 :is(p,li).is-found{border-radius:2px;background:var(--acc0);box-shadow:0 0 0 6px var(--acc0),0 0 0 7px var(--ring)}
 .block pre.is-found{border-color:var(--acct)}
 
-.picture{display:block;max-width:100%;margin:20px 0;border:1px solid var(--outline);border-radius:10px;overflow:hidden;background:var(--tint);cursor:zoom-in}
+.picture{display:block;max-width:100%;margin:20px 0;background:var(--tint);box-shadow:0 0 0 1px var(--line);cursor:zoom-in}
 .picture img{display:block;max-width:100%;max-height:none;height:auto}
 .picture img:not([src]){opacity:0}
 
