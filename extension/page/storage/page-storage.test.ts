@@ -93,14 +93,14 @@ test('a row that becomes unreadable blocks no other write, and is saved after an
   expect([other.get('a'), tab.problem]).toEqual(['new', undefined]);
 });
 
-test('the late result of a repeated read replaces no newer change', async () => {
+test.each(['this', 'another'])('the late result of a repeated read replaces no newer change of %s tab', async (tab) => {
   const { faults } = useBrowserStorage();
   const [first, second] = [await newTab(), await newTab()];
   faults.lostText = 'large';
   await save(first, { a: 'old', b: 'large' });
   const reported = new Promise((resolve) => second.onDidChangeProblem(resolve));
   await new Promise((resolve) => setTimeout(resolve, 100));
-  await Promise.all([save(second, { a: 'new' }), reported]);
+  await Promise.all([save(tab === 'this' ? second : first, { a: 'new' }), reported]);
   expect(second.get('a')).toBe('new');
 });
 
