@@ -70,7 +70,7 @@ export const pickers: Readonly<Record<PickerName, Picker>> = {
     title: 'Lessons and Teaching…',
     keywords: 'Hint, Skip, Practise, Export, Write',
   },
-  samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…', keywords: 'Manual, Example App, Supported Features' },
+  samples: { id: 'kubelab.samplesPicker', title: 'Samples and Help…', keywords: 'Manual, Example App, Features' },
 };
 
 export const pickerCommands = Object.values(pickers).map(
