@@ -52,9 +52,9 @@ export class HomeView {
     this.#manualRoute = place === undefined ? undefined : route;
     this.#view.element.hidden = place !== undefined;
     this.#manual.frame.element.hidden = place === undefined;
-    this.#setShown(true);
     if (place === undefined) this.#showHome(route);
-    else this.#manual.show(place);
+    this.#setShown(true);
+    if (place !== undefined) this.#manual.show(place);
     // Its search opens with a key.
     if (entersManual) this.focus();
   }
