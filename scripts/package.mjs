@@ -6,7 +6,6 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { publicAddresses } from './lib/details-page.mjs';
 import { readFlags } from './lib/flags.mjs';
-import { checkInstallations } from './lib/installations.mjs';
 import { root, vsixFile } from './lib/paths.mjs';
 import { createReport } from './lib/report.mjs';
 import { runStep } from './lib/steps.mjs';
@@ -19,6 +18,8 @@ await packExtension(vsixFile, flags['public-url']);
 console.log(`${path.relative(root, vsixFile)}: ${(statSync(vsixFile).size / 1024).toFixed(0)} KB`);
 if (flags.check) {
   const report = createReport();
+  // It needs npm packages, which a new clone does not have yet.
+  const { checkInstallations } = await import('./lib/installations.mjs');
   await checkInstallations(report);
   report.end();
 }
