@@ -30,9 +30,8 @@ async function choosesFix(user: User, index: number): Promise<void> {
 test('a warning follows closed and open files, and quick fixes repair it or switch it off', () =>
   withUser({ hasCluster: false, files: { 'web.yaml': web, 'colours.yaml': configMapText('colours') } }, async (user) => {
     await user.opens('web.yaml');
-    expect(diagnosticsOf(user)).toMatchObject([
-      { severity: 1, source: 'kubelab', code: { target: { path: expect.stringMatching(/docs.reference.warnings\.md$/) as string } } },
-    ]);
+    const target = { path: 'kubelab.openManual', query: expect.stringContaining('reference/warnings#') as string };
+    expect(diagnosticsOf(user)).toMatchObject([{ severity: 1, source: 'kubelab', code: { target } }]);
     await user.writes('colours.yaml', configMapText('colurs'));
     expect(await warnedLines(user)).toEqual([]);
     await user.opens('colours.yaml');
