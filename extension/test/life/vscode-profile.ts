@@ -72,9 +72,18 @@ class VscodeScreen extends Screen {
         (value) => value.includes('-ada-'),
       ),
     );
-    await input.press('Enter');
+    // The dialog proposes the user's real home folder.
+    const file = path.join(this.#folder, name);
+    await input.fill(file);
+    // It ignores Enter while it lists the other folder.
+    const accept = () => input.press('Enter', { timeout: 2000 }).catch(() => undefined);
+    await until(
+      'the end of the dialog',
+      () => accept().then(() => input.count()),
+      (count) => count === 0,
+    );
     await this.see('home', '.hand-in', `Saved as ${name}`);
-    return readFileSync(path.join(this.#folder, name), 'utf8');
+    return readFileSync(file, 'utf8');
   }
 
   warnings(): Promise<readonly string[]> {
