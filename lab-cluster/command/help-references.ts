@@ -8,5 +8,7 @@ export function withHelpCommands(text: string): string {
 
 /** For whole lines. `RunScreen` replaces them itself, before it breaks a line. */
 export function referringOutput(output: Output): Output {
-  return Object.assign(Object.create(output) as Output, { out: (line: string) => output.out(withHelpCommands(line)) });
+  // A spread would call the getter of `terminal` at once.
+  const copy = Object.defineProperties({}, Object.getOwnPropertyDescriptors(output)) as Output;
+  return Object.assign(copy, { out: (line: string) => output.out(withHelpCommands(line)) });
 }
