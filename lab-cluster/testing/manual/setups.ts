@@ -21,6 +21,7 @@ export const NOT_RUN: readonly { readonly begins: string; readonly reason: strin
   { begins: 'npm ', reason: 'a script of this repository, which is a phase of the tests or needs other programs' },
   { begins: 'ORACLE_DIR=', reason: 'the same' },
   { begins: 'KUBEBUILDER_ASSETS=', reason: 'needs Go and an operator. The tests of `command/envtest/` start the programs as envtest does' },
+  { begins: 'code --install-extension', reason: 'needs VS Code. `npm run package -- --check` installs the extension' },
   { begins: 'helm template', reason: 'needs helm' },
   { begins: 'openssl req -x509', reason: 'needs a real OpenSSL, for a server on this computer' },
   { begins: 'etcdctl --endpoints', reason: 'needs a real etcdctl. The tests of `host/node/grpc/` use one' },
