@@ -18,7 +18,8 @@ export function useBrowserStorage({ hasLocks = true } = {}) {
   const factory = new IDBFactory();
   const connections: IDBDatabase[] = [];
   const channels: BroadcastChannel[] = [];
-  const [locks, session] = [new Set<string>(), new Map<string, string>()];
+  const [locks, session, local] = [new Set<string>(), new Map<string, string>(), new Map<string, string>()];
+  const page = new EventTarget();
   const open = (name: string, version: number): IDBOpenDBRequest => {
     if (faults.ofOpening !== undefined) throw new DOMException('Cannot open.', faults.ofOpening);
     const request = factory.open(name, version);
@@ -39,7 +40,9 @@ export function useBrowserStorage({ hasLocks = true } = {}) {
     indexedDB: { open },
     IDBKeyRange,
     navigator: hasLocks ? { locks: { request } } : {},
-    sessionStorage: { getItem: (key: string) => session.get(key) ?? null, setItem: session.set.bind(session) },
+    sessionStorage: webStorage(session),
+    localStorage: webStorage(local),
+    addEventListener: page.addEventListener.bind(page),
     BroadcastChannel: class extends BroadcastChannel {
       constructor(name: string) {
         super(name);
@@ -57,8 +60,19 @@ export function useBrowserStorage({ hasLocks = true } = {}) {
   });
   /** The open tabs hear no more of each other. */
   const dropMessages = (): void => channels.forEach((channel) => (channel.onmessage = null));
+  /** The open tabs are busy, and read each message this much later. */
+  const delayMessages = (ms: number): void => {
+    for (const channel of channels) {
+      const read = channel.onmessage?.bind(channel);
+      channel.onmessage = (event) => setTimeout(() => read?.(event), ms);
+    }
+  };
   onTestFinished(() => channels.forEach((channel) => Object.assign(channel, { postMessage() {} }).close()));
-  return { faults, connections, locks, session, dropMessages };
+  return { faults, connections, locks, session, local, page, dropMessages, delayMessages };
+}
+
+function webStorage(items: Map<string, string>) {
+  return { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items), removeItem: items.delete.bind(items) };
 }
 
 /** fake-indexeddb has no public way to fail a request, so this wraps the one that it has just queued. */

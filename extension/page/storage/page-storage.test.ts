@@ -151,6 +151,18 @@ test.each([true, false])('each tab of a course gets its own number (Web Locks: %
   expect(tabs).toEqual(['1', '2', 'mine-1']);
 });
 
+test('without Web Locks, a busy tab keeps its number, and a closed one lets no tab wait', async () => {
+  const { session, local, page, delayMessages } = useBrowserStorage({ hasLocks: false });
+  await openStorage('browser', '');
+  session.clear();
+  delayMessages(500);
+  expect((await openStorage('browser', '')).tab).toBe('2');
+  page.dispatchEvent(new Event('pagehide'));
+  expect([...local.keys()]).toEqual([]);
+  page.dispatchEvent(new Event('pageshow'));
+  expect([...local.keys()]).toEqual(['kubelab-tab-1', 'kubelab-tab-2']);
+});
+
 test('a new visit finds the mock exam of a closed second tab, and a reloaded tab keeps its number', async () => {
   const { locks, session } = useBrowserStorage();
   const open = async (): Promise<string> => (await openStorage('browser', '')).tab;

@@ -68,6 +68,11 @@ test.each([
   await (await profile()).addInitScript(`${script};`);
   const first = await ready(openPage(LESSON_2));
   await first.replaceText('# mine');
+  // The first tab now answers late, as a busy one does.
+  await first.page.evaluate(`{
+    const { postMessage } = BroadcastChannel.prototype;
+    BroadcastChannel.prototype.postMessage = function (data) { setTimeout(() => postMessage.call(this, data), 1000) };
+  }; undefined`);
   const second = await ready(openPage(LESSON_2));
   expect(await second.editorText()).toContain('kind: Pod');
   await second.replaceText('# yours');
