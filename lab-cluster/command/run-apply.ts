@@ -1,11 +1,10 @@
 // Applies the inputs of `kubelab run`: manifests and overlays as kubectl does, and a chart as a release of Helm.
 import { counted } from '../base/text/phrases.ts';
-import { loadHelm } from '../clients/helm/load-helm.ts';
-import type { ChartRequest } from '../clients/helm/release/release-requests.ts';
-import { applyManifests, type Outcome } from '../clients/kubectl/apply.ts';
+import type { Outcome } from '../clients/kubectl/apply.ts';
 import { readObjects } from '../clients/kubectl/read-objects.ts';
-import { isBuiltInGroup, RestMapper, storedResources } from '../clients/kubectl/resources.ts';
+import { isBuiltInGroup, storedResources } from '../clients/kubectl/resources.ts';
 import { CHART_WARNINGS } from '../clients/manifests/warnings/switches.ts';
+import { type ChartPart, Installer, isChart } from '../clients/project/installer.ts';
 import { overlayCommand } from '../clients/sources/places.ts';
 import type { SourceProblem } from '../clients/sources/source-types.ts';
 import type { Output } from '../host/node/terminal-output.ts';
@@ -43,7 +42,7 @@ interface Options {
 export class Applier {
   readonly #cluster: Cluster;
   readonly #api: ClusterApi;
-  readonly #mapper: RestMapper;
+  readonly #installer: Installer;
   readonly #args: SourceArguments;
   /** Of the input that is being applied. */
   #namespace: string | undefined;
@@ -54,7 +53,7 @@ export class Applier {
   constructor(cluster: Cluster, args: SourceArguments, { output, maxListed, images }: Options) {
     this.#cluster = cluster;
     this.#api = new ClusterApi(cluster);
-    this.#mapper = new RestMapper(this.#api);
+    this.#installer = new Installer(this.#api, cluster);
     this.#args = args;
     this.#output = output;
     this.#maxListed = maxListed;
@@ -93,9 +92,9 @@ export class Applier {
   }
 
   async #applySource(input: NamedSource): Promise<Result> {
-    const { source, request } = input.rendered;
+    const { source } = input.rendered;
     const shown = input.shown(source.path);
-    const result = await (request ? this.#install(input, request, shown) : this.#applyOverlay(input, shown));
+    const result = await (isChart(input) ? this.#install(input, shown) : this.#applyOverlay(input, shown));
     for (const line of this.#placeLines(input, result)) this.#output.err(line);
     const gaps = (input.leftOut ?? []).filter(({ report }) => report === 'unchecked');
     for (const { text } of gaps) this.#output.err(`error: ${text}`);
@@ -108,28 +107,19 @@ export class Applier {
     return { ok: outcomes.every(({ ok }) => ok), outcomes };
   }
 
-  async #install({ files, shown: nameOf }: NamedSource, request: ChartRequest, shown: string): Promise<Result> {
-    const cluster = this.#cluster;
-    const { name, valueFiles, set = [] } = request;
+  async #install(chart: NamedSource & ChartPart, shown: string): Promise<Result> {
+    const { name, valueFiles, set = [] } = chart.rendered.request;
     // The text of `--set` may have a password.
-    const flags = [...valueFiles.map((file) => ` -f ${nameOf(file)}`), set.length > 0 ? ' --set …' : '', this.#namespaceFlag];
+    const flags = [...valueFiles.map((file) => ` -f ${chart.shown(file)}`), set.length > 0 ? ' --set …' : '', this.#namespaceFlag];
     this.#output.out(`$ helm upgrade --install ${name} ${shown}${flags.join('')}`);
-    const api = {
-      request: this.#api.request.bind(this.#api),
-      dateMs: () => cluster.dateMs,
-      pause: (ms: number) => {
-        cluster.runUntil(cluster.nowUs + ms * 1000);
-        return Promise.resolve();
-      },
-    };
-    const { ok, lines, outcomes } = await loadHelm().installOrUpgrade(api, files, request);
+    const { ok, lines, outcomes } = await this.#installer.installChart(chart);
     for (const line of lines) (ok ? this.#output.out : this.#output.err)(line);
     return { ok, outcomes, lines };
   }
 
   async #apply(objects: readonly unknown[], source: string): Promise<readonly Outcome[]> {
     const output = this.#output;
-    const outcomes = await applyManifests(this.#api, this.#mapper, objects, { source, namespace: this.#namespace ?? 'default' });
+    const outcomes = await this.#installer.apply(objects, { source, namespace: this.#namespace ?? 'default' });
     // An outcome with more lines has a warning.
     const isPlain = ({ change, lines }: Outcome): boolean =>
       outcomes.length > this.#maxListed && change === 'created' && lines.length === 1;

@@ -3,6 +3,7 @@ import { renderChartEntry } from './chart-entry.ts';
 import { runHelm, runHelmOnNode } from './cli/run-helm.ts';
 import { previewChart } from './preview-chart.ts';
 import { diffRelease, installOrUpgrade, listReleases, uninstallRelease } from './release/from-files.ts';
+import { checkOwner, checkRelease, writeObject } from './release/single-steps.ts';
 import { createTextRenderer } from './render-text.ts';
 import { missingArchives } from './repository/remote/missing-archives.ts';
 
@@ -14,6 +15,9 @@ export const helm = {
   missingArchives,
   createTextRenderer,
   installOrUpgrade,
+  checkRelease,
+  checkOwner,
+  writeObject,
   diffRelease,
   uninstallRelease,
   listReleases,

@@ -6,6 +6,8 @@ import { utf8OnlyText } from '../rendering/utf8-only.ts';
 import { type Chart, type ChartFile, fileOf } from './chart/chart.ts';
 import { loadRequested, type MissingDependency, missingDependencies } from './chart/prepare-chart.ts';
 import type { ChartRequest } from './release/release-requests.ts';
+import type { ReleaseContent } from './release/release-types.ts';
+import { contentOf } from './release/render-release.ts';
 import { DEFAULT_CAPABILITIES } from './render/capabilities.ts';
 import { OutputMemory } from './render/output-memory.ts';
 import { renderChart } from './render/render-chart.ts';
@@ -32,6 +34,7 @@ export interface PreviewedChart {
   readonly missing: readonly (MissingDependency & { readonly isEnabled: boolean })[];
   /** The user's values with all defaults, as JSON. */
   values(): unknown;
+  content(): ReleaseContent;
   placeOfValue(path: ValuePath): Place | undefined;
   readonly placeInFile: typeof placeInFile;
 }
@@ -146,6 +149,7 @@ function previewed(chart: Chart, user: UserValues, rendering: ChartRendering, { 
     missing,
     isComplete: missing.length === 0 && !preparation?.skipped?.length && parts.every((part) => hasAll(part.chart)),
     values: () => (values ??= plainOf(mergeMaps(withDefaults(tree, user.values), rendering.values))),
+    content: () => contentOf(rendering, { values: user }),
     placeOfValue: (path) => placeOfValue(tree, user, path) ?? rendering.placeOfValue(path),
     placeInFile,
   };

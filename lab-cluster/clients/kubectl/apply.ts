@@ -7,10 +7,10 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
 import { userAgentOf } from '../../api/shared/requests/release.ts';
 import { neededDefinitions, untilEstablished } from './apply-definitions.ts';
-import { applyObject, type ApplyTarget } from './apply-object.ts';
+import { applyObject, type ApplyTarget, withoutVersion } from './apply-object.ts';
 import { isFailure, type KubeApi } from './kube-api.ts';
 import { objectName, refusal, warning } from './kubectl-words.ts';
-import { collectionName, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
+import { collectionName, collectionPath, objectPath, type ObjectRef, type Resource, type RestMapper } from './resources.ts';
 import { isMap, stringAt } from './values.ts';
 
 const fieldManager = 'kubectl-client-side-apply';
@@ -22,6 +22,8 @@ export interface ApplyOptions {
   readonly namespace: string;
   /** Like `--dry-run=server`: the server returns the result but stores nothing. */
   readonly dryRun?: boolean;
+  /** False is like `--validate=false`: the server drops unknown fields. */
+  readonly validates?: boolean;
 }
 
 /** The result for one object. `lines` are printed unchanged. */
@@ -63,6 +65,24 @@ export async function applyManifests(
   return outcomes.length > 0 ? outcomes : [failed(['error: no objects passed to apply'])];
 }
 
+/** Like `kubectl create -f`, for one object. */
+export async function createManifest(api: KubeApi, mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<Outcome> {
+  const target = await resolveTarget(mapper, manifest, options);
+  if (typeof target === 'string') return failed([target]);
+  const response = await api.request({
+    method: 'POST',
+    path: collectionPath(target.resource, target.namespace),
+    query: { ...writeQuery(options), fieldManager: 'kubectl-create' },
+    headers: { ...headersOf(api), 'content-type': 'application/json' },
+    body: JSON.stringify(withoutVersion(target.manifest)),
+  });
+  if (isFailure(response)) return failed([refusal(response.body, 'creating', options.source)], refOf(target), response.body);
+  const after = response.body as KubeObject;
+  const { name } = after.metadata;
+  const lines = [`${objectName(target.resource, name)} ${changeText('created', options)}`];
+  return { ok: true, lines, ref: refOf({ ...target, name }), change: 'created', after };
+}
+
 /** Deletes the objects of the manifests in order, and the definitions of their kinds last. */
 export async function deleteManifests(
   api: KubeApi,
@@ -89,10 +109,17 @@ async function forEachTarget(
   const outcomes: Outcome[] = [];
   mapper.forgetCustom();
   for (const manifest of manifests) {
-    const target = await resolve(mapper, manifest, options);
+    const resolved = await resolveTarget(mapper, manifest, options);
+    const target = typeof resolved !== 'string' && resolved.name === '' ? missingName(resolved, options) : resolved;
     outcomes.push(typeof target === 'string' ? failed([target]) : await act(target));
   }
   return outcomes;
+}
+
+function missingName({ manifest, resource: { kind } }: ApplyTarget, { source }: ApplyOptions): string {
+  const generated = stringAt(manifest['metadata'], 'generateName');
+  if (generated) return `error: from ${generated}: cannot use generate name with apply`;
+  return `error: error when retrieving current configuration of: ${kind} from ${JSON.stringify(source)}: resource name may not be empty`;
 }
 
 function failed(lines: readonly string[], ref?: ObjectRef, status?: Status): Outcome {
@@ -104,8 +131,8 @@ function headersOf({ release = BASE_RELEASE }: KubeApi): Readonly<Record<string,
 }
 
 /** The query parameters of a write. */
-function writeQuery({ dryRun }: ApplyOptions): Readonly<Record<string, string>> {
-  return { fieldManager, fieldValidation: 'Strict', ...(dryRun === true && { dryRun: 'All' }) };
+function writeQuery({ dryRun, validates = true }: ApplyOptions): Readonly<Record<string, string>> {
+  return { fieldManager, fieldValidation: validates ? 'Strict' : 'Ignore', ...(dryRun === true && { dryRun: 'All' }) };
 }
 
 /** The text that kubectl prints after an object's name. */
@@ -114,7 +141,7 @@ function changeText(change: string, { dryRun }: ApplyOptions): string {
 }
 
 /** Finds the resource, namespace and name for a manifest. Returns kubectl's error text if that fails. */
-async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<ApplyTarget | string> {
+export async function resolveTarget(mapper: RestMapper, manifest: unknown, options: ApplyOptions): Promise<ApplyTarget | string> {
   const file = JSON.stringify(options.source);
   if (!isMap(manifest)) return `error: error parsing ${file}: a manifest must be a map of fields`;
   const apiVersion = stringAt(manifest, 'apiVersion');
@@ -131,9 +158,6 @@ async function resolve(mapper: RestMapper, manifest: unknown, options: ApplyOpti
       `no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first`
     );
   }
-  const generated = stringAt(metadata, 'generateName');
-  if (name === '' && generated) return `error: from ${generated}: cannot use generate name with apply`;
-  if (name === '') return `error: error when retrieving current configuration of: ${kind} from ${file}: resource name may not be empty`;
   const namespace = resource.namespaced ? (ownNamespace ?? options.namespace) : undefined;
   return {
     resource,

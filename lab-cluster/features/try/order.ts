@@ -4,9 +4,10 @@ import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { dataReferencesOf } from '../../clients/application/references.ts';
 import { kindsWithPods, workloadOf } from '../../clients/application/workload.ts';
 import { stringAt } from '../../clients/kubectl/values.ts';
+import { isChart } from '../../clients/project/installer.ts';
 import { isClusterWide } from '../../clients/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../clients/project/release.ts';
-import { linesOfField, objectNameOf, type Written } from './trial.ts';
+import { isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
 
 /**
@@ -34,10 +35,9 @@ function hooksOf(manifest: unknown): string | undefined {
 export function orderCauses(written: Written): readonly TryCause[] {
   const { parts } = written.release;
   const objectsOf = ({ manifests }: ReleasePart): readonly KubeObject[] => manifests.filter(isNamed);
-  const charts = parts.filter(({ source }) => 'rendered' in source && source.rendered.source.type === 'chart');
+  const charts = parts.filter(({ source }) => isChart(source));
   // Flux and Argo CD sort the objects themselves.
-  const sorted = new Set(written.request.project.applications.flatMap((each) => (each.isDelivered ? each.parts : [])));
-  const plain = parts.filter(({ source }) => 'text' in source && !sorted.has(source)).flatMap(objectsOf);
+  const plain = parts.filter((part) => 'text' in part.source && !isDelivered(written, part)).flatMap(objectsOf);
   return [...lateDefinitions(written, plain), ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart)))];
 }
 

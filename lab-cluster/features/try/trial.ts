@@ -1,10 +1,11 @@
 // The state of one try: the files, their model, and the cluster that runs them.
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import type { Path } from '../../api/shared/schema/field-path.ts';
+import { type Path, valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Application } from '../../clients/application/application.ts';
 import type { ObjectName } from '../../clients/application/model-types.ts';
+import { stringAt } from '../../clients/kubectl/values.ts';
 import type { Need } from '../../clients/project/needs/need-types.ts';
-import type { Release } from '../../clients/project/release.ts';
+import type { Release, ReleasePart } from '../../clients/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { FileLine, TryCause, TryRequest } from './try-types.ts';
 
@@ -21,7 +22,7 @@ export interface Trial extends Written {
   /** The user's objects as the API server has returned them, by `plural/namespace/name`. */
   readonly applied: Map<string, KubeObject>;
   readonly rejected: Rejection[];
-  /** A warning for each command or object that the try has left out. */
+  /** What the try has gone past: commands and objects that it has left out, and the refusals of helm and kubectl. */
   readonly skipped: TryCause[];
 }
 
@@ -37,6 +38,20 @@ export function objectNameOf({ kind, metadata: { namespace, name } }: KubeObject
 
 export function nameKey({ kind, namespace, name }: ObjectName): string {
   return `${kind}/${namespace}/${name}`;
+}
+
+/** The same for all manifests of one object, also with stand-ins. */
+export function identityOf(manifest: unknown, release: Release): string {
+  const metadata = valueAt(manifest, ['metadata']);
+  const name = stringAt(metadata, 'name') || stringAt(metadata, 'generateName');
+  return [stringAt(manifest, 'apiVersion'), stringAt(manifest, 'kind'), stringAt(metadata, 'namespace') || release.namespace, name].join(
+    ' ',
+  );
+}
+
+/** Whether Flux or Argo CD applies the part. */
+export function isDelivered({ request }: Written, { source }: ReleasePart): boolean {
+  return request.project.applications.some((each) => each.isDelivered && each.parts.includes(source));
 }
 
 export function linesOfField({ release, request }: Written, object: KubeObject, field: Path): readonly FileLine[] {

@@ -1,5 +1,6 @@
 // Tries a project in a cluster of its own: supplies its needs, creates its objects, lets them settle, and reports.
 import { correctedNeeds } from '../../clients/project/config/corrected-needs.ts';
+import { Installer } from '../../clients/project/installer.ts';
 import { modelWithNeeds } from '../../clients/project/needs/needs.ts';
 import { roomFor } from '../../clients/project/needs/room.ts';
 import { withStandIns } from '../../clients/project/needs/stand-ins.ts';
@@ -13,12 +14,13 @@ import { installStage } from './install.ts';
 import { defaultClassNeeds, imageNeeds } from './local-needs.ts';
 import { metNeeds } from './met-needs.ts';
 import { stageOf } from './order.ts';
+import { chartRefusals } from './refusals.ts';
 import { reportOf } from './report.ts';
 import { Settler } from './settle.ts';
 import { keepingFailedPods, withSubstitutes } from './substitutes.ts';
 import { skipUnjudgedCommands } from './skipped-commands.ts';
 import { supplyNeeds } from './supply.ts';
-import type { Trial } from './trial.ts';
+import { identityOf, type Trial } from './trial.ts';
 import type { TryRequest, TryResult } from './try-types.ts';
 
 const MAX_PODS = 2000;
@@ -57,6 +59,7 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   if (preset.names !== undefined && needs.some(({ kind, name }) => kind === 'node' || name.includes('/hostname=node-')))
     return refused(`error: a try with the preset ${preset.name} does not support files that name a node. Use --preset kubeadm`);
   const trial: Trial = { request, release, model, needs, cluster, applied: new Map(), rejected: [], skipped: [] };
+  trial.skipped.push(...(await chartRefusals(trial, new Installer(new ClusterApi(cluster), cluster))));
   await progress('supplying the stand-ins');
   await prepareCluster(trial);
   const api = new ClusterApi(cluster);
@@ -86,10 +89,9 @@ export function needsToTry(
 }
 
 /** Of several manifests of one object, the last one counts. */
-function distinctManifests({ parts, namespace }: Release): readonly unknown[] {
-  const all = parts.flatMap(({ manifests }) => manifests).filter((manifest) => stageOf(manifest) !== 'never');
-  const idOf = (each: unknown): unknown =>
-    isNamed(each) ? `${each.apiVersion} ${each.kind} ${each.metadata.namespace || namespace} ${each.metadata.name}` : each;
+function distinctManifests(release: Release): readonly unknown[] {
+  const all = release.parts.flatMap(({ manifests }) => manifests).filter((manifest) => stageOf(manifest) !== 'never');
+  const idOf = (each: unknown): unknown => (isNamed(each) ? identityOf(each, release) : each);
   return [...new Map(withSubstitutes(all).map((manifest) => [idOf(manifest), manifest])).values()];
 }
 

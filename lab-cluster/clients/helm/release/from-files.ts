@@ -113,7 +113,7 @@ function inputOf(api: ReleaseApi, files: SourceFiles, request: ChartRequest): Ch
 
 type Action = (client: ReleaseClient, print: (text: string) => void) => Task<Release | undefined>;
 
-async function perform(api: ReleaseApi, { namespace }: ReleaseName, action: Action): Promise<ReleaseResult> {
+export async function perform(api: ReleaseApi, { namespace }: ReleaseName, action: Action): Promise<ReleaseResult> {
   const lines: string[] = [];
   const print = (text: string): void => void lines.push(...text.replace(/\n$/, '').split('\n'));
   const client = new ReleaseClient(
@@ -142,8 +142,9 @@ async function perform(api: ReleaseApi, { namespace }: ReleaseName, action: Acti
     const { version = 0, info, manifest = '' } = step.value ?? {};
     return { ok: true, lines, outcomes, revision: version, notes: info?.notes ?? '', manifest };
   } catch (thrown) {
-    print(`Error: ${caught(thrown).message}`);
-    return { ok: false, lines, outcomes, revision: 0, notes: '', manifest: '' };
+    const error = caught(thrown).message;
+    print(`Error: ${error}`);
+    return { ok: false, error, lines, outcomes, revision: 0, notes: '', manifest: '' };
   }
 }
 

@@ -46,6 +46,7 @@ export interface InlineValues {
 
 export interface ReleaseResult {
   readonly ok: boolean;
+  readonly error?: string;
   /** What helm prints. A failure ends with its `Error: …`. */
   readonly lines: readonly string[];
   /** One for each object that helm wrote, deleted or was refused, also for hooks. */

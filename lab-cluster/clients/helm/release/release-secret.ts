@@ -13,6 +13,8 @@ export const SYSTEM_LABELS: readonly string[] = ['name', 'owner', 'status', 'ver
 
 /** A Secret has at most 1 MB, and real releases shrink to a tenth or so. */
 const MAX_RELEASE_BYTES = 64_000_000;
+/** base64 adds a third. */
+const SMALL_RELEASE_BYTES = 750_000;
 
 export function secretName(name: string, revision: number): string {
   return `sh.helm.release.v1.${name}.v${revision}`;
@@ -35,6 +37,11 @@ export function secretOf({ labels, ...release }: Release, stamp: Release['labels
     type: 'helm.sh/release.v1',
     data: { release: base64OfLatin(base64OfLatin(packed(release))) },
   };
+}
+
+/** Whether the release fits into a Secret even without compression, which takes long. */
+export function surelyFits(release: Release): boolean {
+  return toBytes(JSON.stringify(release)).length < SMALL_RELEASE_BYTES;
 }
 
 /** A command stores a revision several times, and only its small parts change in between. */

@@ -104,3 +104,6 @@ export interface ActionOptions {
 
 export const DEFAULT_TIMEOUT_MS = 300_000;
 export const DEFAULT_MAX_HISTORY = 10;
+
+/** What a chart and its values contribute to a release. */
+export type ReleaseContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;

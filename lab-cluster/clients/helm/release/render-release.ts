@@ -16,7 +16,7 @@ import { renderChart } from '../render/render-chart.ts';
 import type { Capabilities, ChartOptions, ChartRendering, HookDocument, Lookup, ReleaseFacts } from '../render/render-types.ts';
 import type { UserValues } from '../values/user-values.ts';
 import { prefixed, type ReleaseClient } from './release-client.ts';
-import type { Hook, Release, StoredChart, StoredFile } from './release-types.ts';
+import type { Hook, ReleaseContent, StoredChart, StoredFile } from './release-types.ts';
 
 export interface ChartInput {
   readonly chart: Chart;
@@ -103,7 +103,7 @@ export function* checkRendering(client: ReleaseClient, { warnings, unknown, fail
   if (failure !== undefined) fail(failure.message);
 }
 
-export function contentOf(rendering: ChartRendering, { values }: ChartInput): Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'> {
+export function contentOf(rendering: ChartRendering, { values }: Pick<ChartInput, 'values'>): ReleaseContent {
   const { chart, documents, hooks } = rendering;
   return {
     chart: storedChart(chart),

@@ -1,15 +1,10 @@
 // Installs a release with the repairs to prove: manifests and overlays as kubectl does, and a chart as helm does.
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
-import type { ApiRequest } from '../../../api/shared/requests/request.ts';
-import { parsePath, valueAt } from '../../../api/shared/schema/field-path.ts';
-import { withoutEmbeddedStructs } from '../../../api/shared/schema/embedded-structs.ts';
-import { loadHelm } from '../../../clients/helm/load-helm.ts';
-import { applyManifests, type Outcome } from '../../../clients/kubectl/apply.ts';
-import { RestMapper } from '../../../clients/kubectl/resources.ts';
+import { valueAt } from '../../../api/shared/schema/field-path.ts';
+import type { Outcome } from '../../../clients/kubectl/apply.ts';
 import { applyEdit } from '../../../clients/manifests/warnings/field-edits.ts';
-import type { ChartRequest } from '../../../clients/helm/release/release-requests.ts';
-import type { RenderedPart } from '../../../clients/project/project-types.ts';
-import type { FilePlace, RehearsalSource } from '../rehearsal-types.ts';
+import { type ChartPart, Installer, isChart, refusalOf } from '../../../clients/project/installer.ts';
+import type { FilePlace } from '../rehearsal-types.ts';
 import { isNamed, isNamespace, type Release } from '../../../clients/project/release.ts';
 import { isAccessory } from './custom-kinds.ts';
 import { watchHooks } from './helm-hooks.ts';
@@ -34,35 +29,24 @@ export async function install(run: Run, release: Release): Promise<void> {
   for (const { source, path, manifests } of release.parts) if (!isChart(source)) await apply(path, manifests.filter(isNamespace));
   for (const { source, path, manifests } of release.parts) {
     const others = manifests.filter((manifest) => !isNamespace(manifest));
-    await ('rendered' in source && isChart(source) ? installChart(run, release, source, repaired) : apply(path, others));
+    await (isChart(source) ? installChart(run, release, source, repaired) : apply(path, others));
   }
   for (const { added, object } of changes) if (added !== undefined) await applyOne(run, release, added, 'the repair', object.namespace);
 }
 
-function isChart(source: RehearsalSource): boolean {
-  return 'rendered' in source && source.rendered.source.type === 'chart';
-}
-
 async function applyOne(run: Run, release: Release, manifest: unknown, source: string, namespace = release.namespace): Promise<void> {
-  for (const outcome of await applyManifests(run.api, new RestMapper(run.api), [manifest], { source, namespace }))
+  for (const outcome of await new Installer(run.api, run.cluster).apply([manifest], { source, namespace }))
     record(run, outcome, manifest, isNamed(manifest) || outcome.ok ? undefined : release.placeOfUnnamed(source, manifest));
 }
 
-async function installChart(run: Run, release: Release, source: RenderedPart, repaired: (manifest: unknown) => unknown): Promise<void> {
+async function installChart(run: Run, release: Release, source: ChartPart, repaired: (manifest: unknown) => unknown): Promise<void> {
   const reportHooks = watchHooks(run);
-  const api = {
-    request: (request: ApiRequest) => {
-      // The policy hook-failed deletes the evidence.
-      if (request.method === 'DELETE') reportHooks(request.path);
-      // Repairs and stand-ins change rendered objects, so they take effect on the way to the API server.
-      return run.api.request(
-        typeof request.body === 'string' ? { ...request, body: JSON.stringify(repaired(JSON.parse(request.body))) } : request,
-      );
-    },
-    dateMs: () => run.cluster.dateMs,
-    pause: (ms: number) => Promise.resolve(run.cluster.runUntil(run.cluster.nowUs + ms * 1000)),
-  };
-  const { ok, lines, outcomes } = await loadHelm().installOrUpgrade(api, source.files, source.rendered.request as ChartRequest);
+  const { ok, lines, outcomes } = await new Installer(run.api, run.cluster).installChart(source, (request) => {
+    // The policy hook-failed deletes the evidence.
+    if (request.method === 'DELETE') reportHooks(request.path);
+    // Repairs and stand-ins change rendered objects, so they take effect on the way to the API server.
+    return typeof request.body === 'string' ? { ...request, body: JSON.stringify(repaired(JSON.parse(request.body))) } : request;
+  });
   for (const outcome of outcomes) {
     const isIt = ({ apiVersion, kind }: Release['objects'][number]): boolean =>
       run.store.catalog.kindOf(apiVersion, kind)?.collection === outcome.ref?.plural;
@@ -93,12 +77,9 @@ function recordHelmError(run: Run, { objects }: Release, error: string): void {
     run.report({ type: 'rejected', object: undefined, field: [], message: rest.replaceAll(/(?<=\[|, ), |(?:, )+(?=\])/g, '') });
 }
 
-function record(run: Run, { ok, after, before, status, lines }: Outcome, manifest: unknown, place?: FilePlace): void {
+function record(run: Run, outcome: Outcome, manifest: unknown, place?: FilePlace): void {
+  const { ok, after, before } = outcome;
   const stored = after ?? before;
   if (ok && stored !== undefined && !isAccessory(run, stored)) run.applied.add(run.keyOf(stored));
-  if (ok) return;
-  const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
-  const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
-  const field = parsePath(withoutEmbeddedStructs(named ?? ''));
-  run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, field, message, place });
+  if (!ok) run.report({ type: 'rejected', object: isNamed(manifest) ? manifest : undefined, ...refusalOf(outcome), place });
 }

@@ -1,0 +1,79 @@
+// Installs the user's objects for `run`, `test` and `try`. Our kubectl and helm make every request, so all three meet the same refusals.
+import type { ApiRequest } from '../../api/shared/requests/request.ts';
+import { withoutEmbeddedStructs } from '../../api/shared/schema/embedded-structs.ts';
+import { type Path, parsePath } from '../../api/shared/schema/field-path.ts';
+import { loadHelm } from '../helm/load-helm.ts';
+import type { ChartRequest, ReleaseApi, ReleaseResult } from '../helm/release/release-requests.ts';
+import { applyManifests, type ApplyOptions, createManifest, type Outcome, resolveTarget } from '../kubectl/apply.ts';
+import type { KubeApi } from '../kubectl/kube-api.ts';
+import { RestMapper } from '../kubectl/resources.ts';
+import type { Part, RenderedPart } from './project-types.ts';
+
+export type ChartPart = RenderedPart & { readonly rendered: { readonly request: ChartRequest } };
+
+interface Clock {
+  readonly dateMs: number;
+  readonly nowUs: number;
+  runUntil(us: number): unknown;
+}
+
+export class Installer {
+  readonly #api: KubeApi;
+  readonly #mapper: RestMapper;
+  readonly #helmApi: ReleaseApi;
+
+  constructor(api: KubeApi, clock: Clock) {
+    this.#api = api;
+    this.#mapper = new RestMapper(api);
+    this.#helmApi = {
+      request: (request) => api.request(request),
+      dateMs: () => clock.dateMs,
+      pause: (ms) => Promise.resolve(void clock.runUntil(clock.nowUs + ms * 1000)),
+    };
+  }
+
+  /** `kubectl apply`. */
+  apply(manifests: readonly unknown[], options: ApplyOptions): Promise<readonly Outcome[]> {
+    return applyManifests(this.#api, this.#mapper, manifests, options);
+  }
+
+  /** `kubectl create`. */
+  create(manifest: unknown, options: ApplyOptions): Promise<Outcome> {
+    return createManifest(this.#api, this.#mapper, manifest, options);
+  }
+
+  /** `helm upgrade --install`. `intercept` sees each request, and returns the one to send. */
+  installChart({ files, rendered }: ChartPart, intercept = (request: ApiRequest) => request): Promise<ReleaseResult> {
+    const api = { ...this.#helmApi, request: (request: ApiRequest) => this.#api.request(intercept(request)) };
+    return loadHelm().installOrUpgrade(api, files, rendered.request);
+  }
+
+  /** Why helm cannot store the release. This and the next two are the steps of `installChart`, for a caller with its own order. */
+  async releaseProblem({ rendered: { request, chart } }: ChartPart): Promise<string | undefined> {
+    return chart && (await loadHelm().checkRelease(this.#helmApi, request, chart.content())).error;
+  }
+
+  /** Whether the cluster has the object, and helm would not take it over. */
+  async isForeign({ rendered: { request } }: ChartPart, manifest: unknown): Promise<boolean> {
+    const target = await resolveTarget(this.#mapper, manifest, { source: '', namespace: request.namespace });
+    return typeof target !== 'string' && target.name !== '' && !(await loadHelm().checkOwner(this.#helmApi, request, target)).ok;
+  }
+
+  async writeOfChart({ rendered: { request } }: ChartPart, manifest: unknown, options: ApplyOptions): Promise<Outcome> {
+    const target = await resolveTarget(this.#mapper, manifest, options);
+    if (typeof target === 'string') return { ok: false, change: 'failed', lines: [target] };
+    const { outcomes, error = '' } = await loadHelm().writeObject(this.#helmApi, request, target, options);
+    return outcomes[0] ?? { ok: false, change: 'failed', lines: [error] };
+  }
+}
+
+export function isChart<T extends Part>(part: T): part is T & ChartPart {
+  return 'rendered' in part && part.rendered.source.type === 'chart';
+}
+
+/** For a failed outcome: the message in one line, and the field that it names. */
+export function refusalOf({ status, lines }: Outcome): { readonly message: string; readonly field: Path } {
+  const message = (status?.message ?? lines.join(' ')).replaceAll(/\s+/g, ' ');
+  const named = status?.details?.causes?.[0]?.field ?? /(?:unknown field "|Go struct field \w+\.)([^" ]+)/.exec(message)?.[1];
+  return { message, field: parsePath(withoutEmbeddedStructs(named ?? '')) };
+}

@@ -1,0 +1,83 @@
+// Reports what helm or kubectl would not install, although the API server accepts each object.
+import type { KubeObject } from '../../api/shared/object/object.ts';
+import type { Path } from '../../api/shared/schema/field-path.ts';
+import type { Outcome } from '../../clients/kubectl/apply.ts';
+import { isAccepted } from '../../clients/project/accepted.ts';
+import { type Installer, isChart, refusalOf } from '../../clients/project/installer.ts';
+import { isClusterWide } from '../../clients/project/needs/definition-needs.ts';
+import { isNamed, type ReleasePart } from '../../clients/project/release.ts';
+import { entryFileOf } from '../../clients/sources/source-of.ts';
+import { identityOf, isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
+import type { TryCause } from './try-types.ts';
+
+/** Call it before the cluster has stand-ins, which helm would take for foreign objects. */
+export async function chartRefusals(written: Written, installer: Installer): Promise<readonly TryCause[]> {
+  const causes: TryCause[] = [];
+  for (const part of written.release.parts) {
+    const { source, manifests } = part;
+    if (!isChart(source) || isDelivered(written, part)) continue;
+    const problem = await installer.releaseProblem(source);
+    if (problem !== undefined) {
+      const places = [{ file: written.request.showPath(entryFileOf(source.rendered.source, source.files)), line: 1 }];
+      const text = `helm install fails, because it cannot store the release: ${problem}`;
+      causes.push(...rejection(written, [], { type: 'mistake', text, advice: '', places, objects: [] }));
+    }
+    for (const object of manifests.filter(isNamed))
+      if (isInDefault(written, object) && (await installer.isForeign(source, object))) causes.push(...foreignObject(written, object));
+  }
+  return causes;
+}
+
+/** Elsewhere, an existing object belongs to an add-on that the user's cluster may lack. */
+function isInDefault({ release, model }: Written, object: KubeObject): boolean {
+  const { name, namespace } = object.metadata;
+  if (object.kind === 'Namespace') return name === 'default';
+  return !isClusterWide(object, model.around) && (namespace || release.namespace) === 'default';
+}
+
+function foreignObject(written: Written, object: KubeObject): readonly TryCause[] {
+  // Such a chart is usually meant for a namespace of its own, which the user has not named.
+  const isNamespace = object.kind === 'Namespace';
+  return rejection(written, [], {
+    type: isNamespace ? 'warning' : 'mistake',
+    text: `${object.kind} ${object.metadata.name} makes helm install fail: every cluster already has it, and it does not belong to the release.`,
+    advice: isNamespace ? 'Choose another namespace with -n' : 'Give it another name',
+    places: linesOfField(written, object, []),
+    objects: [objectNameOf(object)],
+  });
+}
+
+/** For an object that `kubectl create` has stored. Plain files do not say which command installs them, so they get a warning. */
+export function toolRefusal(
+  written: Written,
+  { source, path, manifests }: ReleasePart,
+  object: { readonly written: KubeObject; readonly stored: KubeObject },
+  outcome: Outcome,
+): readonly TryCause[] {
+  const { release, request } = written;
+  const { message, field } = refusalOf(outcome);
+  const { kind, metadata } = object.written;
+  const asWritten = manifests.find((each) => identityOf(each, release) === identityOf(object.written, release));
+  const place = metadata.name ? release.placeOf(objectNameOf(object.written), field) : release.placeOfUnnamed(path, asWritten);
+  const [type, command, advice] = isChart(source)
+    ? (['mistake', 'helm install', 'Correct it: Helm 4 uses server-side apply, which is stricter than Helm 3'] as const)
+    : (['warning', 'kubectl apply', `Use kubectl ${metadata.name ? 'apply --server-side' : 'create'} for it`] as const);
+  return rejection(written, field, {
+    type,
+    text: `${kind} ${metadata.name || metadata.generateName} makes ${command} fail: ${metadata.name ? message : 'it has generateName instead of a name.'}`,
+    advice,
+    places: place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }],
+    objects: [objectNameOf(object.stored)],
+  });
+}
+
+export function takenName(written: Written, object: KubeObject): TryCause {
+  const text = `${object.kind} ${object.metadata.name} was not applied, because the simulated cluster needs its own object of that name.`;
+  const places = linesOfField(written, object, []);
+  return { type: 'warning', name: 'outside-simulation', text, advice: '', places, objects: [objectNameOf(object)] };
+}
+
+function rejection({ release, request: { ignored } }: Written, field: Path, cause: Omit<TryCause, 'name'>): readonly TryCause[] {
+  const name = 'rejected';
+  return isAccepted({ name, object: cause.objects[0], field }, { release, ignored }) ? [] : [{ ...cause, name }];
+}
