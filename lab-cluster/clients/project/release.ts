@@ -73,6 +73,15 @@ export class Release {
     return source && ('text' in source ? this.#placeInText(source, object.name, isWanted, field) : placeInRendering(source, object, field));
   }
 
+  /** For one of several manifests of an object. */
+  placeOfManifest({ source }: ReleasePart, manifest: KubeObject): FilePlace | undefined {
+    const { namespace, name } = manifest.metadata;
+    const isIt = (item: unknown): boolean => deepEqual(item, inNamespace(manifest, this.namespace));
+    return 'text' in source
+      ? this.#placeInText(source, name, isIt, [])
+      : placeInRendering(source, { kind: manifest.kind, namespace, name }, []);
+  }
+
   /** For a manifest without a name. Simplified: only in plain files. */
   placeOfUnnamed(path: string, manifest: unknown): FilePlace | undefined {
     const source = this.parts.find((part) => part.path === path)?.source;

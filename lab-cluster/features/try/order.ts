@@ -7,6 +7,7 @@ import { stringAt } from '../../clients/kubectl/values.ts';
 import { isChart } from '../../clients/project/installer.ts';
 import { isClusterWide } from '../../clients/project/needs/definition-needs.ts';
 import { isNamed, type ReleasePart } from '../../clients/project/release.ts';
+import { duplicateCauses } from './duplicates.ts';
 import { isDelivered, linesOfField, objectNameOf, type Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
 
@@ -38,7 +39,8 @@ export function orderCauses(written: Written): readonly TryCause[] {
   const charts = parts.filter(({ source }) => isChart(source));
   // Flux and Argo CD sort the objects themselves.
   const plain = parts.filter((part) => 'text' in part.source && !isDelivered(written, part)).flatMap(objectsOf);
-  return [...lateDefinitions(written, plain), ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart)))];
+  const duplicates = duplicateCauses(written, (object) => hooksOf(object) !== undefined);
+  return [...duplicates, ...lateDefinitions(written, plain), ...charts.flatMap((chart) => earlyHooks(written, objectsOf(chart)))];
 }
 
 function lateDefinitions(written: Written, objects: readonly KubeObject[]): readonly TryCause[] {
