@@ -65,7 +65,11 @@ function noBundledMatch(catalog: Catalog, apiVersion: string, name: string): Man
   if (project === undefined || !(same ? [same] : inGroup).some(bundledProject)) return undefined;
   const found = problem([same ? 'apiVersion' : 'kind'], noMatchMessage(apiVersion, name), 'NoMatch');
   const meant = same?.apiVersion ?? inGroup.find(({ kind }) => isSureTypo(name, kind) || name === `${kind}s`)?.kind;
-  if (meant === undefined) return ofOtherRelease(found, project);
+  if (meant === undefined) {
+    const kinds = inGroup.map(({ kind }) => kind);
+    const suggestion = nearestName(name, kinds);
+    return { ...ofOtherRelease(found, project), ...(suggestion !== undefined && { suggestion }) };
+  }
   const mayExist = same !== undefined && /\/v\d+(?:(?:alpha|beta)\d+)?$/.test(apiVersion);
   return { ...(mayExist ? ofOtherRelease(found, project) : found), suggestion: meant };
 }

@@ -67,9 +67,10 @@ export function unplacedProblems(mistakes: readonly Mistake[]): readonly Problem
   });
 }
 
-function ruleOf({ finding, kind }: Mistake): Pick<Problem, 'rule' | 'subject'> {
+function ruleOf({ finding, kind }: Mistake): Pick<Problem, 'rule' | 'subject' | 'isNearMiss'> {
   const rule = ruleOfFinding(finding);
-  return rule === 'no-schema' ? { rule, subject: `${kind.apiVersion} ${kind.kind}` } : { rule };
+  const isNearMiss = finding.field === 'kind' && finding.suggestion !== undefined;
+  return rule === 'no-schema' ? { rule, subject: `${kind.apiVersion} ${kind.kind}`, ...(isNearMiss && { isNearMiss }) } : { rule };
 }
 
 const MAX_ORIGINALS = 4;

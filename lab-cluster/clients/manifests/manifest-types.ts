@@ -35,6 +35,8 @@ export interface Problem {
   readonly rule?: ErrorRule;
   /** For the rule `no-schema`: the apiVersion and the kind, with a space between them. */
   readonly subject?: string;
+  /** For the rule `no-schema`: its group has a kind with a similar name. */
+  readonly isNearMiss?: true;
   readonly fixes: readonly Fix[];
   /** It is about a manifest that may be right, but cannot be checked. */
   readonly isUnchecked?: boolean;

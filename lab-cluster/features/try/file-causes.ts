@@ -40,7 +40,8 @@ function errorsIn({ request, model }: Written, { source }: ReleasePart): readonl
   const cause = (problem: Problem, path: string, text: string): readonly TryCause[] => {
     const { severity, outcome, message, explanation = message, start } = problem;
     // The model of all files gives the warnings about the application.
-    if (outcome !== undefined || severity === 'information' || problem.isUnchecked === true || source.vendored?.includes(path)) return [];
+    if (outcome !== undefined || severity === 'information' || source.vendored?.includes(path)) return [];
+    if (problem.isUnchecked === true && problem.isNearMiss !== true) return [];
     if (message.includes('not configured') || (severity === 'warning' && /deprecated/i.test(message))) return [];
     const places = [{ file: request.showPath(path), line: lineAt(text, start) }];
     const [type, name] = severity === 'error' ? (['mistake', 'invalid'] as const) : (['warning', 'doubtful'] as const);
