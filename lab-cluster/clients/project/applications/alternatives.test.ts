@@ -190,3 +190,13 @@ test.each<Texts>([{}, { 'kustomization.yaml': 'resources: [a.yaml, b.yaml]' }])(
 test('a file is not vendored without permissions, or with as many own images', () => {
   expect([controller, role, both(role, controller, app('web'))].map(isVendored)).toEqual([false, false, false]);
 });
+
+test.each<[string, Texts, string | undefined]>([
+  ['that Argo CD does not apply', { 'argo.yaml': argoText('shop', { path: 'live' }) }, 'unused'],
+  ['that Argo CD applies', { 'argo.yaml': argoText('shop', { path: 'live' }) + argoText('spare', { path: 'spare' }) }, undefined],
+  ['with an Application', { 'argo.yaml': argoText('shop', { path: 'live' }), 'spare/a.yaml': argoText('b', { chart: 'b' }) }, undefined],
+  ['in a repository without Argo CD', {}, undefined],
+])('decides whether to use a broken overlay %s', (_, more, reason) => {
+  const { applications } = projectWith({ 'live/web.yaml': app('web'), 'spare/kustomization.yaml': 'resources: [gone.yaml]', ...more });
+  expect(applications.filter(({ name }) => name === 'spare').map((each) => each.reason)).toEqual([reason]);
+});

@@ -2,6 +2,7 @@
 import { grouped } from '../../application/surroundings.ts';
 import { applicationFolderOf, folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
 import { cached } from '../files/listing.ts';
+import { DECLARING } from '../gitops/declared.ts';
 import { type Head, headsOf } from './heads.ts';
 import { type Candidate, familyOf, nameIn, type Reading } from './reading.ts';
 import { type Contender, Taken, withImagesInName } from './rivals.ts';
@@ -114,7 +115,20 @@ class Choice {
     const isOutside = ({ children }: Candidate): boolean => children.length === 0;
     const sum = (list: readonly Candidate[]): number => list.reduce((total, each) => total + this.#size(each), 0);
     if (sum(tops.filter((top) => !isOutside(top))) <= sum(tops.filter(isOutside))) return;
-    for (const top of tops) if (isOutside(top) && !this.#isWanted(top) && this.#size(top) > 0) skip(top, { reason: 'unused' });
+    for (const top of tops)
+      if (isOutside(top) && !this.#isWanted(top) && (this.#size(top) > 0 || this.#isBrokenSpare(top))) skip(top, { reason: 'unused' });
+  }
+
+  /** A failed build shows no workloads. One that has Flux or Argo CD objects may be the entry point, so its error must count. */
+  #isBrokenSpare({ parts, path }: Candidate): boolean {
+    const { files, yamlBelow } = this.#reading;
+    const isDeclaring = (file: string): boolean => DECLARING.test(files.text(file) ?? '');
+    return parts.some(
+      (part) =>
+        'rendered' in part &&
+        part.rendered.rendering.failures.length > 0 &&
+        ![...part.rendered.paths, ...yamlBelow(path)].some(isDeclaring),
+    );
   }
 
   /** A Service or an Ingress goes with the nearest workloads. */
