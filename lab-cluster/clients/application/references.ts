@@ -97,7 +97,7 @@ const NAME_FIELDS: Readonly<Record<string, readonly (readonly [kind: string, fie
 };
 
 /** `Kind/name` of all that an object names, and the same with `/namespace` of that object. */
-export function namesInUse({ objects }: Surroundings): ReadonlySet<string> {
+export function namesInUse({ objects }: Pick<Surroundings, 'objects'>): ReadonlySet<string> {
   const used = new Set<string>();
   for (const object of objects) {
     const add = (kind: string, name: unknown): void => {

@@ -1,6 +1,6 @@
 // Tests the link from a Service to its workloads.
 import { expect, test } from 'vitest';
-import { brokenLines, editLines, linkLines, manifest, service, workload } from './testing.ts';
+import { brokenLines, editLines, linkLines, linksOf, manifest, service, workload } from './testing.ts';
 
 const cluster = { scope: 'cluster' } as const;
 const selecting = (selector: string, name = 'shop'): string => service(name, '{port: 80}', `selector: {${selector}}`);
@@ -37,6 +37,17 @@ test('the pods of another namespace are named', () => {
   expect(linkLines([service('one/shop'), workload('two/shop')])).toEqual([
     `${NOTHING} the pods with its labels are in the namespace two, and a Service reaches only its own namespace`,
   ]);
+});
+
+const ROUTE = manifest('Ingress', 'one/shop', 'spec: {defaultBackend: {service: {name: shop, port: {number: 80}}}}');
+
+test.each([
+  ['Create the Service in two', []],
+  ['Create Deployment shop in the namespace one', [ROUTE, manifest('Secret', 'one/login')]],
+  ['Create the Service in two, together with the objects that refer to it', [ROUTE, manifest('Secret', 'two/login')]],
+])('the advice for pods in another namespace breaks no other link: %s', (text, others) => {
+  const pods = workload('two/shop', 'image: nginx, envFrom: [{secretRef: {name: login}}]');
+  expect(linksOf([service('one/shop'), pods, ...others])).toMatchObject([{ mistake: { repair: { text } } }]);
 });
 
 test('a workload that is scaled to 0 is a whole link without a check of its ports', () => {

@@ -1,4 +1,5 @@
 // Makes the link of a selector that matches no pod, for Services, budgets and policies.
+import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Labels } from '../../../api/shared/selectors/selector.ts';
 import { counted } from '../../../base/text/phrases.ts';
@@ -6,6 +7,7 @@ import { hasMistypedNamespace } from '../look-up.ts';
 import type { Link, Mistake, Repair } from '../model-types.ts';
 import { brokenLink, type Need, unknownLink } from '../named-link.ts';
 import { differingLabels } from '../nearest-labels.ts';
+import { namesInUse } from '../references.ts';
 import { candidatesFor, nearWorkload, selectionOf, selectorRepair, servedWorkloads, unseenPods } from '../selection.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Workload } from '../workload.ts';
@@ -34,7 +36,7 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
       wrong: { label: from.kind, value: namespace ?? 'default' },
       near: { label: 'Pods', value: other ?? 'default' },
     };
-    return broken(because, { text: `Create the ${from.kind} in ${other}` }, { other: elsewhere, note });
+    return broken(because, namespaceRepair(from, elsewhere, around), { other: elsewhere, note });
   }
   if (near === undefined && !isCertain)
     return unknownLink(need, `no workload ${around.scope === 'files' ? 'in these files ' : ''}has its labels`);
@@ -47,6 +49,23 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Mistake
     near === undefined ? { text: `Make ${path.join('.')} match the labels of the pods` } : selectorRepair(path, selector, near);
   const meant = near?.workload ?? candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
   return broken(differingLabels(selector, labels, 'pod'), repair, selectorNote(need, selector, meant));
+}
+
+/** A Service that moves alone is cut off from its routes. A workload that moves loses its volumes, settings and other Services. */
+function namespaceRepair({ kind, metadata: { name, namespace } }: KubeObject, owner: KubeObject, around: Surroundings): Repair {
+  const text = `Create the ${kind} in ${owner.metadata.namespace}`;
+  if (!around.index(namesInUse).has(`${kind}/${name}/${namespace}`)) return { text };
+  const isBeside = (used: string): boolean => {
+    const [usedKind = '', usedName = ''] = used.split('/');
+    return around.named({ kind: usedKind, name: usedName }).some(({ metadata }) => metadata.namespace === owner.metadata.namespace);
+  };
+  const isTied =
+    owner.kind === 'StatefulSet' || around.index(servedWorkloads).has(owner) || [...namesInUse({ objects: [owner] })].some(isBeside);
+  return {
+    text: isTied
+      ? `${text}, together with the objects that refer to it`
+      : `Create ${owner.kind} ${owner.metadata.name} in the namespace ${namespace}`,
+  };
 }
 
 /** The labels of the selector that the meant pods lack, above those that they have instead. */
