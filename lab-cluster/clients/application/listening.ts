@@ -105,7 +105,10 @@ function projectListening(workload: Workload, placed: PlacedContainer, around: S
     return server.isSure ? { ...server, program: `${server.program} (from ${dockerfile})`, dockerfile } : server;
   }
   if (own.words.length > 0) return undefined;
-  const plain = { ...readListening(container, own, around), loopbacks: [...loopbacksOf(all), ...writtenLoopbacksOf(own)] };
+  const plain = {
+    ...readListening(container, own, around),
+    loopbacks: [...loopbacksOf(all), ...scriptLoopbacks(project.script, all), ...writtenLoopbacksOf(own)],
+  };
   const isHidden = !own.hasAllVariables || own.unknownMounts.some((path) => /conf|\.env|secret|settings|^\/etc/.test(path));
   if (isHidden || toldPortOf(own) !== undefined) return plain;
   if (ports.length === 0) {
@@ -115,6 +118,15 @@ function projectListening(workload: Workload, placed: PlacedContainer, around: S
   }
   const agrees = agreesWithPorts(project, plain.ports, (port) => mentions(own, port, plain));
   return agrees ? { ...plain, otherPorts: ports } : { ...plain, ports, otherPorts, dockerfile };
+}
+
+/** They are not sure, because a plug-in or an imported file may choose another address. */
+function scriptLoopbacks(script: string | undefined, settings: ContainerSettings): readonly Loopback[] {
+  const [runner] = settings.words;
+  if (script === undefined || runner === undefined) return [];
+  const dockerfile = `the script of package.json that ${runner.dockerfile} starts`;
+  const words = ['sh', '-c', script].map((text) => ({ ...runner, text, dockerfile }));
+  return loopbacksOf({ ...settings, words }).map((loopback) => ({ ...loopback, isSure: false }));
 }
 
 function readListening(container: Container, settings: ContainerSettings, around: Surroundings): Listening {

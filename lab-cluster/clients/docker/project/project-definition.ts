@@ -7,6 +7,7 @@ import type { ImageDefinition } from '../../../components/node/images/image-defi
 import { unlistedImage } from '../../../components/node/images/unlisted-image.ts';
 import { accountOf, type Stage } from '../build/stage.ts';
 import { withAssumedPages } from './assumed-pages.ts';
+import { packageScript } from './package-script.ts';
 import { portEvidence } from './port-evidence.ts';
 import { lenientBuild } from './lenient-build.ts';
 import type { ProjectOrder } from './project-order.ts';
@@ -29,7 +30,8 @@ export function buildProjectImage(order: ProjectOrder): ImageDefinition | undefi
   const { lacks: _, ...built } = builtDefinition(recipe, stage.base);
   const runs = whatRuns(built, stage, order);
   const command = [...(settings.entrypoint ?? []), ...(settings.cmd ?? [])];
-  const project = { ...order.origin, runs, command, ...portEvidence(stage, command, order) };
+  const script = packageScript(command, built, order.context);
+  const project = { ...order.origin, runs, command, ...(script !== undefined && { script }), ...portEvidence(stage, command, order) };
   if (runs !== 'placeholder') return { ...built, ...userOf(built, stage), project };
   return {
     ...unlistedImage(order.repository),

@@ -137,6 +137,8 @@ export interface ProjectImage {
   readonly runs: 'server' | 'command' | 'placeholder' | 'unbuilt';
   /** ENTRYPOINT and CMD. */
   readonly command: readonly string[];
+  /** The script of package.json that `command` runs. Only warnings use it. */
+  readonly script?: string;
   /** Those of EXPOSE, or else those that the command or a variable names. */
   readonly ports: readonly number[];
   /** The program may also listen there, judging by its source code and its base. */

@@ -18,6 +18,8 @@ interface Lifetime {
 const SHORT = new Set(
   'echo printf printenv date ls pwd id whoami hostname uname true cp mv rm mkdir touch chmod chown ln cd export set sysctl'.split(' '),
 );
+/** Docker puts `/bin/sh -c` before a command that is not written as a list. */
+const BARE_SHELL = /^(?:\/bin\/sh -c )?(?:(?:\/usr)?\/bin\/)?(?:ba|a|da|z)?sh$/;
 /** These start a daemon and return. */
 const DAEMONS =
   /^(?:service \S+ (?:re)?start|\/etc\/init\.d\/\S+ (?:re)?start|(?:\S*\/)?(?:apachectl start|apache2ctl start|cron|crond|sshd))$/;
@@ -38,6 +40,10 @@ export function lifetimeOf(placed: PlacedContainer, around: Surroundings): Lifet
     return words.some(isQuery) || !keepsRunning(traits, words, placed.role === 'init' ? 'init' : 'other') ? undefined : server;
   if (line !== undefined && (line.hasProgram || definition?.args === 'command')) return lifetimeOfLine(line, placed);
   const at = [...path, 'image'];
+  const { command = [], dockerfile, isNameGuessed } = traits?.project ?? {};
+  // A guessed Dockerfile with only a shell is more likely one for development.
+  if (line === undefined && !hasTerminal && !isNameGuessed && BARE_SHELL.test(command.join(' ')))
+    return { is: 'short', path: at, reason: `has no command, and ${dockerfile} only starts a shell, which exits without input` };
   // The entry point of an image such as kubectl is a command, and its arguments decide whether it ends.
   if (definition === undefined || definition.entrypoint !== undefined) return undefined;
   if (line === undefined && !hasTerminal) {

@@ -185,9 +185,9 @@ export class ImageRegistry {
 
 function isProjectDefinition(value: unknown): value is ImageDefinition & { readonly project: ProjectImage } {
   if (!isPlainObject(value) || !isPlainObject(value['project'])) return false;
-  const { name, command, ports, otherPorts } = value['project'];
+  const { name, command, ports, otherPorts, script = '' } = value['project'];
   const isWhole = ['repository', 'logs', 'files', 'env', 'executables'].every((field) => field in value);
-  return isWhole && typeof name === 'string' && [command, ports, otherPorts].every(Array.isArray);
+  return isWhole && typeof name === 'string' && typeof script === 'string' && [command, ports, otherPorts].every(Array.isArray);
 }
 
 /** The logins that the map `auths` of Docker's config.json has for an image. Models pkg/credentialprovider/keyring.go. */
