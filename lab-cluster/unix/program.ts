@@ -143,6 +143,8 @@ export interface System {
   readonly pingers: 'everyone' | 'root' | 'none';
   /** The CPUs that the container may use: 0.5 for a limit of 500m. */
   readonly cpus: number;
+  /** In a history from before the correction `CheckedNginxConfiguration`. */
+  readonly hasLenientNginx: boolean;
   /** Calls `act` after a time, for deadlines. */
   after(ms: number, act: () => void): Timer;
   /** What a user should know after changing this setting of the kernel. */

@@ -62,6 +62,7 @@ export interface SystemOptions {
   /** The list for its facts, if they must outlast it. */
   readonly unsimulated?: Unsimulated[];
   readonly gapNotes?: GapNotes;
+  readonly hasLenientNginx?: boolean;
 }
 
 export interface Limits {
@@ -158,6 +159,10 @@ export class ContainerSystem implements System, ProcessHost {
 
   get cpus(): number {
     return this.cpu.limit;
+  }
+
+  get hasLenientNginx(): boolean {
+    return this.#options.hasLenientNginx === true;
   }
 
   get nowS(): number {

@@ -15,6 +15,8 @@ export const CORRECTIONS = {
   AllApiServicesAtStart: { since: 2, minor: '1.34' },
   /** Before, an upgrade lacked the phases kubeconfig and upload-config/kubelet, and ignored the versions of etcd and CoreDNS. */
   WholeKubeadmUpgrade: { since: 2, minor: '1.34' },
+  /** Before, nginx started with most mistakes in its configuration, and rejected some valid directives. */
+  CheckedNginxConfiguration: { since: 2 },
   /** Before, kubectl started at once in solutions and in the scripts of links, so no controller acted between two calls. */
   KubectlStartTimeInScripts: { since: 2 },
   /** Before, the hash also covered causes, and the spans that only explain. */

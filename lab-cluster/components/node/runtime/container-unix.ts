@@ -1,4 +1,5 @@
 // The processes and files of one container: its entry point, and the commands that clients and probes run in it.
+import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { slot } from '../../../base/sim/machine.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
@@ -130,6 +131,7 @@ export class ContainerUnix extends ContainerSystem {
       sharedMemory: podSharedMemory(sim.machine, sandbox),
       programs: programsOfRelease(config.image, (programs ??= allPrograms())),
       background: false,
+      hasLenientNginx: !isCorrected(sim, 'CheckedNginxConfiguration'),
       unsimulated: options.log.unsimulated,
       ...(options.pids === undefined ? {} : { pids: options.pids }),
       onOutOfMemory: () => (this.#isOutOfMemory = true),

@@ -1,4 +1,4 @@
-// Which directives nginx knows and where they may stand. Those that only tune it are accepted and have no effect.
+// Which directives the simulated nginx follows. Those that only tune it are accepted and have no effect.
 import { ConfigurationError, type Directive } from './configuration.ts';
 
 type Block = 'main' | 'events' | 'http' | 'server' | 'location' | 'upstream' | 'types' | 'map' | 'if';
@@ -57,7 +57,12 @@ const onlyInMain = /^(?:user|worker_processes|worker_rlimit_\w+|pid|daemon|maste
 const notSimulated =
   /^(?:auth_\w+|ssl_verify_client|ssl_reject_handshake|geo|split_clients|fastcgi_\w+|uwsgi_\w+|grpc_\w+|sub_filter\w*|mirror\w*|stream|mail|js_\w+|dav_\w+|secure_link\w*|limit_except|ssi\w*|scgi_\w+|memcached_\w+|gunzip\w*|slice|satisfy|valid_referers|recursive_error_pages|disable_symlinks|add_trailer|mp4\w*|userid\w*)$/;
 
-/** Throws an error for an unknown or misplaced directive. Returns those that are not simulated. */
+/** For a directive that exists: whether the simulated nginx follows it, or can do without it. */
+export function isCovered(name: string): boolean {
+  return Object.hasOwn(simulated, name) || (withoutEffect.test(name) && !notSimulated.test(name));
+}
+
+/** The lenient check of generation 1, which must not change. Throws an error, or returns the directives that are not simulated. */
 export function checkDirectives(directives: readonly Directive[], block: Block = 'main'): readonly string[] {
   const warnings: string[] = [];
   for (const directive of directives) {

@@ -6,8 +6,8 @@ import { type Certificate, readCertificate } from '../../sockets/certificate.ts'
 import { isLoopback } from '../../sockets/loopback.ts';
 import { lookUpHost } from '../../sockets/resolver.ts';
 import { checkFormats, openLogs } from './access-log.ts';
-import { ConfigurationError, type Directive, readConfiguration } from './configuration.ts';
-import { checkDirectives } from './directives.ts';
+import { ConfigurationError, type Directive, folderOf } from './configuration.ts';
+import { readChecked } from './check/read-checked.ts';
 import { readMaps, type VariableMap } from './maps.ts';
 import { RequestLimits } from './request-limits.ts';
 import { Scope, toRegExp } from './scope.ts';
@@ -39,14 +39,13 @@ export interface WebConfiguration {
 }
 
 export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfiguration> {
-  const { files } = process;
-  const main = new Scope(readConfiguration(files, path));
-  const warnings = checkDirectives(main.directives);
+  const { directives, warnings } = readChecked(process, path);
+  const main = new Scope(directives);
   if (main.own('events').length === 0) throw new ConfigurationError('no "events" section in configuration');
   const http = new Scope(main.own('http')[0]?.block ?? [], main);
   checkFormats(http);
   openLogs(process, main.directives);
-  const servers = http.own('server').map((server) => virtualServer(process, server, http));
+  const servers = http.own('server').map((server) => virtualServer(process, server, http, folderOf(path)));
   const upstreams = new Map(http.own('upstream').map(({ values, block = [] }) => [values[0] ?? '', serversOf(block)]));
   yield* checkProxies(process, http, upstreams);
   const turns = new Map<Bytes, number>();
@@ -74,14 +73,15 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
   };
 }
 
-function virtualServer(process: Process, { block = [] }: Directive, http: Scope): VirtualServer {
-  const { files } = process;
+function virtualServer(process: Process, { block = [] }: Directive, http: Scope, folder: Bytes): VirtualServer {
+  const { files, system } = process;
+  const whole = (path = ''): Bytes => (system.hasLenientNginx || path.startsWith('/') ? path : `${folder}/${path}`);
   const scope = new Scope(block, http);
   const listens = scope.own('listen');
   const names = scope.own('server_name').flatMap(({ values }) => values);
   const isTls = listens.some(isTlsPort);
   for (const { name, values, at } of isTls ? [...scope.inherited('ssl_certificate'), ...scope.inherited('ssl_certificate_key')] : []) {
-    if (files.readFile(values[0] ?? '').ok) continue;
+    if (files.readFile(whole(values[0])).ok) continue;
     const what = name === 'ssl_certificate' ? 'certificate' : 'certificate key';
     throw new ConfigurationError(`cannot load ${what} "${values[0]}": BIO_new_file() failed (No such file or directory) in ${at}`);
   }
@@ -90,7 +90,7 @@ function virtualServer(process: Process, { block = [] }: Directive, http: Scope)
   }
   const ports = listens.length === 0 ? [80] : [...new Set(listens.map(portOf))];
   const isDefault = listens.some(({ values }) => values.includes('default_server'));
-  const pem = isTls ? files.readFile(scope.value('ssl_certificate') ?? '') : undefined;
+  const pem = isTls ? files.readFile(whole(scope.value('ssl_certificate'))) : undefined;
   const certificate = pem?.ok === true ? readCertificate(pem.value) : undefined;
   return { scope, ports, names, name: names[0] ?? '', isDefault, isTls, certificate, tlsVersions: readProtocols(process, scope) };
 }

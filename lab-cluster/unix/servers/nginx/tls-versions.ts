@@ -23,7 +23,7 @@ export function nameForProtocols(process: Process, serverName: Bytes): Bytes {
   return isBefore(process, 29, 2) ? '' : serverName;
 }
 
-function isBefore({ environment }: Process, minor: number, patch: number): boolean {
+export function isBefore({ environment }: Process, minor: number, patch: number): boolean {
   const [, ownMinor, ownPatch] = /^1\.(\d+)(?:\.(\d+))?/.exec(environment.get('NGINX_VERSION') ?? '') ?? [];
   return Number(ownMinor) < minor || (Number(ownMinor) === minor && Number(ownPatch) < patch);
 }

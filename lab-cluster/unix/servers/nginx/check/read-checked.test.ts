@@ -1,0 +1,46 @@
+// Tests what one recorded nginx cannot show: other releases, other modules, and the files and scripts of the image.
+import { expect, test } from 'vitest';
+import { runCommand } from '../../../testing.ts';
+import { servers } from '../../registry.ts';
+
+const http = (text: string): string => `events {} http { ${text} }`;
+
+function verdict(text: string, release: string, files = {}, options: readonly string[] = []): string {
+  const { exitCode, system } = runCommand(['nginx', '-t', ...options], {
+    tools: servers,
+    files: { '/etc/nginx/nginx.conf': text, ...files },
+    environment: release === '' ? {} : { NGINX_VERSION: release },
+  });
+  return exitCode === 0 ? (system.unsimulated.length > 0 ? 'assumed' : 'works') : 'broken';
+}
+
+test.each([
+  [http('http2 on;'), '1.24.0', 'broken'],
+  [http('http2 on;'), '1.25.1', 'works'],
+  [http('ssl off;'), '1.24.0', 'assumed'],
+  [http('http3 on; dav_methods PUT;'), '1.29.4', 'assumed'],
+  [http('brotli on; add_header a $brotli_ratio;'), '1.29.4', 'assumed'],
+  [http('init_by_lua_block { a = { "}" } -- it\'s }\n }'), '1.29.4', 'assumed'],
+  [http('shop_mode on;'), '1.29.4', 'broken'],
+  [http('shop_mode on;'), '', 'assumed'],
+  [`load_module a.so; ${http('shop { any thing; }')}`, '1.29.4', 'assumed'],
+  [`load_module a.so; ${http('proxy_read_timout 1;')}`, '1.29.4', 'broken'],
+  ['events {} stream { server { listen 53 udp; proxy_pass a:53; } }', '1.29.4', 'assumed'],
+  [http('server { location / { include fastcgi_params; fastcgi_pass 127.0.0.1:9000; } }'), '1.29.4', 'assumed'],
+])('%s in release "%s" gets the verdict %s', (text, release, expected) => {
+  expect(verdict(text, release)).toBe(expected);
+});
+
+test('a mistake is assumed to be repaired by a start script that does not run here', () => {
+  const text = http('client_max_body_size SIZE;');
+  expect([verdict(text, ''), verdict(text, '', { '/docker-entrypoint.d/40-size.sh': '' })]).toEqual(['broken', 'assumed']);
+});
+
+test('daemon must not be in both the file and the command', () => {
+  const text = 'daemon off; events {}';
+  expect([verdict(text, ''), verdict(text, '', {}, ['-g', 'daemon off;'])]).toEqual(['works', 'broken']);
+});
+
+test('the path of a certificate can be relative to the configuration', () => {
+  expect(verdict(http('server { listen 443 ssl; ssl_certificate a; ssl_certificate_key a; }'), '', { '/etc/nginx/a': '' })).toBe('works');
+});
