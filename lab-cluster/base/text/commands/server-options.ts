@@ -1,7 +1,7 @@
 // Simplified: these servers start without the options that they do not read. Their logs stay as the real ones, so the notes appear elsewhere.
 
 /** The settings that the simulated Redis follows, and those that only tune the real one. */
-export const REDIS_SETTINGS: readonly string[] = [
+const REDIS_SETTINGS: readonly string[] = [
   ...'port bind protected-mode requirepass dir dbfilename save appendonly replicaof slaveof masterauth primaryauth'.split(' '),
   ...'appendfsync databases loglevel maxmemory maxmemory-policy tcp-keepalive tcp-backlog timeout'.split(' '),
 ];

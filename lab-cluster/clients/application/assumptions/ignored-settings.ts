@@ -7,9 +7,10 @@ import { type ContainerSettings, settingsOf } from '../container-settings.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
 import { startFactsOf } from '../start-facts.ts';
-import { kindsWithPods, type Workload, workloadOf } from '../workload.ts';
+import { kindsWithPods, workloadOf } from '../workload.ts';
 import { definitionOf, mentions } from './known-image.ts';
 import { unreadDirectives } from './unread-directives.ts';
+import { uncheckedRedisFile, unreadFiles } from './unread-files.ts';
 import { untestedNeeds } from './untested-needs.ts';
 import { settingsWithDockerfile } from '../dockerfile-settings.ts';
 import { isBuiltInProgram, ownOptions, unreadOptions } from './program-options.ts';
@@ -33,6 +34,8 @@ const SERVERS: Readonly<Record<string, Gaps>> = {
   postgres: { files: /^\/etc\/postgres|\.conf$/, variables: /^POSTGRES_INITDB_/ },
   mongod: { files: /^\/etc\/mongo|^\/docker-entrypoint-initdb/ },
   'rabbitmq-server': { files: /^\/etc\/rabbitmq/, variables: /^RABBITMQ_(?!DEFAULT_(?:USER|PASS)$)/ },
+  etcd: { variables: /^ETCD_CONFIG_FILE$/ },
+  'gateway-proxy': { files: /^\/etc\/traefik/ },
   nginx: { files: /^\/docker-entrypoint\.d/ },
   httpd: { files: /^\/usr\/local\/apache2\/conf|\.htaccess$/ },
   wordpress: {
@@ -43,7 +46,7 @@ const SERVERS: Readonly<Record<string, Gaps>> = {
 
 /** Bitnami's start scripts build clusters and configuration files from these. */
 const BITNAMI: Gaps = {
-  files: /^\/(?:opt\/)?bitnami\/(?!nginx).*(?:conf|etc)|server_blocks/,
+  files: /^\/(?:opt\/)?bitnami\/.*(?:conf|etc(?!d))|server_blocks/,
   variables:
     /_(?:REPLICATION_MODE|REPLICA_SET_MODE|EXTRA_FLAGS|ENABLE_TLS|TLS_ENABLED|ENABLE_LDAP|DISABLE_COMMANDS|AUTHENTICATION_PLUGIN)$/,
 };
@@ -55,18 +58,22 @@ export const ignoredSettings = defineRule<Assumption>({
     for (const placed of workload?.containers ?? []) {
       const { container, path } = placed;
       const image = definitionOf(container, around);
-      if (workload === undefined || image === undefined || !isBuiltInProgram(image, container)) continue;
-      const options = ownOptions(image, container);
+      if (workload === undefined || image === undefined) continue;
+      // The options of a proxy configure its simulated controller, but nothing reads its files.
+      const isProxy = image.server?.[0] === 'gateway-proxy' && image.component !== undefined;
+      if (!isProxy && !isBuiltInProgram(image, container)) continue;
+      const options = isProxy ? [] : ownOptions(image, container);
       if (options === undefined) continue;
       const gaps = gapsOf(image);
       const settings = settingsOf(workload, placed, around);
+      const files = [...unreadFiles(image, container, workload, gaps.files), ...uncheckedRedisFile(image, options, settings)];
       const ignored = [
         ...named('option', unreadOptions(options, image)),
-        ...unreadFiles(container, workload, gaps).map((folder) => `the configuration in ${folder}`),
+        ...files.map((folder) => `the configuration in ${folder}`),
         ...named('directive', unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around))),
         ...named('variable', unreadVariables(container, settings, gaps, image)),
       ];
-      const needs = untestedNeeds(image, container, workload);
+      const needs = isProxy ? [] : untestedNeeds(image, container, workload);
       if (ignored.length + needs.length === 0 || endsAtStart(image, workload, placed, around)) continue;
       const next = 'Try these settings with the real image';
       if (ignored.length > 0) {
@@ -97,12 +104,6 @@ function gapsOf({ server, repository, configuredBy }: ImageDefinition): Gaps {
   const words = [repository.replace(/^.*\//, '').toUpperCase(), ...configuredBy.filter((by) => !by.startsWith('/'))];
   const prefixes = words.map((word) => word.replace(/[^A-Z].*$/, '')).filter((word) => word !== '');
   return { files: /conf|^\/etc\//, variables: new RegExp(`^(?:${[...prefixes, 'JAVA'].join('|')})_`) };
-}
-
-function unreadFiles({ volumeMounts = [] }: Container, { spec }: Workload, { files }: Gaps): readonly string[] {
-  const isConfiguration = (name: string): boolean =>
-    spec.volumes?.some((volume) => volume.name === name && (volume.configMap ?? volume.secret ?? volume.projected) !== undefined) === true;
-  return volumeMounts.flatMap(({ name, mountPath }) => (files?.test(mountPath) === true && isConfiguration(name) ? [mountPath] : []));
 }
 
 function unreadVariables(
