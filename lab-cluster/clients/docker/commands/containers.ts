@@ -29,8 +29,17 @@ export const ps: DockerCommand = {
   },
 };
 
+/** Arguments go to the image's start script, if it has one. */
+function commandOf({ plan: { argv, config }, definition }: LocalContainer['order']): readonly string[] {
+  const script = definition.executables.find((name) => name.includes('entrypoint'));
+  const words = argv.filter((word) => word !== SERVER_ENTRY);
+  if (config.command.length > 0 || config.args.length === 0) return words;
+  if (script !== undefined) return [script, ...config.args];
+  return words[0] === config.args[0] ? config.args : words;
+}
+
 function rowOf(call: Call, { id, name, order, end, createdMs, endedMs, exitCode }: LocalContainer): Readonly<Record<string, string>> {
-  const command = shortened(call, order.plan.argv.filter((word) => word !== SERVER_ENTRY).join(' '), 20);
+  const command = shortened(call, commandOf(order).join(' '), 20);
   const ended = endedMs === undefined ? 'Created' : `Exited (${exitCode}) ${ageOf(call, endedMs)} ago`;
   return {
     ID: digits(id, 12),
