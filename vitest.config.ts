@@ -1,6 +1,6 @@
 // Settings for vitest, which runs all tests that need no editor. `npx vitest` reads the source files.
 // `npm test` and `npm run unit` bundle them first, which is faster (scripts/lib/bundled-tests.mjs).
-import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import { defaultExclude, defineConfig, type ViteUserConfig } from 'vitest/config';
 import { testAliases, withTestWindow } from './scripts/lib/test-sources.mjs';
 
 const bundles = process.env['KUBELAB_TEST_BUNDLES'];
@@ -15,14 +15,19 @@ const V8_FLAGS = [
   ...(process.version.startsWith('v20.') ? ['--interrupt-budget=500000'] : []),
 ];
 
-const project = (name: string, folders: string): ViteUserConfig => ({
+/** A process that has run many different simulations becomes several times slower. Each project gets new processes. */
+const SLOW_FOLDERS = ['cluster', 'command', 'components', 'features/course', 'features/exam', 'features/rehearsal', 'host', 'testing'];
+const slowTestsIn = (folder: string): string => `lab-cluster/${folder}/**/*.slow.test.ts`;
+
+const project = (name: string, files: string, without: readonly string[] = []): ViteUserConfig => ({
   root: bundles ?? import.meta.dirname,
   resolve: { alias: testAliases },
   plugins: [{ name: 'test-window', enforce: 'pre', transform: (text) => ({ code: withTestWindow(text), map: null }) }],
   esbuild: bundles === undefined && { target: 'node20' },
   test: {
     name,
-    include: [`${folders}/**/*.test.ts`],
+    include: [files],
+    exclude: [...defaultExclude, ...without],
     // Node loads the bundled code itself.
     server: { deps: { external: [bundles === undefined ? /test-window\.mjs$/ : /\.mjs$/] } },
     // These timeouts only end tests that would never finish. They are long because the computer may be slow and busy.
@@ -38,8 +43,12 @@ const project = (name: string, folders: string): ViteUserConfig => ({
 export default defineConfig({
   server: { watch: { ignored: ['.cache', '.start', 'dist', 'out'].map((folder) => `${import.meta.dirname}/${folder}/**`) } },
   test: {
-    // The stand-in for VS Code waits until its process has no other work. So its tests share none with clusters that run in real time.
-    projects: [project('extension', 'extension'), project('lab', '{lab-cluster,scripts,walkthroughs,webview}')],
+    projects: [
+      // The stand-in for VS Code waits until its process has no other work. So its tests share none with clusters that run in real time.
+      project('extension', 'extension/**/*.test.ts'),
+      project('lab', '{lab-cluster,scripts,walkthroughs,webview}/**/*.test.ts', SLOW_FOLDERS.map(slowTestsIn)),
+      ...SLOW_FOLDERS.map((folder) => project(`slow ${folder}`, slowTestsIn(folder))),
+    ],
     globalSetup: bundles === undefined ? ['scripts/lib/test-setup.mjs'] : [],
     teardownTimeout: 60_000,
     // By default one processor stays free, which doubles the time on a computer with two.
