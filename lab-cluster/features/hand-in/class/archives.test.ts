@@ -1,6 +1,6 @@
 // Tests how the zip archives of a class are unpacked: their names, their limits, and damage.
-import { type Zippable, zipSync } from 'fflate/browser';
-import { expect, test } from 'vitest';
+import { Inflate, type Zippable, zipSync } from 'fflate/browser';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Archives, sizeProblem } from './archives.ts';
 
 const MIB = 1 << 20;
@@ -13,8 +13,7 @@ const listed = (packed: Uint8Array, archives = new Archives()): readonly string[
   archives.unpack('c.zip', packed).map((given) => `${given.file}: ${'text' in given ? given.text : given.problem}`);
 
 /** The directory claims this size for each file. */
-function claiming(size: number, count: number): Buffer {
-  const packed = zip(many(count));
+function claiming(size: number, count: number, packed = zip(many(count))): Buffer {
   for (const { index } of packed.toString('latin1').matchAll(new RegExp(`PK${String.fromCharCode(1, 2)}`, 'g')))
     packed.writeUInt32LE(size, index + 24);
   return packed;
@@ -72,6 +71,27 @@ test.each([
   ['with a wrong size', () => claiming(16 * MIB, 1), 'c.zip/f0: The file cannot be unpacked'],
 ])('names the problem of an archive %s', (_, pack, problem) => {
   expect(listed(pack())).toEqual([expect.stringContaining(problem)]);
+});
+
+test('refuses a file that is larger than it claims, without inflating the rest', () => {
+  const push = vi.spyOn(Inflate.prototype, 'push');
+  onTestFinished(() => push.mockRestore());
+  const packed = claiming(10, 1, zip({ a: new Uint8Array(4 * MIB) }));
+  expect(listed(packed)).toEqual([expect.stringContaining('a: The file cannot be unpacked')]);
+  expect(push.mock.calls.map(([part]) => part.length)).toEqual([256]);
+});
+
+test('unpacks an empty file, and one that takes many steps', () => {
+  const long = Array.from({ length: 50_000 }, (_, at) => at ** 2).join();
+  expect(listed(zip({ a: bytes(''), b: bytes(long) }))).toEqual(['c.zip/a: ', `c.zip/b: ${long}`]);
+});
+
+test('reads a ZIP64 archive with a comment, as Python writes it', () => {
+  const packed = `UEsDBC0AAAAIALitn13xhmx6//////////8BABQAYQEAEAADAAAAAAAAAAUAAAAAAAAAy89LBQBQSwMELQAAAAgAuK2fXWaKyhH//////////wEAFABiAQAQ
+    AAMAAAAAAAAABQAAAAAAAAArKc8HAFBLAQItAy0AAAAIALitn13xhmx6//////////8BABQAAAAAAAAAAACAAQAAAABhAQAQAAMAAAAAAAAABQAAAAAAAABQ
+    SwECLQMtAAAACAC4rZ9dZorKEf//////////AQAcAAAAAAAAAAAAgAH/////YgEAGAADAAAAAAAAAAUAAAAAAAAAOAAAAAAAAABQSwYGLAAAAAAAAAAtAC0A
+    AAAAAAAAAAACAAAAAAAAAAIAAAAAAAAAjgAAAAAAAABwAAAAAAAAAFBLBgcAAAAA/gAAAAAAAAABAAAAUEsFBgAAAAACAAIAjgAAAHAAAAAEAG5vdGU=`;
+  expect(listed(Buffer.from(packed, 'base64'))).toEqual(['c.zip/a: one', 'c.zip/b: two']);
 });
 
 test('the archives of a class share the limits, and a refused one takes no room', () => {

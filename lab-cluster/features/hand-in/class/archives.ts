@@ -1,11 +1,11 @@
 // Unpacks the zip archives of a class in memory. Their paths are only names in the table, and never reach a disk.
-import { unzipSync } from 'fflate/browser';
 import { fromByteArray } from '../../../base/text/byte-text.ts';
 import { decodeText, encodingProblem } from '../../../base/text/file-text.ts';
 import type { GivenFile } from './class-types.ts';
 import { HAND_IN_EXTENSION, kindOfFile } from './file-kind.ts';
 import { HAND_IN_LIMITS, TOO_LARGE } from './file-limits.ts';
 import { platformSender } from './sender.ts';
+import { contentOf, type ZipEntry, zipEntries } from './zip-entries.ts';
 
 /** With folders and hidden files. */
 export const MAX_ENTRIES = 10_000;
@@ -17,12 +17,8 @@ const LOCKED = 'The file cannot be unpacked. It is damaged, has a password, or u
 /** From byte 0x80 on. The Latin letters of code page 437 have the same places. */
 const LETTERS_OF_850 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø?Ø??áíóúñÑ???????????????ÁÂÀ??????????????ãÃ????????ðÐÊËÈıÍÎÏ?????Ì?ÓßÔÒõÕ?þÞÚÛÙýÝ';
 
-interface Entry {
-  /** Its place in the archive, because two entries can have the same name. */
-  readonly index: number;
+interface Entry extends ZipEntry {
   readonly name: string;
-  readonly bytes: number;
-  readonly packedBytes: number;
 }
 
 /** By its name, because documents of office programs are zip archives too. */
@@ -54,10 +50,11 @@ export class Archives {
     const [files, bytes] = [this.#files + entries.length - depth, wanted.reduce((sum, entry) => sum + sizeOf(entry), this.#bytes)];
     if (files > HAND_IN_LIMITS.files || bytes > HAND_IN_LIMITS.classBytes) return [{ file: archive, problem: ARCHIVE_TOO_LARGE }];
     [this.#files, this.#bytes] = [files, bytes];
-    const contents = new Map(contentsOf(packed, wanted));
     return entries.flatMap((entry): readonly GivenFile[] => {
-      const [file, content] = [`${archive}/${entry.name.replaceAll('\\', '/')}`, contents.get(entry)];
-      if (content?.length !== entry.bytes) return [{ file, problem: sizeOf(entry) > HAND_IN_LIMITS.bytes ? TOO_LARGE : LOCKED }];
+      const file = `${archive}/${entry.name.replaceAll('\\', '/')}`;
+      if (sizeOf(entry) > HAND_IN_LIMITS.bytes) return [{ file, problem: TOO_LARGE }];
+      const content = contentOf(entry);
+      if (content === undefined) return [{ file, problem: LOCKED }];
       return isArchive(file) && depth === 0 ? this.#unpackInner(file, content) : [{ file, text: decodeText(content) }];
     });
   }
@@ -76,44 +73,25 @@ function mayBeHandIn(given: GivenFile): boolean {
   return 'problem' in given || given.file.endsWith(`.${HAND_IN_EXTENSION}`) || kindOfFile(given.text) !== undefined;
 }
 
-function sizeOf({ bytes, packedBytes }: Entry): number {
-  return Math.max(bytes, packedBytes);
+function sizeOf({ bytes, packed }: Entry): number {
+  return Math.max(bytes, packed.length);
 }
 
 /** A text says why there are none. */
 function entriesOf(packed: Uint8Array): readonly Entry[] | string {
   const all: Entry[] = [];
   try {
-    unzipSync(packed, {
-      filenameDecoder,
-      filter({ name, originalSize, size }) {
-        if (all.push({ index: all.length, name, bytes: originalSize, packedBytes: size }) > MAX_ENTRIES) throw new Error(ARCHIVE_TOO_LARGE);
-        return false;
-      },
-    });
+    for (const entry of zipEntries(packed))
+      if (all.push({ ...entry, name: decodeName(entry.nameBytes) }) > MAX_ENTRIES) return ARCHIVE_TOO_LARGE;
   } catch {
-    return all.length > MAX_ENTRIES ? ARCHIVE_TOO_LARGE : DAMAGED;
+    return DAMAGED;
   }
   const files = all.filter(({ name }) => !/[/\\]$/.test(name) && !isHidden(name));
   return files.length === 0 ? 'The archive has no files.' : files;
 }
 
-/** The library stops at a damaged entry, and returns one content for each name. Then each half is tried alone. */
-function contentsOf(packed: Uint8Array, entries: readonly Entry[]): readonly (readonly [Entry, Uint8Array | undefined])[] {
-  const wanted = new Set(entries.map(({ index }) => index));
-  let next = 0;
-  try {
-    const contents = unzipSync(packed, { filenameDecoder, filter: () => wanted.has(next++) });
-    if (Object.keys(contents).length === entries.length) return entries.map((entry) => [entry, contents[entry.name]]);
-  } catch {
-    // The halves tell which entry it is.
-  }
-  const half = entries.length >> 1;
-  return half === 0 ? [] : [entries.slice(0, half), entries.slice(half)].flatMap((part) => contentsOf(packed, part));
-}
-
-/** For names that are not marked as UTF-8. Those of macOS are UTF-8 all the same, and Windows uses code page 437 or 850. */
-function filenameDecoder(bytes: Uint8Array): string {
+/** macOS writes UTF-8 without marking it, and Windows uses code page 437 or 850. */
+function decodeName(bytes: Uint8Array): string {
   const name = decodeText(bytes);
   if (encodingProblem(name) === undefined) return name;
   return fromByteArray(bytes).replaceAll(/[\x80-\xff]/g, (byte) => LETTERS_OF_850[byte.charCodeAt(0) - 0x80] ?? '?');
