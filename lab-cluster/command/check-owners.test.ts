@@ -1,5 +1,5 @@
 // Tests that `kubelab check` of one file checks the chart or the overlay that has it, also as the pre-commit hook calls it.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -8,6 +8,7 @@ import { type CheckArguments, parseArguments } from './arguments.ts';
 import { check } from './check.ts';
 
 type Files = Readonly<Record<string, string>>;
+type Changes = Readonly<Record<string, string | { readonly start: string; readonly megabytes: number }>>;
 
 const [HOOK] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8')) as [{ entry: string; args: string[]; types: string[] }];
 const HOOK_FLAGS = [...HOOK.entry.split(' ').slice(2), ...HOOK.args];
@@ -44,12 +45,13 @@ configMapGenerator: [{name: settings, envs: [settings.env]}]`,
   'chart/templates/web.yaml': web('"{{ include "name" . }}"', 'replicas: {{ .Values.replicas }}'),
 };
 
-function run(changes: Files, names: readonly string[], flags: readonly string[] = []): { code: number; text: string } {
+function run(changes: Changes, names: readonly string[], flags: readonly string[] = []): { code: number; text: string } {
   const folder = mkdtempSync(path.join(tmpdir(), 'kubelab-owners-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [name, text] of Object.entries({ ...GOOD, ...changes })) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    writeFileSync(path.join(folder, name), text);
+    writeFileSync(path.join(folder, name), typeof text === 'string' ? text : text.start);
+    if (typeof text !== 'string') truncateSync(path.join(folder, name), text.megabytes * 1e6);
   }
   const lines: string[] = [];
   const print = (line: string): void => void lines.push(line);
@@ -127,6 +129,22 @@ test('the hook gets all text files, and skips a page that quotes a manifest', ()
 test("the hook checks a manifest with any name, and skips another tool's template", () => {
   const files = { 'a.yaml.out': `---\n# Source: a\n\n${MISSPELT}`, 'a.yaml.j2': MISSPELT.replace('name: a', 'name: "{{ name }}"') };
   expect(Object.keys(files).map((name) => run(files, [name], HOOK_FLAGS).code)).toEqual([1, 0]);
+});
+
+test.each([
+  ['data.json', 33, '{"rows": [', 0],
+  ['data.yaml', 33, 'rows:', 0],
+  ['data.json', 110, '{"rows": [', 0],
+  ['dump.sql', 110, 'INSERT', 0],
+  ['list.json', 33, '{"apiVersion": "v1", "items": [', 1],
+  ['all.yaml', 110, MISSPELT, 1],
+])('the hook rejects %s with %i MB only if it may be a manifest', (name, megabytes, start, code) => {
+  const text = expect.stringContaining(code === 0 ? 'Skipped 1' : 'limit of 32 MB');
+  expect(run({ [name]: { start, megabytes } }, [name], HOOK_FLAGS)).toEqual({ code, text });
+});
+
+test('the hook reports a file that does not exist', () => {
+  expect(run({}, ['gone.json'], HOOK_FLAGS)).toEqual({ code: 1, text: expect.stringContaining('does not exist') });
 });
 
 test('the recipe in the manual runs the same command on the same files as the hook', () => {

@@ -46,6 +46,7 @@ export class Renderings {
       config: { applications: [], prefer: [], exclude: [] },
       errors: [],
       covered: new Set(),
+      knownUsers: new Map(),
       reader: () => this.#reader,
       allPaths: () => [],
       yamlBelow: () => [],

@@ -105,6 +105,7 @@ function sharedOf(request: ProjectRequest, files: SourceFiles, definitions: Defi
     ),
     folders: [],
     covered: new Set(),
+    knownUsers: new Map(),
     reader: cached(() => new (loadSources().SourceReader)(checkManifest, definitions)),
     allPaths: cached(() => {
       // A single file in a folder such as Downloads has nothing to do with the folders beside it.

@@ -1,4 +1,5 @@
 // Finds the charts, overlays and plain manifests that a file is, or a folder contains. It renders nothing.
+import { decodeText } from '../../../base/text/file-text.ts';
 import { type FileRole, KUSTOMIZATIONS, roleOf } from '../../manifests/file-role.ts';
 import { folderOf, foldersAbove } from '../../manifests/warnings/folders.ts';
 import { isBelow } from '../../rendering/is-below.ts';
@@ -18,6 +19,8 @@ export interface Discovery {
   readonly unreadable: readonly string[];
 }
 
+/** Of a file that is too large, this much tells whether it is a manifest. */
+const START_BYTES = 65_536;
 const PATCH_NAME = /(?:^|[/._-])patch(?:es)?(?:[/._-][^/]*)$/i;
 
 export function discover(reading: Reading): Discovery {
@@ -36,8 +39,7 @@ function discoverFile(reading: Reading): Discovery {
   const own = sourceAt(path, files);
   if (own !== undefined && files.bytes(path) !== undefined) return { ...nothing, seeds: [{ path: own.path, source: own }] };
   const text = files.text(path);
-  const hasOtherName = !MANIFEST_NAME.test(path) && files.bytes(path) !== undefined;
-  if (request.skipsOtherFiles && hasOtherName && !isOnlyManifest(text ?? '')) return { ...nothing, otherFiles: [path] };
+  if (request.skipsOtherFiles && isOtherText(reading)) return { ...nothing, otherFiles: [path] };
   if (text === undefined) return { ...nothing, unreadable: [path] };
   const role = roleOf(path, files.text);
   const whole = role === 'manifest' ? undefined : sourceOf(path, files);
@@ -46,6 +48,17 @@ function discoverFile(reading: Reading): Discovery {
   if (whole !== undefined && isPart) return { ...nothing, seeds: [{ path: whole.path, source: whole }] };
   if (request.skipsOtherFiles && !isMeantForCluster(text)) return { ...nothing, otherFiles: [path] };
   return { ...nothing, seeds: [{ path }], roles: new Map([[path, role]]) };
+}
+
+/** A commit also has source code, pages, and data that is too large to read. */
+function isOtherText({ named, files }: Reading): boolean {
+  if (files.realPath?.(named) === undefined) return false;
+  const text = files.text(named);
+  // A pipe has a text, but no bytes.
+  if (text !== undefined) return !MANIFEST_NAME.test(named) && !isOnlyManifest(text) && files.bytes(named) !== undefined;
+  if (!MANIFEST_NAME.test(named)) return true;
+  const start = files.bytes(named)?.subarray(0, START_BYTES);
+  return start === undefined ? /\.json$/i.test(named) : !decodeText(start).includes('apiVersion');
 }
 
 /** With a role, the named file is still checked if its overlay cannot be built. */

@@ -27,9 +27,12 @@ export function ownersOf(reading: Reading): readonly Source[] | undefined {
 }
 
 /** A component cannot be built alone. A changed base can break each overlay that uses it. */
-function applied({ files, request, root }: Reading, overlay: OverlaySource): readonly OverlaySource[] {
-  if (isComponent(overlay.path, files)) return overlaysOf(overlay, files);
-  const users = request.skipsOtherFiles ? overlaysOf(overlay, files) : [];
+function applied({ files, request, root, knownUsers }: Reading, overlay: OverlaySource): readonly OverlaySource[] {
+  const isPart = isComponent(overlay.path, files);
+  if (!isPart && !request.skipsOtherFiles) return [overlay];
+  const users = knownUsers.get(overlay.path) ?? overlaysOf(overlay, files);
+  knownUsers.set(overlay.path, users);
+  if (isPart) return users;
   // A base that only examples use is the application.
   return users.every(({ path }) => isExample(path.slice(root.length))) ? [overlay, ...users] : users;
 }

@@ -1,7 +1,7 @@
 // What the steps share that read one named file or folder.
 import type { SourceFiles } from '../../rendering/rendering.ts';
 import type { SourceReader } from '../../sources/source-reader.ts';
-import type { Source } from '../../sources/source-types.ts';
+import type { OverlaySource, Source } from '../../sources/source-types.ts';
 import type { ApplicationSetting, ProjectConfig } from '../config/config-types.ts';
 import type { LeftOut, Part, ProjectApplication, ProjectRequest } from '../project-types.ts';
 
@@ -15,6 +15,8 @@ export interface Reading {
   readonly errors: string[];
   /** The files of the overlays that are built so far, for any named path. */
   readonly covered: Set<string>;
+  /** The overlays that use a base or a component, by its folder. A commit can name many of its files, and the search is slow. */
+  readonly knownUsers: Map<string, readonly OverlaySource[]>;
   reader(): SourceReader;
   /** All files of the repository. */
   allPaths(): readonly string[];
